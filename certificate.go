@@ -5,6 +5,15 @@ import (
 	"fmt"
 )
 
+// Of the n voters of an epoch, f = floor((n-1)/3) may be Byzantine. q = ceil((n+f+1)/2) voters are
+// a quorum; any two quorums share a correct voter. A term belongs to an epoch and has one leader,
+// which is a function of the term.
+//
+// A node reports its progress in a [Vote]. A [QuorumCertificate] holds the votes of a quorum in one
+// term. A certificate of kind [Prepare] proves that no conflicting position can be committed in
+// that term. A certificate of kind [Commit] proves that its position, and everything before it, is
+// committed and can never change.
+
 // CertificateKind says what a quorum attests.
 type CertificateKind uint8
 

@@ -12,6 +12,51 @@ import (
 	"juno/internal/text/newer"
 )
 
+// A value has at most one binary encoding, written by hand. Numbers other than amounts are
+// big-endian of fixed size, or unsigned LEB128 in its shortest form (uvarint). A text or list
+// begins with its length (uvarint). A [Decoder] refuses everything that the encoder would not have
+// written: longer forms, other versions, numbers and lengths beyond their limits, trailing bytes,
+// booleans other than 0 and 1, and text that is not UTF-8. Lengths are checked before memory is
+// allocated. Most payloads of entries, and most signed bodies, begin with a version;
+// docs/FORMATS.md lists the versions.
+//
+//	what          layout at          payload of, or read by
+//	Entry         AppendEntry        Decoder.Entry
+//	EntryHeader   AppendEntryHeader  Decoder.EntryHeader
+//	Pos           AppendPos          Decoder.Pos
+//	Command       Command            EntryCommand
+//	BatchHead     BatchHead          EntryBatchHead
+//	KeyOp         KeyOp              EntryKeyOp
+//	ConfigChange  ConfigChange       EntryConfig
+//	ModeChange    ModeChange         EntryMode
+//	Genesis       AppendGenesis      ParseGenesis
+//	EpochConfig   AppendConfig       Decoder.Config
+//	KeyRecord     AppendKeyRecord    Decoder.KeyRecord
+//	Vote          Vote.Body          Decoder.SignedVote
+//	Certificate   AppendCertificate  Decoder.Certificate
+//	Result        AppendResult       Decoder.Result
+//	Answer        Answer             Decoder.Answer
+//	Amount        AppendAmount       Decoder.Amount
+//	Receipt       FormatReceipt      ParseReceipt
+//
+// The payload of [EntryTermStart] is the hash of the proof that its leader was elected. That hash
+// is zero in the first term of an epoch, which has no election. Under the CometBFT engine, the
+// payload is the hash of the block that the log begins with. The payload of [EntryNoop] is empty.
+//
+// The input of a hash or a signature usually begins with a tag that says what it is. For example:
+//
+//	juno1/genesis  ClusterID: | genesis
+//	juno1/entry    chain hash: | h_{i-1} | index (8) | term (8) | time (8) | type (1) |
+//	               SHA-256(payload)
+//	juno1/config   EpochConfig.Hash: | membership
+//	juno1/result   Result.Hash: | the result as encoded, without its message
+//	juno1          signatures: | Kind (1) | ClusterID (32) | body
+//	00, 01         leaves and nodes of Merkle trees, RFC 6962 §2.1
+//
+// Hashes are SHA-256. Signatures are Ed25519 (RFC 8032). They are verified by the rules of ZIP-215,
+// singly and in batches alike, so no two nodes can disagree about a signature. A [CommandID] is the
+// plain hash of a command's payload, as in an [EntryHeader].
+
 // ErrMalformed marks bytes or values that do not fit their format, as this program knows it.
 var ErrMalformed = errors.New("malformed bytes")
 

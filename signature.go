@@ -26,6 +26,12 @@ import (
 // 8·k·A must hold with k = SHA-512(R | A | message). The Verify of crypto/ed25519 must not be used:
 // it refuses some signatures that a batch accepts.
 
+// A statement is anything that a client, a node or an administrator signs. An [Envelope] holds a
+// statement's [Kind], the key id, the signed bytes and the signature. To open an envelope is to
+// verify its signature, and the [Keyring] does that, because it knows whose key is valid at which
+// index. Only a Keyring makes a [Verified], which has no encoding and so cannot be received from
+// outside. A [BatchVerifier] checks many signatures together at a fraction of the cost.
+
 // PrivateKey is a signing key. Printing it shows the id of its public key, never the secret.
 // Signing with the zero PrivateKey panics.
 type PrivateKey struct {

@@ -6,7 +6,8 @@
 // This package is not for applications (docs/CLIENTS.md#go-packages).
 //
 // Read update.go first, which writes an archive, and repair.go, which fills its gaps. Then read.go
-// reads one, and held.go checks which entries a node may drop from its log.
+// reads one, and held.go checks which entries a node may drop from its log. docs/GLOSSARY.md
+// defines the terms of a ledger.
 //
 // # Concepts
 //
@@ -22,15 +23,8 @@
 // because the storage may forbid both. A part can be overwritten only if two processes upload it at
 // once, and it has more than 1 GiB or the server lacks conditional writes.
 //
-// An export is passed to a receiver (snapshot.Receiver), which has one method for each section: the
-// genesis, the ends of epochs, the snapshot with its manifest and its elements (keys and values),
-// the entries, and records such as certificates. A tracer (relay.Tracer) is a receiver that notes
-// the position that the entries have reached, and the position that the certificates name.
-//
-// A certificate is the signed votes of a quorum, which prove that an entry and all before it are
-// committed; those entries are then certified. Not every entry has a certificate of its own, and a
-// part ends at one that has. An epoch is a period with one membership. A halt stops all writes to a
-// ledger until a resume, and the order of either is a juno.ModeChange that administrators sign.
+// An entry is certified once a certificate proves that it is committed. Not every entry has a
+// certificate of its own, and a part ends at one that has.
 //
 // Parts can overlap, for example if several nodes of a cluster archive to one location. A chain is
 // a sequence of parts from entry 1 on, in which each part begins where the previous one ends. A gap
@@ -52,13 +46,6 @@
 //
 // A ledger may drop old entries from its log once the archive has them. To be sure that it has,
 // [Held] reads them back: it downloads their parts and compares them with the log.
-//
-// A listing is the list of the archive's files. It is complete if it was not limited to the newest
-// ones. A tracker (package coverage) compares each complete listing with the dropped entries, which
-// is called a survey, and reports the entries that are neither in the log nor in the archive.
-//
-// A placeholder is a Part without a name or a file. It stands for parts that were not listed, or
-// for a gap, so that the parts after it still form a chain from entry 1.
 //
 // # Guarantees
 //

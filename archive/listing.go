@@ -9,6 +9,13 @@ import (
 	"juno/internal/storage/archivefile"
 )
 
+// A listing is the list of the archive's files. It is complete if it was not limited to the newest
+// ones. A tracker (package coverage) compares each complete listing with the dropped entries, which
+// is called a survey, and reports the entries that are neither in the log nor in the archive.
+//
+// A placeholder is a Part without a name or a file. It stands for parts that were not listed, or
+// for a gap, so that the parts after it still form a chain from entry 1.
+
 // listedFor is how often a round lists everything. Other rounds usually list only the end of the
 // archive: S3 returns 1,000 names per request, and an archive can gain a part every minute.
 const listedFor = 24 * time.Hour

@@ -14,6 +14,11 @@ import (
 	"juno/snapshot"
 )
 
+// An export is passed to a receiver (snapshot.Receiver), which has one method for each section: the
+// genesis, the ends of epochs, the snapshot with its manifest and its elements (keys and values),
+// the entries, and records such as certificates. A tracer (relay.Tracer) is a receiver that notes
+// the position that the entries have reached, and the position that the certificates name.
+
 // ErrGap means that an archive has parts after missing entries. This package's errors that wrap it
 // also wrap snapshot.ErrCorrupt.
 var ErrGap = errors.New("the archive has a gap")

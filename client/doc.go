@@ -17,40 +17,9 @@
 //
 // This package is for applications (docs/CLIENTS.md#go-packages).
 //
-// # Terms
-//
-// A cluster tolerates f Byzantine voters, so any f+1 voters include a correct one. A quorum is the
-// number of voters that commits an entry. An epoch is a period with one fixed membership. An answer
-// sheet is a node's signed list of command results. A verdict is a node's unsigned explanation of
-// why it did not accept a command or has no result. A reading is a node's signature on the result
-// of a query. In the source, a link is the client's state for one node, a call is a request that
-// awaits responses, and a unit is one signed submission: a command or a batch. Read client.go
-// first, then submit.go and pending.go for commands, or read.go and quorum.go for queries.
-//
-// The source also uses these terms:
-//
-//   - A session is one run of a Client. Its random id is in every request, and a node keeps it
-//     alive as long as requests arrive.
-//   - A frame is one message to or from a node (package cluster/rpc). A response repeats the frame
-//     number of its request. Frame numbers are unrelated to the request numbers of commands.
-//   - A hello is a periodic request to each node. Its response, an rpc.Info, has the node's term,
-//     its head, the client's next request number, and proofs of new epochs.
-//   - A certificate is the signed votes of a quorum for an entry. A commit certificate proves that
-//     the entry is committed. A receipt is a file that proves an entry, or a query result, offline.
-//   - A term is a period with one leader. The mode of a ledger is whether it is halted, together
-//     with its rules version and similar settings; see juno.ModeChange.
-//   - The window is the range of request numbers that a node remembers; see Commands below.
-//   - The head is the newest executed entry, of one node or as far as the client knows.
-//   - Credit is the number of frames of a long response that a node may send before the client has
-//     consumed the earlier ones.
-//   - A node's distance is its round-trip time, rounded down so that it is 0 within one site.
-//   - A limited client or reader may see only a part of the ledger, which is its scope.
-//   - A trial is a query that reports what the uncommitted writes of a SQL transaction would do. A
-//     node can keep those writes, so that the next trial need not send them again.
-//   - The field mu, which many functions require the caller to hold, is Client.mu.
-//
-// The methods for bookkeeping use the terms of package juno, such as journal entry, pending entry,
-// reference and deal.
+// Read client.go first, which defines the terms of the source. Then read submit.go and pending.go
+// for commands, or read.go and quorum.go for queries. docs/GLOSSARY.md defines the terms of a
+// ledger.
 //
 // # What it trusts
 //
@@ -88,22 +57,9 @@
 // the command, and [Client.SubmitAt] with the same number and text sends it again. Neither executes
 // it twice.
 //
-// # Numbers
-//
-// The client's first request number is above the highest that any of a quorum of voters has in its
-// log. That is safe, because every acknowledged command is in the log of a correct voter of any
-// quorum. So that a Byzantine voter cannot use up the numbers, a report counts only up to
-// requestsAhead beyond the number that f+1 voters have reached. A program that must keep count
-// across a crash takes its numbers from [Client.Reserve], stores them, and uses them with SubmitAt.
-//
-// Any number of programs can act for one client. Programs that share a directory take their numbers
-// from its file keys/NAME.requests, and so get different ones. They may pick the same number if
-// their directories are different or read-only, or if they pass their key in Options.Key. They may
-// also do so in a long atomic batch, which picks its numbers far ahead without reserving them. Each
-// command of Submit carries a tag of its Client, so the ledger can distinguish it from the other
-// program's command. Once f+1 voters report that the number is taken or too old, the command is
-// signed again under a new number, up to submit.RenumberMax times. SubmitAt identifies a command by
-// its number and text alone, whoever sent it first.
+// Any number of programs can act for one client; numbers.go explains how they get their request
+// numbers. A program that must keep count across a crash takes its numbers from [Client.Reserve],
+// stores them, and uses them with SubmitAt.
 //
 // # What it does not do
 //

@@ -17,6 +17,20 @@ import (
 // then gets a new number. To make that rare, a program starts at a random distance from the used
 // numbers, and asks the voters again after it has been idle.
 
+// The client's first request number is above the highest that any of a quorum of voters has in its
+// log. That is safe, because every acknowledged command is in the log of a correct voter of any
+// quorum. So that a Byzantine voter cannot use up the numbers, a report counts only up to
+// requestsAhead beyond the number that f+1 voters have reached.
+//
+// Any number of programs can act for one client. Programs that share a directory take their numbers
+// from its file keys/NAME.requests, and so get different ones. They may pick the same number if
+// their directories are different or read-only, or if they pass their key in Options.Key. They may
+// also do so in a long atomic batch, which picks its numbers far ahead without reserving them. Each
+// command of Submit carries a tag of its Client, so the ledger can distinguish it from the other
+// program's command. Once f+1 voters report that the number is taken or too old, the command is
+// signed again under a new number, up to submit.RenumberMax times. SubmitAt identifies a command by
+// its number and text alone, whoever sent it first.
+
 const (
 	// NumbersSpread is how far beyond the used numbers a program begins, at most, at random.
 	NumbersSpread = submit.NumbersSpread

@@ -5,52 +5,14 @@
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages).
 //
-// Read loop.go first, and then node.go. docs/PROTOCOL.md explains the protocol. Names such as N16
-// or Y5 are rules of docs/SPECIFICATION.md.
+// Read loop.go first, and then node.go, which defines the terms of the source. docs/PROTOCOL.md
+// explains the protocol, and docs/GLOSSARY.md and package consensus define its terms. Names such as
+// N16 or Y5 are rules of docs/SPECIFICATION.md.
 //
-// # Terms
-//
-//   - A proposal is a signed request on its way into the log: a command, a client batch, or a
-//     change of keys, membership or mode. Its ticket is the handle on which the submitter waits for
-//     the outcome.
-//   - The pool holds proposals from their admission until they are committed or dropped.
-//   - A Ready is one batch of output of the core: entries and records to write, messages to send,
-//     and committed entries to execute. See consensus.Ready.
-//   - A term is a period with one leader. An append is the message in which the leader sends new
-//     entries.
-//   - The validator decides whether an entry may follow the log. Its window is the range of each
-//     client's newest request numbers, whose log indexes it remembers.
-//   - A tick is 10 ms. All timers of the core, and most timers of the loop, count ticks.
-//   - A position (juno.Pos) is a log index with the chain hash at that index.
-//   - An epoch is the period during which one membership is in force. After a disaster recovery,
-//     the epochs of the ledger that was recovered are called inherited (D1).
-//   - A proof is a commit certificate: the signed votes of a quorum that commit a position. Some
-//     names call a committed entry final. The writer may defer a proof, that is, write it later
-//     than its entries, to save space. A prepare certificate is the votes of the phase before:
-//     it proves that nothing conflicting can be committed in its term.
-//   - A checkpoint is a log index at which the voters sign the hash of their state. It is certified
-//     once a quorum has signed the same hash.
-//   - A state is the result of executing the log, as a list of key-value elements. A node fetches
-//     one from its peers in pieces, each a range of those elements (transfer.go).
-//   - A frame is one message between two nodes, as the transport carries it. It travels on a
-//     [Lane], which is its priority. A client's lane is something else: the queue in which the pool
-//     holds back that client's proposals (lane.go).
-//   - Evidence is signed messages that prove the misbehaviour of a node.
-//   - A voter signs votes, and an observer only follows the log. The voters tolerate f Byzantine
-//     ones among them, so any f+1 include a correct one.
-//   - A sync request asks a peer for missing entries, and a sync reply carries them. Elsewhere, to
-//     sync is to make the log durable.
-//   - A replay is a retry of a request that is already in the log. It is not executed again.
-//   - The age of a proposal is how long it has waited for the log. A follower whose oldest proposal
-//     is too old asks for another leader (P3), unless the ledger is halted.
-//   - A halt is the administrators' order to accept no commands until they resume the ledger. Both
-//     are mode changes, which are numbered by a nonce. A ledger that has a successor after a
-//     disaster recovery is halted permanently, or superseded.
-//   - A node is idle after a second without new entries. It may then rest, that is, wake up less
-//     often.
-//   - A node is quarantined, and stops voting, if a quorum contradicts its history. If other voters
-//     contradict its state, it stops voting only if a rebuild is impossible or has not helped.
-//   - An alarm is a message for operators, which the node's status lists.
+// A proposal is a signed request on its way into the log: a command, a client batch, or a change of
+// keys, membership or mode. Its ticket is the handle on which the submitter waits for the outcome.
+// The pool holds proposals from their admission until they are committed or dropped. The validator
+// decides whether an entry may follow the log.
 //
 // # Goroutines
 //

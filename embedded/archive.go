@@ -15,6 +15,17 @@ import (
 	"juno/verify"
 )
 
+// The archive has these terms:
+//
+//   - The setting log_kept says which entries the log must keep: all (datadir.KeepAll), the ones
+//     that are not archived (datadir.KeepUnarchived), or just the ones that the node needs. The
+//     sources are the archive and the copies in Options.RepairFrom.
+//   - The archiver is the process that extends the archive, and a round is one pass of it. The
+//     tracker (package coverage) remembers which entries the archive has. An operator can give up
+//     entries that the archive has lost, so that the node stops waiting for them.
+//   - An interim state begins with a snapshot, and serves while the backfill rebuilds the whole
+//     history from the archive.
+
 // These are the names in a ledger's directory that are used with the setting archive: the file with
 // the hashes that anchor stores, and the folder that caches what was read from the archive.
 const (

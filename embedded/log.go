@@ -16,6 +16,21 @@ import (
 	"juno/wal"
 )
 
+// The log has these terms:
+//
+//   - A client's batch is a head entry followed by commands under one signature. The first entry of
+//     a term is a term start.
+//   - The file of epochs keeps the changes between epochs, so that the log may drop those.
+//   - Besides its entries, the log has records, such as certificates and the hard state, which is
+//     what a voter must not forget. A certificate has the votes of a quorum. A commit certificate,
+//     also called a proof, shows that an entry and all before it are committed. It is detached if
+//     it can be checked without the log.
+//   - The log is stored in files called segments, and drops only whole segments. A torn tail is a
+//     write that a crash has cut off, and that was never acknowledged. A log has lost its tail if
+//     damage may have taken entries or records that were synced.
+//   - The file "held" remembers a verified position of the log, which exposes a log that was
+//     replaced by an older one (position.go).
+
 // clusterLog implements cluster.Log on the write-ahead log. The files log_*.go add retention,
 // repair and replacement to it.
 type clusterLog struct {

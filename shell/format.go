@@ -10,6 +10,35 @@ import (
 	"juno"
 )
 
+// Results go to standard output, or to the file of \o. Errors, notes and progress go to standard
+// error. The result of a query is printed as it arrives, so a table takes its column widths from
+// the first rows. Colour, progress bars and truncation are used only on terminals, and NO_COLOR is
+// obeyed.
+//
+//	table     aligned columns, numbers to the right. On a terminal, text that does not fit is cut
+//	          and ends in …; a numeric column never is. If that is not enough the least important
+//	          columns are left out, and a line below says so; one row or two are printed as
+//	          vertical, and so is a result of which not even three columns fit.
+//	vertical  one line per value, or more for a text of several lines; nothing is cut
+//	csv       RFC 4180 with a header; lines end with LF. NULL is an empty field, an empty text ""
+//	json      per statement one array of objects, a row per line. Integers are numbers, exact
+//	          amounts strings, blobs hexadecimal. Of equal column names the second becomes name_2.
+//	          The array of an answer that failed half-way is not closed.
+//	markdown  a table as GitHub reads it
+//
+// In the formats for programs, the outcome of a command is a result with one row: status ("ok",
+// "refused", "unknown" or "failed"), log_index, error_code, value, message, committed_at, replayed.
+// The log_index is NULL if the text was not a valid command, and so was not sent. A command that
+// waits for COMMIT has no outcome yet, and prints no such row.
+//
+// In the formats for people amounts are padded to the decimal places of the currency beside them,
+// if it has at most eight (\places). An exact fraction is written with a percent sign: one third is
+// 1%3. On a terminal, the formats for people show it rounded, as ≈0.333333, unless \places is off.
+//
+// Texts in a ledger may come from untrusted clients. The formats for people replace control
+// characters, and characters that change the direction of writing or hide text, by visible symbols.
+// json escapes them. csv replaces them only on a terminal, since a program must get the exact text.
+
 // Format is how answers are printed.
 type Format string
 

@@ -11,6 +11,24 @@ import (
 	"juno/internal/command/syntax"
 )
 
+// The shell accepts three languages, and recognizes each from the text alone.
+//
+//   - A backslash begins a shell command; \? lists them. A dot begins a command of sqlite3.
+//   - A text that Text.Detect recognizes as a ledger command is a command for the ledger. It takes
+//     one line, or more while a program has open brackets or a journal command continues. A
+//     semicolon at its end is dropped, since people type it out of habit. A semicolon in the middle
+//     of a one-line command is refused, so that it does not become part of a name, unless the line
+//     has a ( or a #, and so may hold a program. In journal and one-line commands, keywords in any
+//     case, single quotes and bare names are respelled before the command is signed. A text that
+//     the ledger can read is signed unchanged, so CreateAccount 'bob' makes the quotes part of the
+//     name.
+//   - `batch test:N` and `many test:N` send N commands, with one signature for each client batch or
+//     for each command. They send the prototype's one-dollar transfer, or the command that follows
+//     N.
+//   - A text that begins like SQL continues to its semicolon. The word help, and MySQL's SHOW
+//     TABLES and DESCRIBE, run shell commands. So do quit, exit and ? at a prompt. Anything else is
+//     an error, which ends with its line.
+
 // statementBytesMax limits the text that is collected until a statement is complete. The SQL engine
 // accepts no longer statement.
 const statementBytesMax = 1 << 20

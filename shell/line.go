@@ -12,6 +12,11 @@ import (
 	"github.com/chzyer/readline"
 )
 
+// At a prompt, Ctrl-C cancels the running statement and not the shell. Unless TERM is dumb, a paste
+// of several lines waits for Enter, and Alt-Enter starts a new line. Only its owner can read the
+// history file. Input that begins with a blank is not kept there, unless it is a statement whose
+// lines are entered one by one.
+
 // editor reads lines from a person.
 type editor interface {
 	// ReadLine shows the prompt and returns the input, which contains line ends if it was pasted.

@@ -218,7 +218,7 @@ func contents(t testing.TB, carrier []byte) []byte {
 	return b
 }
 
-// TestCarrierGolden writes a carrier by hand, as the package doc says, and wants Export to write
+// TestCarrierGolden writes a carrier by hand, as frame.go says, and wants Export to write
 // the same frames.
 func TestCarrierGolden(t *testing.T) {
 	g := testGenesis()

@@ -17,13 +17,13 @@
 // incremental export has no snapshot, and begins where an earlier export ended (see [Continue]).
 // The format's magic string calls an export file a "carrier".
 //
-// The genesis is the document with which a ledger begins. Unless the ledger has been recovered, its
-// hash is the ledger's id, which the source calls the cluster. An epoch is a range of entries with
-// one set of voters; the proof of its end introduces the next set. A record is a proof that the log
-// stores beside its entries, such as a commit certificate.
+// The source calls the ledger hash the cluster. The proof of an epoch's end introduces the next set
+// of voters. A record is a proof that the log stores beside its entries, such as a commit
+// certificate. docs/GLOSSARY.md defines the other terms.
 //
 // In the source, read manifest.go and create.go first for snapshots, and export.go for export
-// files. A comment that begins with "rule:" names a check for mutation tests; see package verify.
+// files. manifest.go and frame.go give the layouts. A comment that begins with "rule:" names a
+// check for mutation tests; see package verify.
 //
 // # Files
 //
@@ -41,52 +41,6 @@
 // a B+tree that was damaged before Open is never read. But a Byzantine node can sign a malformed
 // one. For that reason bbolt only writes the file, and this package reads it with its own code
 // (tree.go).
-//
-// # Manifest, to the byte
-//
-//	size    field
-//	1       version, 1
-//	32      cluster
-//	40      position: index (8, big-endian), chain hash (32)
-//	8       term of that entry
-//	8       time of that entry, milliseconds since 1970
-//	32      state hash
-//	8       number of elements
-//	8       length of the state file in bytes
-//	32      SHA-256 of the state file
-//	4       node that made it
-//	uvarint length of the commit certificate, then the certificate (0: none)
-//	uvarint length of the checkpoint certificate, then the certificate (0: none)
-//	8       key id
-//	64      signature, as juno.KindSnapshot, over everything before the key id
-//
-// # Export file, to the byte
-//
-// The 16 bytes "juno carrier 2\n\x00" (3 in place of 2 in the cases that [Cargo.Fenced] describes),
-// then one zstd stream. If there are checkpoints, it begins with a skippable frame: 0x184D2A5A and
-// the length of the rest (4 each, little-endian), version 1 (1), certificates (each uvarint length
-// and juno.AppendCheckpointCertificate), CRC-32C over all that (4).
-//
-// The contents of the stream are frames. A frame is type (1), length
-// of the body (4, big-endian), body, CRC-32C over all that (4). In this order:
-//
-//	type  body
-//	1     genesis (juno.AppendGenesis)
-//	7     end of an epoch (juno.AppendEpochChange); one frame for each, in order
-//	2     manifest; only where the entries do not begin with 1
-//	3     elements: each uvarint length and key, uvarint length and value; many frames
-//	4     entries: juno.AppendEntry, one after the other; many frames
-//	5     record: kind (1), index (8), bytes; commit certificates and epochs, among the
-//	      entries, each after the entry that it concerns
-//	6     end: number of elements (8), of entries (8), SHA-256 over all frames before it (32)
-//
-// Version 1, "juno carrier 1\n\x00", is still read: it has no frames of type 7, and all records
-// come after all entries.
-//
-// No frame is empty. Elements ascend by key, across frames too, and their number equals the
-// manifest's. Entries begin right after the position in the manifest, after the export that this
-// one continues, or with 1, and have no gaps. Nothing follows the end. The writer chooses how it
-// divides the contents into frames, and the level of compression.
 //
 // # Guarantees
 //

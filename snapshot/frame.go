@@ -17,6 +17,30 @@ import (
 	"juno/internal/text/newer"
 )
 
+// An export file begins with the 16 bytes "juno carrier 2\n\x00" (3 in place of 2 in the cases that
+// [Cargo.Fenced] describes), and then has one zstd stream. If there are checkpoints, the stream
+// begins with a skippable frame: 0x184D2A5A and the length of the rest (4 each, little-endian),
+// version 1 (1), certificates (each uvarint length and juno.AppendCheckpointCertificate), CRC-32C
+// over all that (4).
+//
+// The contents of the stream are frames. A frame is type (1), length of the body (4, big-endian),
+// body, CRC-32C over all that (4). In this order:
+//
+//	type  body
+//	1     genesis (juno.AppendGenesis)
+//	7     end of an epoch (juno.AppendEpochChange); one frame for each, in order
+//	2     manifest; only where the entries do not begin with 1
+//	3     elements: each uvarint length and key, uvarint length and value; many frames
+//	4     entries: juno.AppendEntry, one after the other; many frames
+//	5     record: kind (1), index (8), bytes; commit certificates and epochs, among the
+//	      entries, each after the entry that it concerns
+//	6     end: number of elements (8), of entries (8), SHA-256 over all frames before it (32)
+//
+// No frame is empty. Elements ascend by key, across frames too, and their number equals the
+// manifest's. Entries begin right after the position in the manifest, after the export that this
+// one continues, or with 1, and have no gaps. Nothing follows the end. The writer chooses how it
+// divides the contents into frames, and the level of compression.
+
 // An export file begins with one of these strings, whose digit is the version of the format.
 // Version 1, which is still read, has no frames of epochs, and all records after all entries.
 // Version 3 has the layout of version 2; see Cargo.Fenced.

@@ -8,6 +8,24 @@ import (
 	"juno"
 )
 
+// A manifest has this layout:
+//
+//	size    field
+//	1       version, 1
+//	32      cluster
+//	40      position: index (8, big-endian), chain hash (32)
+//	8       term of that entry
+//	8       time of that entry, milliseconds since 1970
+//	32      state hash
+//	8       number of elements
+//	8       length of the state file in bytes
+//	32      SHA-256 of the state file
+//	4       node that made it
+//	uvarint length of the commit certificate, then the certificate (0: none)
+//	uvarint length of the checkpoint certificate, then the certificate (0: none)
+//	8       key id
+//	64      signature, as juno.KindSnapshot, over everything before the key id
+
 // ErrCorrupt marks a snapshot or an export file that is damaged or invalid, or that has the format
 // of a later release.
 var ErrCorrupt = errors.New("snapshot: corrupt")

@@ -149,7 +149,7 @@ func TestManifestGolden(t *testing.T) {
 	m.Elements, m.FileBytes = 5, 4096
 	b := m.Bytes()
 	if got, want := len(b), 1+32+40+8+8+32+8+8+32+4+1+11+1+8+64; got != want {
-		t.Errorf("manifest has %d bytes, the package doc says %d", got, want)
+		t.Errorf("manifest has %d bytes, manifest.go says %d", got, want)
 	}
 	if got, want := fmt.Sprintf("%x", b[33:41]), "0000000000000102"; got != want {
 		t.Errorf("index is %s, want %s", got, want)

@@ -6,7 +6,7 @@
 // This package is for applications (docs/CLIENTS.md#go-packages).
 //
 // To check a receipt, call [Receipt] or [QueryReceipt]. In the source, read membership.go first,
-// then position.go and receipt.go.
+// then position.go and receipt.go. docs/GLOSSARY.md defines the terms of a ledger.
 //
 // # Concepts
 //
@@ -14,22 +14,14 @@
 // ledger is to give the verifier its cluster id from a source that you trust. Without a pin, the
 // evidence may be about any ledger, since anyone can create one, and every report says so.
 //
-// The genesis is the document with which a ledger begins. The cluster id is its hash or, for a
-// recovered ledger, the chain hash of its last recovery. Each entry of the log has a chain hash,
-// which covers that entry and all earlier ones. A position is an index with its chain hash. Voters
-// are the nodes whose votes commit entries, and administrators hold the keys that approve changes
-// of the membership. A term is a period with one leader.
-//
-// An epoch is a period with one fixed membership, and a Config entry ends it. A certificate holds
-// the votes of a quorum for a position: a commit certificate proves that the position is committed,
-// and a prepare certificate only that a quorum accepted it in one term. A detached certificate
-// carries the entry headers that are needed to check it without the log. A receipt proves one
-// entry, and perhaps its result; a query receipt proves the result of a SQL statement.
+// The cluster id is the hash of the genesis or, for a recovered ledger, the chain hash of its last
+// recovery (recovery.go). A Config entry ends an epoch. A commit certificate proves that a position
+// is committed, and a prepare certificate only that a quorum accepted it in one term. A detached
+// certificate carries the entry headers that are needed to check it without the log.
 //
 // A checkpoint certificate holds a quorum's signatures on the state hash after an entry. A
 // [Checkpoint] is something else: a statement of the log's size and Merkle root, which witnesses
-// cosign. A witness is a third party that cosigns only a history that extends the one it saw
-// before.
+// cosign.
 //
 // Each of the following proven facts has a type of its own, with no exported field and no encoding.
 // Only the rule that proves the fact can construct it:
@@ -48,16 +40,6 @@
 //     voter, or by replay from a proven state to a proven position. The state of the genesis needs
 //     no proof. A sandbox's only voter can also vouch for the states that the sandbox has copied,
 //     which proves nothing about the original.
-//
-// A [Recovery] ends an epoch without its quorum, and counts only as part of a genesis. It changes
-// the ledger's identity, so administrators can never use it to extend a ledger that someone has
-// pinned. It is proven by a commit or prepare certificate that covers the last entry that it
-// inherits, and by the approvals of the administrators at that entry. That entry is the recovery's
-// head, and the recovery itself is the next entry. The certificate is not needed if the recovery
-// inherits no entry of the last epoch. A ledger without administrators can only be rewound
-// (Recovery.Rewound), which all its voters must approve. The ledger before a recovery is the
-// predecessor, and the one after it the successor. A sandbox is a copy of a ledger for tests, made
-// by a recovery that needs no approvals.
 //
 // A [QueryReport] is the result of a statement that f+1 voters of the newest proven epoch signed.
 // Here and below, f is the number of Byzantine voters that an epoch tolerates.

@@ -8,6 +8,16 @@ import (
 	"juno"
 )
 
+// A [Recovery] ends an epoch without its quorum, and counts only as part of a genesis. It changes
+// the ledger's identity, so administrators can never use it to extend a ledger that someone has
+// pinned. It is proven by a commit or prepare certificate that covers the last entry that it
+// inherits, and by the approvals of the administrators at that entry. That entry is the recovery's
+// head, and the recovery itself is the next entry. The certificate is not needed if the recovery
+// inherits no entry of the last epoch. A ledger without administrators can only be rewound
+// (Recovery.Rewound), which all its voters must approve. The ledger before a recovery is the
+// predecessor, and the one after it the successor. A sandbox is a copy of a ledger for tests, made
+// by a recovery that needs no approvals.
+
 // inherit proves the epochs of a predecessor, and the membership that its recovery begins. Only
 // FromGenesis calls it: evidence that comes later can never change the identity.
 func (m *Memberships) inherit(r *juno.Recovery) error {

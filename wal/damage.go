@@ -10,7 +10,7 @@ import (
 	"juno"
 )
 
-// Damage is a part of a log that cannot be read. See "Damage and repair" in the package doc.
+// Damage is a part of a log that cannot be read. region.go describes how it is repaired.
 type Damage struct {
 	File   string // path of the file
 	Offset int64  // the offset of the first byte that could not be parsed
@@ -216,7 +216,7 @@ func (l *Log) ScrubBytes(from uint64) (bytes int64) {
 
 // TailLost reports whether the log may lack entries and state records that were synced, without
 // knowing which. If it is false, Tip and Newest are what they were at the last sync, whatever is
-// damaged, except in the first undecidable case of the package doc. If it is true, they are only
+// damaged, except in the first undecidable case of torn.go. If it is true, they are only
 // the newest that could be found, and a voter must assume that it may have promised more. It stays
 // true, across restarts and repairs, until AcceptTailLoss.
 func (l *Log) TailLost() bool { return l.tailLost.Load() }

@@ -7,8 +7,34 @@ import (
 	"juno"
 )
 
+// A segment that is full, or long when the log is closed, is sealed by an index and a summary after
+// the last batch, and ends there. [Log.Drop], [Log.Fence] and the handling of damage can seal a
+// segment too:
+//
+//	index   0 1 0xEA
+//	        1 4 length of the body
+//	          m body: the checkpoints of each run: for each run, number of checkpoints (uvarint)
+//	            and for each: index and offset (uvarint each, minus the previous one in
+//	            the run) and the chain hash before its entry (32);
+//	            then the history records: number of kinds (uvarint), for each kind, ascending:
+//	            kind (1), number of records (uvarint), for each: index and offset (uvarint each,
+//	            minus the previous one of the kind)
+//	          4 checksum of all before
+//	summary   m body: offset of the index (4), index and chain hash of the tip (8, 32),
+//	            number of runs (uvarint) and for each, first and last index and offset of its
+//	            first and after its last entry (uvarint each);
+//	            state records: number (uvarint), for each, ascending by kind: kind (1), offset
+//	            (uvarint); history: number of kinds (uvarint), for each, ascending: kind (1),
+//	            index of the first and of the last record (uvarint each)
+//	          4 length of the body
+//	          4 checksum of body and length
+//	          1 0xFE
+//
+// A run is a sequence of entries in one segment without a truncate between them. Its first index
+// tells how far the log had been truncated before it.
+
 // appendFooter appends the index and the summary that end a sealed segment. base is the offset of
-// b[0] in the segment. The package comment has the layout.
+// b[0] in the segment.
 func appendFooter(b []byte, s seed, base int64, x *segmentIndex, tip juno.Pos) []byte {
 	from := len(b)
 	b = append(b, markIndex, 0, 0, 0, 0)

@@ -10,6 +10,77 @@ import (
 	"juno"
 )
 
+// The directory of a log has these files:
+//
+//	LOCK           held while a Log is open
+//	DURABLE        how far the log was durable; two slots
+//	TIP            a copy of the tip and the state; written by a Tolerant log
+//	TAIL_LOST      empty; there while [Log.TailLost] is true
+//	00000001.wal   segments, numbered without gaps; a new one is written under the name
+//	               00000002.wal.tmp, synced, and renamed
+//
+// The base of a segment is the position that was the tip when the segment was begun. The footer of
+// a sealed segment is its index, which locates its entries and records, and its summary, which is
+// all that Open needs to know of it (footer.go). DURABLE, which the source calls the marker
+// (marker.go), and TIP (tip.go) are the side files. Both record how far the log was synced.
+//
+// An entry is stored in a long form, with its term and time, or in a short form, which takes them
+// from the entry before. A checkpoint is a long-form entry that the segment's index lists with its
+// offset and the chain hash before it, so that reading can begin there. The bytes from one
+// checkpoint to the next are a block. A checkpoint record is unrelated: it is a history record with
+// the voters' signatures on a state hash.
+//
+// All numbers are big-endian, except uvarint, which is minimal LEB128. Checksums are CRC-32C. The
+// seed of a checksum at offset x of a segment is the checksum of its salt, plus x modulo 2^32: a
+// sector that belongs elsewhere does not pass. A zero byte begins nothing: it is space that was
+// never written.
+//
+// Segment header, at offset 0:
+//
+//	offset size field
+//	     0    7 "JUNOWAL"
+//	     7    1 version: 1, or 2 once the log is fenced ([Log.Fence], [Options.Fenced])
+//	     8    8 number of the segment, as in its name
+//	    16    8 number of the oldest segment of the log when this one was begun
+//	    24   32 cluster id
+//	    56    8 index of the tip when the segment was begun
+//	    64   32 chain hash at the tip
+//	    96    8 salt, random: nobody who can put bytes into an entry can forge a header with it
+//	   104    4 checksum of the 104 bytes before, seed 0
+//
+// Batches follow, each header, records, trailer:
+//
+//	header  0 1 0xB5
+//	        1 4 length of the records in bytes
+//	        5 4 offset in this file up to which it was durable, at most the offset of the header
+//	        9 4 checksum of the 9 bytes before
+//	record  0 1 type
+//	        1 n length of the body, uvarint
+//	          m body
+//	          4 checksum of type, length, and body
+//	trailer 0 1 0x03
+//	        1 32 chain hash at the tip after this batch
+//	       33 4 checksum of the 33 bytes before
+//	       37 1 0xE5: no tear leaves this byte
+//
+// The types of records, and their bodies:
+//
+//	0x01       truncate: index (8), chain hash at it (32). The tip is there now. Only first
+//	           in a batch.
+//	0x10–0x1f  state record of that kind: index (uvarint), bytes
+//	0x20–0x3f  history record of that kind: index (uvarint), bytes
+//	0x40|type  entry: milliseconds since the entry before (uvarint), payload
+//	0x80|type  entry: term (8), time (8), payload
+//
+// The order in a batch is truncate, entries, records in the order given. The index of an entry is
+// the tip's plus one. The long form 0x80 is used exactly where the short form cannot be, and where
+// a reader may begin: for the first entry of a batch, where the term changes, where the time goes
+// back, and at a checkpoint. A checkpoint is due at the first entry of a segment, at the first
+// after a truncate, and at the first that is 32 entries or 8 KiB or more after the last one.
+//
+// The first batch of a segment holds the newest state record of each kind, so the last segment
+// alone tells the state.
+
 const (
 	segmentMagic  = "JUNOWAL"
 	formatVersion = 1

@@ -11,6 +11,16 @@ import (
 	"juno/vfs"
 )
 
+// DURABLE has a slot at offset 0 and one at 512, which are written alternately:
+//
+//	offset size field
+//	     0    7 "JUNODUR"
+//	     7    1 version, 1
+//	     8    8 number of this write; the slot is the one at offset 512 * (number mod 2)
+//	    16    8 segment
+//	    24    8 offset in the segment up to which everything is durable
+//	    32    4 checksum of the 32 bytes before, seed 0
+
 const (
 	markerName        = "DURABLE"
 	markerMagic       = "JUNODUR"

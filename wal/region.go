@@ -10,6 +10,32 @@ import (
 	"juno"
 )
 
+// With [Options.Tolerant], a log opens even if it is damaged, unless too little is left to tell,
+// for example, where it begins. [Log.Damage] lists the damage that Open found, and what reads and
+// [Log.Scrub] find later. [Log.Offer] takes replacement entries from any source, and accepts them
+// if they lead to a chain hash that the log holds: such entries are proven. [Log.Repair] then
+// rewrites the segment. Damage to framing, indexes, DURABLE or dead entries normally needs no
+// source. Nothing is appended to a damaged segment: the log begins the next one.
+//
+// A record that fails its checksum is lost. A lost entry also makes the short-form entries after it
+// unreadable, at most 31, until it is offered, because they take their term and time from it. A
+// hole is a range of bytes that cannot be read. Entries carry no index, so the indexes of the
+// entries after a hole must be worked out, for example from the segment's index, from its summary,
+// or by finding the one index at which a batch gives its chain hash. If the summary is lost, a hole
+// may hide a truncate. The entries between the last proof record and the hole then count as damaged
+// too, unless a chain hash after the hole confirms them. This relies on the writer never truncating
+// below a proof record, or below [Options.Held].
+//
+// The code for damage uses these terms:
+//   - A region stands in for one or more damaged segments, with one slot for each entry. To isolate
+//     damage is to make a region for its segment.
+//   - A survey reads what is left of damaged files, and builds their region. It works on items: the
+//     intact batch headers, records and trailers of a file, and the holes between them. To place
+//     the items after a hole is to find the indexes of their entries.
+//   - An offer holds the entries that one source has sent for a region, and that are not proven
+//     yet. Their bytes are in the region's spill file.
+//   - An edition is a counter by which a reader notices that segments were isolated or replaced.
+
 // region describes a damaged segment, and what can still be read of it. It has a slot for each
 // entry, which says whether the entry is readable and where its bytes are. It covers several
 // consecutive segments if the positions at their borders are lost or uncertain. Reads use the

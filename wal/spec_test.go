@@ -18,7 +18,7 @@ import (
 
 var rewrite = flag.Bool("rewrite", false, "rewrite testdata/format.golden with what is written now")
 
-// specReader reads a segment as the package doc describes it, and with nothing of the package:
+// specReader reads a segment as format.go describes it, and with nothing of the package:
 // if the two disagree, one of them is wrong. It prints every field with its offset and bytes.
 type specReader struct {
 	b    []byte
@@ -203,7 +203,7 @@ func (s *specReader) summary(from int) {
 	s.is(0xFE, "end mark")
 }
 
-// readSpec reads a whole directory by the package doc, and returns its dump and live entries.
+// readSpec reads a whole directory by the documented format, and returns its dump and live entries.
 func readSpec(t *testing.T, mem *vfs.Mem) (string, []juno.Entry) {
 	t.Helper()
 	names, err := mem.List(testDir)
@@ -229,7 +229,7 @@ func readSpec(t *testing.T, mem *vfs.Mem) (string, []juno.Entry) {
 	return s.out.String(), s.entries
 }
 
-// TestSpec compares what logs hold with what a reader sees that knows the package doc only.
+// TestSpec compares what logs hold with what a reader sees that knows only the documented format.
 func TestSpec(t *testing.T) {
 	for seed := range uint64(20) {
 		mem := vfs.NewMem()

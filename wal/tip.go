@@ -13,6 +13,29 @@ import (
 	"juno/vfs"
 )
 
+// After each sync, the file TIP gets a copy of the last segment's header and summary and of the
+// state records. TIP itself is not synced then. So a log whose last segment is destroyed still
+// knows its tip and its state, and its lost entries are a damaged range like any other. Unless
+// DURABLE is ahead of it, the copy counts as current if the log was closed, or if the operating
+// system has not restarted since ([Options.Boot]). After a power failure the copy may describe only
+// a prefix of the segment. If damage then reaches the last known batch, or may hide a state record
+// written after the copy, [Log.TailLost] is true. The first undecidable case of torn.go remains:
+// batches that neither TIP nor DURABLE has recorded, and that vanish without a trace, look as if
+// they were never written.
+//
+// TIP is overwritten in place; bytes after the checksum mean nothing:
+//
+//	offset size field
+//	     0    7 "JUNOTIP"
+//	     7    1 version, 1
+//	     8    4 offset of the checksum
+//	    12    1 1 if the log was closed, else 0
+//	    13  108 header of the last segment
+//	   121      boot id (length-prefixed); start of the log (8, 32); number of state records
+//	            (uvarint) and for each: kind (1), index (uvarint), bytes (length-prefixed); the
+//	            body of a summary, whose offset of the index is where the synced batches end
+//	          4 checksum of all before, seed 0
+
 const (
 	tipName        = "TIP"
 	tipMagic       = "JUNOTIP\x01"

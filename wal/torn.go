@@ -5,6 +5,38 @@ import (
 	"fmt"
 )
 
+// A torn tail is what a crash leaves of batches that were not synced. Open removes a torn tail.
+// Apart from that it removes only leftovers: temporary files, an unfinished footer, and the
+// segments of an interrupted [Log.Drop]. Damage to anything that is known to be synced is never
+// removed, because what cannot be read may have been acknowledged: it is a [CorruptError] with file
+// and offset, or the [Damage] of a Tolerant log. If a batch cannot be read, each of the following
+// proves that it was synced, so that it is damaged and not torn:
+//
+//   - The batch is in a segment that is not the last, or is the first batch of its segment. Both
+//     are synced before the next file, or the file itself, gets its name.
+//   - A later batch says so. Every batch header holds the offset up to which the file was durable
+//     when the batch was written. Open searches for an intact header anywhere after the damaged
+//     batch.
+//   - The file DURABLE says so. After each sync the position reached is written there, without
+//     waiting. If the process is killed the kernel still writes it; Close and MarkDurable sync it.
+//     So it can be out of date only if the process ended between the sync and that write, or after
+//     a power failure within seconds of the batch.
+//   - The caller says so: a log that ends before [Options.Held] is refused. If a Tolerant log has
+//     lost its tail, the entries up to Held count as damaged instead.
+//   - Its shape says so. A crash leaves parts of a batch missing: sectors that were never written
+//     read as zeros, or the end was never written. A batch that has its last byte, and no empty
+//     sector from the damage on, was written as a whole and changed later. A Tolerant log still
+//     removes it if a current TIP shows that it was never synced.
+//
+// Open rewrites the batches that it keeps after the offset in DURABLE before it syncs them: after
+// a failed sync the kernel serves them from its cache, and would never write them to the disk.
+//
+// Two cases cannot be decided. After a power failure a batch that neither DURABLE nor a later batch
+// shows to be synced may be damaged in a way that looks like missing sectors. Such a batch is
+// removed, with those after it. Conversely, a disk that leaves garbage instead of zeros where a
+// write did not arrive makes Open report damage where there is only a torn tail. Unless the log is
+// Tolerant, Open then refuses a log that it could have opened.
+
 // sectorBytes is the smallest unit that a disk writes atomically.
 const sectorBytes = 512
 
@@ -22,7 +54,7 @@ type tail struct {
 
 // damage decides whether the tail is torn, that is, what a crash leaves of batches that were not
 // synced. It returns "" if so. Otherwise it returns the evidence that the tail is damage; see
-// "Recovery" in the package comment.
+// the top of this file.
 func (t *tail) damage() string {
 	switch {
 	case t.batches == 0:

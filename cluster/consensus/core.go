@@ -8,6 +8,25 @@ import (
 	"juno/internal/sys/optional"
 )
 
+// The core follows these conventions:
+//
+//   - A method such as stepVote handles one kind of received message. Its error only says why the
+//     message was dropped or postponed.
+//   - Core.hard is the durable HardState, and Core.hard.Term is the current term. Core.out collects
+//     the next Ready. A flag such as Core.out.dirtyHard asks that Ready to write the changed state,
+//     and Core.out.dirtyVote asks it to send a new vote.
+//   - Core.send sends a message without waiting for the disk, unless the gate is closed.
+//     Core.sendAfter waits until the state so far is on disk. Its last argument says whether the
+//     node itself receives the message too, which is how it counts its own votes.
+//   - The gate is closed while every message must wait for a write to reach the disk, as after the
+//     node has begun to lead or has entered an epoch.
+//   - Core.votes has a ring for each voter and recent term: a ring buffer with the newest votes
+//     that the node has received. The top of a vote is the highest index that it names.
+//
+// A quarantined node takes no part any more, because others contradict its log or state (H2). A
+// recall is the question of a starting voter to its peers what it has signed before (H3). An alarm
+// is a message for the operator.
+
 // Ports are the interfaces through which the core calls its host.
 type Ports struct {
 	Validator Validator

@@ -8,6 +8,20 @@ import (
 	"juno/internal/storage/headers"
 )
 
+// Catching up has these terms:
+//
+//   - A sync request asks a peer for missing entries, and has nothing to do with syncing a disk. It
+//     has a nonce, usually a random number, which the sync reply repeats. A hint is a sync reply
+//     that nobody requested, and has the nonce 0.
+//   - The source is the one peer that a node asks while it is far behind.
+//   - A fragment is a run of entries that were fetched from one peer, and that no certificate has
+//     proven yet. It is kept in memory, outside the log.
+//   - A checkpoint is a log index at which the voters sign the hash of their state, the state root.
+//     It is certified once a quorum has signed the same hash. A peer that no longer has the
+//     requested entries offers that state, a snapshot, instead. If no other peer supplies the
+//     entries (Y6), the host fetches and installs the snapshot, and the log then begins anew after
+//     it.
+
 // syncing is the state of catching up (Y1 to Y3, N10).
 type syncing struct {
 	peers     []peerRequest // one element for each of epoch.peers

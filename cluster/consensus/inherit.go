@@ -21,6 +21,10 @@ import (
 // which the genesis names. The node follows that chain backwards through the headers of the
 // entries, called links, and then commits the entries forwards.
 
+// The predecessor is superseded once it is halted permanently. Core.epoch.end is not nil in an
+// inherited epoch. A seeded log is a copy of the inherited history, which an operator has given to
+// a new node.
+
 // heritage is the node's knowledge of the chain that its ledger inherits.
 type heritage struct {
 	ends    []juno.EpochChange // the end of each inherited epoch, indexed by epoch

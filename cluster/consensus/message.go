@@ -8,6 +8,80 @@ import (
 	"juno"
 )
 
+// The protocol has these terms, beside the ones of docs/GLOSSARY.md. propose.go defines the terms
+// for entries and batches, fetch.go for catching up, and core.go, repair.go and inherit.go for
+// failures.
+//
+//   - Of the n voters of an epoch, f = (n-1)/3, rounded down, may be Byzantine. A quorum is q =
+//     (n+f+1)/2 voters, rounded up. A node's peers are the other members.
+//   - A term is an epoch and a round. Each term has one leader, and the leadership rotates. The
+//     leader of round 0 needs no election. In a later round it is a candidate until it has an
+//     election certificate, which is a quorum of new-term messages that each name their sender's
+//     HighQC.
+//   - A chain is the history that a position (juno.Pos) identifies, and it holds every position on
+//     it. The tip is the position of the last entry of a log.
+//   - An append is the leader's message with new entries. If it has none, it is a heartbeat or a
+//     seal (propose.go). Its header (AppendHeader) is the part that the leader signs. An entry
+//     header is something else: an entry with the hash of its payload in place of the payload.
+//   - Nodes vote twice on every position. A node accepts a position when it has stored the leader's
+//     entries up to there. It prepares the position when it has seen a quorum accept it in the
+//     current term. The position is committed when a quorum has prepared it in one term. Some names
+//     and messages say final for committed. One Vote carries its sender's accepted, prepared and
+//     committed positions.
+//   - A certificate is the signed votes of a quorum, which anyone can verify. A prepare certificate
+//     shows that a quorum accepted a position. A commit certificate, also called a proof, shows
+//     that a quorum prepared it. Certificates are ranked by term, then by index.
+//   - A certificate is detached if it carries the entry headers that are needed to check it without
+//     a log. Its Head is then the header of the entry at its position.
+//   - HighQC is the highest-ranked prepare certificate that a node knows. A commit certificate can
+//     stand in for it. If a truncation removes its position, the certificate of the new chain
+//     replaces it (F4).
+//   - The base of a term is the position after which its leader appends. The term's election
+//     certificate proves it. The base of an epoch, and of its round 0, is the last position of the
+//     previous epoch, or index 0 in epoch 0.
+//   - A promise is state that must be on disk before a message is sent, so that the node cannot
+//     contradict the message after a crash.
+//   - A node is muted for the rest of a term once it has given up the chain that it accepted in
+//     that term. It then accepts and prepares nothing (F10).
+//   - Evidence is signed messages which prove that their signer has broken the protocol.
+//   - A tick is 10 ms. Te is the election timeout, Limits.ElectionTicks.
+//   - Four timers make a node ask for the next term. P1 fires if the leader is silent, P2 if
+//     accepted entries are not committed, P3 if a client's request waits too long, and P4 if no
+//     leader is elected. A grace period pauses P1 to P3 while the leader sends a slow batch, which
+//     it announces in a notice (N13).
+//
+// Other protocols have these names for the same things:
+//
+//	Juno                 PBFT                    HotStuff              Raft
+//	term                 view                    view                  term
+//	leader of a term     primary                 leader                leader
+//	Append               PRE-PREPARE             proposal              AppendEntries
+//	vote: accepted       PREPARE                 vote (prepare)        AppendEntries response
+//	vote: prepared       COMMIT                  vote (commit)         -
+//	prepare certificate  prepared certificate    prepareQC             -
+//	commit certificate   committed certificate   commitQC              leader's commit index
+//	HighQC               prepared certificate    prepareQC, highQC     last index and term
+//	TermChange           timeout                 timeout (pacemaker)   election timeout
+//	NewTerm              VIEW-CHANGE             NEW-VIEW              RequestVote response
+//	ElectionCertificate  NEW-VIEW                new-view quorum       majority of votes
+//	base of a term       NEW-VIEW's last entry   highQC of the leader  leader's last entry
+//	checkpoint           stable checkpoint       -                     snapshot
+//	sync request         state transfer          catch-up              AppendEntries retry
+//	epoch                configuration           -                     configuration
+//
+// PBFT and HotStuff decide each position separately. A vote in Juno, like an acknowledgement in
+// Raft, covers the whole chain up to its position. A TermChange is a separate message, as in
+// DiemBFT: f+1 of them make a node ask for the term too, and a quorum of them ends the current
+// term.
+//
+// The code of the messages follows these conventions:
+//
+//   - The message types share a few methods. body returns the bytes that the sender signs, and
+//     appendTo appends the whole encoding. signBy signs the message, if its type has a signature of
+//     its own. statements lists the signatures in it. A statement is one signature, with the signer
+//     that it must come from.
+//   - In the descriptions of encodings, a number in parentheses is the size of a field in bytes.
+
 // MessageKind tells messages apart on the wire. The numbers are part of the format.
 type MessageKind uint8
 

@@ -9,6 +9,25 @@ import (
 	"juno/internal/storage/headers"
 )
 
+// Entries and batches have these terms:
+//
+//   - A term-start is the first entry of a term. A config entry changes the membership, and is the
+//     last entry of its epoch. A term whose base is such an entry can append nothing. Its leader
+//     sends a seal instead: an empty append that asks for votes for the base (N6).
+//   - The mode of a ledger says whether it is halted. A halted ledger accepts no commands. A mode
+//     entry halts or resumes it. A halt can also arrive outside the log, as a signed order. The
+//     administrators number their mode changes, and the code calls that number a nonce.
+//   - A noop is an entry that only advances the ledger's time, so that deadlines take effect.
+//   - A client batch is a batch head and the commands that its signature covers. It is atomic if
+//     its commands must all succeed or all fail, and may then be much longer. A group is one client
+//     batch or one other entry, and is never split between appends.
+//   - A leader's batch is the groups that it proposes in one append. The batch is in flight until
+//     it is committed. Its transit time is how long the slowest supported link needs for it.
+//   - The pool holds the entries that wait to be proposed. The window limits how far a leader's log
+//     may run ahead of the commit index.
+//   - A record is state that is stored in the log beside the entries, such as a certificate or the
+//     HardState. An epoch record holds the config entry and the certificate that ended an epoch.
+
 // propose takes batches from the pool and proposes them, for as long as rule N1 allows it. A batch
 // is proposed if nothing is in flight, or if mayOverlap allows another one. After a commit it may
 // wait a little (see commitDelay). Batches therefore grow with the load.

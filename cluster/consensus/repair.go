@@ -18,6 +18,14 @@ import (
 // Each peer is asked for all gaps in turn, which is called a pass. The passes of the peers are
 // independent, so that no peer can delay another.
 
+// Damage has these terms:
+//
+//   - A gap is a range of entries, or of records of one kind, that damage has made unreadable in
+//     the log on disk. A repair fetches them from the peers (X2), except for checkpoints and
+//     evidence.
+//   - A damaged tail is the end of a log from an unreadable, uncommitted entry on (X4). A lost tail
+//     is worse: the end of the log is gone, and the node does not know what it has promised (X5).
+
 // repairing is the state of a repair. All of it is volatile.
 type repairing struct {
 	port    optional.RepairPort // nil if the log cannot be repaired

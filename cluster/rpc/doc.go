@@ -4,7 +4,8 @@
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages).
 //
-// Read frame.go first for the list of messages, and then server.go.
+// Read frame.go first, for the list of messages and their encoding, and then server.go.
+// docs/GLOSSARY.md defines the terms of a ledger.
 //
 // # Sessions and requests
 //
@@ -40,40 +41,13 @@
 //
 // # Other terms
 //
-//   - An epoch is the period during which one membership of the cluster is in force. The genesis
-//     names the first membership, and each epoch change proves the next one. A term is the period
-//     of one leader within an epoch.
-//   - The administrators are keys that the membership names. They sign changes of the membership
-//     and of the mode. The mode says whether the ledger is halted, and so accepts no commands.
-//   - A position is a log index with the chain hash at that index. A head (juno.Head) is a position
-//     with the time of its entry.
-//   - A certificate is the signed votes of a quorum of nodes for a position of the log. It is
-//     detached if it can be checked without the log. See package consensus.
-//   - A batch is a batch head and the commands that its one signature covers. An atomic batch
-//     succeeds or fails as a whole, and may be much longer.
+//   - A head (juno.Head) is a position with the time of its entry.
+//   - A certificate is detached if it can be checked without the log. See package consensus.
 //   - A juno.Ask identifies one command by its key, its request id and a hash of its text. It is
 //     unrelated to the request Ask of this package, which asks for earlier results.
 //   - A reading (juno.Reading) is a node's signature over a read request, the position at which it
 //     read, and the hash of the result.
-//   - A receipt (juno.Receipt) proves to anyone that one entry is committed. An export is a file
-//     with a range of the log and its certificates. A snapshot is a stored copy of the state at an
-//     index.
 //   - A fact (juno.Fact) is one named value in a node's status report.
-//   - A scope is the set of accounts that a client with limited access may read.
-//
-// # Frames
-//
-// A request is version (1), kind (1), session (8), number (uvarint), timeout in milliseconds
-// (uvarint, 0: the server's default), body. A response is version (1), kind (1), session (8),
-// number (uvarint), body. The figures are sizes in bytes. Integers are big-endian or minimal
-// LEB128, and texts and byte strings are prefixed with their length. The comment of each message
-// type describes its body. Parsers accept only the forms that the encoders emit, and refuse a field
-// that exceeds its limit.
-//
-// An existing message is not changed, but new kinds may be added. A node answers a kind of request
-// that it does not know with CodeMalformed.
-//
-// A request that is longer than FrameBytesMax travels in several frames; see Part.
 //
 // # Streams
 //

@@ -9,6 +9,18 @@ import (
 	"juno"
 )
 
+// A request is version (1), kind (1), session (8), number (uvarint), timeout in milliseconds
+// (uvarint, 0: the server's default), body. A response is version (1), kind (1), session (8),
+// number (uvarint), body. The figures are sizes in bytes. Integers are big-endian or minimal
+// LEB128, and texts and byte strings are prefixed with their length. The comment of each message
+// type describes its body. Parsers accept only the forms that the encoders emit, and refuse a field
+// that exceeds its limit.
+//
+// An existing message is not changed, but new kinds may be added. A node answers a kind of request
+// that it does not know with CodeMalformed.
+//
+// A request that is longer than FrameBytesMax travels in several frames; see Part.
+
 // RequestKind is the kind of a request.
 type RequestKind uint8
 

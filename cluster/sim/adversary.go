@@ -10,6 +10,18 @@ import (
 	"juno/cluster/consensus"
 )
 
+// Up to f nodes belong to one adversary. It immediately sees every message that a correct node
+// sends, and never signs with the key of a correct node of this ledger. Each of its nodes has a
+// style, such as silent, selective or twins; styles.go lists them.
+//
+// The adversary also makes moves (moves.go). It leads a term with several elections at a time,
+// votes for every fork, and sends stale certificates or lower ones than it has. It makes up
+// commits, states, evidence and leave messages, answers sync requests with the wrong chain,
+// continues after the end of an epoch, replays messages, and sends noise. Cores with a broken rule
+// exist only in the build of internal/test/mutate. In other builds those nodes run correct cores.
+// The adversary of a successor also has everything that the predecessor certified, and the keys of
+// all its nodes.
+
 // adversary controls all nodes that are not correct. It sees every message that a correct node
 // sends, at the moment when it is sent, and every entry that was ever made. It signs only with the
 // keys of its own nodes and its own client, and with the keys of a predecessor (heir.go). It can

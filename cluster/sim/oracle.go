@@ -10,6 +10,24 @@ import (
 	"juno/cluster/consensus"
 )
 
+// The oracle checks the invariants I1 to I21 of docs/SPECIFICATION.md §4.1. It checks most of them
+// after each step of a correct node, against the messages that the node signs and the entries that
+// it commits and executes. Others are checked when a client accepts a result, at a recovery, or at
+// the end of the run. The simulator also checks these:
+//
+//	alarm no correct node raises an alarm that the injected faults do not explain
+//	D1    a disaster recovery succeeds with the sources that have survived
+//	disk  the real log detects a flipped bit, and loses its end only by an injected fault
+//	E2    a node enters a term only if a quorum can have asked for it
+//	H1    a node whose whole log is committed has obeyed the newest mode change in it
+//	H2    a node whose state a certified checkpoint contradicts is quarantined
+//	H4    false state hashes quarantine no correct node
+//	live  after healing, every correct node commits more, and every earlier command is answered
+//	panic no correct core panics
+//
+// The check live exempts a node that computes wrong states. It also exempts a run in which damage
+// has left a node without an entry that it can neither fetch nor forget; see World.beyondRepair.
+
 // Violation is an invariant that a run broke.
 type Violation struct {
 	At   Micros

@@ -7,6 +7,26 @@ import (
 	"juno"
 )
 
+// A run has two phases. In the first, there are faults, of which each plan has a selection.
+// Messages are lost, delayed, duplicated and reordered. Nodes freeze, or crash and lose their
+// unsynced writes. Clocks jump by up to an hour, the network is partitioned, the membership
+// changes, and administrators halt and resume the ledger. An adversarial scheduler strikes at the
+// worst moments: when a node has just entered a term, begun to lead, accepted, formed a certificate
+// or committed. In the second phase those faults have ended, and the cluster must make progress.
+// The adversary remains, and a node with a wrong state stays wrong. A copied disk is first used in
+// this phase (copies.go).
+//
+// In about a fifth of the runs, the logs of all correct nodes are damaged too, whether the nodes
+// are running or stopped. The code calls such damage rot. Bits flip, sectors are zeroed or
+// misdirected, and files are truncated. One intact copy is left of each entry that the cluster may
+// need. The nodes scrub their logs, the adversary lies in repairs, and in the end every log must
+// verify.
+//
+// In every seventh run the quorum is lost before healing; see Disaster. Package recovery then
+// recovers the ledger from the survivors and from backups, and the run continues with the same
+// clients in a second World, the successor. The old nodes return, and run until the permanent halt
+// has spread among them.
+
 // Result is the result of a run.
 type Result struct {
 	Plan      Plan

@@ -2,6 +2,22 @@ package wire
 
 import "fmt"
 
+// Each kind of caller has separate limits, so that none can use up the connections that the others
+// need. The limits on newcomers are shared, because the kind is known only from the hello.
+// [Endpoint.Inbound] reports the current counts and the refusals.
+//
+//	who                    | limit
+//	-----------------------|-----------------------------------------------------------------
+//	a connection           | five seconds until a valid hello; one second after a refused one
+//	an address             | 64 newcomers; then the oldest is closed
+//	all addresses          | 256 newcomers; then the oldest of the busiest address is closed
+//	a client's key         | ConnsPerClientMax, RequestBytesMax a frame, RequestRateMax a second
+//	all clients            | ClientConnsMax
+//	all administrators     | AdminConnsMax, in addition to the connections of clients
+//	peers                  | two connections each, not counted once the hello is accepted
+//
+// The limits are lower if the process may open only few files; see budgetOf.
+
 // These constants limit inbound connections. The actual limits are lower if the process may open
 // only few files; see budgetOf.
 const (

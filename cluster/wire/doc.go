@@ -7,7 +7,8 @@
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages).
 //
-// Read endpoint.go first. listener.go is the inbound side, and link.go the outbound side.
+// Read endpoint.go first. listener.go is the inbound side, and link.go the outbound side. budget.go
+// lists the limits on connections, and docs/GLOSSARY.md defines the terms of a cluster.
 //
 // # Terms
 //
@@ -45,24 +46,6 @@
 // A client whose key is held by an external signer performs the handshake with a guest key, which
 // is derived from its public key, and signs its hello for this node instead. Its connection counts
 // as a newcomer until then, and may send only one hello.
-//
-// # Budgets
-//
-// Each kind of caller has separate limits, so that none can use up the connections that the others
-// need. The limits on newcomers are shared, because the kind is known only from the hello.
-// [Endpoint.Inbound] reports the current counts and the refusals.
-//
-//	who                    | limit
-//	-----------------------|-----------------------------------------------------------------
-//	a connection           | five seconds until a valid hello; one second after a refused one
-//	an address             | 64 newcomers; then the oldest is closed
-//	all addresses          | 256 newcomers; then the oldest of the busiest address is closed
-//	a client's key         | ConnsPerClientMax, RequestBytesMax a frame, RequestRateMax a second
-//	all clients            | ClientConnsMax
-//	all administrators     | AdminConnsMax, in addition to the connections of clients
-//	peers                  | two connections each, not counted once the hello is accepted
-//
-// The limits are lower if the process may open only few files; see budgetOf.
 //
 // # Format
 //

@@ -7,49 +7,28 @@
 // action's error becomes the exit code. An error of the type cli.ExitCode means that the action has
 // printed its own message.
 //
-// The comments use these terms, most of which docs/GLOSSARY.md explains in full:
+// docs/GLOSSARY.md defines the terms of the comments. The source adds these:
 //
-//   - A ledger's directory has its genesis, keys, log and state. A clients' directory has no log or
-//     state, and serves to reach a cluster. The flag --connect names one. In the code, that flag
-//     is often called far, and the connection k.
+//   - The flag --connect names a clients' directory. In the code, that flag is often called far,
+//     and the connection k.
 //   - A reader is a ledger that is opened without the directory's lock, for queries only. It sees
 //     newer entries only after a Refresh. Ledger.Internal gives access to the methods that
 //     applications must not call.
-//   - A cluster's voters commit entries by a quorum, and its observers only replicate them. At most
-//     f voters may be Byzantine. The membership lists the nodes and the administrators, and each
-//     change of it begins an epoch. juno-comet is another program, which runs a node with CometBFT.
-//   - A client signs commands, and an operator is a client that may also issue money and manage
-//     keys. Administrators approve changes to the cluster, and a threshold of them must sign each.
-//     In a ledger without administrators, the voters approve an upgrade or a resume.
-//   - The rules version decides which commands a ledger executes and how. Constants such as
-//     juno.RulesHold name the version that introduced a feature.
-//   - The head is the last committed entry. An entry is certified once a quorum has signed for it.
-//   - A snapshot is a signed copy of the state at one entry. A log may drop the entries before one.
-//   - An export is one file with a snapshot and the entries after it, or with all entries. An
-//     archive is a copy of the log in a folder or a bucket, and a round is one pass that extends
-//     it.
+//   - juno-comet is another program, which runs a node with CometBFT.
+//   - Constants such as juno.RulesHold name the rules version that introduced a feature. In a
+//     ledger without administrators, the voters approve an upgrade or a resume.
+//   - An entry is certified once a quorum has signed for it.
 //   - "The setting archive" is the line named archive in a directory's juno.conf. A
 //     coverage.Tracker records whether that archive still has the entries that the log has dropped.
-//   - A single-node ledger has one directory that accepts writes, the primary. A copy, such as a
-//     backup or a standby, takes over when it begins to write. A takeover.Guard compares a
-//     directory with its archive, and fences a primary that the archive shows to be replaced: it
-//     keeps it from writing.
-//   - juno promote makes a copy the primary, and stores a signed promotion record in the archive.
-//     That begins a timeline, which is a new branch of the history. The old primary's entries that
-//     the new one lacks are abandoned. juno resume also lets a copy take over, but leaves the
-//     record of that to the next round. A fork is two different histories of one ledger.
-//   - A sandbox is a writable copy for tests, with a ledger hash and keys of its own.
-//   - A book is one tenant's ledger, and a root is the directory that has all books of a gateway.
-//   - A gateway serves ledgers over HTTP and the PostgreSQL protocol. Its callers authenticate with
-//     tokens, which are optional for one ledger on a loopback address. It serves a book only while
+//   - A copy, such as a backup or a standby, takes over when it becomes the primary. A
+//     takeover.Guard compares a directory with its archive, and fences a primary that the archive
+//     shows to be replaced.
+//   - Tokens are optional for one ledger on a loopback address. A gateway serves a book only while
 //     that has a token file; a book without one is closed.
 //   - A party is a directory with keys that sign administrative changes. A change that needs more
 //     signatures is passed between parties in a file, with --sign-only and --with.
 //   - A mode change halts or resumes a ledger, holds its deadlines, upgrades its rules, or switches
-//     client protection. While deadlines are held, no pending entry ends at its deadline.
-//     The Nonce of a mode change is its sequence number, which prevents replays.
-//   - A deal is a command that several clients sign, and that can wait for their signatures while
-//     its sender sends other commands.
+//     client protection. Its Nonce is its sequence number, which prevents replays.
 //   - A recovery continues a ledger, the predecessor, as a successor with new nodes and a new hash.
 //   - The sources of a recovery are the copies of the predecessor's history, and its head is the
 //     entry after which the successor continues. A directory of a predecessor's node is retired
@@ -57,15 +36,7 @@
 //   - A verification is pinned to a ledger by --ledger. A known entry is an index and a hash, from
 //     --known, that the verified history must contain. A check is undecided if the input lacks the
 //     data for it.
-//   - A pending entry reserves money until it is captured or voided. It may have a deadline, at
-//     which it expires or is paid. It is overdue if that deadline has passed and the ledger has not
-//     ended it yet.
-//   - A key request is the public file, FILE.pub, with which the owner of a key asks to enrol it.
-//   - A receipt proves one entry or the result of one query. An audit package is a folder with the
-//     books of a period and their receipts.
-//   - A dataset is the history as Parquet files. A witness is a third party that cosigns a ledger's
-//     head only if it extends the last head that the witness has cosigned.
-//   - A scrub is a pass in which a node rereads its files, to find and repair damage.
+//   - A pending entry is overdue if its deadline has passed and the ledger has not ended it yet.
 //   - Hopper is the language of contracts. A contract consists of modules, and a form is one
 //     expression in parentheses. A bundled contract is one that is built into this program.
 package main

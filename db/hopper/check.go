@@ -7,6 +7,14 @@ import (
 	"juno"
 )
 
+// A comment such as "let types (let …)" means that the method checks the types of that form and
+// compiles it. It returns a closure of the type code, which takes the frame that holds the current
+// variables, and the type of the closure's result. Its parameter want is the expected type, or nil.
+// It usually begins with a call such as c.arity(f, 2, -1), which checks the least and the greatest
+// number of arguments; -1 means no limit. The checker and the machine report an error by panicking
+// in a method named fail, so code after such a call does not run; the interpreter recovers the
+// panic.
+
 // checker checks the types of forms and compiles them to code. It reports an error by calling fail,
 // which panics with an *Error; the caller of the checker recovers it.
 type checker struct {

@@ -3,6 +3,8 @@
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages).
 //
+// Read exec.go first, then check.go. docs/GLOSSARY.md defines the terms of a ledger.
+//
 // # Concepts
 //
 // A command is a text that consists of forms, which are s-expressions. The forms run in order
@@ -46,16 +48,7 @@
 //
 // [Read] parses a text into forms. The checker (check*.go, declare.go) checks their types and
 // compiles them to closures, which the machine (machine.go) runs. A module is checked and compiled
-// when it is deployed, and again when an interpreter loads it and has not cached it. Read exec.go
-// first, then check.go.
-//
-// A comment such as "let types (let …)" means that the method checks the types of that form and
-// compiles it. It returns a closure of the type code, which takes the frame that holds the current
-// variables, and the type of the closure's result. Its parameter want is the expected type, or nil.
-// It usually begins with a call such as c.arity(f, 2, -1), which checks the least and the greatest
-// number of arguments; -1 means no limit. The checker and the machine report an error by panicking
-// in a method named fail, so code after such a call does not run; the interpreter recovers the
-// panic.
+// when it is deployed, and again when an interpreter loads it and has not cached it.
 //
 // # Cost
 //

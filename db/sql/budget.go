@@ -6,6 +6,16 @@ import (
 	"juno/internal/sys/budget"
 )
 
+// The memory that a statement keeps, in SQLite and in Go, counts against three limits: the
+// statement's, the process's and, if the context names a client, that client's (package budget). It
+// counts while the statement is planned (meter.go) and while it runs (budget.go). The statements of
+// one client are scheduled on that client's share of the cores (lane.go).
+//
+// An operator that has a quarter of the statement's memory spills to temporary files on the [Disk]
+// of the engine, within quotas (temporary.go). It spills earlier while the operators of all the
+// engine's statements together have more than half of that memory. Without a Disk, or if it has no
+// free space, the rows take the rest of the memory, and a statement that needs more is refused.
+
 // allowance tracks the time, memory and disk that one statement uses. It is embedded in run, which
 // has the methods. The executor, scans, SQLite's memory (package heap), and the functions and
 // aggregates in Go draw on it. A function is counted in three ways:

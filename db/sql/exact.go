@@ -7,6 +7,22 @@ import (
 	"juno"
 )
 
+// An amount is a decimal or a fraction ("12.5", "1%3"). In the default dialect:
+//
+//   - + - * / and % are exact functions in Go. Integers stay integers (7/2 is 3, as in SQL), and
+//     an overflow is an error.
+//   - Decimal literals are exact: 0.1 + 0.2 is 0.3.
+//   - sum, total, avg, median and percentile are exact, as window functions too. min, max,
+//     ORDER BY, comparisons, CASE, COALESCE and UNION compare and mix amounts as amounts.
+//   - Expressions that would read an amount as a floating-point number are refused, with the
+//     function to write instead: CAST AS REAL, sqrt, printf('%f'), an amount as a condition, and
+//     others.
+//   - Floating point comes from a Float argument, a cast, or a function such as approx, sqrt,
+//     julianday or json_extract. An amount becomes floating point only through approx(x). exact(x)
+//     converts back.
+//   - Finally, a floating-point number in a column of the answer that cannot hold one ends the
+//     statement with an error.
+
 // decimalDigitsMax is how many digits of a decimal always fit an int64.
 const decimalDigitsMax = 18
 

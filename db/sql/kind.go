@@ -2,6 +2,9 @@ package sql
 
 import "juno"
 
+// The kind of every column is known before the first row, from its type. It is Null, "any", for
+// a value out of JSON, for a mixture, and for NULL by itself.
+
 // class is how the values of a column are stored and compared.
 type class uint8
 

@@ -12,6 +12,23 @@ import (
 // t. The first entry with a later time settles t; if there is none yet, Options.Settle waits until
 // t is settled or says that it cannot.
 
+// Every table of the ledger has a hidden column as_of, the log index at which it is read. "FROM
+// accounts AS OF 1200" and "FROM accounts AS OF TIMESTAMP '2026-03-31 23:59:59'" set it. Without AS
+// OF a table is read at the statement's head, which is usually the newest entry that existed when
+// the statement began. An index may be any integer expression, also over tables further left in the
+// FROM clause, so moments can be joined. A moment that does not exist yet, or whose history is not
+// held, is an error, never an empty answer.
+//
+// A time names the last entry that was committed at or before it, and its answer stays the same for
+// ever. An entry gets its time before it is final, so the present moment can still get entries: the
+// engine waits for them, or says that it cannot (moment.go). The exception is a pinned statement
+// that reads its clock: there, every time from the head's up to the clock's names the head. The
+// clocks of a statement, such as now() and CURRENT_DATE, stand still while it runs.
+//
+// A result has times in UTC, as 2026-03-31T23:59:59.000Z, and accounting dates as the text
+// 2026-03-31. The reports by date are functions whose column as_of follows their arguments
+// (tables_books.go). Package db/internal/books computes them from a view (report*.go).
+
 // aheadMax is how far a time may be ahead of this machine's clock and still be waited for. It
 // allows for a time that comes from another machine's clock.
 const aheadMax juno.Millis = 1000

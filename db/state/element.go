@@ -9,6 +9,45 @@ import (
 	"juno/internal/command/journal"
 )
 
+// The state has these elements:
+//
+//	key                          value
+//	a | account                  Account: owner, floor, public, when made
+//	b | account | 0 | currency   Balance: amount, number of changes
+//	c | currency                 Currency: scale, issuer, when made
+//	e                            juno.EpochConfig: the membership in force
+//	g                            Ledger: cluster, open or not, when made
+//	h | name                     a named guard
+//	j | name                     a module
+//	k | key id                   juno.KeyRecord
+//	l                            the day through which the books are closed
+//	l | a                        how many days ahead an entry may be dated
+//	l | b | client               the most commands of an atomic batch
+//	l | d                        the latest date that an entry named
+//	l | e | date | balance       an assertion of a balance (account | 0 | currency)
+//	l | f | date | balance       the sums of its postings that were dated in the future
+//	l | n | balance | 0 | date   its net change on a day; without a date, what is in no such sum
+//	l | p | pair | 0 | date      a price
+//	l | q | client               a storage quota: limit, bytes used
+//	l | s | client               the account prefixes that a client is limited to
+//	l | t | account              the day since which it has daily sums
+//	l | u                        when the ledger left rules version 3
+//	m                            Mode: halted or not
+//	n | reference | 0 | client   what a client used a reference for
+//	n | 0xff | id                the entry and the statement that have an id
+//	o | e | ref | 0 | client     a pending entry, also after its end
+//	o | q | time | statement     the pending entry that has a deadline
+//	o | s | account | 0 | code   the sums of an account's pending debits and credits
+//	o | t | ref | 0 | client     the tags that an entry was given later
+//	p                            Progress: index, time, trace, place in a client batch; session
+//	r | module | 0 | table | …   a row of a module's table
+//	s | class | name             who has a right to a name
+//	w | client                   Window: the request ids of a client; session
+//	x | name                     a parameter of the ledger, such as its rules version
+//
+// The Append function of each value documents its bytes. Session elements change with every entry
+// or command, and have no history. Elements are inserted or replaced, but never deleted.
+
 // Kind is the first byte of an element's key, and determines the type of its value, for some kinds
 // together with the rest of the key.
 type Kind byte
@@ -235,7 +274,7 @@ func ParseKey(key []byte) (k ElementKey, err error) {
 }
 
 // validBooksKey reports whether a key of the kind kindBooks is well formed. Its first two bytes say
-// what it holds; the package comment lists them.
+// what it holds; the top of this file lists them.
 func validBooksKey(key []byte) bool {
 	var err error
 	switch prefix := string(key[:min(len(key), len(journal.QuotaPrefix))]); prefix {

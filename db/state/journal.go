@@ -10,6 +10,32 @@ import (
 	"juno/internal/command/journal"
 )
 
+// The books have these terms, beside the ones of docs/GLOSSARY.md:
+//
+//   - A journal command has one statement, such as Post or Reverse, or is a group of statements
+//     that apply atomically. A journal entry is the balanced postings of one statement. An entry
+//     without further qualification is an entry of the log, except where the text is about
+//     postings.
+//   - A command that repeats an applied one under the same reference is a replay: it gets the first
+//     result, and moves no money. An idempotency key names a whole group.
+//   - A label is a free text on one transfer, such as the last argument of #transfer, which tables
+//     show in place of a missing reference.
+//   - The accounting date of a journal entry is by default the day of its commit. A scheduled
+//     payment that is captured late may get an earlier one (pending_due.go). An assertion states
+//     the balance of an account at the end of a day.
+//   - A Do wraps a built-in command or a program as a statement of a group.
+//   - A pending entry is a hold or a scheduled payment. At its deadline, a hold expires and a
+//     scheduled payment is captured, or expires if that payment is refused. Administrators can also
+//     "hold" all deadlines, which suspends them (deadline_hold.go).
+//   - The terms of an account are its kind, status, currencies, limits and tags.
+//   - A side is the debits, or the credits, of one account in one currency. The lines of a journal
+//     entry are its postings as they were written, which may repeat a side.
+//   - The pending sums of an account are its totals in open pending entries (pending_held.go). Its
+//     daily sums are its net changes by accounting date (daily.go). In the code, the pending sums
+//     are called held.
+//   - The stored name of a statement is its reference. A statement without one may get a name from
+//     its payment id, or from the pending entry that it captures.
+
 // journalOpsMax bounds the operations that the result of one command records (see record). It is as
 // many as the effects of a result can hold.
 const journalOpsMax = 10_000

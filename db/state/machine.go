@@ -14,6 +14,53 @@ import (
 	"juno/internal/sys/sha"
 )
 
+// Execution has these terms, beside the ones of docs/GLOSSARY.md:
+//
+//   - A [Refusal] is the result of a command that does not apply. During execution it is passed up
+//     as an error. An error that Apply itself returns stops the ledger.
+//   - The value of a command is the text that its result returns, such as an observed balance or a
+//     warning. A notice is a further message of an applied command (program_unclaimed.go).
+//   - The signers of a command are its sender and its cosigners. A deal has a reference and a
+//     deadline, and is cosigned before its sender submits it (cosigners.go).
+//   - A program is a command in Hopper, the language of contracts, or in Hoplite, the language of
+//     Juno's prototype. A module is a deployed contract, and a vault is an account for its money.
+//   - The results of a limited client's commands may show that an account outside its scope exists
+//     and takes a payment, but must not reveal its balance or its terms (scope.go).
+//   - A claim records who has the right to a name (claims.go). The skeleton of a name is what it
+//     shares with all names that look like it. A reserved name belongs to the system: to one of its
+//     own accounts ("sys:…"), to a vault ("v:…"), or to the account that a key owns by itself.
+//   - The commands of a client's batch share a budget of gas (budget.go).
+//   - A trial executes one command without keeping its effects, and a [Rehearsal] does so for the
+//     commands of a SQL transaction. The reader is whoever asked for one, and may be limited too.
+//   - A client's window records the request ids that it has used. A batch is a sequence of commands
+//     under one signature, after an entry that is called its head.
+//   - A command restates an account if it creates or configures one that already is as the command
+//     wants it (atomic_retry.go).
+//   - A state key names a part of the state on which a SQL transaction can depend, such as one
+//     balance (key_state.go). It is not the key of an element.
+//   - An item is an element as programs see it: an account, a balance, a row and so on.
+//   - Administrators are not clients: they sign changes of the membership and of the [Mode], such
+//     as a halt, a resume or an upgrade. An order that changes the mode has a nonce, which must
+//     increase.
+//   - A recovery is an entry that continues the ledger under a new identity with new nodes, for
+//     example after the loss of a quorum. A sandbox is a recovery that also replaces all keys, to
+//     make a copy for tests (recovery.go).
+//
+// These names recur in the code:
+//
+//   - A run is the execution of one entry, and a journalRun the execution of a journal command
+//     within it. run.unified reports whether the ledger has juno.RulesAtomic or later rules.
+//   - A slot is the working copy of one balance (ledger.go). The class of an account is the part of
+//     it that a payment checks (decoded.go).
+//   - A run that is staged reads its own writes (staged.go). staged.put takes a key, the value that
+//     was read, and the new value.
+//   - progress.follows(v) reports whether the ledger has at least the rules version v, which must
+//     be juno.RulesJournal or later. progress.Journal() does so for juno.RulesJournal.
+//   - m.key[:0] and m.value[:0] are the machine's buffers for building one key and one value.
+//   - run.currency(code, amount, false) checks that an amount fits its currency. With true, the
+//     command also issues or redeems that currency.
+//   - A view may have decoded a command ahead, before its execution (decoded.go).
+
 // signersMax is the largest number of decoded keys that a machine caches. At that number it empties
 // the cache.
 const signersMax = 4096

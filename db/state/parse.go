@@ -6,6 +6,22 @@ import (
 	"juno"
 )
 
+// These are the built-in commands:
+//
+//	CreateAccount NAME                            rest of the line, or in double quotes
+//	CreateCurrency CODE 0…18 | any                operators
+//	AdjustAccount NAME AMOUNT                     operators; issues or redeems money
+//	ObserveAccount NAME, ObserveAccounts          answer lines: account TAB currency TAB balance
+//	EnableContracts                               operators; raises rules version 0 to 1
+//	transfer(A->B->C, AMOUNT)                     every hop moves the whole amount
+//	DATA##CODEtransfer(…)                         the same, with a memo
+//	(#transfer "A" "B" (% n d) "LABEL")           one hop, with a label
+//
+// AMOUNT is n%d in the default currency, or a number and a currency: 12.50 USD, 1%3 GOLD. A memo
+// may also precede #transfer and, since juno.RulesJournal, AdjustAccount. Other valid texts in
+// Hoplite and Hopper are programs. Package internal/command/journal has the syntax of the commands
+// that juno.RulesJournal adds.
+
 // RouteAccountsMax is the largest number of accounts in a route, which bounds what one command can
 // write. The prototype has no such limit. A program may make 10,000 movements, but pays gas for
 // them.

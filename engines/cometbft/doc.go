@@ -5,6 +5,8 @@
 //
 // Read application.go first, which is the ledger as CometBFT's application (ABCI). Then read
 // start.go, which assembles a node, and notary.go, which makes Juno's certificates.
+// docs/GLOSSARY.md defines the terms of a ledger, and node.go the further terms of the source and
+// of CometBFT.
 //
 // # Concepts
 //
@@ -47,36 +49,6 @@
 // briefly while more commands arrive. A *heartbeat* on Juno's transport reports a node's position,
 // and the port on which its CometBFT listens. An observer that lags fetches many blocks at once
 // (follow.go).
-//
-// The *prefix* is a state.Prefix: the keys, membership and request numbers at the end of the log,
-// against which new entries are validated before they are written. The *tip* is the index and chain
-// hash of the log's last entry.
-//
-// A cluster.Proposal is a transaction that a client has given to this node, with the means to
-// answer that client. It is unrelated to CometBFT's proposal of a block. A client numbers its
-// commands with *request numbers*, each of which is executed at most once. An *observer* is a
-// member that does not vote. A *frame* is a message on Juno's own transport.
-//
-// Two files in the home record progress. The *voting record* has the last vote that the node signed
-// for CometBFT, so that it never signs a conflicting one. The *file of heights* has a height up to
-// which CometBFT has committed the blocks (heights.go).
-//
-// A *pending entry* reserves money until a deadline. The *end of an epoch* is its last entry, which
-// changes the membership, together with the certificate of that entry. Of n voters, (n-1)/3 may be
-// *faulty* in any way, so more voters than that include a correct one.
-//
-// # Terms of CometBFT
-//
-//   - The height of a block is its number. Validators decide a block in one or more rounds, each
-//     with a proposer, which they choose by their proposer priorities.
-//   - The commit of a block is the validators' signed votes for it. The next block carries them.
-//   - The mempool has the transactions that wait for a block.
-//   - A peer is another node's CometBFT. Its peer ID is derived from a key in its home, which is
-//     not the node's key in the membership. Peers connect on the port for validators.
-//   - The switch holds the connections to the peers. A reactor handles the messages of one part of
-//     the protocol, which travel on numbered channels.
-//   - A node that is behind catches up by block sync, which fetches and executes the blocks, or by
-//     state sync, which fetches a snapshot in chunks.
 //
 // # Guarantees
 //

@@ -23,6 +23,32 @@ import (
 	"juno/internal/health"
 )
 
+// The *prefix* is a state.Prefix: the keys, membership and request numbers at the end of the log,
+// against which new entries are validated before they are written. The *tip* is the index and chain
+// hash of the log's last entry.
+//
+// A cluster.Proposal is a transaction that a client has given to this node, with the means to
+// answer that client. It is unrelated to CometBFT's proposal of a block. A *frame* is a message on
+// Juno's own transport. The *end of an epoch* is its last entry, which changes the membership,
+// together with the certificate of that entry.
+//
+// Two files in the home record progress. The *voting record* has the last vote that the node signed
+// for CometBFT, so that it never signs a conflicting one. The *file of heights* has a height up to
+// which CometBFT has committed the blocks (heights.go).
+//
+// CometBFT has these terms:
+//
+//   - The height of a block is its number. Validators decide a block in one or more rounds, each
+//     with a proposer, which they choose by their proposer priorities.
+//   - The commit of a block is the validators' signed votes for it. The next block carries them.
+//   - The mempool has the transactions that wait for a block.
+//   - A peer is another node's CometBFT. Its peer ID is derived from a key in its home, which is
+//     not the node's key in the membership. Peers connect on the port for validators.
+//   - The switch holds the connections to the peers. A reactor handles the messages of one part of
+//     the protocol, which travel on numbered channels.
+//   - A node that is behind catches up by block sync, which fetches and executes the blocks, or by
+//     state sync, which fetches a snapshot in chunks.
+
 // Node is a node that runs CometBFT. Its methods are safe for concurrent use. They behave as
 // package cluster documents them for its Node, unless their comments say otherwise.
 type Node struct {

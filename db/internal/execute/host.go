@@ -1,6 +1,7 @@
 // Package execute plans and runs the queries that package resolve has turned into typed trees. Read
 // host.go first for the interface to the database, then query.go, which compiles a SELECT.
 // docs/DECISIONS.md gives the reasons for the design.
+// docs/GLOSSARY.md defines the terms of a ledger, and join_order.go the terms of the planner.
 //
 // [Prepare] rewrites the tree of a statement once. [Plan.Start] compiles the tree for one
 // execution, into closures that push one row at a time from the scans to the [Result]. Apart from
@@ -54,38 +55,6 @@
 // a dialect, either PostgreSQL's or the dialect juno, which is closer to SQLite's. Env.Profile
 // lists the differences. A dynamically typed expression (types.Dynamic) may give a number for one
 // row and a text for the next, as in SQLite.
-//
-// # Planning
-//
-// The planner uses these terms:
-//   - A side is one input of a join: a table, a subquery, a function, or a nested join that cannot
-//     be reordered (join_order.go). The outer row is the current row of the earlier sides and of
-//     the enclosing queries.
-//   - A side's own condition reads only that side. A given expression does not read the side and is
-//     not volatile, so it can be computed before the side is read.
-//   - A bound is a condition that the table can use to narrow a scan, and a lookup is a scan with
-//     bounds from the outer row. A key is an equality by which a side can be hashed (bounds.go). An
-//     extra bound narrows a scan without a part in the plan (bounds_extra.go).
-//   - The strength of a condition ranks how selective it is. There are no statistics.
-//   - A parameter of a table is a column, such as as_of, for which an equality does not filter rows
-//     but chooses which rows the table has.
-//   - The facts of an expression are the columns that it reads, and traits such as being volatile
-//     (facts.go). Effects are changes outside the statement (effects.go).
-//   - A volatile expression, such as random(), can give another value each time it is computed. A
-//     pure expression is a function of the columns that it reads. It is fixed if it also reads
-//     none. A query is correlated if it reads the outer row, and a step is repeated if it runs for
-//     each outer row.
-//   - A side is split, or read in parts, if each operand of an OR or each value of a list gets a
-//     scan of its own (access.go).
-//   - The working row of a recursive query is the row that its recursive terms currently read.
-//   - A pushed condition is a copy of a condition that is applied earlier than it is written, for
-//     example inside a subquery (pushdown.go).
-//   - A page ([Page]) lets a scan follow an index in the order of a sort key, and end once a query
-//     with a limit has enough rows.
-//   - Column blocks store the log by column. A fragment is a part of a query that package vector
-//     computes from them (vectorized.go), and a block filter is a fragment that selects the rows of
-//     a block (scan.go). An operator hands over to package vector once it has read its quota of
-//     rows.
 package execute
 
 import (

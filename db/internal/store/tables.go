@@ -17,6 +17,13 @@ import (
 	"juno/vfs"
 )
 
+// Badger is a log-structured merge tree. It collects writes in a memtable, which has a log file of
+// its own, and flushes a full memtable to a table, an immutable sorted file in level 0. A
+// compaction merges tables into new ones, usually in a lower level. The manifest lists the current
+// tables. A table consists of blocks with checksums, and of an index that has the first key of each
+// block and a Bloom filter. A run is a sorted list of tables whose keys do not overlap. The word
+// block is also used for 256 consecutive entries of the log ([BlockOf]).
+
 // tableSet has every table that badger may show to a read. A set is never modified.
 type tableSet struct {
 	// all has the tables in the order of their numbers.

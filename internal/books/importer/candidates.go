@@ -9,6 +9,13 @@ import (
 	"juno/internal/command/journal"
 )
 
+// A candidate is an entry of the ledger that has one of the references which a row could have. It
+// is free until a row claims it. Its digest is the ledger's hash of its content, including the
+// reference. An entry is standing if it is not reversed. An imported entry that a person has
+// reversed is cancelled: its row still counts as known (reversed.go), unless Options.Repost is set,
+// a decision posts the row again, or the row is renewed (renewed.go). None of these three applies
+// to a wallet's payment (Plan.Wallets).
+
 // use is a client's use of a reference. References are unique for each client, so several clients
 // can have used the same one.
 type use struct {

@@ -17,6 +17,46 @@ import (
 // becomes a link. The evidence is a transfer's accounts, the overlap of two downloads, or the
 // balances.
 
+// A pair of a row and an entry is linked by balances if the file's balances confirm it.
+//
+// Other open items, such as an uncleared cheque, keep the two balances apart. The likelier a pair
+// is, the more of them the comparison ignores:
+//
+//   - An entry up to 62 days before its row: none.
+//   - A near entry, or a near sum of successive entries or rows: those that an earlier statement
+//     left open.
+//   - The same with an amount that has cents, or a transfer within 21 days: also cheques, mistyped
+//     entries, and all that are not overdue.
+//   - One of at least three successive entries that each have a near row: all.
+//
+// If you set --match-days, balances confirm no single entry beyond it.
+//
+// Every such link is reported, also under --strict and if a plan has proposed it. The import names
+// ten of the links that may be wrong, and counts the others. The links that --strict would refuse
+// come first, and then the links with the fewest common words.
+//
+// The option --strict refuses such a link if something speaks against it:
+//
+//   - The row's rule names an account that the entry does not post to. Example: The rule says
+//     expenses:rent, and the entry pays a plumber.
+//   - Only the entry is a cheque, and the row is no deposit. Example: "Cheque 501" and "Direct
+//     debit".
+//   - The texts conflict: they begin with the same word, share no second one, and each has its own
+//     name or its own number. Example: "Dues Berg" and "Dues Dorn"; but not "Timber Yard, February"
+//     and "TIMBER YARD LEEDS". Words such as "Ltd" and "payment" do not count.
+//   - The row is a cheque, and the entry's reference is another number.
+//   - The texts share no word, and other parties pay that amount too. Example: Members pay 30 each.
+//     The row "Tom Berg" has the entry "Dues Tom Berg", so the row "Sam Cole" is probably not "Dues
+//     Eva Roth".
+//
+// The third and the fifth case apply only to one row and one entry that is no transfer. Without
+// --strict the row is linked with a note. In the first four cases it is posted instead if the
+// balances agree only without some other open items.
+//
+// Among near rows of one amount, an entry that no reference or text links is paired with the row
+// that shares the most words with it, counting up to three. Ties go to a word that at most half of
+// these rows have, then to the rows' rules, and then to the date.
+
 // confirmTransfers confirms the pairs whose entry a statement of another account has posted, if the
 // row's rule names that account or the row has no rule. For an entry without a record of its
 // import, that account is taken from the reference, or else from the first posting.
@@ -104,7 +144,7 @@ func (c *checker) confirmByBalances(g *register, whole journal.Date) {
 	}
 	// agreed and explained are like whole, but leave some open items out of the book balance.
 	// agreed leaves out the items through carried. The likelier a pair is, the more may be left
-	// out: see "Links by balances" in the package comment.
+	// out: see the top of this file.
 	agreed, breaks := g.agreesThrough(func(it *item) bool { return it.Day <= carried })
 	// explained also leaves out the items that have a reason to be open: those in transit, those
 	// that a search has paired, such as a mistyped entry, and cheques.

@@ -34,7 +34,7 @@ type Options struct {
 	Prices string
 
 	// Match is "all" to link also the pairs that only amounts and dates suggest, "none" to link
-	// none, and empty to link as the package comment describes.
+	// none, and empty to link as match.go describes.
 	Match        string
 	matchDays    *int
 	Strict       bool // a balance that differs, or a suspected duplicate, is an error

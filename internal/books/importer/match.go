@@ -14,6 +14,60 @@ import (
 // A missing row of a statement may be in the books all the same: as a payment that was booked by
 // hand, as the other side of a transfer, or from a file in another format.
 
+// An entry is near a row if their dates are at most --match-days apart. A pair of equal amounts is
+// linked by:
+//
+//   - Reference: the row's text, id or check number has the entry's reference, ignoring case and
+//     punctuation. The reference needs three characters, including a digit. A short number, such as
+//     101, counts only for a near entry. The link gets a note beyond 183 days or, in a file without
+//     a balance, beyond --match-days.
+//   - Cheque number: the row's check number, or the number in a text such as "CHEQUE 1042", ends
+//     the entry's reference, such as chq-1042. The number needs three digits.
+//   - Text: the entry is near or earlier, and one text has all words of the other, or both have a
+//     number such as 1041. "Rent" agrees with "RENT MARCH", but "Rent January" does not. Beyond 183
+//     days only a cheque is linked, because the year may be mistyped.
+//   - Transfer: the entry is near, a statement of another account has posted it, and the row's rule
+//     names that account or no rule fits.
+//   - Balances: the file's balances confirm the pair.
+//   - Overlap: another download has the row on that day, and the balances agree, or consecutive
+//     rows of several days all pair up.
+//   - Interim report: a camt.054 or MT942 file and a statement of the same bank account have the
+//     amount on the same day.
+//
+// A link by text gets a note, unless the texts share a number, or are equal and near. It also gets
+// one if only the entry is a cheque, or beyond 183 days. Two cases need more evidence:
+//
+//   - Your cheque "Rent" and a bank transfer "RENT" three weeks later may be two payments. --strict
+//     refuses the file until you choose link or post.
+//   - You import January and March, and book February by hand. February's "Rent" has probably
+//     cleared, so March's is posted, with a note. This applies if statements are missing for more
+//     than 21 days, no balance shows the entry to be open, and it is more than 21 days before the
+//     row. It does not apply to a cheque or a transfer, and a reference or a common number still
+//     links the pair.
+//
+// Within the limits that search.go lists, any other pair of equal amounts is a suspected duplicate.
+// So is a row that may be:
+//
+//   - the sum of several entries, or with other rows of its day the parts of one;
+//   - a near open item with the row's reference or document number and another amount, or with two
+//     digits exchanged. Some earlier items count too, if their text agrees with the row's;
+//   - a near open item whose amount differs by at most 5 % or by one of at least four digits, if it
+//     has a word of the row or the account of the row's rule;
+//   - an open item with the row's amount and text, up to 62 days later but not after the file's
+//     days;
+//   - a sum of one day, in which one entry has a typing error, such as one salary of a batch;
+//   - a deposit or a batch, by its text, of which near earlier entries are only a part. Book the
+//     rest, and import the file again;
+//   - a cheque of its amount, although the row is a bank's charge or another cheque. An entry is a
+//     cheque if its memo or reference has a word such as "cheque", "check" or "chq";
+//   - a transfer that the other statement has posted with another amount, or to a third account;
+//   - a changed version of an imported row, in a file without balances;
+//   - an entry before the ledger's snapshot. Such entries are matched only if they have a
+//     reference, and their memos are not known.
+//
+// A near entry with the row's text and a quite different amount, such as another purchase at the
+// same shop, only gets a note.
+
 // line is a missing row of a statement, or the total of several. Its amount is positive if it comes
 // in.
 type line struct {

@@ -12,6 +12,30 @@ import (
 	"juno/internal/command/journal"
 )
 
+// In a statement, a row's first posting is to the statement's own account, and the user's rules
+// choose the other account, the row's category. A row that no rule fits goes by default to the
+// suspense account, bookfile.DefaultCounterAccount. A move is a later entry that gives a posted row
+// another category. A transfer is a payment between two of the user's accounts, and so is on two
+// statements; item.Source names the other account whose statement has posted it. An interim report
+// (camt.052, camt.054 or MT942) lists payments before the bank's statement does. A bank's batch is
+// several payments that it has booked as one total. Consecutive statements form a chain, and share
+// no rows (chain.go). A statement's balance is late if it may include payments after the file's
+// last row.
+//
+// A register holds the items of one account in one currency around the days of a statement, and its
+// book (imports.Book) decides their statuses. An item is the effect of one entry on that balance.
+// It is open until the bank is known to have it, and then cleared. The book balance is the sum of
+// all items, and the cleared balance is the sum of the cleared ones. An item's Date is the date of
+// its entry, and its Day is the day on which the bank has it, or else Date. An ordinal is a date as
+// a number of days since 1970. An item can also be:
+//
+//   - stated: a row of an imported statement accounts for it;
+//   - stray: it is stated, but by another download, and no row of this file accounts for it;
+//   - presumed: it counts as cleared, although no balance proves that;
+//   - void: it is reversed or is a reversal, and no row accounts for it. Its correction is the
+//     entry that was booked in its place;
+//   - revoked: it is a row's entry that was reversed by hand and not corrected, or that reversal.
+
 // register is one balance of a statement's account, as the file and the books have it. Amounts are
 // positive if they come in.
 type register struct {

@@ -9,6 +9,25 @@ import (
 	"juno/internal/books/imports"
 )
 
+// The searches for a match are limited as follows. A --match-days above 21 takes the place of the
+// 21 days.
+//
+//   - An entry that is dated after its row: 21 days; 62 if the row has its reference or text.
+//   - An entry before the first statement that no balance shows to be open: 21 days; 62 if the row
+//     has its reference, or the opening balance differs.
+//   - The parts of a sum: any number of successive ones, two of the nearest 64, or three of the
+//     nearest 24.
+//   - The age of those entries: twice --match-days; any age if at most 12 items of the row's
+//     direction are open.
+//   - The correction of an entry that was reversed before its statement: 256 entries with the same
+//     memo, and 256 on the day of the reversal.
+//   - A correction with another memo and day, or in several parts: the 12 open items that were
+//     booked just before and after the reversal.
+//   - The parts of a mistyped sum: all unmatched entries or rows of one day and direction, or only
+//     the ones whose texts begin with the same word.
+//   - Sums, and mistyped amounts: 8,388,608 steps each, among 200,000 unmatched rows. Beyond that
+//     the import has a note, and the statement is not called reconciled.
+
 const (
 	// namedDaysMax, about two months, is how far several searches reach if more than the amount
 	// speaks for a pair, such as a reference or a text. For example, it bounds how long after a row

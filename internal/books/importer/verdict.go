@@ -8,6 +8,14 @@ import (
 // verdicts, or the user's decision, says what becomes of the row. The detectors and their reasons
 // are frozen, because each guess that helps a rare case harms an ordinary one (docs/DECISIONS.md).
 
+// A line is a missing row of a statement during matching. A detector is a search that returns
+// evidence, which says that some lines may be some items. Evidence has a reason, and each reason
+// has a certainty. The certainties are, from the strongest to the weakest: imported, certain,
+// inferred, disputed, likely, similar, conflicting, distinct and unrelated. The verdict on evidence
+// is to link the row to the items, post it, skip it or refuse the file. A link is the record that a
+// row is an entry which was in the books already. A plan file lists the verdicts, and the user's
+// edits of it are decisions.
+
 // evidence says that some rows may be some entries. Either list can have several, but normally not
 // both. entries is empty if the detector cannot name them.
 type evidence struct {

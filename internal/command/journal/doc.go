@@ -4,29 +4,17 @@
 //
 // # Terms
 //
-// The state is a sorted map, and an element is one of its keys with its value. In the description
-// of an encoding, a number in parentheses is a size in bytes. The content of a statement is its
-// canonical text without ids and nonces, and with sorted postings unless it is a Post that is not
-// pending. The content decides whether the reuse of a reference is a retry. A stored balance is
-// credits less debits. A pending entry reserves money until it is captured (posted), voided or
-// expires. A part is an amount or a list of postings that selects some of another entry. The stored
-// name of an entry is the name under which the state keeps it: its reference, or else a name made
-// from its id or from the pending entry that it captures (id.go). The rules versions 3 to 6 are
-// named juno.RulesJournal, juno.RulesAtomic, juno.RulesHold and juno.RulesParties.
+// docs/GLOSSARY.md defines the terms of a ledger. The state is a sorted map, and an element is one
+// of its keys with its value. In the description of an encoding, a number in parentheses is a size
+// in bytes.
 //
-// A reference is a name that a client gives to a statement or a group. The ledger applies at most
-// one command for each client and reference, and answers a retry with the first result, which is
-// called a replay. The accounting date of an entry is the day to which it belongs in the books, and
-// can differ from the day of its commit. The book balance is the stored balance with the sign that
-// an accountant expects. A floor and a ceiling are the lowest and the highest balance that an
-// account may have, although a forced payment may pass a floor. A refund is a reversal. An operator
-// is a client that may also issue money and manage the ledger.
-//
-// A method of scanner "takes" a piece of syntax: it parses it and advances. Besides the syntax
-// below, the scanner has two modes that the ledger never uses. In a [Template], placeholders stand
-// for values, and some optional clauses, such as "ref" and "memo", are skipped if their value is
-// null (bind.go). The relaxed spelling of the shell has keywords in any case, bare names and single
-// quotes (relaxed.go).
+// The content of a statement is its canonical text without ids and nonces, and with sorted postings
+// unless it is a Post that is not pending. The content decides whether the reuse of a reference is
+// a retry, which is also called a replay. A part is an amount or a list of postings that selects
+// some of another entry. The stored name of an entry is the name under which the state keeps it:
+// its reference, or else a name made from its id or from the pending entry that it captures
+// (id.go). The rules versions 3 to 6 are named juno.RulesJournal, juno.RulesAtomic, juno.RulesHold
+// and juno.RulesParties.
 //
 // # Syntax
 //

@@ -10,6 +10,12 @@ import (
 	"juno"
 )
 
+// A method of scanner "takes" a piece of syntax: it parses it and advances. Besides the syntax
+// below, the scanner has two modes that the ledger never uses. In a [Template], placeholders stand
+// for values, and some optional clauses, such as "ref" and "memo", are skipped if their value is
+// null (bind.go). The relaxed spelling of the shell has keywords in any case, bare names and single
+// quotes (relaxed.go).
+
 // Error is a text that is not a valid command.
 type Error struct {
 	Code         juno.Code

@@ -103,7 +103,7 @@ func PackageDocs(sources []*Source) []Fault {
 		if !documented[pkg] {
 			faults = append(faults, first[pkg].fault(first[pkg].AST.Package,
 				"begin doc.go with \"// Package name …\" (\"// Command …\" for main): what it is, "+
-					"its concepts, its format, its guarantees and what it does not do",
+					"which file to read first, its guarantees and what it does not do",
 				"package %s has no package comment of %d lines or more", pkg, packageDocLinesMin))
 		}
 	}
