@@ -47,7 +47,7 @@ type Write struct {
 	// is left out.
 	SkipConflicts bool
 	// AcceptsWarnings is SET STATEMENT warnings = 'accept': the rows are written even if a warning
-	// casts doubt on them.
+	// says that they may be wrong.
 	AcceptsWarnings bool
 
 	given       [][]Value // the inserted rows, kept only if Returning is not empty

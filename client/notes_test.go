@@ -10,8 +10,10 @@ import (
 
 func TestOneNodeCannotMakeAWarningHarmless(t *testing.T) {
 	var rows Rows
-	rows.note(&rpc.Notes{Warnings: append(query.Warnings("b"), query.HarmlessWarnings("c", "a")...)})
-	rows.note(&rpc.Notes{Warnings: append(query.Warnings("a"), query.HarmlessWarnings("b", "c")...)})
+	first := append(query.Warnings("b"), query.HarmlessWarnings("c", "a")...)
+	second := append(query.Warnings("a"), query.HarmlessWarnings("b", "c")...)
+	rows.note(&rpc.Notes{Warnings: first})
+	rows.note(&rpc.Notes{Warnings: second})
 	want := append(query.Warnings("a", "b"), query.HarmlessWarnings("c")...)
 	if got := rows.WarningNotes(); !slices.Equal(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)

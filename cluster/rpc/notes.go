@@ -13,8 +13,8 @@ const warningsMax = 16
 // claim of one node. They are not signed, because releases that agree on the rows may differ in
 // their notes.
 //
-// Body: Lacks (uvarint), texts (count, then a text each). A warning that casts doubt on the rows is
-// one text. A harmless warning is the same text twice in a row. A node that does not tell the two
+// Body: Lacks (uvarint), texts (count, then a text each). A harmless warning is the same text
+// twice in a row, and any other warning is one text. A node that does not tell the two
 // apart sends each text once, so none of its warnings is taken for harmless.
 type Notes struct {
 	Lacks    juno.Index // the result omits the entries up to this index; 0 if it is complete
@@ -45,7 +45,8 @@ func notesOf(answer juno.Rows) *Notes {
 func (n *Notes) appendTo(b []byte) []byte {
 	var texts []string
 	for _, w := range n.Warnings {
-		if texts = append(texts, w.Text); w.Harmless {
+		texts = append(texts, w.Text)
+		if w.Harmless {
 			texts = append(texts, w.Text)
 		}
 	}

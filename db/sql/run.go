@@ -71,7 +71,7 @@ type run struct {
 	accounts accountReads
 
 	env      types.Env
-	warnings types.Warnings     // collects the warnings that cast doubt on the rows
+	warnings types.Warnings     // collects the warnings that the rows may be wrong
 	harmless types.Warnings     // collects the others, which thus cannot crowd those out
 	session  *pgcatalog.Session // for a statement that reads PostgreSQL's catalog
 }

@@ -10,12 +10,12 @@ type Note struct {
 	// Warning is set if the result may not mean what it seems to. Otherwise the note says that the
 	// result lacks entries.
 	Warning bool
-	// Harmless is set if the note casts no doubt on the rows, like the warning that a report was
+	// Harmless is set if the rows are right despite the note, as when it says that a report was
 	// restated. Any other note keeps the rows from being written; see transaction.Fill.
 	Harmless bool
 }
 
-// Warnings makes a note of each text. The notes cast doubt on the rows.
+// Warnings makes a note of each text. The notes say that the rows may be wrong.
 func Warnings(texts ...string) (all []Note) {
 	for _, text := range texts {
 		all = append(all, Note{Text: text, Warning: true})
@@ -23,7 +23,7 @@ func Warnings(texts ...string) (all []Note) {
 	return all
 }
 
-// HarmlessWarnings makes a note of each text. The notes cast no doubt on the rows.
+// HarmlessWarnings makes a note of each text. The rows are right despite these notes.
 func HarmlessWarnings(texts ...string) (all []Note) {
 	for _, text := range texts {
 		all = append(all, Note{Text: text, Warning: true, Harmless: true})

@@ -61,7 +61,7 @@ type Host interface {
 	Err() error
 	// Lack notes that the result depends on entries that are not held, or fails if it must not.
 	Lack() error
-	// Warn adds a warning that casts doubt on the result, so that nothing is paid from it.
+	// Warn adds a warning that the result may be wrong, so that nothing is paid from it.
 	Warn(text string)
 	// Inform adds a warning that states a fact about a result that is certainly right.
 	Inform(text string)

@@ -21,8 +21,7 @@ type Table struct {
 	// Warnings name the lines that are left out, and the cells that made a column text or may be
 	// misread.
 	Warnings []string
-	// Harmless has those of Warnings that only describe the file, and cast no doubt on how it is
-	// read.
+	// Harmless has the warnings that only describe the file, and do not suggest that it is misread.
 	Harmless map[string]bool
 	// Digest is the SHA-256 of the file's bytes, hexadecimal.
 	Digest string

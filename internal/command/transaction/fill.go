@@ -33,7 +33,7 @@ func Fill(w *juno.Write, rows juno.Rows, added func() error) ([]query.Note, erro
 // StateDoubtful is the SQLSTATE of a write that is refused because of a warning: data_exception.
 const StateDoubtful = "22000"
 
-// checkNotes refuses a write if a note casts doubt on its rows, because a payment cannot be
+// checkNotes refuses a write with a note that is not harmless, because a payment cannot be
 // deleted. It also refuses one without rows, since the missing rows may be what the note is about.
 func checkNotes(w *juno.Write, notes []query.Note) error {
 	var doubts []string

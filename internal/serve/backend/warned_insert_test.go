@@ -54,7 +54,8 @@ func TestWarningOfAFileStopsItsPayments(t *testing.T) {
 		shown := b.run(c.prefix+payShop+"read_csv('"+path+"')", "")
 		got := b.count(countWithMemo, "warned") - before
 		if got != c.payments || !strings.Contains(shown, c.shown) {
-			t.Errorf("%q: %d payments, want %d and %q in %s", c.file, got, c.payments, c.shown, shown)
+			t.Errorf("%q: %d payments, want %d and %q in %s",
+				c.file, got, c.payments, c.shown, shown)
 		}
 	}
 }

@@ -22,7 +22,7 @@ var (
 	// namedFields matches the fields of to_char that print words.
 	namedFields = regexp.MustCompile(`MON|DAY|DY`)
 	// spacedHour matches the space before the hour in '2026-03-31 17:00', in a format for it, or at
-	// the end of a text to which the hour is appended. It does not match that of '-1 day'.
+	// the end of a text to which the hour is appended. It does not match '-1 day'.
 	spacedHour = regexp.MustCompile(`(?i) (\d|HH|%[HRT]|$)`)
 )
 

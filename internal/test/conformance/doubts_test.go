@@ -46,7 +46,8 @@ func wantPayouts(t *testing.T, fronts map[string]front) {
 		payout  = into + "SELECT 'bank', 'payee', sum(amount), 'USD', '@' "
 		byIndex = "FROM postings JOIN journal USING (log_index) WHERE account = 'shop'"
 		byEntry = "FROM postings JOIN journal USING (log_index, entry) WHERE account = 'shop'"
-		value   = into + "VALUES ('bank', 'payee', (SELECT sum(amount) " + byIndex + "), 'USD', '@')"
+		value   = into + "VALUES ('bank', 'payee', (SELECT sum(amount) " + byIndex +
+			"), 'USD', '@')"
 		mixedUp = "joined by log_index alone"
 	)
 	cases := []struct{ text, shown, paid string }{
