@@ -6,17 +6,19 @@ import (
 	"juno"
 	"juno/archive"
 	"juno/embedded"
+	"juno/internal/storage/takeover"
 	"juno/objects"
 	"juno/snapshot"
 )
 
 func init() {
 	archive.OpenReal = func(path string, reader bool) (archive.RealLedger, error) {
-		open := embedded.Open
 		if reader {
-			open = embedded.OpenReader
+			l, err := embedded.OpenReader(path, embedded.Options{})
+			return realLedger{l}, err
 		}
-		l, err := open(path, embedded.Options{})
+		// The intent lets a copy take over, and changes nothing for any other directory.
+		l, err := embedded.OpenFor(takeover.Resume, path, embedded.Options{})
 		return realLedger{l}, err
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/embedded"
+	"juno/internal/storage/takeover"
 	"juno/internal/test/oldrules"
 	"juno/internal/test/testenv"
 	"juno/objects"
@@ -217,7 +218,7 @@ func TestFork(t *testing.T) {
 	}
 	b.pay(3)
 	b.update(to)
-	ledger, err := embedded.Open(old, embedded.Options{})
+	ledger, err := embedded.OpenFor(takeover.Resume, old, embedded.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/embedded"
+	"juno/internal/storage/takeover"
 	"juno/vfs"
 )
 
@@ -23,7 +24,8 @@ func (b *books) fromSnapshot() *books {
 		t.Fatal(err)
 	}
 	later := &books{t: t, dir: b.dir}
-	if later.Ledger, err = embedded.Open(path, embedded.Options{}); err != nil {
+	later.Ledger, err = embedded.OpenFor(takeover.Resume, path, embedded.Options{})
+	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = later.Close() })

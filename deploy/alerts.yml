@@ -85,7 +85,7 @@ groups:
           summary: Administrators have halted {{ $labels.job }}.
       - alert: JunoDeadlinesHeld
         expr: max by (job, book) (juno_deadlines_held) == 1
-        labels: { severity: ticket }
+        labels: { severity: page }
         annotations:
           summary: Scheduled payments of {{ $labels.job }} are not made until juno resume.
       - alert: JunoDiskLow

@@ -135,7 +135,7 @@ func TestProofsOfContracts(t *testing.T) {
 	if _, err := Import(t.Context(), part, second, ImportOptions{Keys: path}); err != nil {
 		t.Fatal(err)
 	}
-	l = open(t, second)
+	l = open(t, resumeCopy(t, second))
 	if o := cosign(t, l, pay, "bob", false, "alice"); o.Result.Status != juno.StatusOK {
 		t.Errorf("after the import: %+v", o.Result)
 	}

@@ -299,6 +299,12 @@ func TestSnapshotExportImport(t *testing.T) {
 		if err != nil || !v.Verified() {
 			t.Errorf("verify the import of %s: %+v, %v", c.carrier, v, err)
 		}
+		if c.keys != "" {
+			if _, err := Open(to, Options{}); !errors.Is(err, ErrReadOnly) {
+				t.Fatalf("a start in the import of %s: %v", c.carrier, err)
+			}
+			resumeCopy(t, to)
+		}
 		l := open(t, to)
 		if got, want := query(t, l, balances), "a 950\nb 50\n"; got != want {
 			t.Errorf("%s: got %q, want %q", c.carrier, got, want)

@@ -88,7 +88,7 @@ func TestTheSnapshotThatTheLogBeginsBehindIsKept(t *testing.T) {
 	if _, err := Import(t.Context(), carrier, to, ImportOptions{Keys: path}); err != nil {
 		t.Fatal(err)
 	}
-	l = open(t, to)
+	l = open(t, resumeCopy(t, to))
 	l.settings.SnapshotsKept = 1
 	var after juno.Index
 	for range 3 {
@@ -176,7 +176,7 @@ func TestOneMakesADirectoryOfAnExport(t *testing.T) {
 		if len(made) != 1 {
 			t.Fatalf("%d of them say that they made it", len(made))
 		}
-		taken := open(t, to)
+		taken := openReader(t, to)
 		if want := <-made; taken.cluster != want {
 			t.Errorf("it is %s, made was %s", taken.cluster, want)
 		}

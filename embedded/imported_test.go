@@ -37,7 +37,7 @@ func importedBooks(t *testing.T) (path, vault string) {
 	if _, err := Import(t.Context(), file, path, ImportOptions{Keys: old}); err != nil {
 		t.Fatal(err)
 	}
-	return path, vault
+	return resumeCopy(t, path), vault
 }
 
 // The payments complete an index block whose first entries are only in the archive.

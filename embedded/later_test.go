@@ -49,7 +49,7 @@ func TestLostAndImportedHistory(t *testing.T) {
 	if _, err := Import(t.Context(), carrier, to, ImportOptions{Keys: path}); err != nil {
 		t.Fatal(err)
 	}
-	if got, want := query(t, open(t, to), members), "node1 1\n"; got != want {
+	if got, want := query(t, openReader(t, to), members), "node1 1\n"; got != want {
 		t.Errorf("keys after an import: got %q, want %q", got, want)
 	}
 }

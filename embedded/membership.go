@@ -69,7 +69,7 @@ func (l *Ledger) submitAdmin(kind juno.EntryType, payload []byte) (*cluster.Tick
 	if err != nil {
 		return nil, err
 	}
-	if err := l.admitChange(kind, payload); err != nil {
+	if err := l.guard.CheckFence(); err != nil {
 		return nil, err
 	}
 	return l.node.Submit(p)

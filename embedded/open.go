@@ -87,8 +87,11 @@ type Options struct {
 	ReadOnly bool
 	// Resume, if not nil, is an approved resume that Open logs before any pending entry ends at its
 	// deadline. With HoldDeadlines, overdue entries stay pending. It needs juno.RulesHold and a
-	// ledger of one voter.
+	// ledger of one voter. Like juno resume, it lets a copy without an archive take over.
 	Resume *juno.ModeChange
+	// DeferDeadlines keeps the node from ending pending entries at their deadlines. The next start
+	// without it ends them. It is for a program that logs something urgent, and closes the ledger.
+	DeferDeadlines bool
 }
 
 func limits(o *Options) consensus.Limits {
@@ -107,8 +110,9 @@ func limits(o *Options) consensus.Limits {
 // If it cannot ask them, for example without a Transport, it fails with wal.ErrCorrupt, unless an
 // archive or Options.RepairFrom has them.
 //
-// A backup takes over the ledger when Open starts its node; use OpenReader to look at one. The
-// backup of a cluster's voter opens read-only.
+// Open fails with [ErrReadOnly] for a copy of a single-node ledger, such as a backup or a restored
+// directory, until juno promote or juno resume has made it the primary. Use OpenReader to look at
+// one. The backup of a cluster's voter opens read-only.
 func Open(path string, o Options) (*Ledger, error) {
 	l, err := readDirectory(path, &o)
 	if err != nil {
@@ -127,8 +131,7 @@ func Open(path string, o Options) (*Ledger, error) {
 func (l *Ledger) openLocked(o Options) (*Ledger, error) {
 	if o.Resume != nil {
 		l.resuming.Store(true)
-		// The resume makes this directory the only writer.
-		o.intent |= takeover.Hold
+		o.intent |= takeover.Resume | takeover.Logs
 	}
 	if err := l.startAll(o); err != nil {
 		return nil, err
@@ -274,7 +277,7 @@ func ledgerIn(dir *datadir.Directory, o *Options) (_ *Ledger, err error) {
 	l := &Ledger{
 		dir: dir, cluster: dir.Genesis.ID(), warn: o.Warn, fsys: o.FS,
 		segmentBytes: o.SegmentBytes, spoil: o.spoil, readOnly: o.ReadOnly,
-		started: make(chan struct{}),
+		started: make(chan struct{}), defersDeadlines: o.DeferDeadlines,
 		clients: make(map[string]*Client), undecided: make(map[string]*cluster.Ticket),
 	}
 	// An update or a repair warns of a fenced directory only after it has appended entries, which

@@ -11,6 +11,7 @@ import (
 
 	"juno"
 	"juno/cluster"
+	"juno/internal/storage/takeover"
 	"juno/internal/test/testenv"
 )
 
@@ -329,6 +330,10 @@ func (r *modelRun) reopen() {
 		to := filepath.Join(t.TempDir(), "restored")
 		if _, err := Import(t.Context(), export, to, ImportOptions{Keys: r.path}); err != nil {
 			t.Fatal(err)
+		}
+		l, err := OpenFor(takeover.Resume, to, Options{Clock: r.clock.now})
+		if err != nil || l.Close() != nil {
+			t.Fatal("resume the import:", err)
 		}
 		r.path = to
 	}

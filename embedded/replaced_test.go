@@ -28,9 +28,7 @@ func TestRestoreUnderARunningLedger(t *testing.T) {
 	if _, _, err := datadir.Backup(path, backup); err != nil {
 		t.Fatal(err)
 	}
-	if err := open(t, backup).Close(); err != nil { // now it has a state, too
-		t.Fatal(err)
-	}
+	resumeCopy(t, backup) // now it has a state, too
 	must(t, l, "operator", "CreateAccount b")
 	if err := l.node.Flush(context.Background()); err != nil {
 		t.Fatal(err)

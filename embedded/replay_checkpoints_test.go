@@ -60,7 +60,7 @@ func TestEveryCopyCanSendItsCheckpoints(t *testing.T) {
 		}
 		check(nil, l.Close())
 	}
-	sends("an updated standby", standby)
+	sends("an updated standby", resumeCopy(t, standby))
 
 	check(nil, os.RemoveAll(filepath.Join(original, stateName)))
 	sends("a state that a start has rebuilt", original)

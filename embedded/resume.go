@@ -20,23 +20,6 @@ func OpenFor(intent takeover.Intent, path string, o Options) (*Ledger, error) {
 	return Open(path, o)
 }
 
-// admitChange asks the guard whether an entry of the administrators may be appended. If the entry
-// is a resume, it also calls Guard.Confirm. For the only voter, that records that this directory is
-// the writer from the next entry on.
-func (l *Ledger) admitChange(kind juno.EntryType, payload []byte) error {
-	// The resume of Options.Resume needs no confirmation, because the start has already made this
-	// directory the writer.
-	if err := l.guard.CheckFence(); err != nil || kind != juno.EntryMode || l.resuming.Load() {
-		return err
-	}
-	m, err := juno.ParseModeChange(payload)
-	// A halt, an upgrade and a change of client protection are not resumes.
-	if err != nil || m.Halted || m.Rules != 0 || m.ProtectClients != nil {
-		return err
-	}
-	return l.guard.Confirm(l.node.Status().Last.Index + 1)
-}
-
 // checkHoldRules returns an error if a rules version cannot hold deadlines.
 func checkHoldRules(rules uint8) error {
 	if rules >= juno.RulesHold {
@@ -62,13 +45,17 @@ func (l *Ledger) checkResume(resume *juno.ModeChange, prefix *state.Prefix) erro
 		resume.Verify(members, l.cluster, prefix.Mode().Nonce))
 }
 
-// logResume logs Options.Resume, and then lets the node end the pending entries that are due.
+// logResume logs Options.Resume. It then completes the start, and lets the node end the pending
+// entries that are due.
 func (l *Ledger) logResume(o *Options) error {
 	if o.Resume == nil {
 		return nil
 	}
 	ctx := cmp.Or(o.Context, context.Background())
 	if _, err := l.Propose(ctx, juno.EntryMode, o.Resume.Payload()); err != nil {
+		return err
+	}
+	if err := l.guard.Settle(); err != nil {
 		return err
 	}
 	l.resuming.Store(false)

@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/storage/takeover"
 	"juno/internal/test/oldrules"
 )
 
@@ -94,4 +95,17 @@ func TestHoldNeedsItsRules(t *testing.T) {
 			t.Errorf("hold %t: the log takes a resume that its rules do not know", hold)
 		}
 	}
+}
+
+// resumeCopy lets a copy take over as juno resume does, and returns its path.
+func resumeCopy(t testing.TB, path string) string {
+	t.Helper()
+	l, err := OpenFor(takeover.Resume, path, Options{DeferDeadlines: true})
+	if err == nil {
+		err = l.Close()
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return path
 }

@@ -16,7 +16,7 @@ import (
 	"juno/db/state"
 	"juno/internal/access/scope"
 	"juno/internal/recovery/salvage"
-	"juno/internal/storage/takeover"
+	"juno/internal/storage/copymark"
 	"juno/snapshot"
 	"juno/vfs"
 	"juno/wal"
@@ -41,9 +41,9 @@ func (l *Ledger) Snapshot(ctx context.Context, progress juno.Progress) (juno.Sna
 	if err := scope.Refuse(ctx, "a snapshot"); err != nil {
 		return juno.SnapshotInfo{}, err
 	}
-	// A ledger without a node normally takes no snapshot. The exceptions are a backup and a
+	// A ledger without a node normally takes no snapshot. The exceptions are a copy and a
 	// directory of another engine, if the node's key was read.
-	signsPassively := l.repairs && (takeover.IsBackup(l.fsys, l.dir.Path) || !l.log.ownEngine)
+	signsPassively := l.repairs && (copymark.IsSet(l.fsys, l.dir.Path) || !l.log.ownEngine)
 	if l.readOnly && !signsPassively {
 		return juno.SnapshotInfo{}, l.notWritable()
 	}

@@ -84,7 +84,7 @@ func TestAStartMakesUpForACheckpoint(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, first := shortRun(t, path, 2)
+	_, first := shortRun(t, resumeCopy(t, path), 2)
 	if _, second := shortRun(t, path, 2); first <= missed || second != first {
 		t.Errorf("snapshots at %d and %d, want one after entry %d", first, second, missed)
 	}

@@ -6,6 +6,7 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/internal/health"
+	"juno/internal/storage/copymark"
 )
 
 // readiness holds the results of the readiness checks, such as /readyz reports. The program that
@@ -22,12 +23,12 @@ type readiness struct {
 	keyRefused atomic.Bool
 }
 
-// Verdict implements health.Source. The verdict on a ledger without a node refuses nothing, because
-// that ledger is a copy that its user has chosen to read.
+// Verdict implements health.Source. The verdict on a ledger without a node refuses nothing in
+// advance, because its user has chosen to read it.
 func (i internals) Verdict() health.Verdict {
 	l := i.l
 	if l.node == nil {
-		return health.Verdict{}
+		return health.Verdict{Copy: copymark.IsSet(l.fsys, l.dir.Path)}
 	}
 	status := l.Status()
 	var r juno.NodeReport

@@ -41,6 +41,7 @@ func unfitReason(v health.Verdict) string {
 // readiness has the conditions that a readiness probe asks for. For example,
 // check=writes,vote&lag=5 sets writes and vote, and allows a lag of 5 entries.
 type readiness struct {
+	reads  bool // queries are answered here, perhaps from a copy
 	writes bool // writes complete here, and queries see what is new
 	signer bool // the key is available, if the gateway signs
 	vote   bool // the node signs votes, if it is a voter
@@ -60,6 +61,8 @@ func parseReadiness(query url.Values) (readiness, error) {
 	checks := cmp.Or(strings.Join(query["check"], ","), "writes,signer")
 	for check := range strings.SplitSeq(checks, ",") {
 		switch check {
+		case "reads":
+			want.reads = true
 		case "writes":
 			want.writes = true
 		case "signer":
@@ -67,7 +70,7 @@ func parseReadiness(query url.Values) (readiness, error) {
 		case "vote":
 			want.vote = true
 		default:
-			return want, bad("check="+clip(check)+": want writes, signer or vote", "")
+			return want, bad("check="+clip(check)+": want reads, writes, signer or vote", "")
 		}
 	}
 	return want, nil
@@ -96,7 +99,12 @@ func (g *Gateway) ready(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	reasons := []string{}
-	if want.writes || want.vote {
+	switch verdict := health.Of(g.ledger); {
+	case want.writes && verdict.Copy:
+		reasons = append(reasons, health.ErrCopy.Error())
+	case want.reads && verdict.Reads != nil:
+		reasons = append(reasons, verdict.Reads.Error())
+	case want.reads || want.writes || want.vote:
 		if report, err := g.report(r.Context()); err != nil {
 			reasons = append(reasons, "the node cannot report its state: "+err.Error())
 		} else {

@@ -52,7 +52,7 @@ func TestReadinessChecks(t *testing.T) {
 		{observer, "check=writes,vote", 200, `"reasons":[]`},
 		{halted, "check=writes,vote", 503, "halted"},
 		{halted, "check=signer", 200, `"reasons":[]`},
-		{voting, "check=votes", 400, "want writes, signer or vote"},
+		{voting, "check=votes", 400, "want reads, writes, signer or vote"},
 	} {
 		report := func() (*juno.NodeReport, error) { return &c.report, nil }
 		s.Gateway = New(reporting{s.ledger, report}, Options{})

@@ -15,6 +15,7 @@ import (
 	"juno"
 	"juno/db/sql"
 	"juno/embedded"
+	"juno/internal/storage/takeover"
 )
 
 func anonymous(t *testing.T, header string) scopedKey {
@@ -72,7 +73,8 @@ func (s *site) reopen() {
 
 func (s *site) open(path string) {
 	s.t.Helper()
-	ledger, err := embedded.Open(path, embedded.Options{})
+	// The intent lets an import take over, and changes nothing for any other directory.
+	ledger, err := embedded.OpenFor(takeover.Resume, path, embedded.Options{})
 	if err != nil {
 		s.t.Fatal(err)
 	}

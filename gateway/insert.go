@@ -196,9 +196,8 @@ func (s *submission) setBatch(all transaction.Commands) error {
 // addRows computes the rows of an INSERT … SELECT. They will be signed, so a cluster is read by
 // quorum whatever the request asks for.
 func (g *Gateway) addRows(ctx context.Context, s *submission, write *juno.Write) error {
-	// nearby.Writing announces a write of the query's rows (true), for which a standby, a copy of
-	// the ledger that waits to replace the primary, may take over. A caller who cannot write must
-	// not cause that.
+	// nearby.Writing announces a write of the query's rows (true), which a copy of the ledger
+	// refuses. A caller who cannot write at all gets that error later instead.
 	if signer := g.options.Sign; signer != nil && caller.CheckClient(ctx, signer.Name()) == nil {
 		ctx = nearby.Writing(ctx, true)
 	}

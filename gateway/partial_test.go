@@ -12,6 +12,7 @@ import (
 
 	"juno"
 	"juno/embedded"
+	"juno/internal/storage/takeover"
 )
 
 // partialLedger returns a ledger that begins with a snapshot.
@@ -26,7 +27,7 @@ func partialLedger(t *testing.T) *embedded.Ledger {
 	if _, err := embedded.Import(t.Context(), carrier, path, writable); err != nil {
 		t.Fatal(err)
 	}
-	part, err := embedded.Open(path, embedded.Options{})
+	part, err := embedded.OpenFor(takeover.Resume, path, embedded.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -158,6 +158,8 @@ func TestEntriesThatAreBeingRebuilt(t *testing.T) {
 	_, err = embedded.Import(t.Context(), export, path,
 		embedded.ImportOptions{Keys: s.ledger.Directory().Path})
 	must(t, err)
+	s.open(path)
+	must(t, s.ledger.Close())
 	t.Setenv("JUNO_ARCHIVE", t.TempDir())
 	s.open(path)
 	s.newGateway()

@@ -10,6 +10,7 @@ import (
 	"juno"
 	"juno/internal/command/transaction"
 	"juno/internal/command/typed"
+	"juno/internal/health"
 	"juno/internal/sql/parse"
 	"juno/postgres/dialect"
 
@@ -355,6 +356,8 @@ func (s *session) setting(name string) string {
 		return "on"
 	case name == settingAccess:
 		return "off"
+	case name == settingStandby && health.Of(s.server.ledger).Copy:
+		return "on"
 	}
 	return s.settings.get(name)
 }

@@ -74,6 +74,7 @@ var states = []struct {
 		"Nothing was executed. Send it again to the ledger's new primary.",
 	},
 	{scope.ErrForbidden, scope.StateForbidden, ""},
+	{health.ErrCopy, "25006", "Send it to the ledger's primary."},
 	{health.ErrUnfit, "57P03", ""}, // before ErrBusy and ErrNoQuorum, which it may also match
 	{juno.ErrBusy, "53400", "Try again in a moment."},
 	{juno.ErrReused, "23505", "SHOW juno.request says which number is next."},

@@ -25,7 +25,8 @@ var backupVerb = cli.Verb{
   juno backup --books tenants /mnt/backup/tenants-monday
 
 The copy contains the keys and every command acknowledged before the backup began. It omits what can
-be rebuilt by replay. juno restore makes a working ledger from the copy. See docs/BACKUP.md.
+be rebuilt by replay, and accepts no writes. juno restore makes a ledger from it again. See
+docs/BACKUP.md.
 
 --books copies every book of a gateway, with its tokens and its name, and juno restore --books
 restores them all. A book that fails does not stop the others, and gives exit code 1.

@@ -166,6 +166,8 @@ func TestArchiverFollowsAllBooks(t *testing.T) {
 	s.run("backup", "--books", "tenants", "monday")
 	s.must(os.Rename(s.path("tenants/north"), s.path("north-damaged")))
 	s.run("restore", "--books", "monday", "tenants")
+	s.fails(1, "tenants/north is a copy", "shell", "tenants/north", "-c", `Open "early"`)
+	s.run("resume", "tenants/north")
 	for _, name := range []string{"north", "south"} {
 		s.run("shell", "tenants/"+name, "-c",
 			`Post ref "last" debit "cash" 1 USD, credit "shop" 1 USD`)

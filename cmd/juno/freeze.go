@@ -34,9 +34,10 @@ func setupMode(halted bool) func(*flag.FlagSet) cli.Action {
 		reason := set.String("reason", "", "`text` to record in the log as the reason")
 		number := set.Uint64("number", 0, "sequence `number` of the change, above all earlier "+
 			"ones (default: Unix time in ms)")
-		s, hold := signingFlags(set), false
+		s, hold, yes := signingFlags(set), false, new(bool)
 		if !halted {
 			set.BoolVar(&hold, "hold-deadlines", false, holdUsage)
+			yes = yesFlag(set)
 		}
 		return func(ctx context.Context, c cli.Console, words []string) error {
 			change := &juno.ModeChange{Halted: halted, Nonce: *number, Reason: *reason}
@@ -45,15 +46,14 @@ func setupMode(halted bool) func(*flag.FlagSet) cli.Action {
 			if err != nil {
 				return err
 			}
-			// juno resume on a single-node ledger that is not running has no node to connect to, so
-			// the directory is resumed in this process. A single-node ledger without administrators
-			// takes this path even while it is in use. --sign-only never does.
+			// juno resume on a single-node ledger does not use the network, unless it is given the
+			// clients' directory. --sign-only resumes nothing.
 			if !halted && *s.signOnly == "" && isEmbedded(party) {
-				return resumeDirectory(ctx, c, party, s, change)
+				return (&resumption{c, party, s, change, *yes}).run(ctx)
 			}
 			if party.Members().AdminThreshold == 0 {
 				return fmt.Errorf("%s has no administrators who could halt it: stop the "+
-					"process that has it open; juno resume %s --hold-deadlines then keeps "+
+					"process that has it open; juno resume %s --hold-deadlines keeps "+
 					"scheduled payments from being made", words[0], shellWord(words[0]))
 			}
 			return changeMode(ctx, c, words[0], s, change, haltOrResume)

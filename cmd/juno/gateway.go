@@ -107,8 +107,8 @@ func gatewayToDirectory(
 		return err
 	}
 	// Ask any shell that has the directory open to release it. That shell then writes through the
-	// gateway. A backup is not opened for writing yet, so it needs no lock.
-	if !backend.IsBackup(path) {
+	// gateway. A copy is not opened for writing yet, so it needs no lock.
+	if !backend.IsPassive(path) {
 		backend.AskForLock(path)
 	}
 	ledger, closeLedger, err := openServed(ctx, path, backendOptions(c), o.Log, archive)
@@ -139,9 +139,8 @@ func gatewayToBooks(
 }
 
 // openServed opens a directory for a gateway, and returns a function that closes it. The node of a
-// backup is not started until the first write, or until another process has made the directory take
-// over. A backup is never archived here: with --archive, the caller's archive.Prepare has normally
-// refused it already.
+// copy is not started until juno promote or juno resume has made the directory take over. A copy is
+// never archived here: with --archive, the caller's archive.Prepare has normally refused it already.
 func openServed(
 	ctx context.Context, path string, o backend.Options, log *slog.Logger, archive *archiver.Flags,
 ) (_ backend.Backend, close func() error, _ error) {
@@ -155,13 +154,13 @@ func openServed(
 			unshare()
 		}
 	}
-	if backend.IsBackup(path) {
+	if backend.IsPassive(path) {
 		standby, err := backend.OpenStandby(o, path, attach)
 		if err != nil {
 			return nil, nil, err
 		}
-		fmt.Fprintf(o.Err, "note: %s is a backup, and is served passively: no pending entry "+
-			"expires or is captured before it takes over\n", path)
+		fmt.Fprintf(o.Err, "note: %s is a copy, so it accepts no writes, and no pending entry "+
+			"expires or is captured, until juno promote or juno resume\n", path)
 		return standby, standby.Close, nil
 	}
 	ledger, err := backend.OpenLedger(o, path)

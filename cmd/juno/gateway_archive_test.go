@@ -232,14 +232,12 @@ func TestSwitchOverLosesNoPayment(t *testing.T) {
 			s.run("restore", "vault", "west", "--update", "--keys", "east")
 			acknowledged := s.stopUnderLoad(east, "east")
 
-			s.run("resume", "west")
-			s.run("archive", "west", "--to", "vault")
+			s.run("promote", "west")
 			s.wantPayments("west", acknowledged)
 			west := s.serve(verb, append(flags, "west")...)
 			acknowledged = append(acknowledged, s.stopUnderLoad(west, "west")...)
 
-			s.run("scrub", "east", "--from", "vault")
-			s.run("resume", "east")
+			s.run("promote", "east")
 			s.wantPayments("east", acknowledged)
 			s.must(s.serve(verb, append(flags, "east")...).Stop())
 			s.run("verify", "vault")
@@ -256,8 +254,7 @@ func TestStandbyFencesRunningPrimary(t *testing.T) {
 	east := s.serve("gateway", "east", "--archive", "vault", "--archive-every", "20ms")
 	s.awaitRound(east)
 	s.run("restore", "vault", "west", "--update", "--keys", "east")
-	s.run("resume", "west")
-	s.run("archive", "west", "--to", "vault")
+	s.run("promote", "west")
 	west := s.serve("gateway", "west", "--archive", "vault")
 	s.awaitRound(west)
 
@@ -315,7 +312,7 @@ func TestFailedRoundsStopNoPayment(t *testing.T) {
 	}
 }
 
-// TestArchivedTakeoverIsServed starts a copy that took over by a write and has archived that. An
+// TestArchivedTakeoverIsServed starts a copy that was resumed and has archived that. An
 // outage of the archive must not keep such a primary from starting again.
 func TestArchivedTakeoverIsServed(t *testing.T) {
 	testenv.Slow(t)
@@ -323,6 +320,7 @@ func TestArchivedTakeoverIsServed(t *testing.T) {
 	s.create("lost")
 	s.run("archive", "lost", "--to", "vault")
 	s.run("restore", "vault", "books", "--keys", "lost")
+	s.run("resume", "books")
 	s.run("shell", "books", "-c", `Open "new"`)
 	s.run("archive", "books", "--to", "vault")
 	s.must(s.serve("gateway", "books", "--archive", "vault").Stop())

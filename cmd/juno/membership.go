@@ -23,6 +23,7 @@ type membershipCall struct {
 	path    string // the signer's directory
 	member  string // the file of Request.Member
 	force   bool   // promote a node that lags
+	yes     *bool  // --yes, of a change that mayCost
 	comet   bool   // the nodes run juno-comet
 }
 
@@ -32,6 +33,9 @@ func newMembershipCall(set *flag.FlagSet, action cosign.Action) *membershipCall 
 		set.StringVar(&m.member, "member", "", "the request `file` of the new key")
 		set.StringVar(&m.Fingerprint, "fingerprint", "",
 			"sign only if the new key has this `fingerprint`")
+	}
+	if mayCost(action) {
+		m.yes = yesFlag(set)
 	}
 	return m
 }

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"juno"
@@ -12,14 +11,19 @@ import (
 	"juno/internal/serve/backend"
 )
 
+// mayCost reports whether a change can endanger the cluster. All voters keep running through the
+// other changes.
+func mayCost(action cosign.Action) bool {
+	return !action.OfAdmins() && action != cosign.NodeAdd && action != cosign.NodeRotate
+}
+
 // confirmCosts warns if a change of the membership costs the cluster its quorum or its tolerance of
-// a Byzantine node. At a terminal, it then asks for a confirmation. It runs before the change is
+// a Byzantine node. It then asks for a confirmation. It runs before the change is
 // signed, so that it can warn every administrator, and not only the one who submits.
 func (m *membershipCall) confirmCosts(
 	ctx context.Context, c cli.Console, party *cosign.Party, next *juno.EpochConfig,
 ) error {
-	if m.Action.OfAdmins() || m.Action == cosign.NodeAdd || m.Action == cosign.NodeRotate {
-		// All voters keep running through these changes.
+	if !mayCost(m.Action) {
 		return nil
 	}
 	var costs []string
@@ -36,10 +40,11 @@ func (m *membershipCall) confirmCosts(
 		}
 	}
 	printWarnings(c, costs)
-	if len(costs) > 0 && !confirm(c, "Make this change all the same?") {
-		return errors.New("nothing was signed, and the membership is unchanged")
+	if len(costs) == 0 {
+		return nil
 	}
-	return nil
+	return confirm(c, *m.yes, "Make this change all the same?",
+		"nothing was signed, and the membership is unchanged")
 }
 
 // quorumCost returns a warning if the membership next would endanger the quorum, given which nodes

@@ -14,7 +14,7 @@ import (
 	"juno/internal/test/testenv"
 )
 
-func TestCostlyChangeAsksOnlyAtATerminal(t *testing.T) {
+func TestCostlyChangeNeedsAConfirmation(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	o := &ownNode{village: newVillage(t, 4)}
@@ -33,8 +33,10 @@ func TestCostlyChangeAsksOnlyAtATerminal(t *testing.T) {
 	if err != nil || !strings.Contains(shown, "3 voters tolerate no Byzantine node") {
 		t.Errorf("the terminal shows %q, %v", shown, err)
 	}
-	o.run("epoch 1: 3 voters.*no Byzantine node.*exit 0", remove...)
+	o.run("no Byzantine node.*nothing was signed.*--yes\nexit 1", remove...)
+	o.run("epoch 1: 3 voters.*no Byzantine node.*exit 0", append(remove, "--yes")...)
 	o.run("epoch 2: 2 voters, 0 observers\nexit 0", "node", "remove", o.Paths[0], "4")
-	o.run("1 of 2 voters run.*: node2\nexit 0", "node", "recover", o.Paths[0],
-		t.TempDir()+"/new", "2")
+	replace := []string{"node", "recover", o.Paths[0], t.TempDir() + "/new", "2"}
+	o.run("1 of 2 voters run.*--yes\nexit 1", replace...)
+	o.run("1 of 2 voters run.*: node2\nexit 0", append(replace, "--yes")...)
 }

@@ -44,7 +44,7 @@ func TestOperatorEvents(t *testing.T) {
 	for plan, where := range map[string]operator.Topology{
 		"failover failback":                 operator.Embedded,
 		"stale-fork":                        operator.Embedded,
-		"stale-resume":                      operator.Embedded,
+		"drill drill":                       operator.Embedded,
 		"every-told":                        operator.Embedded,
 		"told-running":                      operator.Embedded,
 		"forked-failback":                   operator.Embedded,

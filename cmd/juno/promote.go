@@ -30,7 +30,6 @@ var promoteVerb = cli.Verb{
 	Name:    "promote",
 	Summary: "make a standby the primary, in a failover or a switch-over",
 	Help: `  juno promote standby                     catch up, and replace the primary
-  juno promote standby --hold-deadlines    the same, and hold deadlines until juno resume
   juno promote books --abandon             undo a mistaken promotion of another directory
   juno promote --books tenants             every book of a gateway, after juno restore --books
 
@@ -50,6 +49,10 @@ timeline. Every other directory that reads the record is fenced: it refuses writ
 primary reads the record within a minute. Entries that the old primary archives afterwards are
 abandoned. They stay in the archive, juno status names them, and juno restore --writer restores them
 read-only.
+
+DIR may lack the old primary's last entries, which may have voided a scheduled payment. So if any
+entry is pending, or with --hold-deadlines, the command holds deadlines. Send the lost commands
+again, and then end the hold with juno resume.
 
 The promotion is refused if it would give up archived entries. That happens if DIR has another
 history than the archive, if the entries cannot be read, or if a copy wrote them without a
@@ -81,6 +84,7 @@ type promotion struct {
 	path   string
 	intent takeover.Intent
 	hold   bool
+	yes    bool
 
 	// waited reports whether the note about waiting for an update was printed.
 	waited bool
@@ -92,6 +96,7 @@ func setupPromote(set *flag.FlagSet) cli.Action {
 	hold := set.Bool("hold-deadlines", false, holdUsage)
 	abandon := set.Bool("abandon", false, "keep the history of DIR, and give up other entries")
 	force := set.Bool("force", false, "promote without the archive, or despite a bad record")
+	yes := yesFlag(set)
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
 		if err := refuseEmpty(set, "archive"); err != nil {
 			return err
@@ -99,7 +104,7 @@ func setupPromote(set *flag.FlagSet) cli.Action {
 		if !archiver.FitsSetting(*address) {
 			return cli.Usagef("--archive begins or ends with a blank, or has a line break")
 		}
-		p := &promotion{c: c, path: words[0], intent: takeover.Promote, hold: *hold}
+		p := &promotion{c: c, path: words[0], intent: takeover.Promote, hold: *hold, yes: *yes}
 		if *abandon {
 			p.intent |= takeover.Abandon
 		}
@@ -177,6 +182,12 @@ func (p *promotion) run(ctx context.Context) (err error) {
 		return err
 	}
 	err = ledger.Internal().CheckWritable()
+	// The entries of that start may include the first pending one.
+	if err == nil && change == nil && !o.pending {
+		if o, change, err = p.planHold(ctx, ledger); change != nil && err == nil {
+			_, err = ledger.Propose(ctx, juno.EntryMode, change.Payload())
+		}
+	}
 	if err == nil {
 		err = p.publish(ctx, ledger)
 	}
@@ -185,7 +196,7 @@ func (p *promotion) run(ctx context.Context) (err error) {
 		return err
 	}
 	o.print(p.c.Out)
-	o.warnOfContracts(p.c.Err, p.hold || o.held)
+	o.warnOfContracts(p.c.Err, change != nil || o.held)
 	fmt.Fprintf(p.c.Out, "promoted; %s is the primary, and its last entry is %d\n", p.path, last)
 	// The deadlines are held, by this promotion or since earlier.
 	if change != nil || o.held {
@@ -200,13 +211,14 @@ func lastEntry(ledger *embedded.Ledger) juno.Index {
 }
 
 // open opens the directory with an intent, which says whether it only catches up or also takes
-// over. change, unless nil, is logged before any overdue entry is ended. If another process has the
+// over. change, unless nil, is logged first. No overdue entry is ended. If another process has the
 // lock, open waits: without a limit for a copy, which is probably being updated, and otherwise for
 // lockGrace.
 func (p *promotion) open(
 	ctx context.Context, intent takeover.Intent, change *juno.ModeChange,
 ) (*embedded.Ledger, error) {
 	o := unlimitedOptions(p.c)
+	o.DeferDeadlines = true
 	for began := time.Now(); ; {
 		ledger, err := backend.OpenFor(ctx, o, p.path, intent, change)
 		if !errors.Is(err, datadir.ErrLocked) {
@@ -240,21 +252,32 @@ func (p *promotion) prepare(ctx context.Context) (o overdue, _ *juno.ModeChange,
 	}
 	// Ask for a confirmation if a recovery has replaced this ledger.
 	if text := ledger.Internal().Guard().Last().Superseded(); text != "" {
-		if err := confirmTakeover(p.c, text); err != nil {
+		if err := confirmTakeover(p.c, p.yes, text); err != nil {
 			return o, nil, err
 		}
 	}
-	if o, err = findOverdue(ctx, p.c, ledger); err != nil {
-		return o, nil, err
-	}
-	halted, err := isHalted(ctx, ledger)
-	if halted {
-		// A hold is logged as a resume, which would end the halt.
+	if halted, _ := isHalted(ctx, ledger); halted { // planHold returns the error
 		fmt.Fprintf(p.c.Err, "note: the ledger is halted, and stays so until juno resume, which "+
 			"also takes --hold-deadlines\n")
 	}
-	if err != nil || halted || !p.hold || o.held {
+	return p.planHold(ctx, ledger)
+}
+
+// planHold returns the overdue entries, and the signed mode change that holds the deadlines, if one
+// is needed.
+func (p *promotion) planHold(
+	ctx context.Context, ledger *embedded.Ledger,
+) (o overdue, _ *juno.ModeChange, err error) {
+	if o, err = findOverdue(ctx, p.c, ledger); err != nil {
 		return o, nil, err
+	}
+	// A hold is logged as a resume, which would end a halt. A halted ledger acts on no deadline.
+	halted, err := isHalted(ctx, ledger)
+	if err != nil || halted || o.held || !p.hold && !needsHold(p.path, &o) {
+		return o, nil, err
+	}
+	if obstacle := holdObstacle(p.party, ledger.Membership(), &o); obstacle != "" && !p.hold {
+		return o, nil, confirmUnheld(p.c, p.yes, obstacle)
 	}
 	change, err := p.approveHold(ledger.Membership())
 	return o, change, err

@@ -58,8 +58,6 @@ func TestReadersFindALongFile(t *testing.T) {
 	testenv.Slow(t)
 	for name, read := range map[string]func(failoverSite){
 		"update": func(s failoverSite) { s.must("restore", s.vault, s.west, "--update") },
-		"resume": func(s failoverSite) { s.must("resume", s.west) },
-		"write":  func(s failoverSite) { s.must("shell", s.west, "-c", `Open "new"`) },
 		"promote": func(s failoverSite) {
 			s.must("promote", s.west)
 			files, _ := filepath.Glob(s.vault + "/timelines/*/*/000000000001-*.juno")

@@ -172,7 +172,7 @@ func setupApprove(set *flag.FlagSet) cli.Action {
 	set.Var(&members, "member", "the request `file` of a new node; repeat it for every voter")
 	with := set.String("with", "", "add to the approvals in this `file`")
 	by := set.String("by", "", "sign as these administrators, `a,b`")
-	mode := recoveryModeFlags(set)
+	mode, yes := recoveryModeFlags(set), yesFlag(set)
 	return func(ctx context.Context, c cli.Console, args []string) error {
 		if len(members) == 0 || len(from) == 0 && *with == "" {
 			return cli.Usagef("want --member for every new node, and --from or --with")
@@ -191,7 +191,7 @@ func setupApprove(set *flag.FlagSet) cli.Action {
 			return err
 		}
 		printRecovery(c, dir, plan, sources)
-		if err := confirmHead(ctx, c, plan, sources, from); err != nil {
+		if err := confirmHead(ctx, c, *yes, plan, sources, from); err != nil {
 			return err
 		}
 		keys, err := cosign.AdminKeys(dir.Path, words(*by), plan.Head.Members)

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -43,11 +42,11 @@ func warnOfArchived(
 // confirmHead asks for a confirmation if the recovery would lose archived entries. It does not ask
 // after a restore to a point in time, which leaves later entries behind on purpose.
 func confirmHead(
-	ctx context.Context, c cli.Console, p *successor.Plan, all []*successor.Source, paths []string,
+	ctx context.Context, c cli.Console, yes bool, p *successor.Plan, all []*successor.Source,
+	paths []string,
 ) error {
-	loses := !p.Head.Mode.Rewound && warnOfArchived(ctx, c, p.Head.Pos.Index, all, paths)
-	if loses && !confirm(c, "Approve all the same?") {
-		return errors.New("nothing was approved")
+	if p.Head.Mode.Rewound || !warnOfArchived(ctx, c, p.Head.Pos.Index, all, paths) {
+		return nil
 	}
-	return nil
+	return confirm(c, yes, "Approve all the same?", "nothing was approved")
 }

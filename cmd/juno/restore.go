@@ -23,8 +23,8 @@ import (
 var restoreVerb = cli.Verb{
 	Name:    "restore",
 	Summary: "restore a backup, an archive or an export, up to any entry or time",
-	Help: `  juno restore monday books --hold-deadlines             a backup, with its keys
-  juno restore s3://bucket/ledgers books --keys saved    an archive, made writable by keys
+	Help: `  juno restore monday books                              a backup, with its keys
+  juno restore s3://bucket/ledgers books --keys saved    an archive, with keys to promote it
   juno restore books.juno copy                           an export, read-only
   juno restore books before --to 2027-03-31T14:05:00Z    a point in time, read-only
   juno restore books standby --update                    only the entries that standby lacks
@@ -71,8 +71,9 @@ original ledger.
 its tokens. A restored book that has not yet taken over gets the newer entries of an archive that
 --from names. A book that fails does not stop the others. See docs/TENANTS.md.
 
---hold-deadlines keeps overdue entries pending until juno resume, so that lost commands can be sent
-again first.
+A restored ledger of one node accepts no writes until juno promote makes it the primary, or juno
+resume if it has no archive. Both hold deadlines if it has pending entries, so that lost commands
+can be sent again first. --hold-deadlines makes them hold deadlines even if it has none.
 
 A source with a gap, damage or conflicting histories is refused with exit code 3. --from takes
 missing, damaged and newer entries from another source, or the cluster of a clients' directory.
@@ -241,9 +242,14 @@ func restoreOnce(
 	r, progress, inspect := &restored{path: path}, phases{console: c}, o.Inspect
 	o.Import.Progress = func(n uint64) { progress.report("reading", int(n), 0) }
 	o.Import.Open.Progress = progress.of("executing")
-	o.Confirm = func(warning string) error { return confirmTakeover(c, warning) }
 	o.Inspect = func(l *embedded.Ledger) (err error) {
 		r.time, r.first = l.Head().Time, l.FirstEntry()
+		guard := l.Internal().Guard()
+		r.takeover = guard.TakeoverCommand()
+		if guard.Archive == "" && salvage.KindOf(o.Sources[0]) == salvage.Archive {
+			r.takeover = fmt.Sprintf("juno promote %s --archive %s", shellWord(path),
+				shellWord(salvage.NameOf(o.Sources[0])))
+		}
 		// An update lists no overdue entries, because it is for the source ledger to end them.
 		if !o.Import.Update {
 			r.overdue, err = findOverdue(ctx, c, l)
@@ -321,6 +327,8 @@ type restored struct {
 	// first is the first entry that can be queried.
 	first   juno.Index
 	overdue overdue
+	// takeover is the command that makes the copy the primary.
+	takeover string
 	// isBook is set by juno restore --books, which checks the ledger against the book's name.
 	isBook bool
 }
@@ -380,7 +388,9 @@ func (r *restored) printNext(c cli.Console) {
 		fmt.Fprintf(c.Err, "warning: %s has the key of a cluster's node, and has forgotten its "+
 			"votes: do not start it. Use juno node recover, or without a quorum juno recover\n",
 			r.path)
-	case r.CanWrite:
+	case r.CanWrite && r.Original == (juno.ClusterID{}):
+		fmt.Fprintf(c.Out, "it is a copy, and accepts no writes until: %s\n", r.takeover)
+	case r.CanWrite: // a sandbox
 		r.overdue.advise(c.Out, r.path, r.Held)
 		r.overdue.warnOfContracts(c.Err, r.Held)
 	}

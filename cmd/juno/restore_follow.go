@@ -82,9 +82,9 @@ type follower struct {
 	announced []string // the warnings of the previous update, which are not printed again
 }
 
-// followArchive updates a standby until it is promoted or resumed, ctx ends, or step returns an
-// error, as it does if the history differs from the archive's. Each update takes the directory's
-// lock and releases it, so juno promote or juno resume can run between two updates.
+// followArchive updates a standby until it is promoted, ctx ends, or step returns an error, as it
+// does if the history differs from the archive's. Each update takes the directory's lock and
+// releases it, so juno promote can run between two updates.
 func followArchive(
 	ctx context.Context, c cli.Console, path string, o restore.Options, every time.Duration,
 	metricsAddress string,
@@ -107,11 +107,7 @@ func followArchive(
 	}
 	for ctx.Err() == nil {
 		if f.hasTakenOver() && f.isPrimary(ctx) {
-			how := "resumed"
-			if lineage.ReadOrder(vfs.OS{}, path).Promoted {
-				how = "promoted"
-			}
-			fmt.Fprintf(c.Out, "%s was %s, and follows the archive no more\n", path, how)
+			fmt.Fprintf(c.Out, "%s was promoted, and follows the archive no more\n", path)
 			return nil
 		}
 		if err := f.step(ctx); err != nil {
@@ -217,7 +213,7 @@ func (f *follower) hasTakenOver() bool {
 // report success for it.
 func (f *follower) isPrimary(ctx context.Context) bool {
 	// The directory records a writer for each takeover, the newest last. Resumed is false if it has
-	// taken over merely because somebody wrote to it.
+	// taken over without replacing the primary.
 	writers := lineage.Read(vfs.OS{}, f.path)
 	if len(writers) == 0 || !writers[len(writers)-1].Resumed {
 		return false

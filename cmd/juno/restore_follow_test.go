@@ -43,10 +43,10 @@ func (s site) archiveAndAwait(name string, standby *launch.Process) {
 	s.awaitOutput(standby, "has the whole archive, up to entry "+strings.TrimSpace(last)+",")
 }
 
-// TestStandbyFollowsUntilItIsResumed is a failover with the three commands of the manual. The keys
+// TestStandbyFollowsUntilItIsPromoted is a failover with the three commands of the manual. The keys
 // were saved before the primary had the setting archive, so only --follow can give it to the
-// standby. Without it, juno resume would not append the payments of the final round.
-func TestStandbyFollowsUntilItIsResumed(t *testing.T) {
+// standby. Without it, juno promote would not append the payments of the final round.
+func TestStandbyFollowsUntilItIsPromoted(t *testing.T) {
 	testenv.Slow(t)
 	s := newSite(t)
 	s.create("east")
@@ -57,18 +57,16 @@ func TestStandbyFollowsUntilItIsResumed(t *testing.T) {
 	s.awaitOutput(standby, "has the whole archive")
 	acknowledged := s.stopUnderLoad(east, "east")
 
-	s.run("resume", "west")
+	s.run("promote", "west")
 	s.must(standby.Wait())
 	s.wantPayments("west", acknowledged)
-	s.run("archive", "west", "--to", "vault")
 	s.must(s.serve("gateway", "west", "--archive", "vault").Stop())
 
 	// A service manager may start the command again on the new primary. On the old one it must
-	// fail, also if that was itself resumed once.
+	// fail, also if that was itself promoted once.
 	s.must(s.follow("west").Wait())
 	wantExitCode(t, s.follow("east").Wait(), 1)
-	s.run("scrub", "east", "--from", "vault")
-	s.run("resume", "east")
+	s.run("promote", "east")
 	s.must(s.serve("gateway", "east", "--archive", "vault").Stop())
 	wantExitCode(t, s.follow("west").Wait(), 1)
 }

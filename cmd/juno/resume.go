@@ -18,23 +18,22 @@ import (
 
 var resumeVerb = cli.Verb{
 	Name:    "resume",
-	Summary: "resume writes after a freeze, and hold or release deadlines",
+	Summary: "resume writes after a freeze or a restore, and hold or release deadlines",
 	Help: `  juno resume books --hold-deadlines    accept commands, and keep overdue entries pending
   juno resume books                     accept commands, and end the overdue pending entries
   juno resume --books tenants           the same for every book of a gateway
 
 It lists the pending entries whose deadline has passed. While deadlines are held, those can still be
-voided or captured. DIR is the clients' directory of a cluster, or an embedded ledger that no
-process has open. Administrators approve; in a ledger that has none, the key of its node does.
+voided or captured. DIR is the clients' directory of a cluster, or the directory of a single node,
+which a gateway may have open. Administrators approve; in a ledger that has none, the key of its
+node does.
 
-On a single-node ledger, it also makes DIR the primary, even if DIR is a backup, a standby or a
-restored copy. The next round of juno archive records that in the archive, and abandons any later
-entries of the old primary that it finds there. Other directories that can read the archive then
-refuse to write. The exception is a copy of DIR that is made or updated later: a write to it still
-makes it take over.
+If DIR is a backup or a restored copy without an archive, the command makes it the primary. The copy
+may lack entries, so its deadlines are held if any entry is pending. Send the lost commands again,
+and then repeat the command to end the hold. The old primary is not fenced, so keep it stopped.
 
-For a failover, use juno promote instead, which catches up and fences the old primary at once. See
-docs/FAILOVER.md, and docs/BACKUP.md for held deadlines.
+A copy with an archive is refused. It needs juno promote, which catches up and fences the old
+primary. See docs/FAILOVER.md, and docs/BACKUP.md for held deadlines.
 `,
 	Args:  "[DIR]",
 	Setup: forBooks(setupMode(false), "sign-only", "with"),
@@ -56,133 +55,146 @@ func listOverdue(ctx context.Context, c cli.Console, k *backend.Remote, holds bo
 	o.warnOfContracts(c.Err, holds)
 }
 
-// isEmbedded reports whether a party's directory is to be resumed in this process, and not over the
-// network. That is so if the ledger has one voter and no administrators. With one voter and
-// administrators, the directory must also have the node's key, and must not be in use.
+// isEmbedded reports whether a party's directory is to be resumed in place, and not over the
+// network. That is so if the ledger has one voter. If it has administrators, the directory must
+// also have the node's key.
 func isEmbedded(party *cosign.Party) bool {
 	m := party.Members()
-	if len(m.Voters) > 1 || m.AdminThreshold == 0 {
-		return len(m.Voters) == 1
-	}
-	if _, err := party.Dir.NodePublic(); err != nil {
-		return false
-	}
-	lock, err := party.Dir.Lock()
-	return err == nil && lock.Close() == nil
+	_, errKey := party.Dir.NodePublic()
+	return len(m.Voters) == 1 && (m.AdminThreshold == 0 || errKey == nil)
 }
 
-// resumeDirectory makes a directory the primary, and holds or releases its deadlines.
-func resumeDirectory(
-	ctx context.Context, c cli.Console, party *cosign.Party, s *signing, change *juno.ModeChange,
-) error {
-	path, holds := party.Dir.Path, change.HoldDeadlines
-	warnOfBookName(c, path)
-	if _, err := party.Dir.NodePublic(); err != nil {
-		return resumeUnopened(ctx, c, path, holds, fmt.Errorf("%w: %w", juno.ErrReadOnly, err))
+// resumption is one run of juno resume on the directory of a single node.
+type resumption struct {
+	c       cli.Console
+	party   *cosign.Party
+	signing *signing
+	// asked is the change that the command line asks for, without approvals.
+	asked *juno.ModeChange
+	yes   bool
+}
+
+// resumeState is what a resume finds in a directory.
+type resumeState struct {
+	overdue
+	halted, copied bool
+	// running says that another process has the directory open.
+	running bool
+}
+
+// run holds or releases the directory's deadlines, and lets a copy take over.
+func (r *resumption) run(ctx context.Context) error {
+	path := r.party.Dir.Path
+	warnOfBookName(r.c, path)
+	if _, err := r.party.Dir.NodePublic(); err != nil {
+		return fmt.Errorf("%w: %w", juno.ErrReadOnly, err)
 	}
-	o, halted, err := prepareResume(ctx, c, path)
-	if errors.Is(err, datadir.ErrLocked) {
-		err = fmt.Errorf("%w; stop that process, and repeat the command", err)
-		return resumeUnopened(ctx, c, path, holds, err)
-	} else if err != nil {
+	found, err := r.inspect(ctx)
+	if err != nil {
 		return err
 	}
+	logs, err := r.plan(&found)
+	if err != nil {
+		return err
+	}
+	var change *juno.ModeChange
+	if logs {
+		if change, err = approveEmbedded(ctx, r.c, r.party, r.signing, r.asked); change == nil {
+			return err
+		}
+	}
+	if err := r.apply(ctx, found.running, change); err != nil {
+		return err
+	}
+	holds := r.asked.HoldDeadlines || found.held && !logs
+	found.print(r.c.Out)
+	found.warnOfContracts(r.c.Err, holds)
+	switch {
+	case found.copied:
+		fmt.Fprintf(r.c.Out, "resumed; %s has taken over the ledger\n", path)
+	case !logs:
+		fmt.Fprintf(r.c.Out, "resumed; deadlines are not held in %s\n", path)
+	case !holds:
+		fmt.Fprintln(r.c.Out, "resumed; deadlines are no longer held")
+	}
+	if holds {
+		found.advise(r.c.Out, path, true)
+	}
+	return nil
+}
+
+// inspect reads the directory. Unless it is in use, it first appends the entries that it lacks from
+// its archive, so that the result is up to date. It fails for a copy that must not take over.
+func (r *resumption) inspect(ctx context.Context) (found resumeState, err error) {
+	path, o := r.party.Dir.Path, unlimitedOptions(r.c)
+	found.copied = backend.IsCopy(path)
+	ledger, err := backend.OpenFor(ctx, o, path, takeover.Prepare|takeover.Resume, nil)
+	found.running = errors.Is(err, datadir.ErrLocked)
+	if found.running && found.copied {
+		return found, fmt.Errorf("%w; stop that process, and repeat the command", err)
+	} else if found.running {
+		ledger, err = backend.OpenReader(o, path)
+	}
+	if err != nil {
+		return found, err
+	}
+	defer func() { err = errors.Join(err, ledger.Close()) }()
+	if found.overdue, err = findOverdue(ctx, r.c, ledger); err != nil {
+		return found, err
+	}
+	if found.halted, _, err = ledger.Halted(ctx); err != nil || !found.copied {
+		return found, err
+	}
+	return found, checkTakeover(ctx, r.c, r.yes, ledger)
+}
+
+// plan reports whether a mode change is to be logged. For a takeover, it adds a hold to that change
+// if one is needed.
+func (r *resumption) plan(found *resumeState) (logs bool, _ error) {
 	// approved is true if administrators are to sign the resume: the directory has one of their
 	// keys, or the flags ask for their signatures. They are not required, because a takeover needs
 	// only the node's key, and a standby seldom has an administrator's.
-	admins, _ := party.Dir.AdminNames()
-	approved := party.Members().AdminThreshold > 0 && (len(admins) > 0 || s.shared() || *s.by != "")
-	// No mode change is logged if there is no hold to begin or end, no halt to end, and no approval
-	// to record. The directory then only takes over.
-	if !holds && !o.held && !halted && !approved {
-		change = nil
-	} else if change, err = approveEmbedded(ctx, c, party, s, change); change == nil {
-		return err
+	members, s := r.party.Members(), r.signing
+	admins, _ := r.party.Dir.AdminNames()
+	approved := members.AdminThreshold > 0 && (len(admins) > 0 || s.shared() || *s.by != "")
+	if !found.copied || r.asked.HoldDeadlines {
+		return r.asked.HoldDeadlines || found.held || found.halted || approved, nil
 	}
-	ledger, err := backend.OpenFor(ctx, unlimitedOptions(c), path, takeover.Resume, change)
-	if err != nil {
-		return err
+	if !found.held && !needsHold(r.party.Dir.Path, &found.overdue) {
+		return approved, nil
 	}
-	halted = ledger.Status().Halted
-	err = errors.Join(ledger.Internal().CheckWritable(), ledger.Close())
-	if err != nil {
-		return err
-	}
-	o.print(c.Out)
-	o.warnOfContracts(c.Err, holds)
+	obstacle := holdObstacle(r.party, members, &found.overdue)
 	switch {
-	case holds:
-		o.advise(c.Out, path, true)
-	case change != nil:
-		fmt.Fprintln(c.Out, "resumed; deadlines are no longer held")
-	// The node is halted although this run has logged no resume, so the halt has come from the
-	// archive.
-	case halted:
-		return fmt.Errorf("%s has taken over, and its archive records a halt: start it, and run "+
-			"juno resume with the administrators' directory", path)
-	default:
-		fmt.Fprintf(c.Out, "resumed; %s has taken over the ledger\n", path)
+	case obstacle == "":
+		r.asked.HoldDeadlines = true
+		return true, nil
+	case found.held || found.halted:
+		// The takeover ends neither, so no deadline passes until the administrators resume.
+		return false, nil
 	}
-	return nil
+	return approved, confirmUnheld(r.c, r.yes, obstacle)
 }
 
-// prepareResume first appends the entries that the directory lacks from its archive, so that the
-// overdue entries and the halt that it returns are up to date.
-func prepareResume(
-	ctx context.Context, c cli.Console, path string,
-) (o overdue, halted bool, err error) {
-	ledger, err := backend.OpenFor(ctx, unlimitedOptions(c), path, takeover.Prepare, nil)
-	if err != nil {
-		return o, false, err
-	}
-	defer func() { err = errors.Join(err, ledger.Close()) }()
-	if o, err = findOverdue(ctx, c, ledger); err != nil {
-		return o, false, err
-	}
-	if halted, _, err = ledger.Halted(ctx); err != nil {
-		return o, false, err
-	}
-	return o, halted, checkTakeover(ctx, c, ledger)
-}
-
-// resumeUnopened handles a directory that cannot be opened for writing, because it is in use or has
-// no node key. obstacle is that error. It is returned if the resume would have to hold or release
-// deadlines, which takes an entry in the log, or if the directory is a backup, a standby, or
-// another copy that is in use.
-//
-// Otherwise, a directory that is in use is taken for a running primary. resumeUnopened then records
-// in its files that an operator has confirmed it as the only writer, which needs no lock. A
-// directory without a node key is not changed.
-func resumeUnopened(
-	ctx context.Context, c cli.Console, path string, holds bool, obstacle error,
-) (err error) {
-	inUse := errors.Is(obstacle, datadir.ErrLocked)
-	if holds || backend.IsBackup(path) || inUse && backend.IsCopy(path) {
-		return obstacle
-	}
-	reader, err := backend.OpenReader(unlimitedOptions(c), path)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, reader.Close()) }()
-	if report, err := reader.Report(ctx); err != nil || report.DeadlinesHeld {
-		return cmp.Or(err, obstacle)
-	}
-	if !inUse {
-		fmt.Fprintf(c.Out, "deadlines are not held in %s; nothing was changed\n", path)
+// apply logs a change, unless it is nil. If no node runs in the directory, it starts one for a
+// moment, with which a copy takes over.
+func (r *resumption) apply(ctx context.Context, running bool, change *juno.ModeChange) error {
+	dir := r.party.Dir
+	if running && change == nil {
 		return nil
+	} else if running {
+		return backend.ResumeRunning(ctx, dir, change)
 	}
-	guard := reader.Internal().Guard()
-	guard.Check(ctx)
-	// Without a refresh, the archive could seem to be ahead of the running primary.
-	if err := reader.Refresh(); err != nil {
+	ledger, err := backend.OpenFor(ctx, unlimitedOptions(r.c), dir.Path, takeover.Resume, change)
+	if err != nil {
 		return err
 	}
-	if err := guard.Confirm(reader.Head().Index); err != nil {
-		return err
+	halted := ledger.Status().Halted
+	err = errors.Join(ledger.Internal().CheckWritable(), ledger.Close())
+	if err == nil && halted && change == nil {
+		return fmt.Errorf("%s is the primary, and the ledger is halted: start it, and run juno "+
+			"resume with the administrators' directory", dir.Path)
 	}
-	fmt.Fprintf(c.Out, "resumed; %s has taken over the ledger\n", path)
-	return nil
+	return err
 }
 
 // approveEmbedded is signing.approveMode for a ledger that may have no administrators.

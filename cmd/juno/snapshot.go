@@ -54,7 +54,7 @@ var snapshotVerb = cli.Verb{
 			Name: "import", Args: "FILE DIR", Summary: "create a ledger directory from an " +
 				"export file",
 			Help: `  juno snapshot import books.juno elsewhere                read-only
-  juno snapshot import books.juno elsewhere --keys books   writable
+  juno snapshot import books.juno elsewhere --keys books   writable after juno resume
 
 This is juno restore, which also takes archives, backups and a point in time.
 `,

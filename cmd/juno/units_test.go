@@ -51,9 +51,9 @@ func TestArchiverStopsLast(t *testing.T) {
 	}
 }
 
-// TestStandbyUnitEndsWithAResume runs the command of the standby's unit, and checks that systemd
-// does not start it again after the exit code that a resume gives.
-func TestStandbyUnitEndsWithAResume(t *testing.T) {
+// TestStandbyUnitEndsWithAPromotion runs the command of the standby's unit, and checks that systemd
+// does not start it again after the exit code that a promotion gives.
+func TestStandbyUnitEndsWithAPromotion(t *testing.T) {
 	testenv.Slow(t)
 	s := newSite(t)
 	s.create("east")
@@ -62,7 +62,7 @@ func TestStandbyUnitEndsWithAResume(t *testing.T) {
 	s.must(err)
 	t.Cleanup(standby.Kill)
 	s.awaitOutput(standby, "has the whole archive")
-	s.run("resume", "west")
+	s.run("promote", "west")
 	s.must(standby.Wait())
 	if got := unitList(t, "juno-standby", "Restart"); !slices.Equal(got, []string{"on-failure"}) {
 		t.Errorf("the unit has Restart=%s, want on-failure", got)

@@ -92,7 +92,7 @@ func upgradeDirectory(
 }
 
 // isCurrentCopy reports whether a directory is a copy that already has the newest rules version,
-// and then prints that. Such a copy has no reason to take over.
+// and then prints that. Any other copy refuses the upgrade.
 func isCurrentCopy(ctx context.Context, c cli.Console, path string) (bool, error) {
 	if !backend.IsCopy(path) {
 		return false, nil

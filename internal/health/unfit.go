@@ -46,6 +46,10 @@ var (
 	// ErrRebuilding refuses requests to a node that reports Rebuilding, except for the writes of a
 	// ledger's only voter.
 	ErrRebuilding = unfit("the state is being rebuilt", juno.ErrBusy)
+	// ErrCopy refuses a write to a copy that has not taken over. The PostgreSQL port reports it as
+	// SQLSTATE 25006, as a standby of PostgreSQL does.
+	ErrCopy = unfit("this is a copy of the ledger, which accepts no writes until juno promote or "+
+		"juno resume makes it the primary", juno.ErrReadOnly)
 	// ErrStopped refuses requests to a node that has failed.
 	ErrStopped = unfit("the node has stopped after a failure; its log has the reason")
 	// ErrNotReady ends a client's wait for new entries at a server that has not been ready for

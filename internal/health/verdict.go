@@ -22,6 +22,9 @@ type Verdict struct {
 	// Unfit is not nil if a client that waits here for new entries or for a commit should use
 	// another node. It ends change feeds, and makes a PostgreSQL login report a read-only server.
 	Unfit error
+	// Copy says that the ledger is a copy, such as a standby, which serves reads and accepts no
+	// writes. Writes is nil all the same, because a copy answers commands that only observe.
+	Copy bool
 	// Stale completes the sentence "the node …" if its reads may lack acknowledged writes. It is
 	// empty otherwise.
 	Stale string

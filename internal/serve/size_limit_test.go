@@ -161,7 +161,8 @@ func TestServedBackupHasItsSizeLimit(t *testing.T) {
 	h.must(os.Rename(filepath.Join(original, "tokens"), h.path("north", "tokens")))
 	h.must(os.WriteFile(h.path("north", "juno.conf"), []byte("size_bytes_max = 16777216\n"), 0o600))
 	h.start()
-	h.awaitLog("served passively")
+	h.awaitLog("is a copy")
+	run("resume", h.path("north"))
 	north := h.furnish("north")
 
 	h.must(os.MkdirAll(h.path("north", "snapshots"), 0o700))

@@ -13,6 +13,7 @@ import (
 	"juno/dataset"
 	"juno/db"
 	"juno/embedded"
+	"juno/internal/storage/takeover"
 	"juno/snapshot"
 	"juno/verify"
 	"juno/verify/files"
@@ -143,7 +144,7 @@ func (b *realBooks) checkImport(what string, read func(snapshot.Receiver) error)
 		Pinned: b.id, Keys: b.Directory().Path,
 	}, read)
 	must(b.t, err)
-	again, err := embedded.Open(path, embedded.Options{})
+	again, err := embedded.OpenFor(takeover.Resume, path, embedded.Options{})
 	must(b.t, err)
 	must(b.t, again.Close())
 	b.checkDirectory(what, path)

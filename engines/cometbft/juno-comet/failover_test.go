@@ -39,7 +39,9 @@ type unfitness struct {
 }
 
 var unfitnesses = []unfitness{
-	{name: "removed", cause: func(s *scene) { s.juno("node", "remove", s.dir, s.unfitNumber()) }},
+	{name: "removed", cause: func(s *scene) {
+		s.juno("node", "remove", s.dir, s.unfitNumber(), "--yes")
+	}},
 	{name: "replaced", cause: func(s *scene) {
 		s.juno("node", "recover", s.dir, filepath.Join(s.t.TempDir(), "new"), s.unfitNumber())
 	}},

@@ -50,7 +50,7 @@ func TestUnfitNodeEndsItsFeed(t *testing.T) {
 	wantEnd(feed)
 	w.mend(0)
 	feed = w.awaitFollower(http.StatusOK)
-	w.juno("node", "remove", w.dir, "1")
+	w.juno("node", "remove", w.dir, "1", "--yes")
 	wantEnd(feed)
 }
 

@@ -17,7 +17,7 @@ import (
 	"juno"
 	"juno/archive"
 	"juno/embedded"
-	"juno/internal/storage/copymark"
+	"juno/internal/storage/takeover"
 	"juno/internal/test/testenv"
 	"juno/objects"
 	"juno/vfs"
@@ -91,12 +91,16 @@ func TestAnOldArchiveCostsNoMorePages(t *testing.T) {
 	end := must(Run(t.Context(), t.TempDir(), o)).Tip
 	atMost(older/1000+15, "a restore")
 
-	must(0, copymark.Write(vfs.OS{}, backup, copymark.Notes{Resumed: true}))
-	standby := openBooks(t, backup)
+	promote := func(step takeover.Intent) *embedded.Ledger {
+		return must(embedded.OpenFor(takeover.Promote|step, backup, embedded.Options{}))
+	}
+	must(0, promote(takeover.Prepare).Close())
+	standby := &books{promote(takeover.Ordinary), t, backup}
+	defer standby.Close()
 	if got, err := standby.Position(end.Index); got != end {
 		t.Errorf("an older backup has not caught up with %s: %s, %v", end, got, err)
 	}
-	atMost(older/1000+15, "a takeover")
+	atMost(3*older/1000+25, "a promotion") // which lists the whole archive three times
 	standby.pay(1)
 	standby.archive(vault)
 	if _, err := embedded.Open(b.path, embedded.Options{}); !errors.Is(err, juno.ErrReadOnly) {

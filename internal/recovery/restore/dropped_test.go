@@ -15,6 +15,7 @@ func TestTheArchiveSuppliesWhatABackupHasDropped(t *testing.T) {
 	o.Import.Keys = b.path
 	b.archive(vault)
 	must(Run(t.Context(), shortened, o))
+	must(0, openBooks(t, shortened).Close())
 	must(0, os.WriteFile(shortened+"/juno.conf", []byte("archive = "+vault+"\n"), 0o600))
 	b = openBooks(t, shortened)
 	b.pay(2)

@@ -16,6 +16,7 @@ import (
 	"juno/embedded"
 	"juno/internal/known"
 	"juno/internal/recovery/salvage"
+	"juno/internal/storage/takeover"
 	"juno/internal/storage/walport"
 	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
@@ -42,8 +43,9 @@ func newBooks(t *testing.T) *books {
 	return b
 }
 
+// openBooks starts a directory. A copy without an archive takes over, as with juno resume.
 func openBooks(t *testing.T, path string) *books {
-	l := must(embedded.Open(path, embedded.Options{}))
+	l := must(embedded.OpenFor(takeover.Resume, path, embedded.Options{}))
 	t.Cleanup(func() { _ = l.Close() })
 	return &books{l, t, path}
 }

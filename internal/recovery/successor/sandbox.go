@@ -60,9 +60,7 @@ func Sandbox(
 		return info, fmt.Errorf("the keys of %d clients take %d bytes, at most %d",
 			len(change.Clients), n, juno.EntryPayloadBytesMax)
 	}
-	install := func(l *embedded.Ledger) (*juno.ModeChange, error) {
-		return nil, keys.install(l.Directory())
-	}
+	install := func(l *embedded.Ledger) error { return keys.install(l.Directory()) }
 	return c.importInto(ctx, path, from,
 		embedded.ImportOptions{Open: o.Open, StateBytesMax: o.StateBytesMax, Prepare: install})
 }

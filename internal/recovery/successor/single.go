@@ -48,9 +48,7 @@ func Continue(
 	if err := approveHere(c.recovery, from.Members, keys, old); err != nil {
 		return nil, err
 	}
-	install := func(l *embedded.Ledger) (*juno.ModeChange, error) {
-		return nil, installKeys(l.Directory(), keys, fresh)
-	}
+	install := func(l *embedded.Ledger) error { return installKeys(l.Directory(), keys, fresh) }
 	_, err = c.importInto(ctx, path, from, embedded.ImportOptions{Open: o, Prepare: install})
 	return g, err
 }

@@ -13,10 +13,10 @@
 // # Terms
 //
 // In a ledger of one voter, the primary is the directory that writes, and a standby is a copy that
-// follows the archive. A copy takes over when it begins to write, by juno promote, by juno resume
-// or by an ordinary write. It is then a new writer, and the directory that it was copied from is
-// the original. A timeline is one branch of the history in an archive. A promotion normally begins
-// a new one, and so does a resume that abandons entries of the former primary. The guard (package
+// follows the archive. A copy refuses writes until it takes over, by juno promote or by juno
+// resume. It is then a new writer, and the directory that it was copied from is the original. A
+// timeline is one branch of the history in an archive. A promotion normally begins a new one, and
+// so does a resume of release 0.9.0 that abandons entries of the former primary. The guard (package
 // takeover) compares a directory with its archive and decides these matters. The tracker (package
 // coverage) remembers which entries the regular archive has had.
 package archiver

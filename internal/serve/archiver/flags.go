@@ -104,9 +104,9 @@ func (f *Flags) refuseCopy(
 	if all := lineage.Read(vfs.OS{}, dir.Path); len(all) > 0 {
 		writer = all[len(all)-1]
 	}
-	// A resume alone does not show the operator's intention, because a drill with juno restore
-	// --hold-deadlines leaves the same record. A directory that has been archiving already is no
-	// drill: it is a primary that was resumed, for example after a halt.
+	// A resumed writer alone does not show the operator's intention, because drills under release
+	// 0.9.0 and earlier have left the same record. A directory that has been archiving already is
+	// no drill: it is a primary that was resumed, for example after a halt.
 	wasArchived := configured && health.Archive.Last(vfs.OS{}, dir.Path).Time != 0
 	isPrimary := !copied && (writer.First == 0 || (writer.Resumed && wasArchived))
 	if isPrimary || lineage.ReadOrder(vfs.OS{}, dir.Path).Promoted || isClusterNode(dir) {
@@ -128,7 +128,7 @@ func (f *Flags) refuseCopy(
 // isClusterNode reports whether a directory belongs to a node beside other voters. Such a node
 // cannot take over, because it commits only what a quorum has certified.
 func isClusterNode(dir *datadir.Directory) bool {
-	if _, err := dir.NodePublic(); err != nil || backend.IsBackup(dir.Path) {
+	if _, err := dir.NodePublic(); err != nil || backend.IsPassive(dir.Path) {
 		return false
 	}
 	members, err := dir.Memberships(dir.Genesis.ID())

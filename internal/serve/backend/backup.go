@@ -12,15 +12,34 @@ import (
 	"juno/embedded"
 	"juno/internal/command/typed"
 	"juno/internal/query"
+	"juno/internal/serve/nodeport"
 	"juno/internal/storage/takeover"
 	"juno/vfs"
 )
 
 // Observations and snapshots do not change the ledger, but they normally start the node. This file
-// does both without a node for a backup, which must stay passive.
+// does both without a node for a copy, which must stay passive.
 
-// IsBackup reports whether a directory is a backup or a standby that has not taken over.
-func IsBackup(path string) bool { return takeover.IsBackup(vfs.OS{}, path) }
+// IsPassive reports whether a directory is a copy whose node must not start. That is every backup
+// and standby, and any other copy with the key of a ledger's only voter. It leaves out the imported
+// directory from which a new node of a cluster starts.
+func IsPassive(path string) bool {
+	if !IsCopy(path) {
+		return false
+	}
+	if takeover.IsBackup(vfs.OS{}, path) {
+		return true
+	}
+	dir, err := datadir.Open(path)
+	if err != nil {
+		return false
+	}
+	id, errID := dir.NodeID()
+	_, errKey := dir.NodePublic()
+	members, err := dir.Memberships(dir.Genesis.ID())
+	return errors.Join(errID, errKey, err) == nil &&
+		nodeport.VotesAlone(members.Newest().Config(), id)
+}
 
 // onlyObserves reports whether all commands are ObserveAccount or ObserveAccounts.
 func onlyObserves(texts ...string) bool {
@@ -52,15 +71,15 @@ func observeAll(
 	return all, nil
 }
 
-// staysStopped reports whether this program must not start a directory's node, because it is a
-// backup, or cannot, because the node runs on another consensus engine.
+// staysStopped reports whether this program must not start a directory's node, because it is
+// passive, or cannot, because the node runs on another consensus engine.
 func staysStopped(path string) bool {
 	dir, err := datadir.Open(path)
 	if err != nil {
 		return false
 	}
 	settings, err := dir.Settings(os.LookupEnv)
-	return IsBackup(path) || err == nil && settings.Engine != datadir.OwnEngine
+	return IsPassive(path) || err == nil && settings.Engine != datadir.OwnEngine
 }
 
 // Snapshot writes a snapshot of a directory. Unless staysStopped applies, it starts the node,
@@ -81,25 +100,22 @@ func Snapshot(
 	return info, errors.Join(err, ledger.Close())
 }
 
-// copyFacts returns the status line of a passive backup, which says whether and how the backup
-// can take over. It returns nil for any other directory.
+// copyFacts returns the status line of a passive copy, which says whether and how the copy can take
+// over. It returns nil for any other directory.
 func (l *Local) copyFacts() []juno.Fact {
 	dir := l.Directory()
-	if !IsBackup(dir.Path) {
+	if !IsPassive(dir.Path) {
 		return nil
 	}
-	outlook, _ := l.Internal().Guard().FirstWrite(false)
-	text := "a backup, passive until its first write or juno resume"
+	// Clients can read the status, so the line has no path.
+	text := "accepts no writes until juno resume"
+	if l.Internal().Guard().Archive != "" {
+		text = "accepts no writes until juno promote"
+	}
 	if _, err := dir.NodePublic(); err != nil {
 		text = "a backup, passive: it has no node key"
 	} else if takeover.CheckVoter(vfs.OS{}, dir.Path, l.Membership(), l.NodeID()) != nil {
 		text = "a backup of a cluster's voter, passive: it never votes"
-	} else if outlook == takeover.Refuses {
-		text = "a backup, passive: it refuses to write"
-	} else if outlook == takeover.WaitsForResume {
-		text = "a backup, passive until juno resume"
-	} else if l.Internal().Guard().Archive != "" {
-		text += "; in a failover, juno promote makes it the primary"
 	}
 	return []juno.Fact{juno.TextFact("copy", text)}
 }

@@ -110,8 +110,8 @@ func (s *Session) reading() (Backend, error) {
 	return s.backend, d.noteOverdue()
 }
 
-// passive reports whether the directory is a backup that has not taken over.
-func (d *directory) passive() bool { return d != nil && !d.started && IsBackup(d.path) }
+// passive reports whether the directory is a copy whose node must not start.
+func (d *directory) passive() bool { return d != nil && !d.started && IsPassive(d.path) }
 
 // writing returns the backend for a write. If the session has a directory, writing takes its
 // lock and starts its node, unless that was done before. The error wraps datadir.ErrLocked if
@@ -171,6 +171,9 @@ func (s *Session) signer() (Signer, error) {
 		return b.Signer(s.name)
 	case !errors.Is(err, datadir.ErrLocked):
 		return nil, err
+	case d.passive():
+		// An update has the lock, and waiting for its end would not help.
+		return nil, s.refuseCopy()
 	}
 	// Another process has the lock. If the session has written through an earlier holder, it waits
 	// for the new one to open its socket.

@@ -19,10 +19,10 @@
 //   - The holder is the process that has a directory's lock and runs its node. Other processes
 //     submit their commands to it through the directory's socket, if it has opened one; see
 //     [Share].
-//   - A copy is a directory that a backup, a restore or an import has made, and that has not been
-//     opened for writing since; see [IsCopy].
-//   - A backup is passive until it takes over, which means that it starts its node and continues
-//     the ledger.
+//   - A copy is a directory that a backup, a restore, an import or a tool such as cp has made, and
+//     in which no node has started since; see [IsCopy].
+//   - A copy is passive, and refuses writes, until juno promote or juno resume makes it take over.
+//     It then starts its node and continues the ledger; see [IsPassive].
 //   - The archive is a copy of the log in a folder or a bucket. It may have entries that a backup
 //     lacks, which the backup normally appends when it takes over.
 //   - The head is the newest log entry that queries see. Its chain hash covers all entries up to

@@ -22,8 +22,7 @@ import (
 const overdueQuery = "SELECT * FROM pending_entries AS OF %d " +
 	"WHERE state = 'pending' AND expires_at <= now()"
 
-// IsCopy reports whether a directory is a backup, or was restored or imported, and has not been
-// opened for writing since.
+// IsCopy reports whether a directory is a backup or another copy, in which no node has started.
 func IsCopy(path string) bool { return copymark.IsSet(vfs.OS{}, path) }
 
 // WarnOverdue warns if the committed entries of a reader have pending entries past their deadline,
@@ -38,8 +37,8 @@ func WarnOverdue(o Options, reader *embedded.Ledger) (bool, error) {
 		"Receipts, exports and audit packages have them as pending until then. " +
 		"To record them now, " + reader.Internal().OverdueRemedy()
 	if IsCopy(path) {
-		shown = fmt.Sprintf("%s is a copy, so it is read as it was at %s, with them pending. "+
-			"Its first write will expire or capture them", path, head.Time)
+		shown = fmt.Sprintf("%s is a copy, so it is read as it was at %s, with them pending",
+			path, head.Time)
 	}
 	fmt.Fprintf(o.Err, "warning: deadlines of pending entries have passed since entry %d. %s. "+
 		"To list them: "+overdueQuery+"\n", head.Index, shown, head.Index)

@@ -120,7 +120,7 @@ func TestAQueryShowsPassedDeadlinesWithoutWriting(t *testing.T) {
 
 func TestMessagesSayHowToRecordPassedDeadlines(t *testing.T) {
 	path, backup := overdueLedger(t)
-	// A write would make a second ledger of a backup, so nothing advises one there.
+	// A backup refuses writes, so nothing advises one there.
 	for dir, want := range map[string]bool{path: true, backup: false} {
 		var warning strings.Builder
 		l, err := OpenReader(Options{Err: io.Discard}, dir)
@@ -177,13 +177,14 @@ func TestABackupIsReadAsItWas(t *testing.T) {
 	}
 	mustSucceed(t, l.Close())
 	unchanged()
+	resume(t, backup)
 	rows, _ = runShell(t, backup, payReleased, availableOfA)
 	if !strings.HasSuffix(rows, "\n0,0\n") || IsCopy(backup) {
-		t.Errorf("after its first write: %s, a copy: %t", rows, IsCopy(backup))
+		t.Errorf("after its resume: %s, a copy: %t", rows, IsCopy(backup))
 	}
 }
 
-// The original stands for a copy made with cp, since nothing tells them apart.
+// The original stands for a copy made with cp, since nothing tells them apart without an archive.
 func TestAScrubSignsNoEntry(t *testing.T) {
 	original, backup := overdueLedger(t)
 	for _, path := range []string{original, backup} {

@@ -91,7 +91,7 @@ func (s *Session) NextRequest() juno.RequestID { return s.request }
 // Cosigned reports whether commands have cosigners or a gas limit.
 func (s *Session) Cosigned() bool { return s.Cosign.Needed() }
 
-// SubmitEach implements shell.Ledger. A passive backup answers observations without taking over.
+// SubmitEach implements shell.Ledger. A passive copy answers observations without a node.
 func (s *Session) SubmitEach(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {

@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/internal/query"
+	"juno/internal/query/nearby"
 	"juno/internal/serve/nodeport"
 	"juno/internal/sys/optional"
 )
@@ -21,8 +22,11 @@ func (s *Standby) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 		return o.Query(ctx, q)
 	}
 	s.follow() // so that it sees an update that has just ended
-	if err := s.startForWrite(ctx, &q); err != nil {
-		return nil, err
+	// A writing statement must not decide on the rows of a copy, even if it then writes nothing.
+	if writes, _ := nearby.Writes(ctx); writes {
+		if _, err := s.node(); err != nil {
+			return nil, err
+		}
 	}
 	o, done := s.use()
 	rows, err := o.Query(ctx, q)
@@ -65,8 +69,8 @@ func (s *Standby) AwaitExecuted(ctx context.Context, index juno.Index) error {
 	}
 }
 
-// Report implements Backend. A passive backup is reported as reachable. Otherwise it would not
-// count as ready, and a load balancer would send it no requests.
+// Report implements Backend. A passive copy is reported as reachable, because it has lost no
+// quorum, and must not raise that alert.
 func (s *Standby) Report(ctx context.Context) (*juno.NodeReport, error) {
 	o, done := s.use()
 	defer done()
@@ -183,7 +187,7 @@ func (s *Standby) Stale(ctx context.Context) string {
 	o, done := s.use()
 	defer done()
 	if o.ReadOnly() {
-		return "the answer may be stale: this is a passive backup, in which no deadline passes"
+		return "the answer may be stale: this is a passive copy, in which no deadline passes"
 	}
 	return o.Stale(ctx)
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net/http"
 	"net/http/httptest"
 	"path/filepath"
 	"strings"
@@ -16,6 +17,7 @@ import (
 	"juno/feed"
 	"juno/gateway"
 	"juno/internal/health"
+	"juno/internal/storage/takeover"
 	"juno/internal/test/testenv"
 )
 
@@ -29,6 +31,13 @@ func openStandby(t *testing.T, path string) (*Standby, Signer) {
 	return s, signer
 }
 
+// resume lets a copy take over as juno resume does, but without a hold.
+func resume(t *testing.T, path string) {
+	ledger, err := embedded.OpenFor(takeover.Resume, path, embedded.Options{})
+	mustSucceed(t, err)
+	mustSucceed(t, ledger.Close())
+}
+
 func wantPending(t *testing.T, s *Standby, want int64) {
 	t.Helper()
 	q := juno.Query{Text: "SELECT count(*) FROM pending_entries WHERE state = 'pending'"}
@@ -37,7 +46,7 @@ func wantPending(t *testing.T, s *Standby, want int64) {
 	}
 }
 
-func TestStandbyIsPassiveUntilASignedWrite(t *testing.T) {
+func TestStandbyIsPassiveUntilItIsResumed(t *testing.T) {
 	testenv.Slow(t)
 	_, backup := overdueLedger(t)
 	ctx, unchanged := t.Context(), keepsLog(t, backup)
@@ -58,9 +67,16 @@ func TestStandbyIsPassiveUntilASignedWrite(t *testing.T) {
 	if _, err := s.Carry(ctx, c.Payload()); !errors.Is(err, juno.ErrRefused) {
 		t.Errorf("a command for another ledger: %v", err)
 	}
+	c.Sign(key, s.Genesis().ID())
+	if _, err := s.Carry(ctx, c.Payload()); !errors.Is(err, health.ErrCopy) || !s.Verdict().Copy {
+		t.Errorf("a signed write: %v, with the verdict %+v", err, s.Verdict())
+	}
 	wantPending(t, s, 2)
 	unchanged()
-	c.Sign(key, s.Genesis().ID())
+	resume(t, backup)
+	if s.Verdict().Copy {
+		t.Error("it is still a copy")
+	}
 	if o, err := s.Carry(ctx, c.Payload()); err != nil || o.Result.Status != juno.StatusOK {
 		t.Errorf("the first write: %+v, %v", o, err)
 	}
@@ -82,8 +98,8 @@ func TestStandbyFollowsUpdatesUnderOpenQueries(t *testing.T) {
 	_, err = embedded.Import(t.Context(), export, backup, embedded.ImportOptions{Update: true})
 	mustSucceed(t, err)
 	wantPending(t, s, 0)
-	if _, ok := rows.Next(); !ok || !IsBackup(backup) {
-		t.Errorf("the earlier query: %v; still a backup: %t", rows.Err(), IsBackup(backup))
+	if _, ok := rows.Next(); !ok || !IsPassive(backup) {
+		t.Errorf("the earlier query: %v; still a backup: %t", rows.Err(), IsPassive(backup))
 	}
 }
 
@@ -109,6 +125,7 @@ func TestFeedIDsChangeWithTheTakeover(t *testing.T) {
 			t.Errorf("id %s, with a takeover after entry %d", m.ID(), last)
 		}
 		if m.Last == last {
+			resume(t, backup)
 			_, err := ann.SubmitEach(ctx, []string{`Open "c"`}, juno.Single, nil)
 			mustSucceed(t, err)
 		} else if m.Last > last {
@@ -119,22 +136,21 @@ func TestFeedIDsChangeWithTheTakeover(t *testing.T) {
 	mustSucceed(t, feed.Run(ctx, feed.Options{Source: Feed(s), To: sink, Cursor: cursor}))
 }
 
-func TestOnlyAWriterMakesAStandbyTakeOverBeforeItsQuery(t *testing.T) {
+func TestStandbyRefusesAnInsertWhateverItSelects(t *testing.T) {
 	testenv.Slow(t)
 	_, backup := overdueLedger(t)
 	s, ann := openStandby(t, backup)
 	const insert = `{"sql": "INSERT INTO accounts (name) SELECT 'x' FROM pending_entries ` +
-		`WHERE state = 'pending' LIMIT 1"}`
+		`WHERE state = 'voided'"}`
 	for _, signer := range []gateway.Signer{nil, ann} {
 		g := gateway.New(Gateway(s), gateway.Options{Sign: signer, ParseWrite: sql.ParseWrite})
 		r := httptest.NewRequest("POST", "http://localhost/v1/commands", strings.NewReader(insert))
 		r.Header.Set("Content-Type", "application/json")
 		answer := httptest.NewRecorder()
 		g.ServeHTTP(answer, r)
-		q := juno.Query{Text: "SELECT count(*) FROM accounts WHERE name = 'x'"}
-		opened, err := OneInteger(t.Context(), s, q)
-		if err != nil || opened != 0 || IsBackup(backup) != (signer == nil) {
-			t.Errorf("signer %v: %d accounts, %v: %s", signer, opened, err, answer.Body)
+		refused := answer.Code == http.StatusServiceUnavailable
+		if signer != nil && !refused || !IsPassive(backup) {
+			t.Errorf("signer %v: status %d: %s", signer, answer.Code, answer.Body)
 		}
 	}
 }
@@ -145,7 +161,8 @@ func TestStandbyChecksItsPresentKey(t *testing.T) {
 	s, _ := openStandby(t, backup)
 	check, err := NewKeyCheck(s, "ann")
 	mustSucceed(t, err)
-	node, err := s.takeOver()
+	resume(t, backup)
+	node, err := s.node()
 	mustSucceed(t, err)
 	ann, err := node.Client("ann")
 	mustSucceed(t, err)

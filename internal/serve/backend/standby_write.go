@@ -8,8 +8,8 @@ import (
 	"juno/internal/command/submit"
 )
 
-// Carry implements Backend. Anybody may send a payload, so a passive standby verifies the signature
-// before it takes over. It answers an observation without taking over.
+// Carry implements Backend. A passive standby verifies the signature, and then answers only an
+// observation.
 func (s *Standby) Carry(ctx context.Context, payload []byte) (juno.Outcome, error) {
 	if prefix := s.current.Load().prefix; prefix != nil {
 		signer, text, err := openPayload(prefix.Keyring(), prefix.Last()+1, payload)
@@ -20,7 +20,7 @@ func (s *Standby) Carry(ctx context.Context, payload []byte) (juno.Outcome, erro
 			return observe(ctx, s, signer, text)
 		}
 	}
-	l, err := s.takeOver()
+	l, err := s.node()
 	if err != nil {
 		return juno.Outcome{}, err
 	}
@@ -81,15 +81,14 @@ func (s *Standby) Signer(name string) (Signer, error) {
 	return standbySigner{s, name}, nil
 }
 
-// standbySigner makes the standby take over with the first command that is not an observation, or
-// with any call of SubmitSigned.
+// standbySigner refuses every command but observations, until the standby has taken over.
 type standbySigner struct {
 	standby *Standby
 	name    string
 }
 
-func (s standbySigner) takeOver() (Signer, error) {
-	l, err := s.standby.takeOver()
+func (s standbySigner) node() (Signer, error) {
+	l, err := s.standby.node()
 	if err != nil {
 		return nil, err
 	}
@@ -118,23 +117,23 @@ func (s standbySigner) SubmitEachAt(
 	})
 }
 
-// submit answers observations on a passive standby by trials. Otherwise it takes over, and
-// calls send with the node's signer.
+// submit answers observations on a passive standby by trials. Otherwise it calls send with the
+// node's signer, if there is a node.
 func (s standbySigner) submit(
 	ctx context.Context, texts []string, send func(Signer) ([]juno.Outcome, error),
 ) ([]juno.Outcome, error) {
 	if s.standby.passive() && onlyObserves(texts...) {
 		return observeAll(ctx, s.standby, s.name, texts)
 	}
-	signer, err := s.takeOver()
+	signer, err := s.node()
 	if err != nil {
 		return nil, err
 	}
 	return send(signer)
 }
 
-// Reserve implements Signer. A reserved number may never be used, so a passive standby reserves
-// it without taking over.
+// Reserve implements Signer. A passive standby reserves numbers too, because they may be used
+// after its takeover.
 func (s standbySigner) Reserve(ctx context.Context, count int) (juno.RequestID, error) {
 	if prefix := s.standby.current.Load().prefix; prefix != nil {
 		// The takeover may append entries from the archive, which have used the next numbers.
@@ -142,7 +141,7 @@ func (s standbySigner) Reserve(ctx context.Context, count int) (juno.RequestID, 
 		from := submit.FarAhead(prefix.Highest(s.name) + 1)
 		return s.standby.dir.Reservations(s.name).Reserve(ctx, from, count)
 	}
-	signer, err := s.takeOver()
+	signer, err := s.node()
 	if err != nil {
 		return 0, err
 	}
@@ -153,7 +152,7 @@ func (s standbySigner) Reserve(ctx context.Context, count int) (juno.RequestID, 
 func (s standbySigner) SubmitSigned(
 	ctx context.Context, kind juno.EntryType, payload []byte,
 ) (juno.Outcome, error) {
-	signer, err := s.takeOver()
+	signer, err := s.node()
 	if err != nil {
 		return juno.Outcome{}, err
 	}

@@ -29,9 +29,11 @@ func (k *Remote) Verdict() health.Verdict {
 
 // Verdict implements Backend.
 func (s *Standby) Verdict() health.Verdict {
-	o, done := s.use()
-	defer done()
-	return o.Verdict()
+	// A client that connects right after a promotion must not be told that this is a copy.
+	if node, err := s.node(); err == nil {
+		return node.Verdict()
+	}
+	return health.Verdict{Copy: true}
 }
 
 // Verdict implements Backend. The health of a node is not private.

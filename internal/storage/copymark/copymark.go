@@ -1,11 +1,13 @@
-// Package copymark marks a ledger's directory as a copy: the result of a backup, a restore or an
-// import, until a node first starts in it. A directory that appends another writer's entries is
-// marked too.
+// Package copymark tells whether a ledger's directory is a copy: the result of a backup, a restore
+// or an import, until a node first starts in it. A directory that appends another writer's entries
+// is a copy too. A small file, the mark, says so.
 //
 // The original may have gone on since the copy was made, so a reader must not predict the next
 // entries of a copy. For example, it must not show a pending payment as expired because its
-// deadline has passed: the original may have captured it. The mark is a small file. A copy that was
-// made with cp has none, so the absence of the mark never allows a reader to append such entries.
+// deadline has passed: the original may have captured it.
+//
+// A copy that was made with a tool such as cp has no mark. It is recognized only if the original has
+// called [RecordIdentity], so a reader never appends entries just because [IsSet] is false.
 package copymark
 
 import (
@@ -30,13 +32,13 @@ type Notes struct {
 	Backup bool `json:"backup,omitempty"`
 	// Rewound says that the copy was restored to a point in time.
 	Rewound bool `json:"rewound,omitempty"`
-	// HoldDeadlines says that the restore was asked to hold the ledger's deadlines, so that no
-	// pending payment ends by itself.
+	// HoldDeadlines says that whatever continues the copy must hold the ledger's deadlines, so that
+	// no pending payment ends by itself.
 	HoldDeadlines bool `json:"hold_deadlines,omitempty"`
 	// Halt is the number of the halt that was in force in the source; 0 if none was.
 	Halt uint64 `json:"halt,omitempty"`
-	// Resumed says that an operator has told the copy to take over, with release 0.7.0 or
-	// an earlier one.
+	// Resumed has no effect. The marks of release 0.7.0 and earlier can have it, and an unknown
+	// field would count as damage.
 	Resumed bool `json:"resumed,omitempty"`
 	// Verified is the last entry that juno restore --update has audited. Above 0, it also makes the
 	// copy a standby, which is kept up to date in order to replace the original.
@@ -87,15 +89,28 @@ func Set(fsys vfs.FS, dir string) error {
 	return vfs.WriteFile(fsys, filepath.Join(dir, Name), nil)
 }
 
-// IsSet reports whether a directory is marked.
-func IsSet(fsys vfs.FS, dir string) bool {
+// IsSet reports whether a directory is a copy: it is marked, or displaced.
+func IsSet(fsys vfs.FS, dir string) bool { return IsMarked(fsys, dir) || IsDisplaced(fsys, dir) }
+
+// IsMarked reports whether a directory has the mark.
+func IsMarked(fsys vfs.FS, dir string) bool {
 	_, err := fsys.Stat(filepath.Join(dir, Name))
 	return err == nil
 }
 
-// Clear removes the mark durably, if there is one.
+// Clear durably ends a directory's time as a copy. It removes the mark, and the recorded identity of
+// another directory.
 func Clear(fsys vfs.FS, dir string) error {
-	path := filepath.Join(dir, Name)
+	if IsDisplaced(fsys, dir) {
+		if err := remove(fsys, dir, IdentityName); err != nil {
+			return err
+		}
+	}
+	return remove(fsys, dir, Name)
+}
+
+func remove(fsys vfs.FS, dir, name string) error {
+	path := filepath.Join(dir, name)
 	if _, err := fsys.Stat(path); errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}

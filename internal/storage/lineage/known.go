@@ -35,7 +35,8 @@ type Known struct {
 	Successor string `json:"successor,omitempty"`
 	// Seen says that the archive has had files of the ledger.
 	Seen bool `json:"seen,omitempty"`
-	// Resumed is the writer that an operator has resumed since the directory was copied.
+	// Resumed has no effect. The files of release 0.9.0 and earlier can have it, and an unknown
+	// field would count as damage in those without a checksum.
 	Resumed string `json:"resumed,omitempty"`
 	// Fence is the writer whose fence file or promotion record has fenced the directory. It is a
 	// placeholder if a change of membership has overruled the directory's order.

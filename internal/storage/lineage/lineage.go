@@ -3,8 +3,9 @@
 // All copies of such a ledger have the same key, so signatures do not tell them apart. When a copy
 // takes over, which means that it begins to write, it therefore draws a random id. That id and its
 // first entry are a [Writer]. The ledger's first writer has no id. A writer is resumed if an
-// operator has ordered it, with juno resume or juno promote. Ids are unsigned claims: they never
-// make an entry acceptable, and never prove a fork.
+// operator has ordered it to replace the others: with juno promote, or up to release 0.9.0 with
+// juno resume. Ids are unsigned claims: they never make an entry acceptable, and never prove a
+// fork.
 //
 // The directories of a ledger share only its archive, whose address is in the "archive" setting. A
 // round is one run of the archiver, which uploads entries and the names of their writers. The

@@ -53,7 +53,10 @@ func (g *Guard) NoteRound(ctx context.Context, r Round, last juno.Index) error {
 	if !g.isOwn(r.Address) || !g.Alone() || last == 0 || copymark.IsSet(g.FS, g.Dir) {
 		return nil
 	}
-	_ = g.editKnown(func(k *lineage.Known) { k.Seen = true }) // an archiver needs no write access
+	// An archiver needs no write access. The identity is recorded here for a directory that has got
+	// its setting archive since its last start.
+	_ = g.editKnown(func(k *lineage.Known) { k.Seen = true })
+	_ = copymark.RecordIdentity(g.FS, g.Dir)
 	w := lineage.Read(g.FS, g.Dir).Takeovers().LastResumed()
 	// No file is needed without a resumed takeover, before its first entry is archived, or if an
 	// earlier round has dealt with it.

@@ -11,8 +11,8 @@ import (
 	"juno/internal/storage/lineage"
 )
 
-// Intent is why a directory is opened. For example, juno resume first opens a standby with Prepare,
-// to list the pending payments whose deadlines have passed, and then opens it again with Resume.
+// Intent is why a directory is opened. For example, juno resume first opens a backup with
+// Prepare|Resume, to list its overdue pending payments, and then opens it again with Resume.
 type Intent int
 
 // Ordinary is the intent of any other start.
@@ -22,11 +22,13 @@ const Ordinary Intent = 0
 const (
 	// Prepare catches up or refuses as a start does, but starts no node.
 	Prepare Intent = 1 << iota
-	// Resume is for juno resume. It makes the directory the only writer, and stores an order.
+	// Resume is for juno resume and embedded.Options.Resume. It lets a copy without an archive take
+	// over, and fences nobody.
 	Resume
-	// Hold makes the directory the only writer without storing an order. It is for a ledger that is
-	// opened with embedded.Options.Resume.
-	Hold
+	// Logs says that the start logs a mode change before anything else. A copy then stays a copy
+	// until the caller calls Guard.Settle, so that a crash cannot separate a takeover from the hold
+	// of its deadlines.
+	Logs
 	// Promote is for juno promote. It makes the directory the primary of a new timeline.
 	Promote
 	// Abandon makes a promotion keep the log as it is, and give up the archive's other entries.
@@ -45,25 +47,17 @@ var ErrBehind = errors.New("the archive has later entries")
 // write, ErrBehind if it must first catch up, and a refusal that wraps juno.ErrReadOnly if it must
 // not write. Any other error is a failure to decide, such as the end of ctx.
 func (g *Guard) Admit(ctx context.Context) error {
-	// A takeover gives up the archived entries that it does not find, so it lists every file. The
-	// start that completes a promotion directly follows one with Prepare, which has done that.
-	takesOver := g.Intent != Ordinary || copymark.IsSet(g.FS, g.Dir)
-	prepared := g.Intent.Has(Promote) && !g.Intent.Has(Prepare)
+	// A promotion gives up the archived entries that it does not find, so it lists every file. The
+	// start that completes it directly follows one with Prepare, which has done that.
 	d := quick
-	if takesOver && !prepared {
+	if g.Intent.Has(Promote) && g.Intent.Has(Prepare) {
 		d = exhaustive
 	}
 	c := g.keep(g.compare(ctx, g.address(), d))
-	// A copy that cannot list the archive takes over without the later entries, so one failed
-	// request must not count as an outage. A resume compares twice anyway, and a promotion refuses
-	// unless it is forced.
-	if c.copied && !c.listed && !g.Intent.Has(Prepare|Resume|Promote) {
-		c = g.keep(g.compare(ctx, g.address(), d))
-	}
 	if err := ctx.Err(); err != nil { // an interrupt is no outage of the archive
 		return err
 	}
-	_, err := g.next(c, facts{ordered: g.ordered()}, g.Intent, nil)
+	_, err := g.next(c, false, nil)
 	return err
 }
 
@@ -71,13 +65,13 @@ func (g *Guard) Admit(ctx context.Context) error {
 // attempt, or nil. It does not ask the archive again, because an outage must not undo what was
 // proven.
 func (g *Guard) Readmit(failure error) error {
-	_, err := g.next(g.Last(), facts{ordered: g.ordered(), tried: true}, g.Intent, failure)
+	_, err := g.next(g.Last(), true, failure)
 	return err
 }
 
 // Begin is the last step before a node starts on a log that ends with the entry last. It decides
-// once more whether the directory may write, records a new writer if one is needed, and removes the
-// mark of a copy.
+// once more whether the directory may write, records a new writer if one is needed, and calls
+// Settle unless the intent has Logs.
 func (g *Guard) Begin(last juno.Index) error {
 	// From now until its first comparison, a cluster's node with an archive defers its deadlines.
 	g.comparing.Store(g.Archive != "" && !g.Alone())
@@ -92,7 +86,7 @@ func (g *Guard) Begin(last juno.Index) error {
 		return &refusal{reason: fmt.Sprintf("%v, and there is no setting archive. %s", damage,
 			knownAdvice)}
 	}
-	if err := g.drawWriter(last+1, g.ordered(), g.Intent); err != nil {
+	if err := g.drawWriter(last + 1); err != nil {
 		return err
 	}
 	if err := g.forgetFence(); err != nil {
@@ -101,25 +95,27 @@ func (g *Guard) Begin(last juno.Index) error {
 	if g.Intent.Has(Promote) {
 		g.last.Store(&uncompared) // the order has overcome whatever the comparison had found
 	}
-	// The mark is removed last. After a crash before that, the directory is still a copy, and its
-	// next takeover replaces the writer that was just stored.
-	return copymark.Clear(g.FS, g.Dir)
+	if g.Intent.Has(Logs) {
+		return nil
+	}
+	return g.Settle()
 }
 
-// ordered reports whether the directory is opened on an operator's command, and not by an ordinary
-// start. Releases up to 0.7.0 recorded such a command in the mark.
-func (g *Guard) ordered() bool { return g.Intent != Ordinary || copymark.Read(g.FS, g.Dir).Resumed }
-
-// Confirm records a resume in a directory whose node is running. The new writer begins with the
-// entry first.
-func (g *Guard) Confirm(first juno.Index) error { return g.drawWriter(first, true, Resume) }
+// Settle is the last step of a start. It ends the directory's time as a copy, and records the
+// identity of the only voter if it has an archive. After a crash before that, the directory is
+// still a copy, and its next takeover replaces the writer that Begin has stored.
+func (g *Guard) Settle() error {
+	if err := copymark.Clear(g.FS, g.Dir); err != nil || g.Archive == "" || !g.Alone() {
+		return err
+	}
+	return copymark.RecordIdentity(g.FS, g.Dir)
+}
 
 // drawWriter decides by the last comparison whether the directory may write. If that needs a new
-// writer, it stores one that begins with the entry first. For a resume or a promotion it also
-// stores the order. ordered says that an operator has asked for this start.
-func (g *Guard) drawWriter(first juno.Index, ordered bool, intent Intent) error {
+// writer, it stores one that begins with the entry first. For a promotion it also stores the order.
+func (g *Guard) drawWriter(first juno.Index) error {
 	c := g.Last()
-	next, err := g.next(c, facts{ordered: ordered, tried: true}, intent, nil)
+	next, err := g.next(c, true, nil)
 	if err != nil || next == write {
 		return err
 	}
@@ -128,36 +124,25 @@ func (g *Guard) drawWriter(first juno.Index, ordered bool, intent Intent) error 
 	before := lineage.Read(g.FS, g.Dir)
 	// A directory that has written before keeps the half of its writer id that identifies the
 	// directory. A copy draws a whole new id.
-	after := withConfirmation(before, first, intent.Has(Promote))
+	own, _ := before.Of(first)
+	after := append(before.UpTo(first), own.Confirmed(first))
 	if copymark.IsSet(g.FS, g.Dir) {
 		after = c.withTakeover(before, first, next == fence)
 	}
-	if intent.Has(Resume | Promote) {
+	if next == fence {
 		// The order is written before the writers. After a crash in between, an order for a new
 		// writer names no writer of the directory, and so is not in force.
-		order := g.newOrder(c, before, after[len(after)-1], intent.Has(Promote))
-		if err := order.Write(g.FS, g.Dir); err != nil {
+		if err := g.newOrder(c, before, after[len(after)-1]).Write(g.FS, g.Dir); err != nil {
 			return err
 		}
 	}
 	return after.Write(g.FS, g.Dir)
 }
 
-// withConfirmation returns the writers of a directory that has written before, after an operator
-// has resumed or promoted it. Each promotion needs an id of its own, which names its timeline.
-func withConfirmation(known lineage.Writers, first juno.Index, promoted bool) lineage.Writers {
-	own, _ := known.Of(first)
-	// An earlier resume begins at the same entry, so its writer can serve again.
-	if own.First == first && own.Resumed && !promoted {
-		return known
-	}
-	return append(known.UpTo(first), own.Confirmed(first))
-}
-
 // withTakeover returns the writers of a copy after it has taken over at the entry first. known has
-// the copy's writers so far, and resumed says that an operator has ordered the takeover.
+// the copy's writers so far, and promoted says that the takeover is a promotion.
 func (c *Comparison) withTakeover(
-	known lineage.Writers, first juno.Index, resumed bool,
+	known lineage.Writers, first juno.Index, promoted bool,
 ) lineage.Writers {
 	switch {
 	case c.Fork > 0:
@@ -168,7 +153,7 @@ func (c *Comparison) withTakeover(
 	default:
 		known = known.With(c.writers)
 	}
-	return append(known.UpTo(first-1), lineage.Draw(first, resumed))
+	return append(known.UpTo(first-1), lineage.Draw(first, promoted))
 }
 
 // forgetFence clears the stored fence of a directory that may write, and so ends its warnings. For
@@ -199,24 +184,24 @@ func (c *Comparison) BeyondGap(first juno.Index) string {
 		c.Claimed, c.dir, c.archive, all)
 }
 
-// next completes the facts from the comparison, and decides the next step. The caller sets only
-// f.ordered and f.tried. failure is the error of an attempt to catch up, or nil. Unless the
+// next takes the facts from the comparison, and decides the next step. tried says that the
+// directory has tried to catch up, and failure is the error of that attempt, or nil. Unless the
 // directory may write, the error says why not.
-func (g *Guard) next(c *Comparison, f facts, intent Intent, failure error) (step, error) {
+func (g *Guard) next(c *Comparison, tried bool, failure error) (step, error) {
 	// bar is the reason why the directory may never write, or nil.
 	bar := g.CheckVoter()
 	if err := CheckRetired(g.FS, g.Dir); err != nil {
 		bar = fmt.Errorf("%w: %w", juno.ErrReadOnly, err)
 	}
-	f.barred, f.several, f.copied = bar != nil, !g.Alone(), copymark.IsSet(g.FS, g.Dir)
-	f.fenced, f.forked = c.fenced(), c.Fork > 0
-	f.listed, f.behind, f.confirmed = c.Claimed > c.Tip, c.Behind(), c.NeedsResume()
-	f.otherWriter, f.lacksOwn = c.Other.First > 0, c.Other.First > c.Tip+1
-	errMark := copymark.Check(g.FS, g.Dir)
-	f.fenceUnknown, f.markDamaged = c.MayBeFenced(), errMark != nil
-	f.hidden, f.awaitsRecord = c.fault() != nil, c.awaitsRecord()
-	if intent.Has(Promote) && !f.barred {
-		next, err := g.decidePromotion(c, intent, f.tried, failure)
+	f := facts{
+		barred: bar != nil, several: !g.Alone(), copied: copymark.IsSet(g.FS, g.Dir),
+		resumed: g.Intent.Has(Resume) && g.address() == "", fenced: c.fenced(), forked: c.Fork > 0,
+		listed: c.Claimed > c.Tip, behind: c.Behind(), otherWriter: c.Other.First > 0,
+		lacksOwn: c.Other.First > c.Tip+1, tried: tried, fenceUnknown: c.MayBeFenced(),
+		awaitsRecord: c.awaitsRecord(),
+	}
+	if g.Intent.Has(Promote) && !f.barred {
+		next, err := g.decidePromotion(c, g.Intent, tried, failure)
 		if refused, ok := errors.AsType[*refusal](err); ok {
 			refused.promotion = true
 		}
@@ -230,27 +215,19 @@ func (g *Guard) next(c *Comparison, f facts, intent Intent, failure error) (step
 	case f.barred:
 		return refuse, bar
 	}
-	return refuse, g.explain(c, f, errMark, failure)
+	return refuse, g.explain(c, f, failure)
 }
 
-// explain returns the reason why decide has refused a directory that is not barred. errMark is the
-// damage of its mark, and failure the error of an attempt to catch up. Both may be nil.
-func (g *Guard) explain(c *Comparison, f facts, errMark, failure error) *refusal {
+// explain returns the reason why decide has refused a directory that is not barred. failure is the
+// error of an attempt to catch up, or nil.
+func (g *Guard) explain(c *Comparison, f facts, failure error) *refusal {
 	switch {
 	case f.fenced, f.otherWriter && f.behind:
 		return &refusal{reason: c.Describe(), replaced: true}
+	case f.copied:
+		return &refusal{reason: g.DescribeCopy()}
 	case f.fenceUnknown:
 		return &refusal{reason: c.describeUnknownFence()}
-	case f.markDamaged && !f.ordered:
-		return &refusal{reason: fmt.Sprintf("%v. %s", errMark, markAdvice(g.Dir))}
-	case f.hidden && f.copied:
-		return &refusal{reason: fmt.Sprintf("%v. To take over all the same: %s --force", c.fault(),
-			c.promote(c.dir))}
-	case f.confirmed && !f.ordered:
-		return &refusal{reason: fmt.Sprintf("juno resume has made another directory the only "+
-			"writer since %s was copied, so this copy takes over only by its own juno resume. "+
-			"Stop that directory and run juno archive beside it. Then, or if it is lost, run: "+
-			"juno resume %[1]s && juno archive %[1]s --to %s", c.dir, c.archive)}
 	}
 	return c.cannotAppend(failure, c.abandon())
 }

@@ -1,9 +1,7 @@
 package takeover
 
 import (
-	"cmp"
 	"fmt"
-	"slices"
 
 	"juno"
 	"juno/internal/storage/archivefile"
@@ -48,9 +46,6 @@ type Comparison struct {
 	// lost says that the archive once had the entries of that writer, and that either it has lost
 	// them or the log has another entry in place of the first.
 	lost bool
-	// resumed is the writer that this or an earlier comparison has found to be resumed since the
-	// directory was copied, or zero.
-	resumed lineage.Writer
 	// successor is the ledger that has superseded this one, or zero.
 	successor juno.ClusterID
 	// missing says why the entries of a predecessor cannot be read, or is nil.
@@ -115,15 +110,7 @@ func (c *Comparison) superseded() bool { return c.overtaken() && !c.copied }
 // differs reports whether the directory has forked from the archive, or has been replaced.
 func (c *Comparison) differs() bool { return c.Fork > 0 || c.superseded() || c.fencedBy.First > 0 }
 
-// NeedsResume reports whether the directory is a copy, and an operator has resumed another
-// directory since it was made. That is a resumed writer which the copy does not have, and which
-// begins no earlier than the copy's last entry. Such a copy takes over only by a resume of its own.
-func (c *Comparison) NeedsResume() bool {
-	w := cmp.Or(c.writers.UpTo(c.Proven).LastResumed(), c.resumed)
-	return c.copied && w.First > 0 && w.First >= c.Tip && !slices.Contains(c.own, w)
-}
-
-// stopped reports whether a takeover keeps the directory from writing, even after juno resume. That
+// stopped reports whether a takeover keeps the directory from writing until it is promoted. That
 // is so if it is fenced. It is also so if another writer has continued its log without a fork, and
 // it may lack entries of its own writer, unless its promotion is about to abandon the archive's
 // later entries.

@@ -33,14 +33,16 @@ func ControlFiles(fsys vfs.FS, dir string) (all []ControlFile) {
 	_, err := lineage.ReadKnown(fsys, dir)
 	add(lineage.KnownName, err, knownAdvice)
 	add(lineage.FileName, lineage.Check(fsys, dir), "It lists the takeovers. juno scrub rebuilds "+
-		"it from the archive and its intact part; repeat a juno resume that was not archived yet")
+		"it from the archive and its intact part; repeat a juno promote that was not archived yet")
 	_, err = lineage.LastOrder(fsys, dir)
-	add(lineage.OrderName, err, "It recorded the last juno promote or juno resume, so no round "+
+	add(lineage.OrderName, err, "It recorded the last juno promote, so no round "+
 		"abandons entries of another writer. Repeat that command, or delete the file")
 	_, err = readTimeline(fsys, dir)
 	add(lineage.TimelineName, err, "It held a copy of the archive's newest promotion record. "+
 		"juno scrub replaces it")
-	add(copymark.Name, copymark.Check(fsys, dir), markAdvice(dir))
+	add(copymark.Name, copymark.Check(fsys, dir), "It said whether this copy is halted, or ends "+
+		"at a chosen point in time, so the copy is not updated. juno promote or juno resume "+
+		"removes it")
 	add(copymark.HaltName, halt.CheckNote(fsys, dir), "It recorded the newest halt. Delete the "+
 		"file, and run juno freeze again if the ledger is meant to be halted")
 	add(coverage.FileName, coverage.Check(fsys, dir), "It recorded which entries the archive has "+
@@ -65,12 +67,6 @@ func DamagedFiles(fsys vfs.FS, dir string) (all []string) {
 const knownAdvice = "It may have recorded that another copy has taken over, so a single node " +
 	"does not start until it has compared its log with the archive. If the archive is lost and " +
 	"no other copy has taken over, delete the file"
-
-// markAdvice says what to do about the damaged mark of a copy.
-func markAdvice(dir string) string {
-	return fmt.Sprintf("It said whether this copy is halted, or ends at a chosen point in time, "+
-		"so the copy takes over only by juno resume %s, and is not updated", dir)
-}
 
 // repairWriters writes a damaged list of writers again. The archive supplies the writers of the
 // entries that it has in common with the log, and the intact part of the file the later ones.

@@ -13,9 +13,8 @@ import (
 func TestDecisionOverAllFacts(t *testing.T) {
 	var f facts
 	all := []*bool{
-		&f.barred, &f.several, &f.ordered, &f.copied, &f.fenced, &f.forked, &f.listed, &f.behind,
-		&f.confirmed, &f.otherWriter, &f.lacksOwn, &f.tried, &f.fenceUnknown, &f.markDamaged,
-		&f.hidden, &f.awaitsRecord,
+		&f.barred, &f.several, &f.resumed, &f.copied, &f.fenced, &f.forked, &f.listed, &f.behind,
+		&f.otherWriter, &f.lacksOwn, &f.tried, &f.fenceUnknown, &f.awaitsRecord,
 	}
 	for bits := range 1 << len(all) {
 		for i, fact := range all {
@@ -23,20 +22,19 @@ func TestDecisionOverAllFacts(t *testing.T) {
 		}
 		next := decide(f)
 		writes, alone := next != refuse && next != catchUp, !f.several && !f.barred
-		lacks := alone && f.listed && !f.forked && !f.awaitsRecord
+		lacks := alone && !f.copied && f.listed && !f.forked && !f.awaitsRecord
 		onlyStray := f.otherWriter && !f.lacksOwn && !f.copied
-		fenced := f.fenced || f.fenceUnknown || ((f.confirmed || f.markDamaged) && !f.ordered) ||
-			(f.hidden && f.copied)
-		evidence := fenced || lacks && (f.behind || f.copied)
+		fenced := f.fenced || f.fenceUnknown
+		evidence := fenced || f.copied && !f.resumed || lacks && f.behind
 		for rule, broken := range map[string]bool{
 			"a barred directory does nothing": f.barred && next != refuse,
 			"a fenced directory does nothing": alone && fenced && next != refuse,
 			"a cluster needs no writer id":    f.several && !f.barred && next != write,
 			"no proven entry is overwritten":  lacks && f.behind && !onlyStray && writes,
-			"a copy waits for a listed file":  lacks && f.copied && writes,
+			"a copy waits for an operator":    alone && f.copied && !f.resumed && next != refuse,
 			"only evidence stops a ledger":    alone && !evidence && next == refuse,
 			"a stray copy stops no original":  alone && onlyStray && !fenced && !writes,
-			"exactly a resume fences":         alone && writes && f.ordered != (next == fence),
+			"only a promotion fences":         next == fence,
 			"a copy draws an id":              alone && f.copied && next == write,
 			"an original keeps its id":        !f.copied && next == takeOver,
 			"its writer's entries are tried once": (next == catchUp) !=

@@ -42,8 +42,8 @@ func (g *Guard) decidePromotion(
 			"the entries of %[3]s and abandon the archive's entries: %[7]s", c.Fork, c.Tip, g.Dir,
 			c.Claimed, c.archive, c.adopt(), abandon)
 	case stray.First > 0:
-		return refused("entries %d to %d of the archive %s are of a copy that took over by a "+
-			"write (writer %s). To keep them: %s && %s. If that was a test copy: %s", stray.First,
+		return refused("entries %d to %d of the archive %s are of a copy that nobody "+
+			"promoted (writer %s). To keep them: %s && %s. If that was a test copy: %s", stray.First,
 			c.Claimed, c.archive, stray, c.scrub(), g.promotion(intent), abandon)
 	case c.Claimed > c.Tip && !tried:
 		return catchUp, ErrBehind
@@ -96,20 +96,12 @@ func (g *Guard) checkSigner(c *Comparison) error {
 }
 
 // newOrder returns the order for the new writer w. before has the directory's earlier writers.
-func (g *Guard) newOrder(
-	c *Comparison, before lineage.Writers, w lineage.Writer, promoted bool,
-) lineage.Order {
+func (g *Guard) newOrder(c *Comparison, before lineage.Writers, w lineage.Writer) lineage.Order {
 	// The record of an earlier attempt can still arrive, and must not fence the directory.
 	last, _ := lineage.LastOrder(g.FS, g.Dir) // a damaged order is replaced
-	o := lineage.Order{Writer: w, Replaces: append(last.Replaces, last.Writer), Promoted: promoted}
+	o := lineage.Order{Writer: w, Replaces: append(last.Replaces, last.Writer), Promoted: true}
 	// remembered is the newest promotion record that the directory has seen in the archive, or nil.
 	remembered := g.remembered(g.Archive)
-	if !promoted {
-		// A resume does not end a promotion whose record is still to be stored.
-		stored := remembered != nil && remembered.Writer() == last.Writer
-		o.Promoted = lineage.ReadOrder(g.FS, g.Dir).Promoted && !stored
-		return o
-	}
 	// A promotion replaces every writer that the operator could see: in the directory, in the
 	// archive, in the stored fence, in the remembered record and in the names of fence files.
 	k := g.known()

@@ -74,7 +74,7 @@ func (c *Comparison) adopt() string {
 func (c *Comparison) waysOut() string {
 	switch {
 	case c.fenced():
-		return "Another copy has taken over with juno resume, so do not write here. To fail " +
+		return "Another copy has taken over, so do not write here. To fail " +
 			"back, " + c.adopt() + ". Only if that copy was a mistake, " + c.keep()
 	case c.awaitsRecord() && c.stray(c.Fork).First == 0:
 		return fmt.Sprintf("The next round completes the promotion, and abandons those entries: "+

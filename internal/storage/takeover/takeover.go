@@ -24,17 +24,18 @@
 //
 // # Writers
 //
-// A copy is a backup or a restored directory that has not written yet. A file in it, the mark, says
-// so (package copymark). In a single-node ledger, its first write is a takeover, which makes it a
-// new writer: a random id and the index of its first entry (package lineage). That index, First, is
-// 0 only in the zero Writer, so First > 0 means that there is a writer. The backup of one voter
-// among several never takes over. A clone is a directory that was duplicated with a tool such as
-// cp. That does not mark it as a copy, and it has the same writer id as its original.
+// A copy is a backup, a restored directory, or a directory with an archive that was duplicated with
+// a tool such as cp (package copymark). In a single-node ledger, a copy refuses to write until an
+// operator orders a takeover, which makes it a new writer: a random id and the index of its first
+// entry (package lineage). That index, First, is 0 only in the zero Writer, so First > 0 means that
+// there is a writer. The backup of one voter among several never takes over. A clone is a duplicate
+// that is not recognized as a copy, such as a snapshot of a volume. It has the same writer id as
+// its original.
 //
-// A writer is resumed if an operator has chosen it, with juno resume or juno promote. Those
-// commands store an order in the directory, which names the new writer and the writers that it
-// replaces. embedded.Options.Resume also makes a resumed writer, but stores no order. A stray
-// writer has taken over by a mere write, and may be a test copy. A directory knows a writer if it
+// juno promote makes a resumed writer, and so did juno resume up to release 0.9.0. It stores an
+// order in the directory, which names the new writer and the writers that it replaces. A stray
+// writer has replaced nobody, and may be a test copy. juno resume makes one of a copy without an
+// archive, and up to release 0.9.0 any write to a copy did. A directory knows a writer if it
 // continues that writer's entries, or if its order replaces that writer.
 //
 // A directory is fenced, and refuses to write, once it learns that an operator has chosen another
@@ -80,7 +81,7 @@ import (
 
 // IsBackup reports whether a directory is a backup or a standby that has not taken over.
 func IsBackup(fsys vfs.FS, dir string) bool {
-	if !copymark.IsSet(fsys, dir) {
+	if !copymark.IsMarked(fsys, dir) {
 		return false
 	}
 	if notes := copymark.Read(fsys, dir); notes.Backup || notes.Verified > 0 {

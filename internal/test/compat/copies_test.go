@@ -20,21 +20,26 @@ func TestRestoreOfBackup(t *testing.T) {
 	eachOf(t, withQuarters, func(t *testing.T, r release) {
 		backup := r.copyOf(t, "backup", r.facts(t).Backup)
 		dir := filepath.Join(t.TempDir(), "restored")
-		current(t).run(t, "restore", backup, dir, "--hold-deadlines")
+		current(t).run(t, "restore", backup, dir)
+		current(t).run(t, "resume", dir)
 		hasBalance(t, dir, "shop", "70001")
 	})
 }
 
-// A release's backup stays passive under maintenance, and takes over when it is resumed.
+// A release's backup stays passive under maintenance, and takes over when it is resumed. The
+// second resume ends the hold of its deadlines.
 func TestTakeoverOfBackup(t *testing.T) {
 	eachOf(t, withQuarters, func(t *testing.T, r release) {
 		now, vault := current(t), t.TempDir()
 		backup := r.copyOf(t, "backup", r.facts(t).Backup)
 		now.run(t, "scrub", backup)
 		now.run(t, "snapshot", "create", backup)
-		if status := now.try(t, "status", backup); !strings.Contains(status.stdout, "passive") {
+		if status := now.try(t, "status", backup); !strings.Contains(status.stdout, "no writes") {
 			t.Errorf("status: %+v", status)
 		}
+		hasBalance(t, backup, "shop", "70001")
+		now.refuses(t, "juno resume", "shell", backup, "-c", `Void "rent"`)
+		now.run(t, "resume", backup)
 		hasBalance(t, backup, "shop", "70001")
 		now.run(t, "resume", backup)
 		now.run(t, "archive", backup, "--to", vault)

@@ -33,7 +33,7 @@ func TestRememberedFences(t *testing.T) {
 		now.refuses(t, "taken over", "shell", at("late/told"), "-c", sitePayment)
 
 		// The original was resumed after the backup was made, and is still the writer.
-		now.refuses(t, "only writer", "shell", at("routine/backup"), "-c", sitePayment)
+		now.refuses(t, "is a copy", "shell", at("routine/backup"), "-c", sitePayment)
 		hasBalance(t, at("routine/backup"), "shop", "1")
 		now.shell(t, []string{at("routine/old")}, sitePayment)
 	})

@@ -1,14 +1,20 @@
 package metamorphic
 
 import (
+	"bytes"
+	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
+	"regexp"
 
 	"juno"
 	"juno/embedded"
+	"juno/internal/storage/takeover"
 )
 
-// copyOf makes a copy of a running node in a random way. marked is whether Juno has made it.
+// copyOf makes a copy of a running node in a random way. marked is whether Juno can tell that it is
+// a copy.
 func (w *world) copyOf(n *node) (path string, marked bool) {
 	path = w.newPath("copy")
 	if w.isCluster() {
@@ -19,7 +25,8 @@ func (w *world) copyOf(n *node) (path string, marked bool) {
 		w.juno("backup", n.path, path)
 	case "cp":
 		w.whileStopped(n, func() { must(w.execute("cp", "-Rp", n.path, path)) })
-		return path, false
+		// Only a single node with an archive can tell that cp has made the directory.
+		return path, !w.isCluster() && n.retention == "archived"
 	case "state":
 		whole := n.retention == "archived"
 		w.shortened = w.shortened || !whole
@@ -68,15 +75,16 @@ func (w *world) restoreCommand(n *node, to string) []string {
 	return append([]string{"restore", source, to}, flags...)
 }
 
-// checkedCopy returns a copy that was read, and has the rows of its original.
-func (w *world) checkedCopy(n *node) string {
+// checkedCopy returns a copy that was read, and has the rows of its original. marked is as for
+// copyOf.
+func (w *world) checkedCopy(n *node) (path string, marked bool) {
 	same := w.remember(n)
-	path, marked := w.copyOf(n)
+	path, marked = w.copyOf(n)
 	w.read(path, marked)
 	reader := must(embedded.OpenReader(path, embedded.Options{}))
 	defer reader.Close()
 	same("its copy", reader)
-	return path
+	return path, marked
 }
 
 func checkCopy(w *world, n *node) {
@@ -87,12 +95,51 @@ func checkCopy(w *world, n *node) {
 
 // restoreCopy continues an embedded ledger in a copy.
 func restoreCopy(w *world, n *node) {
-	path := w.checkedCopy(n)
+	path, marked := w.checkedCopy(n)
 	w.whileStopped(n, func() {
 		check(os.RemoveAll(n.path))
 		n.path, w.home = path, path
+		if !marked {
+			return
+		}
+		w.wantRefusingCopy(path)
+		// The subcommand would pass deadlines by the machine's clock, ahead of the model.
+		withoutArchive(path, func() {
+			o := embedded.Options{Clock: w.now, SegmentBytes: segmentBytes}
+			check(must(embedded.OpenFor(takeover.Resume, path, o)).Close())
+		})
 	})
 }
+
+// wantRefusingCopy requires that a copy refuses a write from the shell and from Go, and names the
+// command that makes it the primary.
+func (w *world) wantRefusingCopy(path string) {
+	before := w.juno("log", path)
+	_, err := w.execute(w.program, "shell", path, "--as", operator, "-c", `Open "refused"`)
+	if err == nil || !takeoverPattern.MatchString(err.Error()) {
+		oneWriter.failf("a write to the copy %s: %v", path, err)
+	}
+	if _, err := embedded.Open(path, embedded.Options{}); !errors.Is(err, juno.ErrReadOnly) {
+		oneWriter.failf("a start in the copy %s: %v", path, err)
+	}
+	if after := w.juno("log", path); !bytes.Equal(before, after) {
+		oneWriter.failf("the copy %s has changed its log", path)
+	}
+}
+
+var takeoverPattern = regexp.MustCompile(`is a copy.* juno (promote|resume) `)
+
+// withoutArchive calls f while a directory has no setting archive, so that it can be resumed. A run
+// thereby stays on its archive's first timeline until checkUnfit promotes a copy.
+func withoutArchive(path string, f func()) {
+	file := filepath.Join(path, "juno.conf")
+	settings := must(os.ReadFile(file))
+	check(os.WriteFile(file, archiveSetting.ReplaceAll(settings, nil), 0o600))
+	f()
+	check(os.WriteFile(file, settings, 0o600))
+}
+
+var archiveSetting = regexp.MustCompile(`(?m)^archive =.*$`)
 
 // restoreHeld continues an embedded ledger in a copy that is restored with held deadlines. An
 // imminent deadline has passed by then, and its entry must stay pending until the hold ends.
@@ -108,6 +155,8 @@ func restoreHeld(w *world, n *node) {
 		w.juno(args...)
 		check(os.RemoveAll(n.path))
 		n.path, w.home, w.lost = path, path, nil
+		w.wantRefusingCopy(path)
+		withoutArchive(path, func() { w.juno("resume", path, "--yes") })
 		w.paused.Store(0)
 	})
 	w.checkHeld(n)

@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/embedded"
+	"juno/internal/storage/takeover"
 	"juno/internal/test/testenv"
 )
 
@@ -59,9 +60,6 @@ func (w *world) copyWhileHalted() {
 		w.juno("restore", export, updated, "--update")
 		behind := &node{path: made("behind-its-archive", "backup", older), retention: "archived"}
 		w.configure(behind)
-		if !want {
-			w.resumeFenced(behind.path)
-		}
 		rewound := made("rewound", "restore", archive, "--keys", older, "--to", "2")
 		for _, path := range []string{
 			made("backup", "backup", w.home), made("standby", "backup", standby),
@@ -72,6 +70,9 @@ func (w *world) copyWhileHalted() {
 			made("from-archive", "restore", archive, "--keys", older),
 			made("from-export", "restore", export, "--keys", halted),
 		} {
+			// This start stores no promotion record, so the original goes on.
+			promotion := takeover.Promote | takeover.Force
+			check(must(embedded.OpenFor(promotion, path, embedded.Options{})).Close())
 			w.wantHalted(path, want, order)
 			w.juno("resume", path)
 			w.wantHalted(path, false, order)
@@ -82,17 +83,8 @@ func (w *world) copyWhileHalted() {
 	}
 }
 
-// resumeFenced takes over on a copy from before a resume of its original, which a start alone must
-// not do.
-func (w *world) resumeFenced(path string) {
-	if _, err := embedded.Open(path, embedded.Options{}); !errors.Is(err, juno.ErrReadOnly) {
-		haltLasts.failf("%s starts without its own resume: %v", filepath.Base(path), err)
-	}
-	w.juno("resume", path)
-}
-
-// wantHalted starts a directory twice, since the first start removes the mark of a copy. If it is
-// to be writable, it first gets an old order again.
+// wantHalted starts a directory twice, since the first start could lose its halt. If it is to be
+// writable, it first gets an old order again.
 func (w *world) wantHalted(path string, want bool, old *juno.ModeChange) {
 	for range 2 {
 		l := must(embedded.Open(path, embedded.Options{}))

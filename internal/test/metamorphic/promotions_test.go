@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/internal/health"
+	"juno/internal/test/oldtakeover"
 	"juno/internal/test/testenv"
 )
 
@@ -145,6 +146,7 @@ func (w *world) logOf(path string) observation {
 
 func (w *world) resumeBeforeRound() {
 	old, standby := w.nodes[0].path, w.newStandby()
+	check(oldtakeover.ByResume(standby))
 	w.juno("resume", standby, "--hold-deadlines")
 	w.openAccount("late")
 	w.archiveAll()

@@ -25,12 +25,13 @@ func (w *world) checkUnfit() {
 	var successor string
 	if w.isCluster() {
 		successor = w.target()
-		w.juno("node", "remove", w.home, fmt.Sprint(uint32(n.NodeID())))
+		w.juno("node", "remove", w.home, fmt.Sprint(uint32(n.NodeID())), "--yes")
 	} else {
 		successor = w.newPath("standby")
 		w.archiveAll()
 		w.juno("restore", w.archivePath(), successor, "--update", "--keys", n.path)
-		w.juno("promote", successor)
+		w.wantRefusingCopy(successor)
+		w.juno("promote", successor, "--yes")
 		if _, err := w.execute(w.program, "archive", n.path, "--to", w.archivePath()); err == nil {
 			unfitNode.failf("a round of the replaced primary succeeds")
 		}

@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/health"
+	"juno/internal/test/oldtakeover"
 	"juno/internal/test/testenv"
 	"juno/server"
 )
@@ -42,7 +43,7 @@ func (w *world) writeAndArchive() {
 	w.juno("archive", w.nodes[0].path, "--to", w.archivePath())
 }
 
-// writeToCopy lets a copy write to the archive of its stopped original.
+// writeToCopy lets a copy write to the archive of its stopped original, as release 0.9.0 did.
 func (w *world) writeToCopy(command []string) {
 	n, staging := w.nodes[0], w.newPath("staging")
 	head := n.Head().Index
@@ -52,6 +53,8 @@ func (w *world) writeToCopy(command []string) {
 		}
 		log := entries()
 		w.juno(append(command, n.path, staging)...)
+		w.wantRefusingCopy(staging)
+		check(oldtakeover.ByWrite(staging))
 		w.juno("shell", staging, "--as", operator, "-c", `Open "test"`)
 		w.juno("archive", staging, "--to", w.archivePath())
 		w.juno("status", staging)

@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/test/oldtakeover"
 )
 
 // whileUnmounted leaves the empty mount point in the place of the archive.
@@ -25,7 +26,7 @@ func (l *life) replaceWriter() {
 	c := replica{l.behindCopy(0), len(l.paid), l.nodes[0].Head().Index}
 	l.archive()
 	l.stop(l.nodes[0])
-	l.resume(c)
+	l.promote(c)
 	l.pay()
 	l.settle()
 	l.must("archive", c.path, "--to", l.vault)
@@ -77,8 +78,7 @@ func (l *life) tell(messenger string) {
 func (l *life) tellRunning() {
 	old, c := l.nodes[0], l.behindCopy(0)
 	l.archive()
-	l.must("resume", c)
-	l.must("archive", c, "--to", l.vault)
+	l.must("promote", c)
 	l.run("archive", old.path, "--to", l.vault).exits(1).says("has taken over")
 	l.whileUnmounted(func() {
 		late := []string{payment(l.newName("late")), payment(l.newName("late"))}
@@ -92,25 +92,32 @@ func (l *life) tellRunning() {
 	l.check(l.start(l.nodes[0]))
 }
 
-// forkStaleBackup writes to an old backup during an outage, files before a takeover.
+// forkStaleBackup lets an old backup write during an outage, files before a takeover.
 func (l *life) forkStaleBackup() {
 	backup := l.behindCopy(2)
 	l.fill()
 	l.replaceWriter()
+	l.check(oldtakeover.ByWrite(backup))
 	l.whileUnmounted(func() { l.writeStray(backup) })
 	l.wantFenced(backup)
 	l.whileUnmounted(func() { l.wantFenced(backup) })
 }
 
-// resumeBesideBackup resumes the original files after a backup, which no write may then start.
-func (l *life) resumeBesideBackup() {
-	backup, n := l.behindCopy(2), l.nodes[0]
+// drill treats a copy as a tester does, with or without the archive. The copy must refuse, and the
+// primary must go on, even after a resume of its own.
+func (l *life) drill() {
+	path, n := l.makeCopy().path, l.nodes[0]
+	try := func() {
+		l.wantFenced(path)
+		l.run("resume", path).exits(1).says(refusedCopy)
+	}
+	try()
+	l.whileUnmounted(try)
 	l.whileStopped(n, func() { l.must("resume", n.path) })
-	l.copies = nil // those made with cp are fenced
 	l.pay()
 	l.archive()
-	l.wantFenced(backup)
-	l.whileUnmounted(func() { l.wantFenced(backup) })
+	try()
+	l.must("status", n.path)
 }
 
 // failBackForked follows the remedy of a forked original, while the archive lacks payments.

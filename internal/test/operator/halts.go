@@ -54,7 +54,8 @@ func (l *life) halt() {
 		l.makeCopy()
 		l.archive()
 		l.stop(l.nodes[0])
-		l.nodes[0] = &node{path: before} // only the archive can tell it of the halt
+		l.must("promote", before) // only the archive can tell it of the halt
+		l.nodes[0] = &node{path: before}
 		l.check(l.start(l.nodes[0]))
 	})
 }

@@ -55,7 +55,7 @@ var events = []event{
 	{"failback", single, (*life).failBack},
 	{"told", single, func(l *life) { l.tell(oneOf(l.Rand, messengers...)) }},
 	{"stale-fork", Embedded, (*life).forkStaleBackup},
-	{"stale-resume", single, (*life).resumeBesideBackup},
+	{"drill", single, (*life).drill},
 	{"forked-failback", Embedded, (*life).failBackForked},
 	{"failing-takeover", single, (*life).failingTakeover},
 	{"failing-scrub", single, (*life).failingScrub},

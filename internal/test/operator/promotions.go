@@ -12,6 +12,7 @@ import (
 	"juno/embedded"
 	"juno/internal/cli"
 	"juno/internal/storage/storefault"
+	"juno/internal/test/oldtakeover"
 )
 
 // promote makes a copy the ledger with juno promote, whose calls to the archive may fail at first.
@@ -148,7 +149,11 @@ func (l *life) uploadLate() {
 		l.check(os.Rename(f.path, filepath.Join(transit, filepath.Base(f.path))))
 	}
 	l.loseAfter(kept, end)
-	l.must(oneOf(l.Rand, "promote", "resume"), c)
+	if l.maybe() {
+		l.must("promote", c)
+	} else {
+		l.check(oldtakeover.ByResume(c))
+	}
 	l.nodes[0] = &node{path: c}
 	l.check(l.start(l.nodes[0]))
 	l.pay()
@@ -282,6 +287,7 @@ func (l *life) archiveStray() {
 	l.stop(old)
 	before, own := l.files("*"), slices.Clone(l.paid)
 	l.paid = append(l.paid, l.newName("p"))
+	l.check(oldtakeover.ByWrite(test))
 	l.must("shell", test, "--as=bank", "-c", payment(l.paid[len(l.paid)-1]))
 	l.must("archive", test, "--to", l.vault)
 	l.copies = nil

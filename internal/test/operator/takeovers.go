@@ -6,12 +6,13 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"syscall"
 
 	"juno"
 	"juno/embedded"
+	"juno/internal/storage/copymark"
 	"juno/internal/storage/storefault"
+	"juno/vfs"
 )
 
 // replica is a directory that can take over, with the number of payments that it has.
@@ -21,8 +22,15 @@ type replica struct {
 	last juno.Index // it has no later entry
 }
 
-// clone copies a stopped directory as cp does.
+// clone copies a stopped directory as a snapshot of its volume does, which it cannot recognize.
 func (l *life) clone(from string) string {
+	to := l.copyFiles(from)
+	l.check(os.RemoveAll(filepath.Join(to, copymark.IdentityName)))
+	return to
+}
+
+// copyFiles copies a stopped directory as cp does.
+func (l *life) copyFiles(from string) string {
 	to := l.newPath("clone")
 	l.check(os.CopyFS(to, os.DirFS(from)))
 	for _, key := range glob(to, "keys/*") {
@@ -50,7 +58,7 @@ func (l *life) makeCopy() replica {
 		l.archive()
 		l.persist("restore", l.vault, c.path, "--keys", n.path)
 	case "cp":
-		l.whileStopped(n, func() { c.path = l.clone(n.path) })
+		l.whileStopped(n, func() { c.path = l.copyFiles(n.path) })
 	}
 	l.copies = append(l.copies, c)
 	return c
@@ -71,39 +79,11 @@ func (l *life) takeCopy() replica {
 	return c
 }
 
-// resume makes a copy the ledger, in one of the ways of the manual. The payments that only the
-// stopped original has are lost.
-func (l *life) resume(c replica) {
-	l.paid, l.nodes[0] = l.paid[:max(c.has, l.archived)], &node{path: c.path}
-	l.copies = slices.DeleteFunc(l.copies, func(other replica) bool {
-		return other.last > max(c.last, l.archiveEnd())
-	})
-	n, args := l.nodes[0], []string{"resume", c.path}
-	if l.maybe() && l.start(n) == nil { // it has taken over already, and runs
-		if l.topology == OneNode {
-			args[1] = l.home
-		}
-		l.must(args...)
-		return
-	}
-	holds := l.topology == Embedded && l.maybe()
-	first := append(args, fmt.Sprint("--hold-deadlines=", holds))
-	if r := l.run(first...); r.code != 0 {
-		r.says("another copy has taken over")
-		l.must("scrub", c.path, "--from", l.vault)
-		l.must(first...)
-	}
-	if holds {
-		l.must(args...)
-	}
-	l.check(l.start(n))
-}
-
 // switchTo fails over, and brings the original back.
 func (l *life) switchTo(c replica) {
 	old := l.nodes[0]
 	l.stop(old)
-	l.resume(c)
+	l.promote(c)
 	if l.maybe() {
 		l.pay()
 	}
@@ -166,7 +146,7 @@ func (l *life) everyFailingTakeover() {
 	}
 }
 
-// everyOutageTakeover lets an outage begin at each call of a resume. The archive's newest file
+// everyOutageTakeover lets an outage begin at each call of a promotion. The archive's newest file
 // begins before the end of the copy's log, so the first listing does not show it.
 func (l *life) everyOutageTakeover() {
 	l.pay()
@@ -177,43 +157,31 @@ func (l *life) everyOutageTakeover() {
 	}
 }
 
-// tryTakeover resumes a copy while the n-th call to the archive fails, and reports whether there
-// was such a call. The copy may go on without the newest entries only in a lasting outage, and only
-// if no listing before the outage has shown their file.
-func (l *life) tryTakeover(path string, n int, f fault) bool {
-	r, calls := l.runFailing(n, f, "resume", path)
-	answered := calls[:min(len(calls), n-1)]
-	if r.code != 0 {
-		l.must("resume", path)
-	} else if f == failsFromThen && !slices.ContainsFunc(answered, l.showsNewestFile) {
-		r.says("cannot show whether")
-		return true
-	}
-	l.wantCopy(path, l.paid)
-	return len(calls) == n
+// tryTakeover promotes a copy while the n-th call to the archive fails, and reports whether the
+// promotion makes that call before the takeover. The copy must get every payment. The archive is
+// put back afterwards, so that the primary can go on.
+func (l *life) tryTakeover(path string, n int, f fault) (met bool) {
+	l.whileStopped(l.nodes[0], func() {
+		saved := l.clone(l.vault)
+		r, calls := l.runFailing(n, f, "promote", path)
+		if met = len(calls) == n; r.code != 0 {
+			met = met && copymark.IsSet(vfs.OS{}, path)
+			l.must("promote", path)
+		}
+		l.wantCopy(path, l.paid)
+		l.check(os.RemoveAll(l.vault))
+		l.check(os.Rename(saved, l.vault))
+	})
+	return met
 }
 
-// showsNewestFile reports whether a call, such as "list LEDGER/000000000007", lists the folder of
-// the archive's newest file from before that file.
-func (l *life) showsNewestFile(call string) bool {
-	files := l.files("*")
-	newest := files[len(files)-1].path
-	after, lists := strings.CutPrefix(call, "list ")
-	after = filepath.Join(l.vault, after)
-	return lists && filepath.Dir(after) == filepath.Dir(newest) && after < newest
-}
-
-// everyFailingWrite lets each call of a takeover by a write fail once. That must lose no payment.
+// everyFailingWrite lets each call of a write to a copy fail once. The write must be refused.
 func (l *life) everyFailingWrite() {
 	backup := l.behindCopy(1)
 	for n := 1; ; n++ {
-		path := l.clone(backup)
-		r, calls := l.runFailing(n, failsOnce, "shell", path, "--as=bank", "-c", `Open "next"`)
-		if r.code == 0 {
-			l.wantCopy(path, l.paid)
-		}
+		r, calls := l.runFailing(n, failsOnce, "shell", backup, "--as=bank", "-c", `Open "next"`)
+		r.exits(1).says(refusedCopy)
 		if len(calls) < n {
-			r.exits(0)
 			return
 		}
 	}
@@ -233,13 +201,21 @@ func (l *life) failingScrub() {
 	l.wantCopy(path, l.paid)
 }
 
-// firstWrite makes a payment on a copy unless the ledger has it, which only the archive shows.
+// refusedCopy is in the refusal of a write to a copy that has an archive.
+const refusedCopy = `is a copy.* juno promote `
+
+// firstWrite makes a payment unless the ledger has it, which only the archive shows. A copy must
+// refuse that, and a primary whose volume was rolled back must catch up first.
 func (l *life) firstWrite() {
-	path := l.behindCopy(1)
-	l.must("shell", path, "-c", fmt.Sprintf(`INSERT INTO transfers (source, target, amount,
-		currency) SELECT 'cash', 'shop', 1, 'USD' WHERE NOT EXISTS
-		(SELECT 1 FROM entry_references WHERE reference = '%s')`, l.paid[len(l.paid)-1]))
-	l.wantCopy(path, l.paid)
+	n, rolledBack := l.nodes[0], ""
+	l.whileStopped(n, func() { rolledBack = l.clone(n.path) })
+	backup := l.behindCopy(1)
+	insert := fmt.Sprintf(`INSERT INTO transfers (source, target, amount, currency)
+		SELECT 'cash', 'shop', 1, 'USD' WHERE NOT EXISTS
+		(SELECT 1 FROM entry_references WHERE reference = '%s')`, l.paid[len(l.paid)-1])
+	l.run("shell", backup, "-c", insert).exits(1).says(refusedCopy)
+	l.must("shell", rolledBack, "-c", insert)
+	l.wantCopy(rolledBack, l.paid)
 }
 
 func (l *life) rotateKey() {
@@ -259,6 +235,7 @@ func (l *life) loseRotation() {
 	c := replica{path: l.newPath("restored")}
 	r := l.must("restore", l.vault, c.path, "--keys", l.nodes[0].path)
 	l.copies = nil // they lack the new key
+	l.must("promote", c.path)
 	if l.topology == Embedded {
 		l.follow(r, `juno key rotate \S+ --as bank`)
 	}

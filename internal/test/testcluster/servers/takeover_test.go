@@ -18,7 +18,7 @@ import (
 	"juno/embedded"
 	"juno/internal/health"
 	"juno/internal/recovery/restore"
-	"juno/internal/storage/copymark"
+	"juno/internal/test/oldtakeover"
 	"juno/internal/test/testcluster"
 	"juno/objects"
 	"juno/verify/files"
@@ -58,9 +58,7 @@ func TestTakeoverWithTheSameFirstEntry(t *testing.T) {
 		s.makeStandby()
 		old, resumed := s.primary, r.seed%2 == 0
 		old.StopAll()
-		if resumed {
-			s.check(copymark.Write(vfs.OS{}, s.standby, copymark.Notes{Resumed: true}))
-		}
+		s.endStandby(resumed)
 		var restart sync.WaitGroup
 		restart.Go(old.StartAll)
 		s.start(s.standby)
@@ -230,7 +228,21 @@ func (s *site) wantPayments(l *embedded.Ledger, least, most int64) int64 {
 	return n
 }
 
-// takeOver starts the standby, with juno resume or without, beside a running or a stopped primary.
+// endStandby lets the standby catch up with the archive, and take over as under release 0.9.0.
+func (s *site) endStandby(resumed bool) {
+	l, err := embedded.Open(s.standby, embedded.Options{
+		ReadOnly: true, RepairFrom: []string{s.vault},
+	})
+	s.check(err)
+	s.check(l.Close())
+	if resumed {
+		s.check(oldtakeover.ByResume(s.standby))
+	} else {
+		s.check(oldtakeover.ByWrite(s.standby))
+	}
+}
+
+// takeOver starts the standby, resumed or not, beside a running or a stopped primary.
 func (s *site) takeOver(resumed, running bool) {
 	s.Logf("takeover: resumed %t, the original runs %t", resumed, running)
 	old := s.primary
@@ -238,9 +250,8 @@ func (s *site) takeOver(resumed, running bool) {
 	if !running {
 		old.StopAll()
 	}
-	if resumed {
-		s.check(copymark.Write(vfs.OS{}, s.standby, copymark.Notes{Resumed: true}))
-	}
+	s.wantNoStart(s.standby)
+	s.endStandby(resumed)
 	s.start(s.standby)
 	s.pay(1)
 	kept := max(s.copied, s.archived) + 1
@@ -284,7 +295,7 @@ func (s *site) wantNoStart(path string) {
 		s.check(l.Close())
 	}
 	if !errors.Is(err, juno.ErrReadOnly) {
-		s.Fatalf("starting a fenced primary: %v", err)
+		s.Fatalf("starting a copy or a fenced primary: %v", err)
 	}
 }
 

@@ -1,0 +1,5 @@
+//go:build unix && !linux
+
+package copymark
+
+func identify(path string) (identity, error) { return inodeOf(path) }

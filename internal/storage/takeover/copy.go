@@ -1,0 +1,42 @@
+package takeover
+
+import (
+	"fmt"
+	"path/filepath"
+
+	"juno/internal/storage/copymark"
+)
+
+// DescribeCopy says that the directory, a copy of a single-node ledger, accepts no writes, and
+// names the command that makes it the primary.
+func (g *Guard) DescribeCopy() string {
+	what := "a copy"
+	if !copymark.IsMarked(g.FS, g.Dir) {
+		what = fmt.Sprintf("a copy (%s shows that its files were copied, or moved to another "+
+			"disk, or that file is damaged)", filepath.Join(g.Dir, copymark.IdentityName))
+	}
+	return fmt.Sprintf("%s is %s, and accepts no writes. If it is to replace the primary, stop "+
+		"the primary and run: %s. For a test, use juno restore --sandbox", g.Dir, what,
+		g.TakeoverCommand())
+}
+
+// TakeoverCommand returns the command that makes a copy of a single-node ledger the primary. A copy
+// with an archive needs a promotion, because only that catches up and fences the old primary.
+func (g *Guard) TakeoverCommand() string {
+	switch address := g.address(); {
+	case g.Archive != "":
+		return "juno promote " + g.Dir
+	case address != "":
+		return fmt.Sprintf("juno promote %s --archive %s", g.Dir, address)
+	}
+	return "juno resume " + g.Dir
+}
+
+// CheckCopy returns a juno.ErrReadOnly for a copy of a single-node ledger. It does not ask the
+// archive.
+func (g *Guard) CheckCopy() error {
+	if !copymark.IsSet(g.FS, g.Dir) || !g.Alone() {
+		return nil
+	}
+	return &refusal{reason: g.DescribeCopy()}
+}

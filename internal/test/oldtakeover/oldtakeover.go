@@ -1,0 +1,41 @@
+// Package oldtakeover gives a directory the files that a takeover left under release 0.9.0, where
+// any write made a copy a writer, and juno resume fenced the other directories. The present release
+// makes no such takeover, but must go on from those that were made.
+package oldtakeover
+
+import (
+	"errors"
+
+	"juno/embedded"
+	"juno/internal/storage/copymark"
+	"juno/internal/storage/lineage"
+	"juno/vfs"
+)
+
+// ByWrite makes a copy a writer that replaces nobody. Its next start logs its first entry.
+func ByWrite(path string) error { return takeOver(path, false) }
+
+// ByResume makes a directory a writer that fences the others with its next round. Its next start
+// logs its first entry.
+func ByResume(path string) error { return takeOver(path, true) }
+
+func takeOver(path string, resumed bool) error {
+	reader, err := embedded.OpenReader(path, embedded.Options{})
+	if err != nil {
+		return err
+	}
+	first, fsys := reader.Status().Last.Index+1, vfs.OS{}
+	before, w := lineage.Read(fsys, path).UpTo(first-1), lineage.Draw(first, resumed)
+	if !copymark.IsSet(fsys, path) {
+		own, _ := before.Of(first)
+		w = own.Confirmed(first)
+	}
+	if resumed {
+		var last lineage.Order
+		last, err = lineage.LastOrder(fsys, path)
+		order := lineage.Order{Writer: w, Replaces: append(last.Replaces, last.Writer)}
+		err = errors.Join(err, order.Write(fsys, path))
+	}
+	return errors.Join(err, reader.Close(), append(before, w).Write(fsys, path),
+		copymark.Clear(fsys, path))
+}
