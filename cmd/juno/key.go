@@ -158,7 +158,11 @@ func changeKey(
 	if cluster || backend.IsClientDirectory(path) {
 		return changeKeyOfCluster(ctx, c, path, name, change)
 	}
-	ledger, err := openLedger(c, path)
+	// An overdue payment that a stolen key has scheduled must not be made by the command that
+	// revokes or replaces that key.
+	options := backendOptions(c)
+	options.DeferDeadlines = true
+	ledger, err := backend.OpenLedger(options, path)
 	// The lock is tested separately, because a directory of juno-comet fails to open before its
 	// lock is tried.
 	if err != nil && isInUse(path) {
@@ -176,7 +180,18 @@ func changeKey(
 	if err != nil {
 		return err
 	}
-	return sayKeyChange(c, &o)
+	if err := sayKeyChange(c, &o); err != nil {
+		return err
+	}
+	// The change has succeeded, so a failure to list the overdue entries is only a warning.
+	due, err := findOverdue(ctx, c, ledger)
+	if err != nil {
+		warnUnlisted(c, err)
+	} else if due.count > 0 {
+		due.print(c.Err)
+		due.advise(c.Err, path, false)
+	}
+	return nil
 }
 
 // changeKeyOfHolder is changeKey for a directory that another process has open. locked is the error
