@@ -12,6 +12,7 @@ import (
 	"juno"
 	"juno/internal/keys/keyfile"
 	"juno/internal/recovery"
+	"juno/internal/storage/clockfile"
 	"juno/internal/storage/copymark"
 	"juno/internal/storage/folder"
 	"juno/internal/storage/held"
@@ -76,14 +77,14 @@ func backupCounting(fsys, counted vfs.FS, from, to string) (*Directory, juno.Ind
 func (d *Directory) fill(source *Directory, counted vfs.FS) (last juno.Index, err error) {
 	// Remove the default settings that beginOn has written, so that the copy has the source's file
 	// or none. The other small files say which node this is, how the membership has changed, who
-	// has written the ledger, what is known of its archive, and whether it is halted or was
-	// replaced by a recovery. Each of them may be missing.
+	// has written the ledger, what is known of its archive, whether it is halted or was replaced by
+	// a recovery, and which times queries have asked for. Each of them may be missing.
 	if err := d.fsys.Remove(filepath.Join(d.Path, settingsName)); err != nil {
 		return 0, err
 	}
 	for _, name := range []string{
 		settingsName, nodeFileName, epochsName, lineage.FileName, lineage.KnownName,
-		lineage.TimelineName, recovery.SupersededName, copymark.HaltName,
+		lineage.TimelineName, recovery.SupersededName, copymark.HaltName, clockfile.Name,
 	} {
 		err := vfs.Copy(d.fsys, filepath.Join(source.Path, name), filepath.Join(d.Path, name))
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {

@@ -1,11 +1,15 @@
 package embedded
 
 import (
+	"errors"
 	"strings"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"juno"
+	"juno/vfs"
 )
 
 const day juno.Millis = 24 * 3600_000
@@ -47,4 +51,52 @@ func TestWarnsOfAFarTime(t *testing.T) {
 			t.Errorf("%+v: warned %q and %d more", c, got, len(warnings))
 		}
 	}
+}
+
+// Queries for ever later times write the clock's file once a second, and none is answered if that
+// fails.
+func TestClockFileIsWrittenRarely(t *testing.T) {
+	var clock testClock
+	var syncs int
+	var failure error
+	disk := vfs.NewFault(vfs.OS{})
+	disk.Before(func(op vfs.Op) error {
+		if op.Kind == vfs.OpSync {
+			syncs++
+		}
+		return failure
+	})
+	c := entryClock{read: clock.now, fsys: disk, dir: t.TempDir()}
+	for now := day; now < day+3*clockReserve; now++ {
+		clock.set(now)
+		if err := c.pass(now - 1); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if syncs != 3 {
+		t.Errorf("%d syncs, want 3", syncs)
+	}
+	clock.set(2 * day)
+	failure = errors.New("no space left on device")
+	if err := c.pass(2*day - 1); !errors.Is(err, failure) {
+		t.Errorf("got %v, want the failure of the disk", err)
+	}
+}
+
+// A restart right after a crash waits for the reserved time, so that no entry is ahead of a right
+// clock.
+func TestReservedTimeIsNotAheadOfTheClock(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		dir := t.TempDir()
+		read := func() juno.Millis { return juno.Millis(time.Now().UnixMilli()) }
+		var crashed, restarted entryClock
+		crashed.start(vfs.OS{}, dir, read)
+		if err := crashed.pass(read() - 1); err != nil {
+			t.Fatal(err)
+		}
+		restarted.start(vfs.OS{}, dir, read)
+		if got, want := restarted.now(), read(); got != want {
+			t.Errorf("an entry gets the time %s at %s", got, want)
+		}
+	})
 }

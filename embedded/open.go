@@ -412,7 +412,7 @@ func (l *Ledger) startNode(o *Options) error {
 	if err != nil {
 		return err
 	}
-	l.clock.read = clock
+	l.clock.start(l.fsys, l.dir.Path, clock)
 	known, err := l.knownMembers()
 	if err != nil {
 		l.warn(err.Error())

@@ -49,8 +49,8 @@ func (e *openTimeError) Unwrap() error { return juno.ErrMissing }
 //
 // Times never decrease along the log, so on any node an entry with a later time is proof enough. If
 // the ledger has one voter, the clock is enough too, because it gives the next entries their times.
-// That assumes that the clock is not set back, unless the voter runs in this process and is not
-// restarted (see entryClock).
+// That assumes that the clock is not set back, unless the voter runs in this process (see
+// entryClock).
 func (l *Ledger) awaitTimePassed(ctx context.Context, t juno.Millis) error {
 	if l.Head().Time > t {
 		return nil
@@ -97,7 +97,9 @@ func (l *Ledger) awaitClockPassed(ctx context.Context, t juno.Millis) error {
 			return ctx.Err()
 		}
 	}
-	l.clock.pass(t)
+	if err := l.clock.pass(t); err != nil {
+		return err
+	}
 	last, err := l.node.Stamp()
 	if err != nil {
 		return err

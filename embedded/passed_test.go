@@ -1,13 +1,17 @@
 package embedded
 
 import (
+	"errors"
 	"fmt"
 	"math/rand/v2"
+	"os"
+	"path/filepath"
 	"sync"
 	"testing"
 	"time"
 
 	"juno"
+	"juno/internal/storage/clockfile"
 	"juno/internal/test/testenv"
 )
 
@@ -105,5 +109,47 @@ func TestAMomentStaysWhenTheClockIsSetBack(t *testing.T) {
 	must(t, l, "operator", "CreateAccount c")
 	if got := l.Head().Time; got != clock.now() {
 		t.Errorf("an entry has the time %s at %s", got, clock.now())
+	}
+}
+
+// After a crash, the ledger knows only the time that it had reserved. After Close, it knows the
+// exact one.
+func TestAMomentStaysAfterARestartWithASlowClock(t *testing.T) {
+	const began = 1000 * day
+	for crash, next := range map[bool]juno.Millis{false: 5001, true: 9000 + clockReserve} {
+		var clock testClock
+		clock.set(began)
+		path, crashed := newLedger(t, true), filepath.Join(t.TempDir(), "crashed")
+		l, err := Open(path, Options{Clock: clock.now})
+		if err != nil {
+			t.Fatal(err)
+		}
+		must(t, l, "operator", "CreateAccount a")
+		ask := fmt.Sprintf("SELECT count(*) FROM log AS OF TIMESTAMP '%s'", began+5000)
+		clock.set(began + 9000)
+		first := query(t, l, ask)
+		// A crash leaves the clock's file as it is now.
+		file := filepath.Join(path, clockfile.Name)
+		err = os.Link(file, crashed)
+		if err = errors.Join(err, l.Close()); err == nil && crash {
+			err = os.Rename(crashed, file)
+		}
+		if err != nil {
+			t.Error(err)
+		}
+		clock.set(began - 3600_000)
+		if l, err = Open(path, Options{Clock: clock.now}); err != nil {
+			t.Fatal(err)
+		}
+		must(t, l, "operator", "CreateAccount b")
+		if again := query(t, l, ask); again != first {
+			t.Errorf("crash %t: the answer was %s, and is now %s", crash, first, again)
+		}
+		if got := l.Head().Time; got != began+next {
+			t.Errorf("crash %t: the next entry has the time %s, want %s", crash, got, began+next)
+		}
+		if err := l.Close(); err != nil {
+			t.Fatal(err)
+		}
 	}
 }

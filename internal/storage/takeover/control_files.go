@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"juno/internal/storage/clockfile"
 	"juno/internal/storage/copymark"
 	"juno/internal/storage/coverage"
 	"juno/internal/storage/halt"
@@ -20,8 +21,8 @@ type ControlFile struct {
 	Damage string
 }
 
-// ControlFiles reads the control files in which a directory records takeovers, halts and its
-// archive.
+// ControlFiles reads the control files in which a directory records takeovers, halts, its archive
+// and the times that queries have asked for.
 func ControlFiles(fsys vfs.FS, dir string) (all []ControlFile) {
 	add := func(name string, err error, advice string) {
 		file := ControlFile{Path: filepath.Join(dir, name)}
@@ -50,6 +51,9 @@ func ControlFiles(fsys vfs.FS, dir string) (all []ControlFile) {
 	_, err = coverage.ReadDestinations(fsys, dir)
 	add(coverage.DestinationsName, err, "It named the regular archive. Name that archive in the "+
 		"setting archive instead, and delete the file")
+	_, err = clockfile.Read(fsys, dir)
+	add(clockfile.Name, err, "It kept new entries after the times that queries have asked for. "+
+		"Check that the machine's clock is right, and delete the file")
 	return all
 }
 
