@@ -258,7 +258,7 @@ func (g *Gateway) route(r route) http.Handler {
 		}
 		// A gateway on a single node may first have to catch up, or warn that the node is stale.
 		if err == nil && r.role != RoleNone {
-			request, err = g.readReplica(out, request, &r)
+			request, err = g.prepareReplica(out, request, &r)
 		}
 		switch {
 		case err != nil:
@@ -320,7 +320,7 @@ func (g *Gateway) choose(r *http.Request) (*http.Request, error) {
 	if r.URL.RawQuery == "" {
 		return r, nil
 	}
-	how := Reading(r.URL.Query().Get("read"))
+	how := readingOf(r)
 	cluster, several := g.ledger.(Cluster)
 	switch {
 	case how == "":
@@ -333,7 +333,7 @@ func (g *Gateway) choose(r *http.Request) (*http.Request, error) {
 		}
 		view := cluster.Reading(how)
 		return r.WithContext(context.WithValue(r.Context(), readingKey{}, view)), nil
-	// A single node of a cluster serves read=quorum by first catching up; see readReplica.
+	// A single node of a cluster serves read=quorum by first catching up; see prepareReplica.
 	case how == ReadQuorum && g.replica() != nil:
 	case how != ReadLocal:
 		return r, bad("This gateway has the answers of one node only",

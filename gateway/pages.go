@@ -16,6 +16,7 @@ import (
 const (
 	apiHint   = "GET /openapi.json describes what there is."
 	tokenHint = "Authorization: Bearer TOKEN"
+	localHint = "Ask another node, or add read=local to accept a result that may be stale."
 )
 
 // pages returns the routes of the web UI. They are admitted and limited as the API is, but show
@@ -69,7 +70,7 @@ func (g *Gateway) pageRefusal(
 			shown.Hint = "Check the address."
 		case p.Hint == tokenHint: // the reader has made no mistake yet
 			shown.Title = ""
-		case p == errUnavailable:
+		case p == errUnavailable, p.Hint == localHint:
 			shown.Hint = "Try again in a minute. If it lasts, tell the ledger's administrator."
 		}
 		// On a stale node the missing thing may exist elsewhere, so the page includes the warning.
@@ -83,7 +84,8 @@ func (g *Gateway) pageRefusal(
 			shown.Title = "The page took too long to load"
 		}
 		// If the cluster is slow or unavailable, offer a link that reads the page from one node.
-		if several && !values.Has("read") && (late || p.Status == http.StatusServiceUnavailable) {
+		unconfirmed := several && (late || p.Status == http.StatusServiceUnavailable)
+		if p.Hint == localHint || unconfirmed && !values.Has("read") {
 			values.Set("read", string(ReadLocal))
 			shown.OneNode = r.URL.Path + "?" + values.Encode()
 		}

@@ -91,6 +91,7 @@ var problems = []struct {
 	hint   string
 	after  time.Duration
 }{
+	{health.ErrUnconfirmed, http.StatusServiceUnavailable, localHint, time.Second},
 	{caller.ErrRevoked, http.StatusUnauthorized, "Nothing was executed.", 0},
 	{juno.ErrSigner, http.StatusServiceUnavailable, "Nothing was sent.", time.Second},
 	{

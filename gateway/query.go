@@ -75,6 +75,9 @@ func (g *Gateway) queryJSON(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	if r, err = g.prepareRead(w, r, q.At); err != nil {
+		return err
+	}
 	return g.answerRows(w, r, q)
 }
 

@@ -13,11 +13,14 @@ func (g *Gateway) queryReceipt(w http.ResponseWriter, r *http.Request) error {
 	if g.options.QueryReceipt == nil {
 		return &problem{Status: http.StatusNotImplemented, Title: "This gateway proves no queries"}
 	}
-	if Reading(r.URL.Query().Get("read")) == ReadOrdered {
+	if readingOf(r) == ReadOrdered {
 		return bad("A receipt is always read from a quorum", "Leave out the parameter read.")
 	}
 	q, err := readQueryBody(r)
 	if err != nil {
+		return err
+	}
+	if r, err = g.prepareRead(w, r, q.At); err != nil {
 		return err
 	}
 	document, warnings, err := g.proveQuery(r.Context(), q)

@@ -67,6 +67,10 @@ var states = []struct {
 	state string
 	hint  string
 }{
+	{
+		health.ErrUnconfirmed, "57P03",
+		"Connect to another node, or SET juno.read = 'local' to accept a result that may be stale.",
+	},
 	{caller.ErrRevoked, "28000", ""},
 	{juno.ErrSigner, "58000", "Nothing was sent. Try again when the key is available."},
 	{

@@ -7,9 +7,11 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// defaultReading returns the value of juno.read in a new session.
+// defaultReading returns the value of juno.read in a new session. It is local only where no node
+// can be asked, as on a passive backup.
 func (s *session) defaultReading() Reading {
-	if _, several := s.server.ledger.(Cluster); several {
+	_, several := s.server.ledger.(Cluster)
+	if replica, ok := s.server.ledger.(optional.Replica); several || ok && replica.RunsNode() {
 		return ReadQuorum
 	}
 	return ReadLocal
@@ -23,7 +25,7 @@ func (s *session) checkReading(how Reading) error {
 			"may only read", s.parameters["user"]).advise("For most questions quorum does.")
 	}
 	// Every server offers local reads, and a Cluster offers all levels.
-	if how == ReadLocal || s.defaultReading() != ReadLocal {
+	if _, several := s.server.ledger.(Cluster); several || how == ReadLocal {
 		return nil
 	}
 	// A Replica offers quorum reads through the type confirmed.
@@ -44,6 +46,14 @@ func (s *session) checkReading(how Reading) error {
 	return rows.Err()
 }
 
+// confirm waits until a single node has every acknowledged write, unless juno.read is local.
+func (s *session) confirm(ctx context.Context) (err error) {
+	if node, ok := s.ledger().(confirmed); ok {
+		_, err = node.replica.Confirm(ctx)
+	}
+	return err
+}
+
 // confirmed is a single node that confirms with a quorum that it is up to date before it reads.
 type confirmed struct {
 	Ledger
@@ -59,4 +69,19 @@ func (l confirmed) Query(ctx context.Context, q juno.Query) (_ juno.Rows, err er
 		}
 	}
 	return l.Ledger.Query(ctx, q)
+}
+
+// Describe implements Ledger. A statement may name the table of a contract whose deployment has
+// not reached this node yet. So a failure counts only once the node is known to be up to date.
+func (l confirmed) Describe(ctx context.Context, text string, given []juno.ValueKind) (
+	[]juno.ValueKind, []juno.Column, error,
+) {
+	args, columns, err := l.Ledger.Describe(ctx, text, given)
+	if err == nil {
+		return args, columns, nil
+	}
+	if ctx, err = l.replica.Confirm(ctx); err != nil {
+		return nil, nil, err
+	}
+	return l.Ledger.Describe(ctx, text, given)
 }

@@ -227,10 +227,8 @@ func (l signing) CheckKey(ctx context.Context) error {
 // snapshot. A server of a cluster may not know of writes that other servers have acknowledged, so
 // it asks a quorum, unless juno.read is local.
 func (l signing) Head(ctx context.Context) (juno.Head, error) {
-	if node, ok := l.ledger().(confirmed); ok {
-		if _, err := node.replica.Confirm(ctx); err != nil {
-			return juno.Head{}, err
-		}
+	if err := l.confirm(ctx); err != nil {
+		return juno.Head{}, err
 	}
 	_, several := l.server.ledger.(Cluster)
 	if !several || Reading(l.settings.get(settingRead)) == ReadLocal {

@@ -41,9 +41,13 @@ func (s *session) travel(ctx context.Context, c *dialect.Statement) (err error) 
 
 // findPast resolves a value of juno.as_of to a log index.
 func (s *session) findPast(ctx context.Context, value string) (past, error) {
-	newest, err := s.last(ctx)
-	if err != nil {
-		return past{}, err
+	// An entry that is known here needs no query, for which a node would have to ask a quorum.
+	newest := s.ledger.Head().Index
+	if typed.NeedsNewest(value, newest) {
+		var err error
+		if newest, err = s.last(ctx); err != nil {
+			return past{}, err
+		}
 	}
 	index, err := typed.AsOf{
 		Query: s.ledger.Query, Rules: new(typed.Rules), Zone: s.sql.TimeZone, Newest: newest,

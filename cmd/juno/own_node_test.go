@@ -26,8 +26,7 @@ import (
 type ownNode struct {
 	*village
 	postgres string
-	// deaf drops all frames to that node, and released those that release 0.5.0 does not send.
-	deaf, released atomic.Bool
+	deaf     atomic.Bool // drops all frames to that node
 }
 
 func newOwnNode(t *testing.T) *ownNode { return newOwnNodeWith(t, serve.Flags{}) }
@@ -60,7 +59,7 @@ func (o *ownNode) filter(connect cluster.Connector) cluster.Connector {
 	return func(c cluster.TransportConfig) (cluster.Transport, error) {
 		deliver := c.Deliver
 		c.Deliver = func(from juno.NodeID, frame []byte) {
-			if !o.deaf.Load() && (!o.released.Load() || frame[0] <= 4) {
+			if !o.deaf.Load() {
 				deliver(from, frame)
 			}
 		}
@@ -112,65 +111,64 @@ func (o *ownNode) sql(want string, statements ...string) {
 func TestOwnNodeReads(t *testing.T) {
 	testenv.Long(t)
 	o := newOwnNode(t)
-	const names, quorum = "SELECT name FROM accounts", "SET juno.read = quorum"
+	const names, local = "SELECT name FROM accounts", "SET juno.read = local"
 	const stale = "answer may be stale: node1 hears no quorum"
 	dir := o.Paths[0]
+	o.run("exit 0", "shell", dir, "--as", "bank", "-c", "CreateAccount first")
 	o.deaf.Store(true)
 	o.run("exit 0", "shell", "--connect", dir, "--as", "bank", "-c", "CreateAccount missed",
 		"-c", "CreateCurrency USD 2")
 	o.until("no quorum of voters", "/readyz")
+	var refused, waiting sync.WaitGroup
 	for _, path := range []string{
-		"/v1/journal?reference=r&client=bank", "/v1/pending?reference=r&client=bank",
-		"/v1/balances", "/v1/accounts", "/v1/query?sql=SELECT+1", "/accounts", "/entries",
-		"/journal", "/pending", "/open-items", "/statement",
+		"/v1/journal?reference=r&client=bank&", "/v1/pending?reference=r&client=bank&",
+		"/v1/balances?", "/v1/accounts?", "/v1/query?sql=SELECT+1&", "/accounts?", "/entries?",
+		"/journal?", "/pending?", "/open-items?", "/statement?",
 	} {
-		o.want(200, stale, path, "")
+		o.want(200, stale, path+"read=local", "")
+		refused.Go(func() { o.want(503, "read=local", path, "") })
 	}
-	h := o.want(404, "", "/v1/entries/999", "")
+	h := o.want(404, "", "/v1/entries/999?read=local", "")
 	if !strings.Contains(h.Get("Juno-Warning"), stale) {
 		t.Errorf("an absent entry has the headers %v", h)
 	}
-	o.want(404, stale, "/entries/999", "")
-	o.sql(stale, names)
-	o.run(stale+".*exit 0", "shell", dir, "-c", names)
+	o.want(404, stale, "/entries/999?read=local", "")
+	o.sql(stale, local, names)
+	o.run(stale+".*exit 0", "shell", dir, "--read", "local", "-c", names)
+	o.run("exit 0", "shell", dir, "-c", "SET juno.as_of = 1", "-c", names)
 	o.run(stale+".*exit 0", "export", dir, "--format", "ledger", t.TempDir()+"/journal")
 	o.run(stale+".*exit 0", "status", dir)
 	o.run(stale+".*exit 0", "archive", dir, "--to", t.TempDir())
-	o.sql(stale, "BEGIN", names, "COMMIT")
+	o.sql(stale, local, "BEGIN", names, "COMMIT")
 
-	// The node still learns the index as a client, and must not answer before it has that entry.
-	var refused, waiting sync.WaitGroup
-	refused.Go(func() {
-		status, text, _ := o.ask("/v1/accounts?read=quorum", "")
-		if status != 503 && status != 429 {
-			t.Errorf("a quorum read: status %d: %s", status, text)
-		}
-	})
-	refused.Go(func() { o.sql("ERROR", quorum, "BEGIN", names) })
-	refused.Go(func() { o.run("node1.*exit 1", "shell", dir, "--read", "quorum", "-c", names) })
+	refused.Go(func() { o.sql("57P03", names) })
+	refused.Go(func() { o.sql("57P03", "BEGIN", names) })
+	refused.Go(func() { o.run("node1.*--read local.*exit 1", "shell", dir, "-c", names) })
 	// The node would refuse this payment, since it lacks the payer. A transaction on its port
 	// waits, and is then refused for the payee, or has to be repeated.
 	const pay = "INSERT INTO transfers (source, target, amount, currency) " +
 		"VALUES ('missed', 'nobody', 1, 'USD')"
 	waiting.Go(func() { o.sql("nobody", "BEGIN", pay, "COMMIT") })
-	waiting.Go(func() { o.sql("40001", "BEGIN ISOLATION LEVEL SERIALIZABLE", pay, "COMMIT") })
+	waiting.Go(func() {
+		o.sql("40001", local, "BEGIN ISOLATION LEVEL SERIALIZABLE", pay, "COMMIT")
+	})
 	refused.Go(func() {
-		o.run("node1 has not executed", "shell", dir, "--as", "bank", "-c", "BEGIN", "-c", pay)
+		o.run("confirm that node1 is up to date", "shell", dir, "--as", "bank",
+			"-c", "BEGIN", "-c", pay)
 	})
 	refused.Wait()
 
 	o.deaf.Store(false)
 	waiting.Wait()
-	if h := o.want(200, "missed", "/v1/accounts?read=quorum", ""); h.Get("Juno-Warning") != "" {
+	o.until(`"ready":true`, "/readyz")
+	if h := o.want(200, "missed", "/v1/accounts", ""); h.Get("Juno-Warning") != "" {
 		t.Errorf("a quorum read has the headers %v", h)
 	}
-	o.sql("missed", quorum, names)
-	o.sql("missed", quorum, "BEGIN", names)
+	o.sql("missed", names)
+	o.sql("missed", "BEGIN", names)
 	for _, path := range o.Paths { // the others have no client's key
-		o.run("missed.*exit 0", "shell", path, "--read", "quorum", "-c", names)
+		o.run("missed.*exit 0", "shell", path, "-c", names)
 	}
-	o.released.Store(true)
-	o.want(200, "missed", "/v1/accounts?read=quorum", "")
 }
 
 func TestClientsWarnOfStaleNode(t *testing.T) {

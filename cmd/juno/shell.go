@@ -84,8 +84,8 @@ func setupShell(set *flag.FlagSet) cli.Action {
 	set.Uint64Var(&s.request, "request", 0,
 		"request `number` of the first command (default: the next unused)")
 	set.StringVar(&s.read, "read", "quorum",
-		"read consistency with --connect: quorum (f+1 nodes agree), ordered (linearizable) or "+
-			"local (one node); the directory of a node is read locally unless quorum is given")
+		"read consistency in a cluster: quorum (sees every acknowledged write), ordered (also "+
+			"logs the query; needs --connect) or local (one node, which may be behind)")
 	set.StringVar(&s.options.Transactions, "transactions", "", transaction.ModeUsage)
 	set.StringVar(&s.options.Dialect, "dialect", "", "SQL dialect: juno (default) or postgres")
 	set.StringVar(&s.options.TimeZone, "timezone", "",
@@ -109,11 +109,11 @@ func setupShell(set *flag.FlagSet) cli.Action {
 		if *far != "" || backend.IsClientDirectory(path) {
 			return s.runConnected(ctx, c, path, how)
 		}
-		// quorum is the default of --read, but a node's own directory is read by quorum only if the
-		// flag is really given.
-		byQuorum := false
-		set.Visit(func(f *flag.Flag) { byQuorum = byQuorum || f.Name == "read" })
-		return s.runHere(ctx, c, path, byQuorum && how == client.Quorum)
+		// A copy has no node that could ask a quorum, so it is read locally unless the flag is
+		// really given.
+		asks := backend.ExpectsNode(path)
+		set.Visit(func(f *flag.Flag) { asks = asks || f.Name == "read" })
+		return s.runHere(ctx, c, path, asks && how != client.Local)
 	}
 }
 

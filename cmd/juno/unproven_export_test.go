@@ -45,7 +45,8 @@ func TestUnprovenExport(t *testing.T) {
 
 	wantOld(t, cli.ExitOK, "trusted, not proven", append(trusted, file, dir)...)
 	const balances = "SELECT name, currency, balance FROM accounts ORDER BY 1, 2"
-	_, want, _ := runOld("shell", filepath.Join(top, "node2"), "-c", balances)
+	_, want, _ := runOld("shell", filepath.Join(top, "node2"), "--read", "local",
+		"-c", balances)
 	if code, got, says := runOld("shell", dir, "-c", balances); code != cli.ExitOK || got != want {
 		t.Errorf("exit code %d: %s\ngot\n%s\nwant\n%s", code, says, got, want)
 	}

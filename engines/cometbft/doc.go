@@ -47,8 +47,8 @@
 //
 // A command travels from the client to one node, which sends it to the others. A block is held back
 // briefly while more commands arrive. A *heartbeat* on Juno's transport reports a node's position,
-// and the port on which its CometBFT listens. An observer that lags fetches many blocks at once
-// (follow.go).
+// and the port on which its CometBFT listens. Heartbeats also confirm a node's reads
+// (read_index.go). An observer that lags fetches many blocks at once (follow.go).
 //
 // # Guarantees
 //

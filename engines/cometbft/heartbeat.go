@@ -2,7 +2,6 @@ package cometbft
 
 import (
 	"slices"
-	"time"
 
 	"github.com/cometbft/cometbft/p2p"
 	"github.com/cometbft/cometbft/types"
@@ -21,10 +20,10 @@ type heartbeat struct {
 	// executed is the sender's newest executed entry, and certified the newest one whose
 	// certificate it has stored.
 	executed, certified juno.Index
-	// sent is the time by the sender's clock. echo repeats the field sent of the newest heartbeat
-	// that the sender has got from the receiver. The receiver compares echo with its own clock, and
-	// so recognizes a stale heartbeat that has waited in a queue.
-	sent, echo juno.Millis
+	// sent is the sender's stamp. echo repeats the field sent of the newest heartbeat that the
+	// sender has got from the receiver. So the receiver knows which of its own heartbeats came
+	// before this one, and recognizes a stale heartbeat that has waited in a queue.
+	sent, echo stamp
 	// port and peer say how the sender's CometBFT is reached, and chain is its chain id.
 	port  uint32
 	peer  p2p.ID
@@ -40,7 +39,7 @@ func (h *heartbeat) bytes() []byte {
 func decodeHeartbeat(d *juno.Decoder) heartbeat {
 	return heartbeat{
 		executed: juno.Index(d.U64()), certified: juno.Index(d.U64()),
-		sent: juno.Millis(d.U64()), echo: juno.Millis(d.U64()), port: d.U32(),
+		sent: stamp(d.U64()), echo: stamp(d.U64()), port: d.U32(),
 		peer: p2p.ID(d.Text(2 * p2p.IDByteLength)), chain: d.Text(types.MaxChainIDLen),
 	}
 }
@@ -50,14 +49,20 @@ func decodeHeartbeat(d *juno.Decoder) heartbeat {
 func (n *notary) beat() {
 	n.self.certified = n.proven()
 	n.progress.hear(n.options.ID, n.self, n.config)
-	h, to := n.self, n.others()
+	to := n.others()
 	for _, m := range slices.Concat(to.Voters, to.Observers) {
 		if m.ID != n.options.ID {
-			h.sent, h.echo = juno.Millis(time.Now().UnixMilli()), n.progress.of(m.ID).sent
-			n.sendTo(m.ID, cluster.LaneVotes, frameHeartbeat, h.bytes())
+			n.beatTo(m.ID)
 		}
 	}
 	n.release()
+}
+
+// beatTo sends a heartbeat to one member. The caller holds mu.
+func (n *notary) beatTo(member juno.NodeID) {
+	h := n.self
+	h.sent, h.echo = n.progress.newStamp(), n.progress.of(member).sent
+	n.sendTo(member, cluster.LaneVotes, frameHeartbeat, h.bytes())
 }
 
 // announce says in all later heartbeats how this node's CometBFT is reached.

@@ -31,7 +31,7 @@ type notary struct {
 	failed  func(error)
 	// in queues the frames of other members for run.
 	in       chan heard
-	progress progress
+	progress *progress
 	exports  *exports
 	// introduced, if not nil, is called with a member's introduction as a peer of CometBFT.
 	introduced func(from juno.NodeID, peer p2p.ID, text string)
@@ -94,6 +94,7 @@ const (
 	frameHeartbeat   = 10 // heartbeat.bytes
 	frameExport      = 11 // stream (8), the entry before the first (8), the last entry (8)
 	frameChunk       = 12 // stream (8), status (1), data (length-prefixed)
+	frameProbe       = 13 // nothing: the receiver is to send its heartbeat at once
 )
 
 func newNotary(
@@ -104,7 +105,7 @@ func newNotary(
 		options: o, keys: keys, writing: writing, failed: failed, in: make(chan heard, heardMax),
 		config: o.Prefix.Config(), votes: make(map[juno.NodeID][]juno.SignedVote),
 		news:     make(chan struct{}),
-		progress: progress{id: o.ID, members: make(map[juno.NodeID]member)},
+		progress: newProgress(o.ID, o.Prefix.Config()),
 	}
 	n.states.votes = make(map[juno.NodeID]*signedCheckpoint)
 	var err error
@@ -300,6 +301,12 @@ func (n *notary) sendTo(to juno.NodeID, lane cluster.Lane, kind byte, body []byt
 
 // deliver takes a frame from another member. It returns at once.
 func (n *notary) deliver(from juno.NodeID, frame []byte) {
+	// Every read sends a heartbeat and a probe. While the notary waits for the disk, they must not
+	// displace the votes.
+	ofRead := len(frame) > 1 && (frame[1] == frameHeartbeat || frame[1] == frameProbe)
+	if ofRead && len(n.in) > heardMax/2 {
+		return
+	}
 	select {
 	case n.in <- heard{from, frame}:
 	default:
@@ -337,6 +344,8 @@ func (n *notary) take(from juno.NodeID, frame []byte) error {
 			n.progress.hear(from, h, n.config)
 			n.release()
 		}
+	case frameProbe:
+		n.beatTo(from)
 	case frameMissing:
 		epoch, index := d.U32(), juno.Index(d.U64())
 		if d.Done() == nil {

@@ -1,6 +1,7 @@
 package cometbft
 
 import (
+	"math/rand/v2"
 	"slices"
 	"sync"
 	"time"
@@ -19,9 +20,17 @@ const (
 // never waits for the disk.
 type progress struct {
 	id juno.NodeID
+	// origin is the stamp of the time began.
+	origin stamp
+	began  time.Time
 
 	mu      sync.Mutex
+	stamped stamp // the newest stamp
 	members map[juno.NodeID]member
+	// config is the membership in force after the newest entry that this node has executed.
+	config *juno.EpochConfig
+	// news is closed at the next heartbeat. It is nil while no read waits.
+	news chan struct{}
 	// A node of a busy ledger always lacks some entries, so its lag is measured in time. target is
 	// an entry that a correct voter had executed at the time since. current is the newest such time
 	// whose target this node has reached, so the age of current is the node's lag.
@@ -31,6 +40,35 @@ type progress struct {
 	// target.
 	target         juno.Index
 	since, current time.Time
+}
+
+// stamp orders the heartbeats of one process. It counts the nanoseconds of a monotonic clock from a
+// random origin, so that an echo to an earlier process is not taken for a recent one. For example,
+// with the origin 7,000, a heartbeat that is sent a microsecond after the start has the stamp
+// 8,000. Other nodes only repeat a stamp.
+type stamp uint64
+
+func newProgress(id juno.NodeID, config *juno.EpochConfig) *progress {
+	origin := stamp(1<<62 + rand.Uint64N(1<<62))
+	return &progress{
+		id: id, origin: origin, began: time.Now(), stamped: origin, config: config,
+		members: make(map[juno.NodeID]member),
+	}
+}
+
+// newStamp returns a stamp that is higher than all earlier ones, even if the clock has not
+// advanced.
+func (p *progress) newStamp() stamp {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.stamped = max(p.stamped+1, p.origin+stamp(time.Since(p.began)))
+	return p.stamped
+}
+
+// echoes reports whether a member has sent its heartbeat after it got one that this process has
+// stamped with since or later. The caller holds mu.
+func (p *progress) echoes(m member, since stamp) bool {
+	return since <= m.echo && m.echo <= p.stamped
 }
 
 // member is the newest heartbeat of a member, and when it came.
@@ -55,12 +93,20 @@ func (p *progress) hear(from juno.NodeID, h heartbeat, c *juno.EpochConfig) {
 	defer p.mu.Unlock()
 	now := time.Now()
 	p.members[from] = member{heartbeat: h, heard: now}
+	if from == p.id {
+		p.config = c
+	}
+	if p.news != nil {
+		close(p.news)
+		p.news = nil
+	}
+	recent := p.origin + stamp(max(0, now.Sub(p.began)-heardWithin))
 	var claims []juno.Index
 	for _, v := range c.Voters {
 		m := p.members[v.ID]
 		// A heartbeat counts only if it echoes a recent one of this node, so that it cannot be
 		// stale.
-		if v.ID == p.id || now.Sub(m.echo.Time()) <= heardWithin {
+		if v.ID == p.id || p.echoes(m, recent) {
 			claims = append(claims, m.executed)
 		}
 	}

@@ -10,9 +10,10 @@ import (
 
 func TestBehind(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		p := progress{id: 1, members: make(map[juno.NodeID]member)}
 		c := &juno.EpochConfig{Voters: []juno.Member{{ID: 1}, {ID: 2}, {ID: 3}, {ID: 4}}}
-		queued := juno.Millis(time.Now().Add(-time.Minute).UnixMilli())
+		p := newProgress(1, c)
+		queued := p.newStamp()
+		<-time.After(time.Minute)
 		for _, v := range c.Voters {
 			p.hear(v.ID, heartbeat{executed: 5, echo: queued}, c)
 		}
@@ -32,7 +33,7 @@ func TestBehind(t *testing.T) {
 			{"slowly catching up", 1, []juno.Index{13, 20, 20, 20}, true},
 		} {
 			<-time.After(step.seconds * time.Second)
-			now := juno.Millis(time.Now().UnixMilli())
+			now := p.newStamp()
 			for i, executed := range step.executed {
 				p.hear(juno.NodeID(i+1), heartbeat{executed: executed, echo: now}, c)
 			}
@@ -47,12 +48,11 @@ func TestBehind(t *testing.T) {
 // must not make it seem up to date.
 func TestBehindAfterAPause(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		p := progress{id: 1, members: make(map[juno.NodeID]member)}
 		c := &juno.EpochConfig{Voters: []juno.Member{{ID: 1}, {ID: 2}, {ID: 3}, {ID: 4}}}
-		hear := func(echo time.Time, executed ...juno.Index) {
+		p := newProgress(1, c)
+		hear := func(echo stamp, executed ...juno.Index) {
 			for i, index := range executed {
-				h := heartbeat{executed: index, echo: juno.Millis(echo.UnixMilli())}
-				p.hear(juno.NodeID(i+1), h, c)
+				p.hear(juno.NodeID(i+1), heartbeat{executed: index, echo: echo}, c)
 			}
 		}
 		want := func(behind bool, when string) {
@@ -61,16 +61,16 @@ func TestBehindAfterAPause(t *testing.T) {
 				t.Errorf("%s: behind is %t", when, got)
 			}
 		}
-		paused := time.Now()
+		paused := p.newStamp()
 		hear(paused, 5, 5, 5, 5)
 		want(false, "before the pause")
 		<-time.After(12 * time.Second)
 		want(true, "before the first heartbeat")
 		hear(paused, 5, 5, 5, 5)
 		want(true, "after the heartbeats that have waited")
-		hear(time.Now(), 5, 9, 9, 9)
+		hear(p.newStamp(), 5, 9, 9, 9)
 		want(true, "after new heartbeats")
-		hear(time.Now(), 9, 9, 9, 9)
+		hear(p.newStamp(), 9, 9, 9, 9)
 		want(false, "after catching up")
 	})
 }

@@ -62,6 +62,15 @@ var (
 // nodes may still commit the write.
 var ErrRemovedOutcomeUnknown = fmt.Errorf("%w: %s", juno.ErrUnknown, Removed)
 
+// ErrUnconfirmed is wrapped by the error of a read that a node cannot vouch for, although it would
+// answer a local read. Each front end adds how to ask for one.
+var ErrUnconfirmed = errors.New("the node cannot confirm that it has every acknowledged write")
+
+// Unconfirmed returns an ErrUnconfirmed with its cause. It is an ErrUnfit too.
+func Unconfirmed(cause error) error {
+	return unfit(ErrUnconfirmed.Error()+": "+cause.Error(), ErrUnconfirmed, cause)
+}
+
 // unfitError wraps errors without repeating their texts.
 type unfitError struct {
 	text  string

@@ -31,5 +31,8 @@ func TestFenceIsTheServersFault(t *testing.T) {
 	for _, text := range []string{insert, insert + ", ('c')", "BEGIN; " + insert + "; COMMIT"} {
 		w.wantSQL(w.session("app"), text, "58000")
 	}
-	w.wantSQL(w.session("app"), "SELECT count(*) FROM accounts", "")
+	// The new primary may have acknowledged writes that this node lacks.
+	const count = "SELECT count(*) FROM accounts"
+	w.wantSQL(w.session("app"), count, "57P03")
+	w.wantSQL(w.session("app"), "SET juno.read = local; "+count, "")
 }

@@ -26,7 +26,8 @@ func TestHealth(t *testing.T) {
 	w.awaitAll()
 
 	w.check(w.Nodes[2].Signal(syscall.SIGSTOP), w.Nodes[3].Signal(syscall.SIGSTOP))
-	w.awaitOutput("node1 hears no quorum", "shell", w.path(0), "-c", "SELECT 1")
+	w.awaitOutput("node1 hears no quorum", "shell", w.path(0), "--read", "local", "-c", "SELECT 1")
+	w.awaitOutput("--read local", "shell", w.path(0), "-c", "SELECT 1")
 	if log := w.Nodes[0].Tail(); strings.Contains(log, "pong timeout") {
 		t.Errorf("only CometBFT's ping has noticed the silence:\n%s", log)
 	}
@@ -80,16 +81,17 @@ func (w *town) juno(words ...string) string {
 	return string(out)
 }
 
-// awaitOutput repeats a subcommand of juno until it prints a text.
-func (w *town) awaitOutput(want string, words ...string) {
+// awaitOutput repeats a subcommand of juno until it prints a text, and returns that output.
+func (w *town) awaitOutput(want string, words ...string) (output string) {
 	w.t.Helper()
 	w.check(testcluster.Poll(w.t.Context(), func() error {
 		out, err := exec.Command(testenv.Juno(w.t), words...).CombinedOutput()
-		if !strings.Contains(string(out), want) {
+		if output = string(out); !strings.Contains(output, want) {
 			return fmt.Errorf("juno %s: %v, want %q:\n%s", words, err, want, out)
 		}
 		return nil
 	}))
+	return output
 }
 
 // TestMissingLink: node2 and node4 reach each other only on Juno's transport. Status names that,

@@ -100,7 +100,8 @@ func (w *town) replaceAfterMove() {
 	w.awaitAll()
 	w.Stop(validators)
 	w.juno("verify", w.path(last))
-	got := w.juno("shell", w.path(last), "--format", "csv", "-c", "SELECT count(*) FROM transfers")
+	got := w.juno("shell", w.path(last), "--read", "local", "--format", "csv",
+		"-c", "SELECT count(*) FROM transfers")
 	if !strings.Contains(got, fmt.Sprintf("\n%d\n", w.paid())) {
 		w.t.Errorf("the new node counts %s, want %d transfers", got, w.paid())
 	}

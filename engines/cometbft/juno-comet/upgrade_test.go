@@ -39,6 +39,11 @@ func TestRollingUpgrade(t *testing.T) {
 		w.Start(id)
 		w.juno("status", "--connect", w.dir, "--wait", "2m")
 		w.awaitPayments(30)
+		// Until the third node is upgraded, its reads need the heartbeats of the release.
+		if name := fmt.Sprint("stage", i); program != old {
+			w.call(t.Context(), w.client, juno.RequestID(2+i), "CreateAccount "+name)
+			w.wantAccountAt(id, name)
+		}
 	}
 	stop()
 	w.compare()

@@ -27,7 +27,7 @@ type AsOf struct {
 // Index returns the entry that a value names, or 0 for the present.
 func (a AsOf) Index(ctx context.Context, value string) (juno.Index, error) {
 	value = strings.TrimSpace(value)
-	if value == "" || strings.EqualFold(value, "now") {
+	if isPresent(value) {
 		return 0, nil
 	}
 	index, err := strconv.ParseInt(value, 10, 64)
@@ -38,6 +38,16 @@ func (a AsOf) Index(ctx context.Context, value string) (juno.Index, error) {
 		return 0, invalidAsOf("", ": there is no entry %d, the newest is %d", index, a.Newest)
 	}
 	return juno.Index(index), nil
+}
+
+func isPresent(value string) bool { return value == "" || strings.EqualFold(value, "now") }
+
+// NeedsNewest reports whether the result of Index may depend on entries after the entry has. That
+// is so for a time, and for a later index.
+func NeedsNewest(value string, has juno.Index) bool {
+	value = strings.TrimSpace(value)
+	index, err := strconv.ParseInt(value, 10, 64)
+	return !isPresent(value) && (err != nil || index > int64(has))
 }
 
 // indexAt returns the last entry at or before a time. As in AS OF (date), a date stands for the end

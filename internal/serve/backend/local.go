@@ -23,9 +23,10 @@ type Local struct {
 
 	// report supplies the result of Report.
 	report func(context.Context) (*juno.NodeReport, error)
-	// peers reaches the other nodes, for receipts and quorum reads. Only NewNode sets it.
-	peers   *peers
-	schemas schemas
+	// peers reaches the other nodes, for receipts. Only NewNode sets it.
+	peers         *peers
+	confirmations confirmations
+	schemas       schemas
 	// writers lists the directory's takeovers, in the format of package lineage. NewLocal reads
 	// them once.
 	writers string
@@ -40,8 +41,8 @@ func NewLocal(ledger *embedded.Ledger) *Local {
 }
 
 // NewNode returns the backend of a running node. Its Report calls report. Unlike the result of
-// NewLocal, it asks the other nodes to sign the results in its receipts, and to confirm its
-// quorum reads. The caller calls Disconnect when it is done.
+// NewLocal, it asks the other nodes to sign the results in its receipts, and to confirm the
+// reads that decide a write. The caller calls Disconnect when it is done.
 func NewNode(
 	o Options, ledger *embedded.Ledger, report func(context.Context) (*juno.NodeReport, error),
 ) *Local {

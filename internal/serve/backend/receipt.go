@@ -40,9 +40,8 @@ func LacksResult(r *juno.Receipt) bool {
 // peerReceiptWithin is how long the gateway of a node waits for the other nodes' signatures.
 const peerReceiptWithin = 5 * time.Second
 
-// peers is a node's connection to the other nodes as a client of the cluster, for receipts and
-// as a fallback for quorum reads (see Local.readIndex). It needs a client's key in the
-// directory.
+// peers is a node's connection to the other nodes as a client of the cluster, for receipts. It
+// needs a client's key in the directory.
 type peers struct {
 	path, software string // the node's directory, and this program's name and version
 

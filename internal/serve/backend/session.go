@@ -70,7 +70,8 @@ func (s *Session) Identity() shell.Identity { return s.identity }
 
 // Head implements shell.Ledger.
 func (s *Session) Head() juno.Head {
-	if s.dir != nil && s.dir.unread() {
+	neverOpened := s.dir != nil && s.backend == nil && s.dir.released.Index == 0
+	if neverOpened || s.dir != nil && s.dir.unread() {
 		_, _ = s.reading() // the next query reports what is wrong
 	}
 	if s.backend == nil {

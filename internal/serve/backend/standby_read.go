@@ -175,6 +175,9 @@ func (s *Standby) Status(ctx context.Context) ([]juno.Fact, error) {
 	return o.Status(ctx)
 }
 
+// RunsNode implements optional.Replica.
+func (s *Standby) RunsNode() bool { return s.current.Load().RunsNode() }
+
 // Confirm implements optional.Replica.
 func (s *Standby) Confirm(ctx context.Context) (context.Context, error) {
 	o, done := s.use()

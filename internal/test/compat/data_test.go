@@ -58,9 +58,9 @@ func TestRows(t *testing.T) {
 				continue
 			}
 			dir, want := filepath.Join(r.unpack(t, f.fixture), f.inside), r.expected(t, f.name)
-			t.Run(f.name+"/stored", func(t *testing.T) { sameRows(t, []string{dir}, want) })
+			t.Run(f.name+"/stored", func(t *testing.T) { sameRows(t, alone(dir), want) })
 			check(t, os.RemoveAll(filepath.Join(dir, "state")))
-			t.Run(f.name+"/replayed", func(t *testing.T) { sameRows(t, []string{dir}, want) })
+			t.Run(f.name+"/replayed", func(t *testing.T) { sameRows(t, alone(dir), want) })
 		}
 	})
 }

@@ -138,13 +138,14 @@ func compareGateways(t *testing.T, ours, theirs string, q juno.Query) error {
 	return err
 }
 
-// askGateway returns a result whose cells are their JSON texts.
+// askGateway returns a result whose cells are their JSON texts. The read is local, because the
+// other nodes are stopped.
 func askGateway(t *testing.T, url string, q juno.Query) (*juno.FixedRows, error) {
 	fields := row{"sql": q.Text}
 	if q.At != 0 {
 		fields["at"] = q.At
 	}
-	status, body := request(t, "POST", url+"/v1/query", string(encode(t, fields)))
+	status, body := request(t, "POST", url+"/v1/query?read=local", string(encode(t, fields)))
 	if status != http.StatusOK {
 		return nil, errors.New(body)
 	}

@@ -82,6 +82,14 @@ func TestNodeByNode(t *testing.T) {
 			useCluster(t, client, c, balance, old, now)
 			balance += paidPerUse
 		}
+		// Nodes of both releases confirm a read in the directory of a node of either.
+		for n := 1; n <= 4; n++ {
+			rows := now.shell(t, []string{c.node(n)},
+				"SELECT balance FROM accounts WHERE name = 'bob'")[0]
+			if want := fmt.Sprintf("[map[balance:%d]]", balance); fmt.Sprint(rows) != want {
+				t.Errorf("a read at node%d: %v, want %s", n, rows, want)
+			}
+		}
 	}
 	c.stop(t, 1, 2, 3, 4)
 	for n := 1; n <= 4; n++ {

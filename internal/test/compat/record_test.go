@@ -109,7 +109,7 @@ func TestRecord(t *testing.T) {
 			f.Founded.Ledger = ledgerHash.FindString(p.run(t, "genesis", r.file("founded.genesis")))
 		}
 		var elements []string
-		for _, q := range p.ask(t, []string{dir}, queries) {
+		for _, q := range p.ask(t, alone(dir), queries) {
 			elements = append(elements,
 				fmt.Sprintf(`{"sql": %s, "rows": %s}`, encode(t, q.SQL), rowLines(q.Rows)))
 		}

@@ -120,6 +120,9 @@ func encode(t *testing.T, value any) json.RawMessage {
 	return json.RawMessage(strings.TrimSpace(b.String()))
 }
 
+// alone returns the arguments that read a directory, also one of a stopped node.
+func alone(dir string) []string { return []string{dir, "--read", "local"} }
+
 // ask returns the queries with the rows that a program gives for them.
 func (p program) ask(t *testing.T, at []string, queries []query) []query {
 	t.Helper()
@@ -195,7 +198,7 @@ func TestCorrect(t *testing.T) {
 			}
 			dir := filepath.Join(r.unpack(t, f.fixture), f.inside)
 			check(t, os.RemoveAll(filepath.Join(dir, "state")))
-			for _, c := range changes(t, []string{dir}, r.expected(t, f.name)) {
+			for _, c := range changes(t, alone(dir), r.expected(t, f.name)) {
 				c.Reason, c.File = *correct, f.name
 				all = append(all, c)
 			}

@@ -39,7 +39,7 @@ func (w *world) checkUnfit() {
 	ports, stop := w.nodePorts(n)
 	defer stop()
 	await("the node to be unfit", func() bool {
-		response, _ := w.respond(ports, http.MethodGet, "/v1/head", nil)
+		response, _ := w.respond(ports, http.MethodGet, "/v1/head?read=local", nil)
 		return response.Header.Get("Juno-Unfit") != ""
 	})
 	w.checkUnfitPorts(ports, n.Head().Index, accounts, known)
@@ -49,11 +49,12 @@ func (w *world) checkUnfit() {
 		"the ledger that goes on", observation{accounts: got[0]})
 }
 
-// checkUnfitPorts requires that both ports refuse writes and send waiting clients away, but still
-// answer a query.
+// checkUnfitPorts requires that both ports refuse writes and default reads, and send waiting
+// clients away, but still answer a local query.
 func (w *world) checkUnfitPorts(ports *serve.Server, head juno.Index, query string, want []string) {
 	for _, r := range []struct{ method, path, body string }{
 		{http.MethodGet, "/readyz", ""},
+		{http.MethodGet, "/v1/accounts", ""},
 		{http.MethodGet, fmt.Sprint("/v1/entries?follow=1&from=", head+1000), ""},
 		{http.MethodPost, "/v1/accounts", `{"name":"refused"}`},
 	} {
@@ -62,7 +63,7 @@ func (w *world) checkUnfitPorts(ports *serve.Server, head juno.Index, query stri
 			unfitNode.failf("%s %s: %s: %s", r.method, r.path, response.Status, text)
 		}
 	}
-	path := "/v1/query?format=csv&sql=" + url.QueryEscape(query)
+	path := "/v1/query?read=local&format=csv&sql=" + url.QueryEscape(query)
 	response, text := w.respond(ports, http.MethodGet, path, nil)
 	if response.StatusCode != http.StatusOK || response.Header.Get("Juno-Warning") == "" {
 		unfitNode.failf("a read gives %s %v: %s", response.Status, response.Header, text)
@@ -73,7 +74,10 @@ func (w *world) checkUnfitPorts(ports *serve.Server, head juno.Index, query stri
 	conn := must(pgconn.Connect(w.ctx, ports.PostgresURL()))
 	defer conn.Close(w.ctx)
 	readOnly := conn.ParameterStatus("default_transaction_read_only")
-	_, errRead := conn.Exec(w.ctx, query).ReadAll()
+	if _, err := conn.Exec(w.ctx, query).ReadAll(); err == nil {
+		unfitNode.failf("a session reads by default")
+	}
+	_, errRead := conn.Exec(w.ctx, "SET juno.read = local; "+query).ReadAll()
 	_, errWrite := conn.Exec(w.ctx, `CALL Open "refused"`).ReadAll()
 	if readOnly != "on" || errRead != nil || errWrite == nil {
 		unfitNode.failf("a session has read-only %s; a read gives %v, and a write %v", readOnly,

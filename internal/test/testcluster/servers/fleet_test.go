@@ -190,11 +190,13 @@ func (c contradicting) Send(to juno.NodeID, lane cluster.Lane, frame []byte) boo
 	return c.Transport.Send(to, lane, frame)
 }
 
-// request sends a GET, or a POST if there is the text of a command.
+// request sends a GET, or a POST if there is the text of a command or a JSON object.
 func (f *fleet) request(id juno.NodeID, path, command string) *http.Response {
 	f.Helper()
 	method, body := http.MethodGet, ""
-	if command != "" {
+	if strings.HasPrefix(command, "{") {
+		method, body = http.MethodPost, command
+	} else if command != "" {
 		method, body = http.MethodPost, fmt.Sprintf(`{"text":%q}`, command)
 	}
 	ctx, cancel := context.WithCancel(f.Context())

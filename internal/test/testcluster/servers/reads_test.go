@@ -27,9 +27,9 @@ import (
 	"juno/server"
 )
 
-// One client pays, one payment at a time, while all front ends count the payments. That history is
-// linearizable if no count is below a payment or a count that had ended before the read began, nor
-// above the payments that had begun when it ended.
+// One client pays, one payment at a time, while all front ends count the payments with their
+// default settings. That history is linearizable if no count is below a payment or a count that had
+// ended before the read began, nor above the payments that had begun when it ended.
 func TestQuorumReadsAreLinearizable(t *testing.T) {
 	eachSeed(t, func(r run) {
 		h := newHistory(r)
@@ -111,20 +111,16 @@ type history struct {
 // front is one way to count the payments, such as the HTTP port of node 2.
 type front struct {
 	name  string
-	node  juno.NodeID // whose links to its peers it needs; 0 if it can ask as a client
+	node  juno.NodeID // whose links to its peers it needs; 0 if it asks as a client
 	count func(context.Context) (int64, error)
 }
 
 // newHistory starts a cluster. For an odd seed, one voter is Byzantine.
 func newHistory(r run) *history {
 	h, home := &history{run: r, net: testcluster.NetworkOf(r)}, filepath.Join(r.TempDir(), "home")
-	byzantine, withKey := juno.NodeID(1+r.IntN(4)), juno.NodeID(1+r.IntN(4))
+	byzantine := juno.NodeID(1 + r.IntN(4))
 	ledger := datadir.Options{Home: home, Open: true, Clients: []string{"bank"}}
-	paths := testcluster.Create(r, 4, ledger, func(id juno.NodeID, p *datadir.Place) {
-		if id == withKey {
-			testcluster.OwnClient(id, p)
-		}
-	})
+	paths := testcluster.Create(r, 4, ledger)
 	h.Cluster = New(r, paths, func(id juno.NodeID, o *server.Options) {
 		if id == byzantine && r.seed%2 == 1 {
 			o.Transport = confirmAllReads
@@ -144,12 +140,9 @@ func newHistory(r run) *history {
 	r.check(gateway.Meet(r.Context()))
 	h.serve("a gateway", 0, gateway)
 	for id, s := range h.Running() {
-		node, name := backend.NewNode(backend.Options{}, s.Ledger, s.Report), id.String()
+		node := backend.NewNode(backend.Options{}, s.Ledger, s.Report)
 		r.Cleanup(node.Disconnect)
-		if id == withKey {
-			id = 0
-		}
-		h.serve(name, id, node)
+		h.serve(id.String(), id, node)
 	}
 	return h
 }
@@ -242,7 +235,7 @@ func (h *history) serve(name string, node juno.NodeID, b backend.Backend) {
 func (h *history) overHTTP(address string) func(context.Context) (int64, error) {
 	transport := &http.Transport{DialContext: testcluster.Dial, DisableKeepAlives: true}
 	r, err := http.NewRequest(http.MethodGet,
-		address+"/v1/query?read=quorum&sql="+url.QueryEscape(countPayments), nil)
+		address+"/v1/query?sql="+url.QueryEscape(countPayments), nil)
 	h.check(err)
 	return func(ctx context.Context) (int64, error) {
 		response, err := transport.RoundTrip(r.WithContext(ctx))
@@ -270,7 +263,7 @@ func (h *history) overSQL(address string, texts ...string) func(context.Context)
 		}
 		defer conn.Close(ctx)
 		var results []*pgconn.Result
-		for _, text := range append([]string{"SET juno.read = quorum"}, texts...) {
+		for _, text := range texts {
 			if results, err = conn.Exec(ctx, text).ReadAll(); err != nil {
 				return 0, err
 			}

@@ -80,7 +80,8 @@ func testUnfitNode(r run, way unfitness) {
 	}
 	f.wantStatus(unfit, "/readyz", "", http.StatusServiceUnavailable)
 	f.wantStatus(unfit, "/v1/commands", oneDollar, http.StatusServiceUnavailable)
-	f.wantStatus(unfit, "/v1/query?sql=SELECT+1", "", way.readStatus)
+	f.wantStatus(unfit, "/v1/query?sql=SELECT+1", "", http.StatusServiceUnavailable)
+	f.wantStatus(unfit, "/v1/query?sql=SELECT+1&read=local", "", way.readStatus)
 	f.wantStatus(unfit, fmt.Sprintf("/v1/entries?from=%d&follow=1", last+1), "",
 		http.StatusServiceUnavailable)
 	// The entries that the node has are stale reads like any other.
@@ -114,8 +115,8 @@ func TestFeedOutlastsIdlenessHaltsAndElections(t *testing.T) {
 	})
 }
 
-// An observer is a read replica. While it is cut off, it answers from the state that it has, with a
-// warning, on both ports. It does so before and after it counts as unfit.
+// An observer is a read replica. While it is cut off, it answers local reads from the state that it
+// has, with a warning, on both ports. It does so before and after it counts as unfit.
 func TestObserverServesStaleReads(t *testing.T) {
 	testcluster.Run(t, func(t *testing.T) {
 		f := newFleet(run{T: t}, false)
@@ -125,9 +126,9 @@ func TestObserverServesStaleReads(t *testing.T) {
 		session := f.login("any", observerID)
 		defer session.Close(t.Context())
 		ask := func(conn *pgconn.PgConn) string {
-			results, err := conn.Exec(t.Context(), count).ReadAll()
+			results, err := conn.Exec(t.Context(), "SET juno.read = local; "+count).ReadAll()
 			f.check(err)
-			return string(results[0].Rows[0][0])
+			return string(results[1].Rows[0][0])
 		}
 		known := ask(session)
 		f.cutOff(observerID)
@@ -137,7 +138,8 @@ func TestObserverServesStaleReads(t *testing.T) {
 			unfit string
 		}{{health.GracePeriod / 2, ""}, {failoverWithin, "1"}} {
 			<-time.After(step.wait)
-			response := f.request(observerID, "/v1/query?sql="+url.QueryEscape(count), "")
+			path := "/v1/query?read=local&sql=" + url.QueryEscape(count)
+			response := f.request(observerID, path, "")
 			body, err := io.ReadAll(response.Body)
 			f.check(errors.Join(err, response.Body.Close()))
 			if !strings.Contains(string(body), `"rows":[[`+known+`]]`) ||
@@ -285,10 +287,9 @@ func TestLostQuorumSendsNoClientAway(t *testing.T) {
 		for _, id := range servers {
 			f.wantStatus(id, "/readyz", "", http.StatusServiceUnavailable)
 			conn := f.login("read-write", id)
-			if id != gatewayID { // The default read of a gateway needs a quorum.
-				_, err := conn.Exec(r.Context(), "SELECT count(*) FROM accounts").ReadAll()
-				r.check(err)
-			}
+			const read = "SET juno.read = local; SELECT count(*) FROM accounts"
+			_, err := conn.Exec(r.Context(), read).ReadAll()
+			r.check(err)
 			r.check(conn.Close(r.Context()))
 		}
 		f.Start(down)
