@@ -57,8 +57,8 @@ func typeNames(oids []uint32) string {
 	return strings.TrimRight(strings.Join(names, ","), ",")
 }
 
-// read decodes an argument. Nil data is NULL. An ambiguous date in a write adds a warning to d.
-func (p *parameter) read(data []byte, format int16, d *types.Warnings) (v juno.Value, err error) {
+// read decodes an argument. Nil data is NULL. The dates of a write are read in env.
+func (p *parameter) read(data []byte, format int16, env *types.Env) (v juno.Value, err error) {
 	t, text := types.Type(p.oid), ""
 	switch {
 	case data == nil:
@@ -88,9 +88,17 @@ func (p *parameter) read(data []byte, format int16, d *types.Warnings) (v juno.V
 			return juno.TimeValue(juno.Millis(day.UnixMilli())), nil
 		}
 	case t == types.Bytea, p.written && (t == types.Date || t.Category() == 'N' || t == types.Bool):
-		return readValue(t, text, d)
+		return readValue(t, text, env)
 	}
 	return juno.TextValue(text), nil
+}
+
+// inputEnv returns the environment in which the session reads arguments. An ambiguous date adds a
+// warning to ambiguous, unless that is nil.
+func (s settings) inputEnv(ambiguous *types.Warnings) *types.Env {
+	env := *utc
+	env.DateOrder, env.Warnings = s.dateOrder, ambiguous
+	return &env
 }
 
 // readMemory estimates the memory that read takes for a moment, besides some copies of the data.
@@ -103,15 +111,10 @@ func (p *parameter) readMemory(data []byte, format int16) int {
 }
 
 // readValue parses the text form of a type, and returns the ledger's value for it. The name of a
-// catalog object, as in a regclass, stays text. An ambiguous date adds a warning to d.
-func readValue(t types.Type, text string, d *types.Warnings) (juno.Value, error) {
+// catalog object, as in a regclass, stays text.
+func readValue(t types.Type, text string, env *types.Env) (juno.Value, error) {
 	if catalog.IsObject(uint32(t)) {
 		return juno.TextValue(text), nil
-	}
-	env := utc
-	if t == types.Date {
-		env = new(*utc)
-		env.Warnings = d
 	}
 	v, err := env.Input(t, text)
 	if t == types.Bytea {

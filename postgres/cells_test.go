@@ -115,7 +115,7 @@ func TestArguments(t *testing.T) {
 				t.Fatal(err)
 			}
 			p := parameter{oid: c.oid, written: true}
-			got, err := p.read(data, format, nil)
+			got, err := p.read(data, format, utc)
 			if err != nil || got.Kind != c.want.Kind || got.Text != c.want.Text ||
 				got.Integer != c.want.Integer || string(got.Blob) != string(c.want.Blob) {
 				t.Errorf("%v of type %d in format %d: got %v, %v", c.value, c.oid, format, got, err)
@@ -126,7 +126,7 @@ func TestArguments(t *testing.T) {
 		p := parameter{oid: oid, written: true}
 		for _, data := range []string{"", "xy", strings.Repeat("\xff", 300)} {
 			for _, format := range []int16{0, 1, 2} {
-				if v, err := p.read([]byte(data), format, nil); err == nil && v.Kind != juno.Text {
+				if v, err := p.read([]byte(data), format, utc); err == nil && v.Kind != juno.Text {
 					t.Errorf("type %d takes %q in format %d as %v", oid, data, format, v)
 				}
 			}

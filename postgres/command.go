@@ -70,23 +70,19 @@ func (s *session) control(p *portal) error {
 		s.notice("WARNING", "01000", transaction.TableNotLocked, "")
 		return nil
 	case dialect.Listen:
-		return s.channelCommand(c.Tag)
+		return channelCommand(c.Tag)
 	}
 	return fail("0A000", "%s is not supported here", c.Tag)
 }
 
 // channelCommand is LISTEN, UNLISTEN or NOTIFY. There are no notifications, so a listener would
-// wait for ever.
-func (s *session) channelCommand(tag string) error {
-	const hint = "Follow the change feed: juno feed, or GET /v1/entries?follow=1&journal=all."
-	switch tag {
-	case "UNLISTEN": // connection pools send it to reset a session
-		return nil
-	case "NOTIFY": // an error would also fail the payments of its transaction
-		s.notice("WARNING", "01000", "NOTIFY has no effect", hint)
+// wait for ever, and a sender would reach nobody.
+func channelCommand(tag string) error {
+	if tag == "UNLISTEN" { // connection pools send it to reset a session
 		return nil
 	}
-	return fail("0A000", "%s is not supported", tag).advise(hint)
+	return fail("0A000", "%s is not supported", tag).advise(
+		"Follow the change feed: juno feed, or GET /v1/entries?follow=1&journal=all.")
 }
 
 // discard runs DEALLOCATE and DISCARD. DEALLOCATE ALL and DISCARD ALL drop all prepared statements.
@@ -230,42 +226,18 @@ func (s *session) setConfig(name string, value *string, local bool) (string, err
 	return s.setting(strings.ToLower(name)), err
 }
 
-// change validates a new value of one setting, and returns the settings with that value. A fixed
-// setting normally keeps its value; see setting.fixed.
+// change validates a new value of one setting, and returns the settings with that value.
 func (s *session) change(to settings, name, value string) (settings, error) {
 	if len(name)+len(value) > settingBytesMax || !to.isWithinLimit(name) {
 		return to, fail("54000", "at most %d settings of %d bytes can be changed", settingsMax,
 			settingBytesMax)
 	}
-	of, found := known[name]
-	switch {
-	case name == typed.AsOfSetting:
+	if name == typed.AsOfSetting {
 		return s.travel(to, value)
-	case !found && strings.HasPrefix(name, "juno."):
-		return to, unknownSetting(name)
-	case !found:
-		s.notice("NOTICE", "00000", "setting "+name+" does nothing here", "")
-	case name == settingIntervalStyle &&
-		(strings.EqualFold(value, stylePostgres) || strings.EqualFold(value, styleISO)):
-		value = strings.ToLower(value)
-	case of.fixed:
-		if now := to.get(name); !means(value, now) {
-			s.notice("NOTICE", "00000", name+" stays "+now, "")
-		}
-		return to, nil
-	case of.read != nil:
-		var err error
-		if value, err = of.read(value); err != nil {
-			return to, err
-		}
-		if name == settingRead {
-			if err := s.checkReading(Reading(value)); err != nil {
-				return to, err
-			}
-		}
-		if name == settingReadOnly && value == "off" && !s.writes {
-			return to, errReadOnly
-		}
+	}
+	value, err := s.checkSetting(name, value, to.get(name))
+	if err != nil {
+		return to, err
 	}
 	return to.with(name, value), nil
 }
@@ -280,13 +252,6 @@ func unknownSetting(name string) error {
 	return fail("42704", "unrecognized configuration parameter %.80q", name).advise(hint)
 }
 
-// means reports whether the value that a client wants is a non-empty prefix of a setting's value,
-// ignoring case and surrounding single quotes or spaces. For example, ISO matches "ISO, MDY".
-func means(wanted, now string) bool {
-	wanted = strings.ToLower(strings.Trim(wanted, "' "))
-	return wanted != "" && strings.HasPrefix(strings.ToLower(now), wanted)
-}
-
 const (
 	settingsMax     = 200
 	settingBytesMax = 4 << 10
@@ -296,8 +261,14 @@ const (
 // value is an index or a time, and is resolved to an index now. An empty value or "now" means the
 // present.
 func (s *session) travel(to settings, value string) (settings, error) {
+	if typed.NeedsNewest(value, s.server.ledger.Head().Index) {
+		if err := s.confirm(s.context()); err != nil {
+			return to, err
+		}
+	}
 	asOf := typed.AsOf{
-		Query: s.ledger().Query, Rules: &s.server.rules, Newest: s.server.ledger.Head().Index,
+		DateOrder: to.dateOrder,
+		Query:     s.ledger().Query, Rules: &s.server.rules, Newest: s.server.ledger.Head().Index,
 		Warn: func(text, hint string) { s.notice("WARNING", "01000", text, hint) },
 	}
 	if to.zone != nil {
@@ -330,6 +301,11 @@ func (s *session) show(p *portal) error {
 	_, found := known[name]
 	switch {
 	case name == "juno.head":
+		if s.at() == 0 {
+			if err := s.confirm(s.context()); err != nil {
+				return err
+			}
+		}
 		value = strconv.FormatUint(uint64(s.head()), 10)
 	case name == settingRequest && s.writes && value == "":
 		var err error
@@ -386,7 +362,8 @@ func (s *session) start() error {
 		return err
 	}
 	to := s.settings.with(transaction.ModeSetting, string(mode)).
-		with(settingRead, string(s.defaultReading()))
+		with(settingRead, string(s.defaultReading())).
+		with(settingUser, strings.ToValidUTF8(s.parameters["user"], "?"))
 	if s.writes {
 		to = to.with(settingReadOnly, "off")
 	}
@@ -417,6 +394,7 @@ func (s *session) start() error {
 		}
 	}
 	if asOf != "" {
+		s.settings = to // The search for the entry follows juno.read.
 		if to, err = s.change(to, typed.AsOfSetting, asOf); err != nil {
 			return err
 		}

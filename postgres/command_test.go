@@ -14,6 +14,7 @@ func TestCommandsThatWouldDoNothingAreRefused(t *testing.T) {
 	const feed = "Follow the change feed: juno feed, or GET /v1/entries?follow=1&journal=all."
 	for text, want := range map[string]string{
 		"LISTEN payments":               "0A000 " + feed,
+		"notify payments, 'paid'":       "0A000 " + feed,
 		"UNLISTEN *":                    "",
 		"unlisten payments":             "",
 		"SET juno.transaction = strict": "42704 Did you mean juno.transactions?",
@@ -31,28 +32,6 @@ func TestCommandsThatWouldDoNothingAreRefused(t *testing.T) {
 	_, err := pgx.Connect(t.Context(), url+"?options=-c%20juno.transaction%3Dstrict")
 	if got, want := stateAndHint(err), "42704 Did you mean juno.transactions?"; got != want {
 		t.Errorf("at connection: got %q, want %q", got, want)
-	}
-}
-
-func TestNotifyWarns(t *testing.T) {
-	ledger, alice := shop(t)
-	config, err := pgx.ParseConfig(listen(t, ledger, Options{Sign: alice}))
-	if err != nil {
-		t.Fatal(err)
-	}
-	var got string
-	config.OnNotice = func(_ *pgconn.PgConn, n *pgconn.Notice) {
-		got += n.Severity + " " + n.Message
-	}
-	conn, err := pgx.ConnectConfig(t.Context(), config)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer conn.Close(t.Context())
-	wantAnswer(t, conn, "BEGIN; PAY <1>; notify payments, 'paid'; COMMIT; BALANCE",
-		"…NOTIFY\nCOMMIT\n86.5\nSELECT 1\n")
-	if want := "WARNING NOTIFY has no effect"; got != want {
-		t.Errorf("got %q, want %q", got, want)
 	}
 }
 

@@ -205,7 +205,7 @@ func addCopied(w *juno.Write, row [][]byte, values []juno.Value, format int16) e
 		column := parameter{oid: catalog.TypeOf(w.Parameters[i]), written: true}
 		column.limit = isLimit(w, i)
 		var err error
-		if values[i], err = column.read(field, format, nil); err != nil {
+		if values[i], err = column.read(field, format, utc); err != nil {
 			return fmt.Errorf("%s: %w", w.Columns[i], err)
 		}
 	}

@@ -177,12 +177,13 @@ func (s *session) readArgs(p *portal, m *pgproto3.Bind) error {
 	}
 	p.args = make([]juno.Value, len(parameters))
 	var ambiguous types.Warnings
+	env := s.settings.inputEnv(&ambiguous)
 	for i, data := range m.Parameters {
 		format := formatAt(m.ParameterFormatCodes, i)
 		memory := messageCopies*p.bytes + p.decoded + parameters[i].readMemory(data, format)
 		err := s.memory.message.Grow(s.life, memory/parserStep*parserStep)
 		if err == nil {
-			p.args[i], err = parameters[i].read(data, format, &ambiguous)
+			p.args[i], err = parameters[i].read(data, format, env)
 		}
 		if err != nil {
 			return err

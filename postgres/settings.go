@@ -19,20 +19,20 @@ import (
 // validates and normalizes a new value.
 type setting struct {
 	value string
-	// fixed means that SET has no effect. A client that asks for another value gets a notice.
-	// IntervalStyle is an exception: session.change accepts two styles for it.
+	// fixed means that any other value is refused.
 	fixed bool
 	read  func(string) (string, error)
 }
 
-// known are the settings that mean something here, and those that clients ask for. Any other one
-// can be set and does nothing, unless its name begins with "juno.", which is an error.
+// known are the settings that mean something here, and those that clients ask for. checkForeign
+// decides about any other name.
 var known = map[string]setting{
 	"application_name":            {},
+	"array_nulls":                 {value: "on", fixed: true},
 	"bytea_output":                {value: "hex", fixed: true},
 	"client_encoding":             {value: "UTF8", read: readEncoding},
-	"client_min_messages":         {value: "notice"},
-	"datestyle":                   {value: "ISO, MDY", fixed: true},
+	"client_min_messages":         {value: "notice", read: readSeverity},
+	settingDateStyle:              {value: dateStylePrefix + times.MDY},
 	settingDefaultIsolation:       {value: "read committed", read: readIsolation},
 	settingReadOnly:               {value: "on", read: readSwitch},
 	"extra_float_digits":          {value: "1"},
@@ -40,21 +40,30 @@ var known = map[string]setting{
 	settingIdleSession:            {value: "0", read: checkTimeout},
 	"in_hot_standby":              {value: "off", fixed: true},
 	"integer_datetimes":           {value: "on", fixed: true},
-	settingIntervalStyle:          {value: stylePostgres, fixed: true},
+	settingIntervalStyle:          {value: stylePostgres, read: readIntervalStyle},
 	"is_superuser":                {value: "off", fixed: true},
+	"lc_monetary":                 {value: "C.UTF-8", read: readLocale()},
+	"lc_numeric":                  {value: "C.UTF-8", read: readLocale("en_US")},
+	"lc_time":                     {value: "C.UTF-8", read: readLocale("en_US")},
 	"lock_timeout":                {value: "0", read: readTimeout},
 	"max_identifier_length":       {value: "63", fixed: true},
 	"max_index_keys":              {value: "32", fixed: true},
+	settingRole:                   {value: "none", fixed: true},
 	"row_security":                {value: "on"},
-	"search_path":                 {value: `"$user", public`},
+	settingSearchPath:             {value: `"$user", public`},
+	"seed":                        {value: "unavailable", fixed: true},
 	"server_encoding":             {value: "UTF8", fixed: true},
 	"server_version":              {fixed: true},
 	"server_version_num":          {value: "150000", fixed: true},
-	"session_authorization":       {fixed: true},
+	settingUser:                   {fixed: true},
+	"session_replication_role":    {value: "origin", fixed: true},
 	"standard_conforming_strings": {value: "on", fixed: true},
 	"statement_timeout":           {value: "0", read: readTimeout},
 	"synchronize_seqscans":        {value: "on"},
 	"timezone":                    {value: "UTC", read: readZone},
+	"timezone_abbreviations":      {value: "Default", fixed: true},
+	"transaction_timeout":         {value: "0", fixed: true},
+	"transform_null_equals":       {value: "off", fixed: true},
 	settingIsolation:              {value: "read committed", read: readIsolation},
 	settingAccess:                 {read: readSwitch},
 	typed.AsOfSetting:             {},
@@ -92,7 +101,7 @@ func (s settings) readOnly() bool { return s.get(settingReadOnly) == "on" }
 var reported = []string{
 	"application_name", "client_encoding", "DateStyle", "default_transaction_read_only",
 	"in_hot_standby", "integer_datetimes", "IntervalStyle", "is_superuser", "server_encoding",
-	"server_version", "session_authorization", "standard_conforming_strings", "TimeZone",
+	"server_version", settingUser, "standard_conforming_strings", "TimeZone",
 }
 
 // How amounts are shown.
@@ -112,6 +121,7 @@ type settings struct {
 	exact       string            // juno.exact
 	dialect     string            // juno.dialect
 	zone        *types.Env        // timezone; nil: UTC
+	dateOrder   string            // of DateStyle; empty: MDY
 	// loud is client_min_messages, as an index into severities. Messages of a lower severity are
 	// not sent.
 	loud int
@@ -198,14 +208,18 @@ func (s settings) with(name, value string) settings {
 			s.zone = new(*utc)
 			s.zone.Zone = zone
 		}
+	case settingDateStyle:
+		// The default stays out of the statements' prefix, which the nodes of the previous release
+		// would refuse.
+		if s.dateOrder = strings.TrimPrefix(value, dateStylePrefix); s.dateOrder == times.MDY {
+			s.dateOrder = ""
+		}
 	case settingDialect:
 		s.dialect = value
 	case "juno.exact":
 		s.exact = value
 	case "client_min_messages":
-		if i := slices.Index(severities, strings.ToUpper(value)); i >= 0 {
-			s.loud = i
-		}
+		s.loud = slices.Index(severities, strings.ToUpper(value)) // readSeverity has seen it
 	}
 	return s
 }

@@ -53,8 +53,9 @@ func (p *prepared) place(err error) error {
 // statementSettings returns the session's settings on which the meaning of a statement depends.
 func (s *session) statementSettings() query.Settings {
 	with := query.Settings{
-		User:     strings.ToValidUTF8(s.parameters["user"], "?"),
-		Database: strings.ToValidUTF8(databaseName(s.parameters), "?"),
+		User:      strings.ToValidUTF8(s.parameters["user"], "?"),
+		Database:  strings.ToValidUTF8(databaseName(s.parameters), "?"),
+		DateOrder: s.settings.dateOrder,
 	}
 	if s.settings.dialect == juno.DialectJuno {
 		with.Dialect = juno.DialectJuno

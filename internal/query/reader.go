@@ -63,5 +63,5 @@ func (r *reader) setting(s *Settings) error {
 		return invalid(r.at, "SET STATEMENT: unterminated quoted string")
 	}
 	return invalid(r.at,
-		"SET STATEMENT: unknown setting, want dialect, timezone, quotients or warnings")
+		"SET STATEMENT: unknown setting, want dialect, timezone, date_order, quotients or warnings")
 }

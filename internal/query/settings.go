@@ -11,6 +11,8 @@ import (
 type Settings struct {
 	Dialect  string // juno.DialectJuno or juno.DialectPostgres
 	TimeZone string // as in SET TIME ZONE; empty is UTC
+	// DateOrder is DMY or YMD if a date such as 01/03/26 does not begin with the month.
+	DateOrder string
 	// Quotients is Exact if division never rounds, whatever the dialect does.
 	Quotients string
 	// Parameters has the type names of $1, $2 …, separated by commas. An empty name, like a missing
@@ -45,6 +47,7 @@ func (s *Settings) fields() []field {
 	return []field{
 		{"dialect", &s.Dialect},
 		{"timezone", &s.TimeZone},
+		{"date_order", &s.DateOrder},
 		{"quotients", &s.Quotients},
 		{"parameters", &s.Parameters},
 		{"user", &s.User},

@@ -34,7 +34,7 @@ func (p *parser) set(s *Statement) {
 	case p.Word("schema"):
 		s.Name = "search_path"
 		p.settingValue(s)
-	case p.Word("role"):
+	case !p.IsWord(1, "to") && !p.IsOperator(1, "=") && p.Word("role"):
 		s.Name = "role"
 		p.settingValue(s)
 	case p.Word("session", "authorization"):

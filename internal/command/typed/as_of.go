@@ -17,11 +17,12 @@ const AsOfSetting = "juno.as_of"
 // AsOf converts a value of AsOfSetting, such as 1200 or 2026-03-31, to a log index. Warn is called
 // for a date that the ledger's rules version takes for the start of its day.
 type AsOf struct {
-	Query  Query
-	Rules  *Rules
-	Zone   string     // of times; "" is UTC
-	Newest juno.Index // the ledger's last entry
-	Warn   func(text, hint string)
+	Query     Query
+	Rules     *Rules
+	Zone      string     // of times; "" is UTC
+	DateOrder string     // as in query.Settings
+	Newest    juno.Index // the ledger's last entry
+	Warn      func(text, hint string)
 }
 
 // Index returns the entry that a value names, or 0 for the present.
@@ -67,6 +68,7 @@ func (a AsOf) indexAt(ctx context.Context, value string) (juno.Index, error) {
 			a.Warn(query.BareDateWarning, "Give juno.as_of a time of day.")
 		}
 	}
+	q.Text = query.Settings{DateOrder: a.DateOrder}.Prefix() + q.Text
 	rows, err := a.Query(ctx, q)
 	if err != nil {
 		const hint = "It is the number of an entry, or a time such as '2026-03-31 23:59:59'."

@@ -11,6 +11,18 @@ import (
 	"juno/internal/sql/types"
 )
 
+// These are the orders of day, month and year in PostgreSQL's DateStyle.
+const DMY, MDY, YMD = "DMY", "MDY", "YMD"
+
+// ParseDateOrder returns the types.Env.DateOrder for the name of an order. An empty name is MDY.
+func ParseDateOrder(name string) (string, error) {
+	switch order := strings.ToUpper(name); order {
+	case "", DMY, MDY, YMD:
+		return order, nil
+	}
+	return "", types.Errorf(invalidParameter, "date_order %.40q: want DMY, MDY or YMD", name)
+}
+
 // literal collects the fields of a date, time or timestamp while its text is parsed.
 type literal struct {
 	env *types.Env
@@ -202,19 +214,9 @@ func (l *literal) finish() problem {
 	if !l.hasDate() {
 		return l.incomplete()
 	}
-	// The parts are month, day and year, unless the first is a long number, which is the year, or
-	// the second is the name of the month.
-	year, month, day := l.parts[2], l.parts[0], l.parts[1]
-	switch named := func(i int) bool { return isLetter(l.parts[i][0]) }; {
-	// The name of a month cannot come last or twice, and 'March 2026 5' is not supported.
-	case named(2) || named(0) && (named(1) || len(l.parts[1]) > 2):
-		return unrecognized
-	case len(l.parts[0]) > 2 && !named(0):
-		year, month, day = l.parts[0], l.parts[1], l.parts[2]
-	case named(1):
-		month, day = day, month
-	default:
-		l.monthFirst = l.separated && !named(0)
+	year, month, day, p := l.order()
+	if p != none {
+		return p
 	}
 	if l.month = monthOf(month); l.month == 0 {
 		l.month = digits(month)
@@ -234,6 +236,34 @@ func (l *literal) finish() problem {
 		return otherYear
 	}
 	return none
+}
+
+// order says which part of a complete date is which. The environment's DateOrder decides, unless
+// the first part is a long number, which is the year, or the month has a name.
+func (l *literal) order() (year, month, day string, _ problem) {
+	year, month, day = l.parts[2], l.parts[0], l.parts[1]
+	switch named := func(i int) bool { return isLetter(l.parts[i][0]) }; {
+	// The name of a month cannot come last or twice, and 'March 2026 5' is not supported.
+	case named(2) || named(0) && (named(1) || len(l.parts[1]) > 2):
+		return "", "", "", unrecognized
+	case !l.separated: // A number such as 20260331 has only one reading.
+	case len(l.parts[0]) > 2 && !named(0):
+		year, month, day = l.parts[0], l.parts[1], l.parts[2]
+	case named(0) || named(1):
+		if named(1) {
+			month, day = day, month
+		}
+		if l.env.DateOrder == YMD && len(year) <= 2 {
+			year, day = day, year
+		}
+	case l.env.DateOrder == YMD:
+		year, month, day = l.parts[0], l.parts[1], l.parts[2]
+	case l.env.DateOrder == DMY:
+		month, day = day, month
+	default:
+		l.monthFirst = true
+	}
+	return year, month, day, none
 }
 
 // incomplete returns the problem of a date that lacks a part. PostgreSQL is known to refuse a year

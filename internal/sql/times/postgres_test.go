@@ -193,12 +193,28 @@ GMT|est5edt|CET-1CEST,M3.5.0,M10.5.0/3`) {
 	for pair := range slices.Chunk(readings, 2) {
 		check(signature("to_timestamp", types.Text, types.Text), pair...)
 	}
+	dateOrders(c)
 	modifiers(c)
 	aggregates(c)
 	nullPeriods(c)
 	mutations(c)
 	if c.Refused > c.Same/5 {
 		t.Errorf("%d calls are refused, and only %d the same", c.Refused, c.Same)
+	}
+}
+
+// dateOrders compares the input of dates under each order of DateStyle. The default comes last.
+func dateOrders(c *oracle.Checker) {
+	input := &types.Signature{Scalar: func(_ *types.Call, args []types.Value) (types.Value, error) {
+		return args[0], nil
+	}}
+	for _, c.Env.DateOrder = range []string{times.DMY, times.YMD, times.MDY} {
+		c.Exec("SET DateStyle = " + c.Env.DateOrder)
+		for _, text := range slices.Concat(instantForms, split(`01/03/26|1.3.2026|31-12-25|25-12-31
+13 Mar 12|Mar 13 12|13-Mar-12|Mar-13-12|45 Mar 12|12 Mar 45|01 02 03|120304|01/03/26 10:15`)) {
+			c.Compare("timestamp '"+text+"'", input, []types.Type{types.Timestamp},
+				types.Timestamp, []string{text})
+		}
 	}
 }
 

@@ -1,5 +1,5 @@
 // Package times implements date, time, timestamp, timestamptz and interval as PostgreSQL 15 does,
-// with DateStyle ISO, MDY and IntervalStyle postgres. Many of its rules exist only to give
+// with DateStyle ISO and IntervalStyle postgres. Many of its rules exist only to give
 // PostgreSQL's result or its error.
 //
 // Finite dates lie in the years 1 to 9999, except that a result may fall into 1 BC (see encode),

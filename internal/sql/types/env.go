@@ -13,6 +13,8 @@ type Env struct {
 	// the settings ask.
 	ExactQuotients bool
 	Zone           *time.Location
+	// DateOrder is times.DMY or times.YMD if a date such as 01/03/26 does not begin with the month.
+	DateOrder string
 	// Now returns the time of the transaction. It is nil while the resolver reads literals, because
 	// the resulting plan may be run again later: see ErrNeedsClock.
 	Now func() time.Time

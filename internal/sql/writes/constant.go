@@ -192,6 +192,9 @@ func (c *constants) instant(
 	env := builtin.NewEnv(c.Profile)
 	env.Warnings = new(types.Warnings)
 	zone, err := times.LoadZone(c.Settings.TimeZone)
+	if err == nil {
+		env.DateOrder, err = times.ParseDateOrder(c.Settings.DateOrder)
+	}
 	if err != nil {
 		parse.Abort(err)
 	}
