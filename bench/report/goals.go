@@ -101,6 +101,10 @@ var goals = []goal{
 		"CPU time of a pending entry and its capture over a `Post`'s", "holds",
 		"juno/PendingCost/posts", "", atMost, 2.5, nil,
 	},
+	{
+		"Confirmed reads/s at one of four nodes over local ones, 32 readers", "reads",
+		"juno/read-confirmed 4×32", "juno/read-local 4×32", atLeast, 0.5, nil,
+	},
 }
 
 // restartGrowth is the ratio that still counts as no growth, because two runs differ that much.

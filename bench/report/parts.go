@@ -26,6 +26,7 @@ var parts = []part{
 	{Name: "comet", Minutes: 4, measure: comet},
 	{Name: "growth", Minutes: 15, measure: results(ofScale("growth"))},
 	{Name: "holds", Minutes: 1, measure: holds},
+	{Name: "reads", Minutes: 0.5, measure: results(ofJuno("reads"))},
 	{Name: "latency", Minutes: 0.5, measure: results(ofJuno("many" + briefly))},
 	{Name: "cluster", Minutes: 2.5, measure: results(step{
 		"JUNO bench cluster --json --nodes 4,8,16,20 --kills 3" + briefly,

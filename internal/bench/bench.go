@@ -72,6 +72,7 @@ var others = []part{
 	{"journal", (*bench).journal},
 	{"gateway", (*bench).gateway},
 	{"writes", (*bench).gatewayWrites},
+	{"reads", (*bench).nodeReads},
 	{"overload", (*bench).overload},
 	{"cluster", (*bench).cluster},
 	{"alone", (*bench).alone},
@@ -105,6 +106,7 @@ ledger, which has as many entries as --entries says.
   journal    the command Post, compared with the command transfer
   gateway    a gateway that serves the large ledger
   writes     writes through juno gateway --connect, compared with the Go client
+  reads      reads at a node that a quorum confirms, compared with local ones
   overload   a cluster's gateway that is offered ten times the batches that it can serve
   cluster    clusters of juno server processes under load
   alone      one command at a time, in a cluster of 4 nodes
