@@ -2896,6 +2896,7 @@ class Gateway:
         self.token, self._timeout = token, checked_timeout(timeout)
         self._addresses, self._pool = Addresses(url), ConnectionPool()
         self._wants_balances = False
+        self._reading: str | None = None  # the read consistency; None: the gateway's default
 
     @property
     def url(self) -> str:
@@ -2954,6 +2955,12 @@ class Gateway:
             if "balances" in outcome:
                 outcome["balances"] = [balance_of(b) for b in outcome["balances"]]
         return answer
+
+    def _ask_read(self, path: str, body: object = None) -> Any:
+        """Returns the JSON of a read at the chosen consistency, and issues its warnings."""
+        if self._reading:
+            path += ("&" if "?" in path else "?") + f"read={self._reading}"
+        return with_warnings(retry_read(self, functools.partial(self.ask, path, body)))
 
     def _is_fit(self, url: str) -> bool:
         with self._request(url, "/livez?verbose=1") as response:
@@ -3078,8 +3085,7 @@ def retry_read(gateway: Gateway, read: Callable[[], Fetched]) -> Fetched:
 
 def run_query(gateway: Gateway, sql: str, args: tuple[object, ...], **options: object) -> Any:
     """Returns the JSON of a query's result, and issues its warnings."""
-    body = question_body(sql, args, **options)
-    return with_warnings(retry_read(gateway, functools.partial(gateway.ask, "/v1/query", body)))
+    return gateway._ask_read("/v1/query", question_body(sql, args, **options))
 
 
 def with_warnings(answer: Any) -> Any:
@@ -5583,11 +5589,17 @@ class Ledger(Gateway, Commands[Outcome]):
         timeout: float | None | EllipsisType = ...,
         cosigners: Sequence[str | os.PathLike[str]] | EllipsisType = ...,
         balances: bool | EllipsisType = ...,
+        read: Literal["quorum", "local"] | EllipsisType = ...,
     ) -> "Ledger":
         """Returns the ledger with another timeout, or with key files that cosign each write. With
-        balances, an applied outcome has the balances that its write left. Both ledgers share their
-        connections and request numbers, so this is cheap enough for a single call."""
+        balances, an applied outcome has the balances that its write left. With read="local", one
+        node answers reads, also during an outage, and may lack acknowledged writes. Both ledgers
+        share their connections and request numbers, so this is cheap enough for a single call."""
         other = copy.copy(self)
+        if not isinstance(read, EllipsisType):
+            if read not in ("quorum", "local"):
+                raise ValueError(f'read is "quorum" or "local", not {read!r}')
+            other._reading = read
         if not isinstance(balances, EllipsisType):
             other._wants_balances = balances
         if not isinstance(timeout, EllipsisType):
@@ -5899,7 +5911,7 @@ class Ledger(Gateway, Commands[Outcome]):
     def _get(self, path: str, **parameters: object) -> Any:
         given = {name: value for name, value in parameters.items() if value is not None}
         target = f"{path}?{urllib.parse.urlencode(given)}" if given else path
-        return with_warnings(retry_read(self, functools.partial(self.ask, target)))
+        return self._ask_read(target)
 
     def balance(self, account: str, currency: str, *, at: int | None = None) -> Balance:
         """Returns one balance, which is zero if the account never held the currency. Raises
@@ -6152,9 +6164,12 @@ class AsyncLedger(Commands[Coroutine[Any, Any, Outcome]]):
         timeout: float | None | EllipsisType = ...,
         cosigners: Sequence[str | os.PathLike[str]] | EllipsisType = ...,
         balances: bool | EllipsisType = ...,
+        read: Literal["quorum", "local"] | EllipsisType = ...,
     ) -> "AsyncLedger":
         """Is Ledger.with_options."""
-        ledger = self._ledger.with_options(timeout=timeout, cosigners=cosigners, balances=balances)
+        ledger = self._ledger.with_options(
+            timeout=timeout, cosigners=cosigners, balances=balances, read=read
+        )
         return AsyncLedger(ledger, self._threads)
 
     async def close(self) -> None:

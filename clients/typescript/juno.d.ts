@@ -294,6 +294,12 @@ export declare class Unknown extends Error {
 	readonly idempotencyKey?: string | undefined;
 	constructor(payload: Uint8Array, cause: unknown, idempotencyKey?: string | undefined);
 }
+interface Wishes {
+	/** Gives an applied outcome the balances that its write left. */
+	balances?: boolean;
+	/** With "local", one node answers reads, also during an outage, and may lack acknowledged writes. */
+	read?: "quorum" | "local";
+}
 /** A SQL statement with its settings. */
 export interface Question {
 	sql: string;
@@ -999,13 +1005,11 @@ export interface Options {
 	/** Changes nothing: a refused write always throws Declined, except in applyEach and dryRun. */
 	raiseOnRefusal?: true;
 }
-export interface CallOptions extends Pick<Options, "timeout"> {
+export interface CallOptions extends Pick<Options, "timeout">, Wishes {
 	/** Ends calls. A write that may have been sent then throws Unknown. */
 	signal?: AbortSignal;
 	/** Further keys that sign each write. */
 	cosigners?: readonly Key[];
-	/** Gives an applied outcome the balances that its write left. */
-	balances?: boolean;
 }
 type BalanceOptions = {
 	date?: string;

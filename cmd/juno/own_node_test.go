@@ -178,13 +178,19 @@ func TestClientsWarnOfStaleNode(t *testing.T) {
 	o := newOwnNode(t)
 	o.deaf.Store(true)
 	o.until("no quorum of voters", "/readyz")
-	for _, call := range []string{"balances()", "lookup('r')"} {
+	for _, call := range []string{"balances()", "lookup('r')", "query('SELECT 1')"} {
 		runWithLibraries(t, "may be stale", "python3", "-c",
-			fmt.Sprintf("import juno; juno.Ledger(%q).%s", o.url, call))
+			fmt.Sprintf("import juno; juno.Ledger(%q).with_options(read='local').%s", o.url, call))
 		runWithLibraries(t, "may be stale", "node", "--input-type=module", "-e", fmt.Sprintf(
 			"import { Ledger } from '../../clients/typescript/juno.js';"+
-				"await (await Ledger.open(%q)).%s", o.url, call))
+				"await (await Ledger.open(%q)).withOptions({read: 'local'}).%s", o.url, call))
 	}
+	runWithLibraries(t, "read=local", "python3", "-c", fmt.Sprintf("import juno\n"+
+		"try: juno.Ledger(%q).lookup('r')\n"+
+		"except juno.Unavailable as err: print(err)", o.url))
+	runWithLibraries(t, "read=local", "node", "--input-type=module", "-e", fmt.Sprintf(
+		"import { Ledger } from '../../clients/typescript/juno.js';"+
+			"await (await Ledger.open(%q)).lookup('r').catch((err) => console.log(err))", o.url))
 }
 
 func TestOwnNodeWrites(t *testing.T) {

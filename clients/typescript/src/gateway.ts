@@ -18,17 +18,29 @@ export interface QueryResult {
   warnings?: string[];
 }
 
+/** What calls ask of a gateway besides their arguments. */
+export interface Wishes {
+  /** Gives an applied outcome the balances that its write left. */
+  balances?: boolean;
+  /** With "local", one node answers reads, also during an outage, and may lack acknowledged writes. */
+  read?: "quorum" | "local";
+}
+
+const withParameter = (path: string, parameter: string) =>
+  path + (path.includes("?") ? "&" : "?") + parameter;
+
 /** The addresses of a ledger's gateways, a token, and the limit of calls. */
 export class Gateway {
   constructor(
     readonly addresses: Addresses,
     private readonly token: string | undefined,
     readonly limit: Limit,
-    readonly wantsBalances = false,
+    private readonly wishes: Wishes = {},
   ) {}
 
-  withLimit(limit: Limit, wantsBalances = this.wantsBalances): Gateway {
-    return new Gateway(this.addresses, this.token, limit, wantsBalances);
+  withLimit(limit: Limit, wishes: Wishes = {}): Gateway {
+    const { balances = this.wishes.balances, read = this.wishes.read } = wishes;
+    return new Gateway(this.addresses, this.token, limit, { balances, read });
   }
 
   get failover(): Failover {
@@ -72,9 +84,9 @@ export class Gateway {
   /** Is ask for a write. It asks for the resulting balances too, if they are wanted. It returns a
    * logged refusal as an outcome, because that may belong to another command. */
   async askWrite<T>(path: string, body: unknown, method = "POST", key?: string): Promise<T> {
-    const parameter = this.wantsBalances ? `${path.includes("?") ? "&" : "?"}balances=1` : "";
+    if (this.wishes.balances) path = withParameter(path, "balances=1");
     try {
-      return await this.ask<T>(path + parameter, body, method, key);
+      return await this.ask<T>(path, body, method, key);
     } catch (err) {
       if (!isLoggedRefusal(err)) throw err;
       const outcome = { ...(err as Problem).details, status: "refused" };
@@ -154,6 +166,7 @@ export class Gateway {
 
   /** Returns the JSON of a read, and prints its warnings. */
   private async read<T>(path: string, body?: unknown): Promise<T> {
+    if (this.wishes.read) path = withParameter(path, `read=${this.wishes.read}`);
     const result = await this.retryRead((gateway) => gateway.ask<T>(path, body));
     const { warnings = [], lacks } = result as Partial<QueryResult>;
     for (const text of warnings) {

@@ -116,9 +116,12 @@ class AsyncLedger(Commands[Coroutine[Any, Any, Outcome]]):
         timeout: float | None | EllipsisType = ...,
         cosigners: Sequence[str | os.PathLike[str]] | EllipsisType = ...,
         balances: bool | EllipsisType = ...,
+        read: Literal["quorum", "local"] | EllipsisType = ...,
     ) -> "AsyncLedger":
         """Is Ledger.with_options."""
-        ledger = self._ledger.with_options(timeout=timeout, cosigners=cosigners, balances=balances)
+        ledger = self._ledger.with_options(
+            timeout=timeout, cosigners=cosigners, balances=balances, read=read
+        )
         return AsyncLedger(ledger, self._threads)
 
     async def close(self) -> None:

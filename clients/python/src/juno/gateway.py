@@ -37,6 +37,7 @@ class Gateway:
         self.token, self._timeout = token, checked_timeout(timeout)
         self._addresses, self._pool = Addresses(url), ConnectionPool()
         self._wants_balances = False
+        self._reading: str | None = None  # the read consistency; None: the gateway's default
 
     @property
     def url(self) -> str:
@@ -95,6 +96,12 @@ class Gateway:
             if "balances" in outcome:
                 outcome["balances"] = [balance_of(b) for b in outcome["balances"]]
         return answer
+
+    def _ask_read(self, path: str, body: object = None) -> Any:
+        """Returns the JSON of a read at the chosen consistency, and issues its warnings."""
+        if self._reading:
+            path += ("&" if "?" in path else "?") + f"read={self._reading}"
+        return with_warnings(retry_read(self, functools.partial(self.ask, path, body)))
 
     def _is_fit(self, url: str) -> bool:
         with self._request(url, "/livez?verbose=1") as response:
@@ -219,8 +226,7 @@ def retry_read(gateway: Gateway, read: Callable[[], Fetched]) -> Fetched:
 
 def run_query(gateway: Gateway, sql: str, args: tuple[object, ...], **options: object) -> Any:
     """Returns the JSON of a query's result, and issues its warnings."""
-    body = question_body(sql, args, **options)
-    return with_warnings(retry_read(gateway, functools.partial(gateway.ask, "/v1/query", body)))
+    return gateway._ask_read("/v1/query", question_body(sql, args, **options))
 
 
 def with_warnings(answer: Any) -> Any:
