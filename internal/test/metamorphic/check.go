@@ -112,6 +112,7 @@ func (p plan) check(ctx context.Context, s script) *failure {
 					w.checkConditions()
 					w.checkImportedRefunds()
 					w.checkTransactions(seed)
+					w.checkCallers()
 					w.checkNodes()
 					w.checkUnfit()
 				} else if c.secret == secret {

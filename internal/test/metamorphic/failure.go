@@ -29,6 +29,7 @@ const (
 	onePrimary   property = "after a promotion and one round, one directory writes, and is archived"
 	ownBooks     property = "a client without a right to an account can only pay into it"
 	trueOutcomes property = "a refused or unsent request never takes effect, and an applied one has"
+	neverMisled  property = "success means that the whole request happened, and an error nothing"
 	haltLasts    property = "only juno resume ends a halt"
 	oneReader    property = "whatever verifies also restores, to the same entry and checkpoints"
 	samePlans    property = "a query gives the rows of the reference executor"
