@@ -94,8 +94,8 @@ func testSharedKey(t *testing.T) {
 	later, retried := w.stranger(ctx), 0
 	for _, o := range paid {
 
-		again, err := []signer{later, inside}[retried%2].SubmitEachAt(ctx, o.Request, []string{text},
-			juno.Single, nil)
+		again, err := []signer{later, inside}[retried%2].SubmitEachAt(ctx, o.Request,
+			[]string{text}, juno.Single, nil)
 		if err != nil || again[0].Index != o.Index || !again[0].Replayed {
 			t.Errorf("request %d again: %+v, %v; want entry %d", o.Request, again, err, o.Index)
 		}
