@@ -33,7 +33,7 @@ func TestClientsScratch(t *testing.T) {
 		t.Skip("only with -clients: make test-clients")
 	}
 	runWithLibraries(t, "\nOK\n", "python3", "testdata/clients/on_scratch.py")
-	runWithLibraries(t, " pass 4\n", "node", "testdata/clients/on_scratch.mjs")
+	runWithLibraries(t, " pass 5\n", "node", "testdata/clients/on_scratch.mjs")
 	runWithLibraries(t, "after 6 days: 44.5\nafter 7 days: 64.5\n",
 		"python3", "../../clients/python/wallet.py")
 }

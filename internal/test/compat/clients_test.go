@@ -69,6 +69,37 @@ func TestReleasedLibrariesOnNewRules(t *testing.T) {
 		if got != "applied proven\n" {
 			t.Errorf("TypeScript on %s:\n%s", dir, got)
 		}
+		got = runIn(t, source, "typescript", "node", "--input-type=module", "-e", refuseJS, url,
+			key)
+		if got != "E-FUNDS\n" {
+			t.Errorf("a refusal in TypeScript on %s:\n%s", dir, got)
+		}
+	}
+}
+
+// refuseJS prints the code of the exception that a refused payment causes in the TypeScript client.
+const refuseJS = `
+import { readFileSync } from "node:fs";
+import { Ledger, readKey } from "./juno.js";
+const [url, file] = process.argv.slice(1);
+const ledger = await Ledger.open(url, { key: readKey(readFileSync(file, "utf8")) });
+await ledger.send("transfer(alice->bob, 99999 USD)").catch((err) => console.log(err.details.code));
+`
+
+// The gateway of the last release gives a refusal the status 200. Today's library throws it all
+// the same, so it can be upgraded before the gateways. TestPythonClient checks that for Python.
+func TestTypeScriptThrowsRefusalOfReleasedGateway(t *testing.T) {
+	t.Parallel()
+	before, dir := lastRelease.program(t), filepath.Join(t.TempDir(), "books")
+	before.run(t, "init", dir, "--clients", "bank,alice")
+	before.shell(t, []string{dir, "--as", "alice"}, "CreateAccount alice", "CreateAccount bob")
+	before.shell(t, []string{dir, "--as", "bank"}, "CreateCurrency USD 2",
+		"AdjustAccount alice 5 USD")
+	url, key := before.gateway(t, dir), filepath.Join(dir, "keys", "alice.key")
+	got := runIn(t, moduleRoot, "typescript", "node", "--input-type=module", "-e", refuseJS, url,
+		key)
+	if got != "E-FUNDS\n" {
+		t.Errorf("TypeScript:\n%s", got)
 	}
 }
 

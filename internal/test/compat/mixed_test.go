@@ -140,7 +140,7 @@ func TestPythonWorkersShareAKey(t *testing.T) {
 	const workers = `
 import copy, sys, juno
 a = juno.Ledger(sys.argv[1], key=sys.argv[2])
-a.send("AdjustAccount nobody 1%1")
+a.send("ObserveAccounts")
 b = copy.copy(a)
 first, second = (w.send("transfer(alice->bob, 1%100)") for w in (a, b))
 print(second["index"] > first["index"], second.get("replayed"), b.prove(second)[0][:6])
@@ -171,7 +171,7 @@ func TestPythonClient(t *testing.T) {
 		cmd.Env = append(os.Environ(), "PYTHONPATH="+module)
 		got := capture(cmd)
 		check(t, got.err)
-		const want = "applied\nrefused\n[['31.12']]\nproven\ntransfer(alice->bob, 1 USD)\n"
+		const want = "applied\nE-FUNDS\n[['31.12']]\nproven\ntransfer(alice->bob, 1 USD)\n"
 		if got.stdout != want {
 			t.Errorf("%s with %s:\n%s\nwant:\n%s", module, gateway, got.stdout, want)
 		}
