@@ -1,7 +1,7 @@
 // Takes one step of a deal: bank.mjs URL KEY STEP FILE [TEXT [COSIGNER...]].
 
 import { readFileSync, writeFileSync } from "node:fs";
-import { Ledger, readKey, Refused, verify } from "../../../../clients/typescript/juno.js";
+import { Declined, Ledger, readKey, Refused, verify } from "../../../../clients/typescript/juno.js";
 
 const [url, key, step, path, text, ...cosigners] = process.argv.slice(2);
 const bank = await Ledger.open(url, { key: readKey(readFileSync(key, "utf8")) });
@@ -18,7 +18,11 @@ try {
   } else if (step === "verify") {
     console.log(verify(readFileSync(path, "utf8")).join("\n"));
   } else {
-    const outcome = await bank[step === "submit" ? step : `${step}Deal`](readFileSync(path));
+    const sent = bank[step === "submit" ? step : `${step}Deal`](readFileSync(path));
+    const outcome = await sent.catch((err) => {
+      if (!(err instanceof Declined)) throw err;
+      return err.details;
+    });
     await bank.prove(outcome);
     console.log(`${outcome.code ?? "applied"} ${outcome.index}`);
   }

@@ -21,7 +21,10 @@ try:
         print(*juno.verify(path.read_bytes(), bank.hash), sep="\n")
     else:
         file = path.read_bytes()
-        outcome = getattr(bank, step if step == "submit" else f"{step}_deal")(file)
+        try:
+            outcome = getattr(bank, step if step == "submit" else f"{step}_deal")(file)
+        except juno.Declined as declined:
+            outcome = declined.details
         bank.prove(outcome)
         print(outcome.get("code", "applied"), outcome["index"])
 except (juno.Refused, ValueError) as err:
