@@ -29,7 +29,7 @@ var logVerb = cli.Verb{
 
 The entries are read directly from the log files, so the ledger may be in use.
 
---through 20 includes entry 20, as juno restore --to 20 does. Here, --to 20 ends before it.
+--through 20 includes entry 20, as juno restore --to 20 does.
 `,
 	Args:  "DIR",
 	Setup: setupLog,
@@ -57,12 +57,12 @@ func setupLog(set *flag.FlagSet) cli.Action {
 	end.add(set)
 	asJSON := set.Bool("json", false, "print one JSON object per line")
 	return func(_ context.Context, c cli.Console, words []string) error {
-		to, err := end.exclusive(c, cli.GivenFlags(set))
+		to, err := end.exclusive(cli.GivenFlags(set))
 		if err != nil {
 			return err
 		}
 		if to != 0 && to <= max(*from, 1) {
-			return cli.Usagef("--from %d %s: no entry is in between", *from, &end)
+			return cli.Usagef("--from %d --through %d: no entry is in between", *from, to-1)
 		}
 		return printLog(c, words[0], logRange{*from, to}, *asJSON)
 	}

@@ -140,7 +140,7 @@ func (v *verifyCall) run(ctx context.Context, c cli.Console, paths []string) err
 	if err != nil {
 		return err
 	}
-	if err := v.checkFlags(c, kind, path); err != nil {
+	if err := v.checkFlags(kind, path); err != nil {
 		return err
 	}
 	if v.against == "" {

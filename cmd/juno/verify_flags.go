@@ -32,7 +32,6 @@ var verifyFlagKinds = map[string][]pathKind{
 	"least":      {kindDirectory, kindExport, kindArchive, kindReceipt, kindAudit},
 	"checkpoint": {kindDirectory, kindExport, kindArchive},
 	"from":       {kindDirectory, kindExport, kindArchive},
-	"to":         {kindDirectory, kindExport, kindArchive},
 	"through":    {kindDirectory, kindExport, kindArchive},
 	"hash-only":  {kindDirectory, kindExport, kindArchive},
 	"signatures": {kindDirectory, kindExport, kindArchive},
@@ -44,8 +43,11 @@ var verifyFlagKinds = map[string][]pathKind{
 }
 
 // checkFlags refuses flags that do not apply to a kind of path, or that contradict each other.
-func (v *verifyCall) checkFlags(c cli.Console, kind pathKind, path string) (err error) {
+func (v *verifyCall) checkFlags(kind pathKind, path string) (err error) {
 	given := cli.GivenFlags(v.set)
+	if v.to, err = v.end.exclusive(given); err != nil {
+		return err
+	}
 	for _, name := range slices.Sorted(maps.Keys(given)) {
 		if kinds := verifyFlagKinds[name]; !slices.Contains(kinds, kind) {
 			names := make([]string, len(kinds))
@@ -56,15 +58,12 @@ func (v *verifyCall) checkFlags(c cli.Console, kind pathKind, path string) (err 
 				path, kind, strings.Join(names, ", "))
 		}
 	}
-	if v.to, err = v.end.exclusive(c, given); err != nil {
-		return err
-	}
 	switch {
 	case v.hashOnly && (given["signatures"] && v.signatures || given["replay"] && v.replay):
 		return cli.Usagef("--hash-only leaves out what --signatures and --replay ask for")
 	case given["state"] && v.state && !v.comparesState():
 		return cli.Usagef("--state needs the whole replay: not with --hash-only, --replay=false, " +
-			"--from, --through or --to")
+			"--from or --through")
 	case given["memory"] && v.against == "" && !slices.Contains(verifyFlagKinds["replay"], kind):
 		return cli.Usagef("--memory applies to %s only with --against", kind)
 	}

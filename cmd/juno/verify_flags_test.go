@@ -2,11 +2,8 @@ package main
 
 import (
 	"flag"
-	"io"
 	"strings"
 	"testing"
-
-	"juno/internal/cli"
 )
 
 // Every flag of juno verify with every kind of path.
@@ -16,13 +13,16 @@ func TestVerifyFlagsByKind(t *testing.T) {
 	}
 	applies := map[string]string{
 		"format": "xxxxxxx", "ledger": "xxxxxxx", "known": "xxxxx-x", "witness": "xxx-x-x",
-		"least": "xxx-x-x", "checkpoint": "xxx----", "from": "xxx----", "to": "xxx----",
+		"least": "xxx-x-x", "checkpoint": "xxx----", "from": "xxx----",
 		"hash-only": "xxx----", "signatures": "xxx----", "replay": "xxx----", "memory": "xxxxxxx",
 		"state": "x------", "against": "xxxxxxx", "genesis": "----x--", "through": "xxx----",
 	}
 	all := flag.NewFlagSet("verify", flag.ContinueOnError)
 	setupVerify(all)
 	all.VisitAll(func(f *flag.Flag) {
+		if f.Name == "to" { // It is refused with every kind.
+			return
+		}
 		if len(applies[f.Name]) != len(kinds) {
 			t.Fatalf("--%s: add it to verifyFlagKinds and to this test", f.Name)
 		}
@@ -33,7 +33,7 @@ func TestVerifyFlagsByKind(t *testing.T) {
 			if err := v.set.Set(f.Name, "1"); err != nil {
 				t.Fatal(err)
 			}
-			err := v.checkFlags(cli.Console{Err: io.Discard}, kind, "PATH")
+			err := v.checkFlags(kind, "PATH")
 			if (err == nil) != (applies[f.Name][i] == 'x') ||
 				err != nil && !strings.Contains(err.Error(), "--"+f.Name+" does not apply") {
 				t.Errorf("--%s with %s: %v", f.Name, kind, err)

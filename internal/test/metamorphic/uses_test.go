@@ -76,7 +76,7 @@ var recentHistory = []use{
 	{"genesis", "genesis DIR"},
 	{"receipt", "receipt DIR 500"},
 	{"receipt, of a query", "receipt DIR --query" + oneBalance},
-	{"log, a range", "log DIR --from 500 --to 510"},
+	{"log, a range", "log DIR --from 500 --through 509"},
 	{"export, the accounts", "export DIR --table accounts NEW"},
 	{"archive", "archive YESTERDAY --to NEW; archive DIR --to NEW; " + // it reads the newest part
 		"shell DIR -c" + onePayment + "; archive DIR --to NEW"},
