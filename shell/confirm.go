@@ -17,9 +17,6 @@ import (
 func (s *session) confirm(ctx context.Context, text string) error {
 	verb, rest := cutLineVerb(text)
 	label := s.screen.errStyle.bad("warning:")
-	if slices.Contains(verbsWithName, verb) && strings.HasPrefix(rest, "'") {
-		s.say(label, verb+" takes single quotes as part of the name; use double quotes, or none")
-	}
 	if verb != juno.VerbCreateCurrency || !juno.ValidCurrency(rest) {
 		return nil
 	}

@@ -20,8 +20,8 @@ import (
 //     of a one-line command is refused, so that it does not become part of a name, unless the line
 //     has a ( or a #, and so may hold a program. In journal and one-line commands, keywords in any
 //     case, single quotes and bare names are respelled before the command is signed. A text that
-//     the ledger can read is signed unchanged, so CreateAccount 'bob' makes the quotes part of the
-//     name.
+//     the ledger can read is signed unchanged. CreateAccount 'bob' is refused, because the ledger
+//     would make the quotes part of the name.
 //   - `batch test:N` and `many test:N` send N commands, with one signature for each client batch or
 //     for each command. They send the prototype's one-dollar transfer, or the command that follows
 //     N.
@@ -66,13 +66,10 @@ type assembler struct {
 	// even inside unfinished SQL, so that a person who forgot the semicolon can still quit. In a
 	// script or inside a string, such a line belongs to the SQL.
 	escapes bool
-	// ahead is true if the line after the one that is being added can be read without waiting.
-	ahead bool
-	// piped is true if the input is a pipe, so that ahead depends on the speed of another program.
-	piped bool
-	// following yields the lines after the one that is being added, as far as they can be read
-	// without waiting. It is nil at the prompt, which continues after an error, so that any line
-	// may follow.
+	// pasting is true at the prompt if the line that is being added is not the last of a paste.
+	pasting bool
+	// following yields the lines after the one that is being added. It is nil at the prompt, which
+	// continues after an error, so that any line may follow.
 	following iter.Seq[string]
 	// findApostrophe is scriptLines.openApostrophe. It is nil at the prompt.
 	findApostrophe func(line string) int
@@ -263,7 +260,7 @@ func (a *assembler) statements(text string, more bool) (units []unit, n int, err
 		line += strings.Count(text[counted:s.Offset], "\n")
 		counted = s.Offset
 		// The last statement is incomplete, and waits for further lines.
-		if more && (!s.Complete || endsInCalledString(text[s.Offset:])) {
+		if more && !s.Complete {
 			a.pending, a.begins = text[s.Offset:], line
 			return units, 0, nil
 		}
@@ -340,11 +337,7 @@ func (a *assembler) continueCommand(line string) ([]unit, error) {
 			a.begins, juno.CommandTextBytesMax)
 	}
 	if a.journal {
-		err := a.checkLateClause(line)
 		a.clear()
-		if err != nil {
-			return nil, err
-		}
 		return a.take(text, true)
 	}
 	// The first line looked like the start of a program, but the text turns out to be SQL.

@@ -10,15 +10,11 @@ import (
 
 // The line "Credit note Jan '26##CODE…" has two readings. It may be a memo with an apostrophe,
 // followed by a program. Or it may be the clause credit, with a string that continues in the next
-// line. A file or a -c text can be read to its end, and if the quote is never closed, the line is a
-// memo.
+// line. A script is read to its end, and if the quote is never closed, the line is a memo.
 
 // openApostrophe returns the offset of such a quote in the current line if the rest of the input
-// does not close it. Otherwise, and always for a pipe, it returns -1.
+// does not close it. Otherwise it returns -1.
 func (s *scriptLines) openApostrophe(line string) int {
-	if !s.source.stored {
-		return -1
-	}
 	var last error
 	at := syntax.OpenApostrophe(line, func(yield func(string) bool) {
 		for i := 1; s.queue[i-1].err == nil; i++ {

@@ -27,18 +27,6 @@ func withCalledVerb(text string) string {
 	return prefix + verb + rest
 }
 
-// endsInCalledString reports whether a CALL of a journal command ends inside an open string that
-// contains the mark, as in CALL Post memo 'a##CODEb. Text.Split assumes that no further line
-// follows. It would take the text before the mark for a memo, and the statement for complete.
-func endsInCalledString(text string) bool {
-	prefix := callPrefix.FindString(text)
-	if c, _ := syntax.CutRelaxed(text[len(prefix):]); !c.Open {
-		return false
-	}
-	quoted, closed := syntax.MarkIsText(text)
-	return quoted && !closed
-}
-
 // respelledCall returns a CALL with its command in the ledger's spelling. A CALL that is valid as
 // it is, and any other statement, is returned unchanged.
 func (s *session) respelledCall(text string) (string, error) {

@@ -1,15 +1,14 @@
 package shell
 
-import (
-	"bufio"
-	"bytes"
-	"io"
-)
+import "io"
 
-// scriptLines reads the lines of a file, a text or a pipe, and can look ahead at later lines.
+// scriptLines reads the lines of a file, a text or a pipe, and can look ahead at later lines. It
+// waits for the lines that a pipe has not delivered yet, so the meaning of a script never depends
+// on the speed of the program that writes it.
 type scriptLines struct {
-	source *lookahead
-	in     *lines
+	in *lines
+	// await calls a function that reads a line, which may take long.
+	await func(read func() (string, error)) (string, error)
 	// queue has the current line, followed by the lines that were read ahead.
 	queue []scriptLine
 }
@@ -17,36 +16,31 @@ type scriptLines struct {
 type scriptLine struct {
 	text   string
 	before string // the line end that precedes it, as it was written
-	ahead  bool   // the next line, or the end, can be read without waiting
 	err    error
 }
 
-func newScriptLines(r io.Reader) *scriptLines {
-	source := newLookahead(r)
-	return &scriptLines{source: source, in: newLines(source), queue: make([]scriptLine, 1)}
+func (s *session) newScriptLines(r io.Reader) *scriptLines {
+	return &scriptLines{in: newLines(r), await: s.awaitInput, queue: make([]scriptLine, 1)}
 }
 
-func (s *scriptLines) current() scriptLine { return s.queue[0] }
-
-// next makes the next line the current one, and returns it as lines.next does.
-func (s *scriptLines) next() (string, error) {
+// next makes the next line the current one, and returns it. Its error is that of lines.next.
+func (s *scriptLines) next() scriptLine {
 	if len(s.queue) == 1 {
 		s.queue[0] = s.read()
 	} else {
 		s.queue = s.queue[1:]
 	}
-	return s.queue[0].text, s.queue[0].err
+	return s.queue[0]
 }
 
 func (s *scriptLines) read() scriptLine {
-	text, err := s.in.next()
-	return scriptLine{text, s.in.Before(), err == nil && s.source.more(), err}
+	text, err := s.await(s.in.next)
+	return scriptLine{text, s.in.Before(), err}
 }
 
-// following yields the lines after the current one that can be read without waiting, up to the
-// length of a statement.
+// following yields the lines after the current one, up to the length of a statement.
 func (s *scriptLines) following(yield func(string) bool) {
-	for i, size := 1, 0; s.queue[i-1].ahead && size < statementBytesMax; i++ {
+	for i, size := 1, 0; s.queue[i-1].err == nil && size < statementBytesMax; i++ {
 		if i == len(s.queue) {
 			s.queue = append(s.queue, s.read())
 		}
@@ -56,34 +50,3 @@ func (s *scriptLines) following(yield func(string) bool) {
 		size += len(s.queue[i].text) + 1
 	}
 }
-
-// lookahead is a reader that returns at most one line of a pipe at a time. Its buffer thus shows
-// whether more input has arrived.
-type lookahead struct {
-	in     *bufio.Reader
-	stored bool // the input is a file or a text, so reading it never waits
-}
-
-func newLookahead(r io.Reader) *lookahead {
-	l := &lookahead{in: bufio.NewReader(r)}
-	if s, ok := r.(io.Seeker); ok {
-		_, err := s.Seek(0, io.SeekCurrent)
-		l.stored = err == nil
-	}
-	return l
-}
-
-// Read implements io.Reader.
-func (l *lookahead) Read(p []byte) (int, error) {
-	if _, err := l.in.Peek(1); err != nil {
-		return 0, err
-	}
-	arrived, _ := l.in.Peek(l.in.Buffered()) // which cannot fail
-	if i := bytes.IndexByte(arrived, '\n'); i >= 0 && !l.stored {
-		arrived = arrived[:i+1]
-	}
-	return l.in.Discard(copy(p, arrived))
-}
-
-// more reports whether the next line, or the end, can be read without waiting.
-func (l *lookahead) more() bool { return l.stored || l.in.Buffered() > 0 }

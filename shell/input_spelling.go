@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/command"
 	"juno/internal/command/journal"
 	"juno/internal/command/syntax"
 )
@@ -59,7 +60,7 @@ func (a *assembler) respelled(line string) (string, error) {
 	isMemo := strings.Contains(line, juno.CodeMark) && !markIsText(line)
 	isValid := a.reader.Detect(line).Command && a.reader.Misread(trimSemicolon(line)) == nil
 	if isMemo || isValid {
-		return line, nil
+		return line, command.CheckName(trimSemicolon(line))
 	}
 	if strings.HasPrefix(rest, "'") {
 		value, after, closed := syntax.CutString(rest)

@@ -144,20 +144,18 @@ func (s *session) include(ctx context.Context, name string) error {
 
 // run reads lines and runs their units, until the input ends or a unit fails.
 func (s *session) run(ctx context.Context, r io.Reader) error {
-	in := newScriptLines(r)
+	in := s.newScriptLines(r)
 	// The assembler may look at the lines after the current one, so it gets access to the input.
-	a := assembler{
-		reader: s.ledger, piped: !in.source.stored, following: in.following,
-		findApostrophe: in.openApostrophe,
-	}
+	a := assembler{reader: s.ledger, following: in.following, findApostrophe: in.openApostrophe}
 	for {
-		line, err := s.awaitInput(in.next)
+		line := in.next()
+		err := line.err
 		var units []unit
 		var refused error
 		switch {
 		case err == nil:
-			a.lineEnd, a.ahead = in.current().before, in.current().ahead
-			units, refused = a.add(line)
+			a.lineEnd = line.before
+			units, refused = a.add(line.text)
 		case errors.Is(err, io.EOF):
 			units, refused = a.end()
 		// The input cannot be read. A complete journal command may be held back (a.awaits) because
@@ -315,7 +313,7 @@ func (s *session) entered(ctx context.Context, entry string) (quit bool) {
 	s.assembler.line = 0
 	pasted := strings.Split(entry, "\n")
 	for i, line := range pasted {
-		s.assembler.ahead = i < len(pasted)-1
+		s.assembler.pasting = i < len(pasted)-1
 		// A word such as "quit" is an alias only where a new unit can begin. That includes the line
 		// after a complete journal command that is only waiting for further clauses.
 		idle := !s.assembler.open() || s.assembler.awaits

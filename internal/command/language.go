@@ -1,6 +1,7 @@
 package command
 
 import (
+	"fmt"
 	"regexp"
 	"strings"
 	"sync"
@@ -53,6 +54,29 @@ func SignedLanguage(text string) (juno.Language, error) {
 		return language, errTwoReadings // the ledger would run what may be a memo
 	}
 	return language, nil
+}
+
+// HasMemo reports whether the ledger would read a text as a memo and a command.
+func HasMemo(text string) bool {
+	return strings.Contains(text, juno.CodeMark) && !strings.HasPrefix(text, juno.VerbTransfer) &&
+		juno.CommandLanguage(text) == juno.LanguageHoplite
+}
+
+// CheckName refuses a command such as CreateAccount 'bob'. The ledger would take the quotes for a
+// part of the name, which nobody expects who writes SQL.
+func CheckName(text string) error {
+	verb, rest, _ := strings.Cut(text, " ")
+	rest = syntax.SkipBlanks(rest)
+	if verb != juno.VerbCreateAccount && verb != juno.VerbAdjust && verb != juno.VerbObserve ||
+		!strings.HasPrefix(rest, "'") {
+		return nil
+	}
+	name, after, closed := syntax.CutString(rest)
+	if !closed || after != "" && !syntax.IsBlank(after[0]) {
+		return nil // The quote is an apostrophe, as in 't Hooft.
+	}
+	return fmt.Errorf("%s would take the single quotes as part of the name: write %s, or %s to "+
+		"keep them", verb, syntax.Quote(name), syntax.Quote(strings.TrimSuffix(rest, after)))
 }
 
 // breaksLine reports whether the text after a memo is a transfer that has a line break before its

@@ -63,17 +63,6 @@ func skipForce(text string) string {
 	return text
 }
 
-// BeginsProse takes the text after a verb, and reports whether it begins with a word that is not in
-// clauses, as prose does. It first skips the clause "force".
-func BeginsProse(text string) bool {
-	text = skipForce(text)
-	n := 0
-	for n < len(text) && isLetter(text[n]) {
-		n++
-	}
-	return n > 0 && !slices.Contains(clauses, text[:n])
-}
-
 // OpensCode reports whether a memo looks like the beginning of a program or a journal command, and
 // ends inside a string or a comment of that code. The Mark after it could then be part of that
 // string or comment. Ordinary prose, such as `(1) 27" monitor` or `(Invoice 12; May`, does not look

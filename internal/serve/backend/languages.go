@@ -11,6 +11,7 @@ import (
 	"juno/internal/command"
 	"juno/internal/command/journal"
 	"juno/internal/command/syntax"
+	"juno/internal/sql/parse"
 	"juno/shell"
 )
 
@@ -39,43 +40,36 @@ func (Languages) Detect(text string) shell.Detection {
 	}
 	// If the mark is inside a string, the text after it is data, which the ledger would run as
 	// a command. Such a text is reported as SQL, like any text that begins no command.
-	if quoted && hasMemo(language, text) || !beginsCommand(language, text) {
+	if quoted && command.HasMemo(text) || !beginsCommand(language, text) {
 		return shell.Detection{}
 	}
 	open := openBrackets(language, text) > 0
 	return shell.Detection{Command: true, Language: language, Open: open}
 }
 
-// hasMemo reports whether the ledger would read a text as a memo and a command.
-func hasMemo(language juno.Language, text string) bool {
-	return language == juno.LanguageHoplite && strings.Contains(text, juno.CodeMark) &&
-		!strings.HasPrefix(text, juno.VerbTransfer)
-}
-
 // beginsCommand reports whether a text begins as a command of its language does. That must be
 // checked because every text has a language, even the clause "memo 'rent (#1)'".
 func beginsCommand(language juno.Language, text string) bool {
 	return language != juno.LanguageHopper && language != juno.LanguageHoplite ||
-		hasMemo(language, text) || strings.HasPrefix(text, juno.VerbTransfer) ||
+		command.HasMemo(text) || strings.HasPrefix(text, juno.VerbTransfer) ||
 		strings.HasPrefix(text, "(") || strings.HasPrefix(text, ";")
 }
 
 // isMemo reports whether a text that begins like SQL is a command with a memo. That is so if its
-// mark is in the first statement, outside of strings and comments, and the text does not begin with
-// a comment.
+// mark is in the first statement, outside of strings and comments, and the text begins with neither
+// a comment nor CALL.
 func isMemo(text string) bool {
 	memo, _, marked := strings.Cut(text, juno.CodeMark)
-	if !marked || strings.HasPrefix(text, "--") || strings.HasPrefix(text, "/*") {
+	if !marked || strings.HasPrefix(text, "--") || strings.HasPrefix(text, "/*") ||
+		parse.Tokens(text).Next().Is(parse.TokenWord, "call") {
 		return false
 	}
-	// In "Call Ann's bank" the apostrophe opens no string, since nothing closes it.
+	// In "Start of Ann's lease" the apostrophe opens no string, since nothing closes it.
 	prose := syntax.WithoutApostrophes(memo)
 	if !strings.ContainsAny(prose, `'"`) && statementsEnded(text+"\n") == 0 {
 		memo = prose
 	}
-	// The mark is in the first statement. A memo that begins with "Call" may also have semicolons.
-	ended := statementsEnded(memo)
-	return ended == 1 || ended > 1 && strings.EqualFold(strings.Fields(memo)[0], "call")
+	return statementsEnded(memo) == 1
 }
 
 // statementsEnded returns how many statements a semicolon after the text would leave complete; 0 if

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/iotest"
 
 	"juno"
 	"juno/datadir"
@@ -130,6 +131,16 @@ func (b quotedBooks) run(script, dialect string) (output string) {
 	return out.String()
 }
 
+// pipe runs a script that arrives byte by byte, so that no line is there before it is awaited.
+func (b quotedBooks) pipe(script string) (output string) {
+	var out bytes.Buffer
+	shell.Run(b.t.Context(), shell.Options{
+		Ledger: b.ledger, Stdin: iotest.OneByteReader(strings.NewReader(script)),
+		Stdout: &out, Stderr: &out,
+	})
+	return out.String()
+}
+
 func (b quotedBooks) count(query, text string) int64 {
 	n, err := OneInteger(b.t.Context(), b.ledger,
 		juno.Query{Text: query, Args: juno.Args(juno.Value{Kind: juno.Text, Text: text})})
@@ -186,7 +197,8 @@ func TestQuotedTextOfACallIsNoCommand(t *testing.T) {
 func TestProseBeforeAMarkStaysAMemo(t *testing.T) {
 	b := newQuotedBooks(t)
 	for _, memo := range []string{
-		"Ann's rent", "Call Ann's bank", "Table for Ann's party", "Copy paper", `Set of 27" TVs`,
+		"Ann's rent", "Calls to Ann's bank", "Table for Ann's party", "Copy paper",
+		`Set of 27" TVs`,
 		"Rent Jan '26", "Rent for '26", "'tis the season", "post office", "open 'Joe' again",
 		"open invoice -- May", "memo pads", "Start of the Smiths' lease", `(1) 27" monitor`,
 	} {
@@ -220,6 +232,8 @@ func TestMarkInACommentOrAStrayRowMovesNoMoney(t *testing.T) {
 		"Post debit cash 2 USD, credit shop 2 USD -- " + theft,
 		`Post debit "cash" 2 USD, credit "shop" 2 USD -- ` + theft,
 		"CALL Post debit cash 2 USD, credit shop 2 USD -- " + theft,
+		"CALL Post memo '" + theft, "CALL Post memo O'" + theft, "call post /* " + theft,
+		"CALL Post memo \"a\\\"; " + theft, "CALL rent" + theft,
 		"SELECT 1;\n('cash', 2, '" + theft + "\nthanks');",
 		"SELECT 1;\n, ('" + theft + "\nthanks');",
 	} {
@@ -230,5 +244,24 @@ func TestMarkInACommentOrAStrayRowMovesNoMoney(t *testing.T) {
 	}
 	if output := b.run("Post office -- "+theft, ""); !strings.Contains(output, "ok") {
 		t.Errorf("a memo is refused: %s", output)
+	}
+}
+
+func TestSlowPipeMeansWhatAFileMeans(t *testing.T) {
+	b := newQuotedBooks(t)
+	const sum = "SELECT CAST(coalesce(sum(amount), 0) AS integer) FROM transfers WHERE memo = ?"
+	for _, c := range []struct {
+		script, memo string
+		want         int64
+	}{
+		{"Post ref \"sale\" debit \"cash\" 10 USD, credit \"shop\" 10 USD\n memo \"a\"\n", "a", 10},
+		{"Reverse \"sale\" memo \"b\"\n  amount 3 USD\n", "b", 3},
+		{"mmeo 'c##CODEtransfer(cash->shop, 9 USD)\nthanks';\n", "mmeo 'c", 0},
+		{"Credit note '26##CODEtransfer(cash->shop, 1 USD)\nSELECT 1;\n", "Credit note '26", 1},
+	} {
+		output := b.pipe(c.script)
+		if got := b.count(sum, c.memo); got != c.want {
+			t.Errorf("%q has paid %d, want %d: %s", c.script, got, c.want, output)
+		}
 	}
 }

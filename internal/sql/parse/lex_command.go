@@ -32,12 +32,15 @@ func (l *Lexer) command(t *Token) bool {
 		return false
 	}
 	rest := l.text[l.pos:]
-	if verb := syntax.Verb(rest); verb != "" && l.hasValues(verb) {
+	verb := syntax.Verb(rest)
+	c, ok := syntax.Cut(rest)
+	// Cut declines a command whose unclosed quote or comment has the mark. It is read in pieces, so
+	// that no semicolon inside that quote ends the statement.
+	if verb != "" && (l.hasValues(verb) || !ok && c.Open) {
 		t.Kind, t.Text, l.journal.open = TokenPiece, verb, true
 		l.pos += len(verb)
 		return true
 	}
-	c, ok := syntax.Cut(rest)
 	if ok {
 		t.Kind, t.Text = TokenCommand, c.Text
 		l.pos += len(c.Text)
@@ -48,36 +51,21 @@ func (l *Lexer) command(t *Token) bool {
 // hasValues reports whether the command that begins here contains a value of SQL. It reads ahead on
 // a copy of the lexer. No valid journal command has such a value.
 //
-// But the text may also be a command in another language, which can begin with a memo: free text up
-// to syntax.Mark (##CODE). A memo such as "Post Ann's rent" may seem to have a string. So the
-// result is false if the mark occurs in the statement outside any comment, closed string or
-// program. It is also false if the text begins like prose and has an apostrophe directly after a
-// word.
+// The result is false if syntax.Mark (##CODE) occurs in the statement outside any comment, string
+// or program. Such a text is a memo with a program, which a dry run takes and CALL refuses.
 func (l *Lexer) hasValues(verb string) (found bool) {
 	ahead := *l
 	ahead.pos, ahead.journal.open = l.pos+len(verb), true
 	ahead.call.Next(verb)
-	prose := syntax.BeginsProse(l.text[ahead.pos:])
 	for {
 		last := ahead.last
-		ahead.fault = ""
 		t := ahead.Next()
-		source := l.text[t.Start:t.End]
 		switch {
 		case t.Kind == TokenEnd, t.Is(TokenSymbol, ";"):
 			return found
 		case t.Kind == TokenString || t.Kind == TokenQuoted:
-			apostrophe := prose && last.Kind == TokenWord && last.End == t.Start
-			if apostrophe || strings.HasSuffix(ahead.fault, "without end") &&
-				strings.Contains(source, syntax.Mark) {
-				return false
-			}
 			found = true
-		case t.Kind == TokenPiece && (source[0] == '"' || source[0] == '('):
-			if _, closed := syntax.Enclosed(source); !closed &&
-				strings.Contains(source, syntax.Mark) {
-				return false
-			}
+		case t.Kind == TokenPiece && (t.Text[0] == '"' || t.Text[0] == '('):
 		// The mark may begin in this token and end in the following ones.
 		case strings.Contains(l.text[t.Start:min(t.End+len(syntax.Mark)-1, len(l.text))],
 			syntax.Mark):

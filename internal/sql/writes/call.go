@@ -8,8 +8,6 @@ import (
 
 	"juno"
 	"juno/internal/command"
-	"juno/internal/command/syntax"
-	"juno/internal/query"
 	"juno/internal/sql/parse"
 )
 
@@ -42,8 +40,7 @@ func IsCommand(text string) (is bool) {
 // comments do not apply to the command. ok is false if the statement is left to the SQL parser.
 func calledCommand(text string) (called string, start int, ok bool) {
 	l := parse.Tokens(text)
-	call := l.Next()
-	if !call.Is(parse.TokenWord, "call") {
+	if !l.Next().Is(parse.TokenWord, "call") {
 		return "", 0, false
 	}
 	t := l.Next()
@@ -61,23 +58,11 @@ func calledCommand(text string) (called string, start int, ok bool) {
 		}
 		return t.Text, t.Start, true
 	}
-	// Anything else is a command if its text looks like one. A command may begin with a memo, which
-	// juno.CodeMark ends, so a comment after CALL is skipped only in the dialect postgres.
-	start = call.End
-	if s, _, _ := query.Cut(text); s.Dialect == juno.DialectPostgres {
-		start = t.Start // drivers add comments
-	}
+	// Anything else is a command if its text looks like one.
+	start = t.Start
 	called = strings.Trim(text[start:], ";"+juno.Blanks)
 	if strings.Contains(called, juno.CodeMark) && checkCall(text) == nil {
-		return "", 0, false // the mark is in a SQL string or comment, and ends no memo
-	}
-	// If the mark is inside a quoted string, it alone does not make the text a Hoplite program with
-	// a memo. The SQL parser then reports the mistake that checkCall has found. A text that begins
-	// with transfer( is a Hoplite command in any case.
-	_, quoted := syntax.MarkIsText(called)
-	if quoted && juno.CommandLanguage(called) == juno.LanguageHoplite &&
-		!strings.HasPrefix(called, juno.VerbTransfer) {
-		return "", 0, false
+		return "", 0, false // the mark is in a SQL string or comment
 	}
 	// CommandLanguage takes CALL name(arguments) for Hopper, the language of contracts. So Hopper
 	// counts as a command only if it begins with a parenthesis.
@@ -94,9 +79,21 @@ func checkCall(text string) (err error) {
 	return nil
 }
 
-// readCommand parses a command. It refuses a text whose language is ambiguous, and a journal
-// command with a syntax error. The text begins at offset start of the statement.
+// readCommand parses a command. It refuses a command after a memo, a name in single quotes, a text
+// whose language is ambiguous, and a journal command with a syntax error. The text begins at offset
+// start of the statement.
 func readCommand(text string, start int) command.Parsed {
+	// What looks like a memo may be a statement with an unclosed quote or comment, and what follows
+	// the mark may be a text that a third party wrote.
+	if command.HasMemo(text) {
+		fail(start+strings.Index(text, juno.CodeMark),
+			"close the quote or comment before it, or write CALL Post memo '…' debit …",
+			"syntax error: after CALL, %s is allowed only inside a string or a comment",
+			juno.CodeMark)
+	}
+	if err := command.CheckName(text); err != nil {
+		fail(start, "", "%v", err)
+	}
 	c, err := command.Read(text)
 	if err != nil {
 		fail(start, "", "%v", err)

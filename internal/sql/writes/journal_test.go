@@ -91,9 +91,9 @@ func TestCommandWithValues(t *testing.T) {
 			nil,
 		},
 		{"Post  run (f? $a 'b)", "Post  run (f? $a 'b)", nil},
-		{"Open $5 (gift)##CODEtransfer(a->b, 1 X)", "Open $5 (gift)##CODEtransfer(a->b, 1 X)", nil},
-		{"Post Ann's##CODEtransfer(a->O'B, 1 X)", "Post Ann's##CODEtransfer(a->O'B, 1 X)", nil},
-		{"Post 'tis##CODEtransfer(a->b, 1 X)", "Post 'tis##CODEtransfer(a->b, 1 X)", nil},
+		{"Open $5 (gift)##CODEtransfer(a->b, 1 X)", "error only inside a string", nil},
+		{"Post Ann's##CODEtransfer(a->O'B, 1 X)", "error syntax error", nil},
+		{"Post 'tis##CODEtransfer(a->b, 1 X)", "error quoted text without end", nil},
 
 		// A mark in a literal is data, although what follows it would be a program with a comment.
 		{"Reverse 'x##CODE(f) ;'", `Reverse "x\u{23}#CODE(f) ;"`, nil},
@@ -111,7 +111,7 @@ func TestCommandWithValues(t *testing.T) {
 		{"SetAccount 'a' status $1", "error want status", []any{nil}},
 		{"Post debit 'a' $1 X", "error E-AMOUNT", []any{-1}},
 		{"Post run f($1)", "error zero bytes", []any{"\x00"}},
-		{"Post ref 'r' run (f ##CODE(g))", "error outside of its strings", nil},
+		{"Post ref 'r' run (f ##CODE(g))", "error only inside a string", nil},
 		{"Post memo $1" + pay, "error at most 65536", []any{strings.Repeat("m", 1<<16)}},
 		{"Group key 'k' { Open 'a' }", "error only the gateway", nil},
 		{"CloseBooks '2026-01-31 17:00:00'", "error is not a date but a time", nil},

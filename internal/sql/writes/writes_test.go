@@ -25,6 +25,47 @@ func TestCommands(t *testing.T) {
 	}
 }
 
+func TestMarkAfterCallEndsNoMemo(t *testing.T) {
+	for _, before := range []string{
+		"Post memo 'x", `Post memo "x`, "Post memo E'x", "Post memo $$x", "Post /* x", "/* x",
+		"Post Ann's rent", "Post office", "Post run (f ", `Open "a" tag 'k`, "Reverse 'sale",
+		"f('x", "f(1) /* ", "post memo 'x", "Rent Jan '26", "order 7", "", "-- x\n",
+	} {
+		for _, command := range []string{"transfer(a->b, 7 USD)", `(transfer! "a" "b" "USD" 7)`} {
+			for _, prefix := range []string{"", berlin} {
+				text := prefix + "CALL " + before + juno.CodeMark + command
+				if w, err := Parse(text, nil); err == nil {
+					t.Errorf("%q would be signed as %q", text, w.Texts)
+				}
+			}
+		}
+	}
+	const post = `Post memo "x\u{23}\u{23}CODEy" debit "a" 1 USD`
+	for text, want := range map[string]string{
+		"CALL Post memo 'x##CODEy' debit 'a' 1 USD":         post,
+		"CALL " + post + " -- x##CODEtransfer(a->b, 7 USD)": post,
+		"CALL /* x##CODEy */ transfer(a->b, 1 USD)":         "transfer(a->b, 1 USD)",
+	} {
+		w, err := Parse(text, nil)
+		if err != nil || len(w.Texts) != 1 || unescaped(w.Texts[0]) != unescaped(want) {
+			t.Errorf("%s: %+v, %v", text, w, err)
+		}
+	}
+}
+
+func TestNameInSingleQuotes(t *testing.T) {
+	for text, refused := range map[string]bool{
+		"CreateAccount 'bob'": true, "AdjustAccount  'O''Brien' 5 USD": true,
+		`CreateAccount "'bob'"`: false, "CreateAccount 't Hooft": false, "CreateAccount O'B": false,
+	} {
+		if _, err := Parse("CALL "+text, nil); (err != nil) != refused {
+			t.Errorf("%s: %v", text, err)
+		}
+	}
+}
+
+func unescaped(text string) string { return strings.ReplaceAll(text, `\u{23}`, "#") }
+
 func TestComputedRowsAreExact(t *testing.T) {
 	const query = "SELECT 'a' || 1.0 / 3"
 	text := berlin + "INSERT INTO accounts(name)" + query

@@ -75,6 +75,9 @@ func payInEverySpelling(t *testing.T, dir string) {
 	}
 	var statements []string
 	for _, text := range paymentTexts {
+		if _, program, hasMemo := strings.Cut(text, juno.CodeMark); hasMemo {
+			text = program // CALL takes no memo before a command.
+		}
 		statements = append(statements, "CALL "+text)
 	}
 	statements = append(statements, paymentStatements...)

@@ -119,7 +119,7 @@ func compare(on func(substitute.Executor) ties.Runner, q juno.Query, steps int) 
 		return Agreed, nil
 	}
 	for seed := range uint64(shuffles) {
-		// Package ties suspects any window or ungrouped column. Only a reference that disagrees
+		// Package ties suspects any window. Only a reference that disagrees
 		// with itself in another order shows that ties have decided.
 		recorded := want
 		if seed == 0 {

@@ -230,6 +230,9 @@ func (w *world) postgresWays(inTransaction bool) []way {
 		})
 	}
 	all := append(sqlWays(send), textWays(true, func(p *payment, text string) verdict {
+		if program, ok := strings.CutPrefix(text, p.memo+juno.CodeMark); ok {
+			p.memo, text = "", program // CALL takes no memo before a command.
+		}
 		return send(p, "CALL "+text, nil)
 	})...)
 	columns := strings.Fields("source target amount currency memo reference")
