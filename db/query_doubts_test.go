@@ -132,7 +132,6 @@ func TestMisleadingResultsSaySo(t *testing.T) {
 		"DISTINCT iif(n > 1, 'x' || n, n) FROM generate_series(1, 20000) s(n)":     "",
 		"max(k) FROM (SELECT 10 AS k UNION ALL VALUES ('x'), ('9'))":               "texts that",
 		"max(k::numeric) FROM (SELECT '9' AS k UNION ALL SELECT 10)":               "",
-		"reference, max(amount), min(amount)" + dollars:                            "any one row",
 		"reference, max(amount)" + dollars:                                         "",
 	} {
 		got := doubtOf(t, e, "SELECT "+text)

@@ -57,7 +57,8 @@ func TestBridge(t *testing.T) {
 		{"SELECT date(x), unixepoch() FROM (SELECT 'NOW' AS x)", "2026-01-02|1767312000"},
 
 		// Texts as numbers.
-		{"SELECT sqrt(source), sqrt('x'), sqrt('4') FROM transfers LIMIT 1", "NULL|NULL|~2"},
+		{"SELECT sqrt(source) FROM transfers LIMIT 1", "22P02"},
+		{"SELECT sqrt('-1'), sqrt('4')", "NULL|~2"},
 		{"SELECT substring('abc', '2'), substring('abc' FROM 'b.')", "bc|bc"},
 
 		// Currencies.

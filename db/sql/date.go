@@ -15,13 +15,6 @@ const dateHint = "write '2026-01-31'"
 // dateBytes is the length of a date.
 const dateBytes = len("2026-01-31")
 
-// parseDate reads a date, or a time, of which it takes the day in UTC.
-func parseDate(s string) (journal.Date, bool) {
-	t, ok := parseInstant(s)
-	day := journal.DateOf(t.at)
-	return day, ok && day.Valid()
-}
-
 // narrowDate bounds the accounting date of a scan. In op, 'l' stands for <= and 'g' for >=. Both
 // bounds are inclusive, also for < and >; the executor drops the rows that are equal.
 func (s *scan) narrowDate(op byte, text string) {
@@ -46,8 +39,8 @@ func (s *scan) dateArgument(function string, n int, optional bool) (journal.Date
 		}
 		return 0, refuse(dateHint, "%s wants a date, not NULL", function)
 	}
-	day, ok := parseDate(a.text)
-	if !ok {
+	day, err := journal.ParseDate(a.text)
+	if err != nil {
 		return 0, refuseAs("22007", dateHint, "%s: '%.40s' is not a date", function, a.text)
 	}
 	return day, nil

@@ -30,7 +30,7 @@ func TestLooseTexts(t *testing.T) {
 			query: "? - interval '1 day'", arg: "2025-01-02T03:00:00.000Z",
 			want: "2025-01-01T03:00:00.000Z",
 		},
-		{query: "'Infinity'::float > 1e100, '-inf'::float < 0, 'in'::float = 0", want: "1|1|1"},
+		{query: "'Infinity'::float > 1e100, '-inf'::float < 0", want: "1|1"},
 		{query: frame, arg: "2 days", want: "1\n2\n1"},
 		{query: frame, arg: "6 days", want: "1\n2\n2"},
 		{query: frame, arg: "-1 day", refusal: "invalid preceding"},

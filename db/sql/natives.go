@@ -50,6 +50,9 @@ func concatFunc(_ *caller, a arguments, o *result) error {
 // Native implements execute.Database.
 func (r *run) Native(name string) types.Scalar {
 	f := scalars[name]
+	if first, ok := firstModifiers[name]; ok {
+		return stayingInMonth(r.liteFunction(name), first)
+	}
 	if f == nil {
 		return r.liteFunction(name)
 	}

@@ -1,6 +1,9 @@
 package sql
 
 import (
+	"fmt"
+	"time"
+
 	"juno"
 	"juno/db/internal/books"
 )
@@ -150,6 +153,9 @@ func openStatement(r *run, s *scan) (Cursor[statementRow], error) {
 	if !s.arguments[0].given {
 		return nil, refuse("", "statement wants the name of an account, not NULL")
 	}
+	if err := r.checkLastDay(s.arguments[1], s.arguments[2]); err != nil {
+		return nil, err
+	}
 	from, to, err := r.entryRange(s.arguments[1], s.arguments[2])
 	if err != nil {
 		return nil, err
@@ -163,6 +169,26 @@ func openStatement(r *run, s *scan) (Cursor[statementRow], error) {
 		return nil, err
 	}
 	return c, nil
+}
+
+// checkLastDay guards against taking the end of a statement for its last day, as it is in
+// account_statement. It refuses a range of no days, and warns of one that ends just before the last
+// day of a month, unless that is the statement of a single day.
+func (r *run) checkLastDay(from, to argument) error {
+	end := juno.Millis(to.value).Time().In(r.env.Zone)
+	if !to.time || end.Add(-time.Millisecond).Day() == end.Day() {
+		return nil // The end is no midnight, and so was not given as a day.
+	}
+	next := end.AddDate(0, 0, 1)
+	day, hint := end.Format(time.DateOnly), fmt.Sprintf("to include that day, end with '%s', or "+
+		"use account_statement, which goes by accounting date", next.Format(time.DateOnly))
+	switch {
+	case from.time && from.value >= to.value:
+		return refuse(hint, "the range of statement is empty, because it ends before %s", day)
+	case next.Day() == 1 && (!from.time || from.value < end.AddDate(0, 0, -1).UnixMilli()):
+		r.warnings.Warn("statement leaves out " + day + ", the last day of its month: " + hint)
+	}
+	return nil
 }
 
 // begin reads the balances before and after, and opens the movements between them.

@@ -1,11 +1,13 @@
 package native
 
 import (
+	"errors"
 	"math"
 	"strconv"
 	"strings"
 	"time"
 
+	"juno"
 	"juno/internal/sql/numbers"
 	"juno/internal/sql/times"
 	"juno/internal/sql/types"
@@ -70,8 +72,8 @@ func casts() (list []*types.Cast) {
 	loose(instant, toInstant, integer, text, dynamic)
 	loose(types.Date, throughText, text)
 	loose(types.Int4, narrow, integer)
-	loose(integer, leadingInteger, dynamic)
-	add(types.Juno, types.Explicit, integer, leadingInteger, text, bytea)
+	loose(integer, truncate, dynamic)
+	add(types.Juno, types.Explicit, integer, truncate, text, bytea)
 	add(types.Juno, types.Explicit, float, toFloat, bytea)
 	add(types.Juno, types.Explicit, bytea, toBytes, boolean, integer, numeric, float, text,
 		types.Date, instant, dynamic)
@@ -140,93 +142,74 @@ func toNumeric(c *types.Call, args []types.Value) (types.Value, error) {
 	return exactValue(c, args)
 }
 
-// leading returns the number that a text begins with, which is all that SQLite reads of it. The
-// number may have a decimal point and an exponent only if fraction is set.
-func leading(s string, fraction bool) string {
-	s = strings.TrimLeft(s, " \t\n\v\f\r")
-	skip := func(at int, set string, most int) int {
-		for ; at < len(s) && most != 0 && strings.IndexByte(set, s[at]) >= 0; most-- {
-			at++
-		}
-		return at
+// readNumber reads a text that is a number as a whole, such as ' 12.5', '1e3' or the fraction
+// '7%2'. Its error names the result type of the call.
+func readNumber(c *types.Call, text string) (numbers.Decimal, error) {
+	parse := numbers.ParseText
+	if strings.Contains(text, "%") {
+		parse = numbers.Parse
 	}
-	const digits = "0123456789"
-	end := skip(skip(0, "+-", 1), digits, many)
-	if fraction {
-		end = skip(skip(end, ".", 1), digits, many)
-		if e := skip(end, "eE", 1); e > end {
-			if sign := skip(e, "+-", 1); skip(sign, digits, 1) > sign {
-				end = skip(sign, digits, many)
-			}
-		}
+	d, err := parse(text)
+	if err != nil {
+		refusal := types.Errorf("22P02", "invalid input syntax for type %s: %.200q", c.Result, text)
+		refusal.Hint = "leave out or correct such texts first, as with CASE, nullif or replace"
+		return d, refusal
 	}
-	return s[:end]
+	return d, c.Work(len(text))
 }
 
-// leadingInteger is SQLite's cast to an integer. It truncates, and saturates at the limits of
-// int64. Of a text it reads the leading digits: '12abc' is 12, and 'abc' is 0. A fraction such as
-// '7%2' is truncated too, but is an error if it overflows.
-func leadingInteger(c *types.Call, args []types.Value) (types.Value, error) {
-	switch v := args[0]; {
-	case v.Class == types.Integer:
-		return v, nil
-	case v.Class != types.Float:
-		if strings.Contains(v.Text, "%") { // a fraction
-			if d, err := numbers.Parse(v.Text); err == nil {
-				return whole("to_integer", d.Trunc(0))
-			}
-		}
-		// ParseInt returns zero without digits and the nearest limit on overflow, as wanted.
-		n, _ := strconv.ParseInt(leading(v.Text, false), 10, 64)
-		return types.Int(n), nil
-	case v.Float >= math.MaxInt64:
-		return types.Int(math.MaxInt64), nil
-	default:
-		return types.Int(int64(max(v.Float, math.MinInt64))), nil
-	}
-}
-
-// toFloat is SQLite's cast to a float, which reads only the leading number of a text. It also reads
-// a fraction such as "1%3".
-func toFloat(c *types.Call, args []types.Value) (types.Value, error) {
+// truncate is the cast to an integer, which drops a fraction as SQLite's does.
+func truncate(c *types.Call, args []types.Value) (types.Value, error) {
+	var n int64
+	var fits bool
 	switch v := args[0]; v.Class {
-	case types.Float:
-		return v, nil
 	case types.Integer:
-		return types.Real(float64(v.Int)), nil
+		return v, nil
+	case types.Float:
+		n, fits = int64(v.Float), v.Float >= math.MinInt64 && v.Float < math.MaxInt64
 	default:
-		if strings.Contains(v.Text, "%") {
-			if d, err := numbers.Parse(v.Text); err == nil {
-				return types.Real(d.Float64()), nil
-			}
+		d, err := readNumber(c, v.Text)
+		if err != nil {
+			return types.Value{}, err
 		}
-		switch strings.ToLower(strings.TrimLeft(strings.TrimSpace(v.Text), "+-")) {
-		case "inf", "infinity", "nan":
-			// toBoolean calls this function too, and for it these words count as zero.
-			if c.Result == float {
-				return c.Input(float, v.Text)
-			}
-		}
-		// ParseFloat returns zero without digits and an infinity on overflow, as wanted.
-		x, _ := strconv.ParseFloat(leading(v.Text, true), 64)
-		return types.Real(x), nil
+		n, fits = d.Trunc(0).Int64()
+	}
+	if !fits {
+		return types.Value{}, types.Errorf("22003", "bigint out of range")
+	}
+	return types.Int(n), nil
+}
+
+// toFloat is the cast to a float. Beyond PostgreSQL's forms, it reads a fraction such as "1%3".
+func toFloat(c *types.Call, args []types.Value) (types.Value, error) {
+	switch v := args[0]; {
+	case v.Class == types.Float:
+		return v, nil
+	case v.Class == types.Integer:
+		return types.Real(float64(v.Int)), nil
+	case strings.Contains(v.Text, "%"):
+		d, err := readNumber(c, v.Text)
+		return types.Real(d.Float64()), err
+	default:
+		return c.Input(float, v.Text)
 	}
 }
 
-// toBoolean takes PostgreSQL's words for true and false as such, and any other text by its leading
-// number, as SQLite does.
+// toBoolean takes PostgreSQL's words for true and false as such, and a number as true unless it is
+// zero.
 func toBoolean(c *types.Call, args []types.Value) (types.Value, error) {
-	if v := args[0]; v.Class == types.String {
-		if word, err := c.Input(boolean, v.Text); err == nil {
-			return word, nil
-		}
-		if _, err := numbers.ParseText(v.Text); err != nil && c.Warnings != nil {
-			c.Warnings.Warn("a text that is neither a boolean nor a number is used as a " +
-				"condition, and is false unless it begins with a number: compare it with a value")
-		}
+	v := args[0]
+	if v.Class == types.Integer || v.Class == types.Float {
+		return types.Boolean(v.Int != 0 || v.Float != 0), nil
 	}
-	x, err := toFloat(c, args)
-	return types.Boolean(x.Float != 0), err
+	if word, err := c.Input(boolean, v.Text); err == nil {
+		return word, nil
+	}
+	d, err := readNumber(c, v.Text)
+	if refusal, ok := errors.AsType[*juno.QueryError](err); ok && refusal.Code == "22P02" {
+		refusal.Hint = "compare the text with a value, as in memo = 'paid' or memo <> ''"
+	}
+	return types.Boolean(d.Sign() != 0), err
 }
 
 func narrow(_ *types.Call, args []types.Value) (types.Value, error) {

@@ -94,7 +94,7 @@ func init() {
 
 // documentedRefusal matches the errors that docs/SQL.md gives where SQLite would guess.
 var documentedRefusal = regexp.MustCompile(
-	`^cannot compare the text '.*' with a number|: a value names no column`)
+	`^cannot compare the text '.*' with a number|: a value names no column|^times in the layout`)
 
 // TestSQLite runs seeded statements in the dialect juno and on SQLite. They put every type into
 // conditions, keys, aggregates, windows, set operations, subqueries and parameters.

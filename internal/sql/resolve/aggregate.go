@@ -49,7 +49,7 @@ func (r *resolver) aggregate(e *parse.Expr, v value, args []value, sc *scope, be
 			r.outerAggregates[v.Expr] = true
 		}
 		r.admit(owner, calls{aggregates: 1}, at, s.Name)
-		// These calls can choose the row that supplies the ungrouped columns; see chooseRow.
+		// These calls can choose the row that supplies the ungrouped columns; see rowChooser.
 		if s.Name == "min" || s.Name == "max" {
 			owner.extrema = append(owner.extrema, v.Expr)
 		}

@@ -102,7 +102,7 @@ func (r *resolver) force(v value, to types.Type) value {
 	convert, context := r.conversion(v.Type, to)
 	switch {
 	case r.LooseTypes && r.isTextParameter(v) && (to == types.Bool || to == types.Int8):
-		// SQLite's cast would read 'true', and any other word, as 0.
+		// The dialect's own cast would drop a fraction, or take any number for true.
 		return v.with(r.scalar("read", throughText(v.Type, to), 0, to, v.Offset, v).Expr)
 	// A boolean is converted to the other numbers by way of an integer.
 	case context == 0 && r.LooseTypes && v.Type == types.Bool:

@@ -3,18 +3,16 @@ package resolve
 import (
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
+	"juno/internal/sql/native"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
 
 // This file checks the arguments of SQLite's time functions, which return NULL for anything that
-// they cannot read, and take 30 February for a day in March. An invalid time gives only a warning,
-// since programs use date(x) to find the texts that are not dates. An invalid modifier or layout is
-// an error if it is a literal, and otherwise gives a warning too.
+// they cannot read, and take 30 February for a day in March. Such an argument is an error.
 
 // decimalForm matches a number without a sign. clockForm matches a time of day, HH:MM[:SS[.fff]],
 // with an optional zone.
@@ -138,8 +136,6 @@ func (r *resolver) checkClockArguments(s *types.Signature, args []value) {
 	if s.Native == "strftime" {
 		args[0], args = r.checkedClock(s, clockLayout, args[0], none), args[1:]
 	}
-	// written keeps the arguments without the wrappers that the loop adds.
-	written := slices.Clone(args)
 	for i, a := range args {
 		kind, modifier := laterModifier, none
 		// Both arguments of timediff are times. The other functions take a time and then modifiers.
@@ -152,61 +148,7 @@ func (r *resolver) checkClockArguments(s *types.Signature, args []value) {
 			kind = firstModifier
 		}
 		args[i] = r.checkedClock(s, kind, a, modifier)
-		if kind != clockTime {
-			args[i] = r.checkedMonths(args[i], written[:i], written[i+1:])
-		}
 	}
-}
-
-// monthsForm matches the modifiers that add months. For '+3 months', group 1 is the number and
-// group 4 the unit. For '+0001-02-03', group 5 is the years with their sign and group 6 the months.
-var monthsForm = regexp.MustCompile(
-	`^(?:([+-]?` + decimalForm + `)\s+(month|year)s?|([+-]\d{4,5})-(\d\d)-.*)$`)
-
-// monthsOf returns how many whole months a modifier adds.
-func monthsOf(modifier string) int {
-	m := monthsForm.FindStringSubmatch(strings.ToLower(modifier))
-	number := func(text string) int {
-		n, _ := strconv.ParseFloat(text, 64) // the form has only numbers
-		return int(max(-1e6, min(n, 1e6)))
-	}
-	switch {
-	case m == nil:
-		return 0
-	case m[4] == "month":
-		return number(m[1])
-	case m[4] == "year":
-		return 12 * number(m[1])
-	}
-	return 12*number(m[5]) + number(m[5][:1]+m[6])
-}
-
-// checkedMonths wraps a modifier that may add months. SQLite carries a day that the resulting month
-// lacks into the next month, so that 31 January plus one month is in March. The wrapper warns of
-// that. It is left out if the next modifier chooses a day ('floor' or 'ceiling'), or the previous
-// one has moved to the first day of a month. before and after are the arguments of the call before
-// and after the modifier.
-func (r *resolver) checkedMonths(modifier value, before, after []value) value {
-	at, next := modifier.Offset, constant(types.Text, types.Str(""), -1)
-	if len(after) > 0 {
-		next = after[0]
-	}
-	previous := strings.ToLower(before[len(before)-1].Value.Text)
-	if modifier.Op == tree.OpConst && monthsOf(modifier.Value.Text) == 0 ||
-		choosesDay(next.Value.Text) || previous == "start of month" || previous == "start of year" {
-		return modifier
-	}
-	// The check needs the day to which the months are added: the time with all earlier modifiers.
-	day := before[0]
-	if len(before) > 1 || !isKnownTime(day) {
-		day = apply(r.overloads("datetime", len(before))[0], types.Text, at, before...)
-	}
-	return r.scalar("checked months", checkMonths, types.TakesNull, modifier.Type, at, modifier,
-		r.again(day), r.again(next))
-}
-
-func choosesDay(modifier string) bool {
-	return strings.EqualFold(modifier, "floor") || strings.EqualFold(modifier, "ceiling")
 }
 
 // isKnownTime reports whether a value is a date or a time by its type, or a text that is known to
@@ -215,37 +157,27 @@ func isKnownTime(v value) bool {
 	return v.Type.Category() == 'D' || v.printed.layout.isTime() && !v.printed.mixed
 }
 
-// checkMonths is the wrapper of checkedMonths. Its arguments are the modifier, the time to which it
-// applies, and the next modifier.
-func checkMonths(c *types.Call, args []types.Value) (types.Value, error) {
-	day := args[1].Text[:min(len(args[1].Text), len(time.DateOnly))]
-	t, err := time.Parse(time.DateOnly, day)
-	if err == nil && t.Day() > 28 && !choosesDay(args[2].Text) &&
-		t.AddDate(0, monthsOf(args[0].Text), 0).Day() != t.Day() {
-		c.Warnings.Warn("a day that a month lacks was carried into the next month: " +
-			"add the modifier 'floor' for its last day, or 'ceiling' to accept that")
-	}
-	return args[0], nil
-}
-
 // checkedClock checks one argument of the time function s. A NULL needs no check, nor does a known
 // time without a unit modifier. A constant whose type passes isClassic is checked at once if
 // modifier is constant too. Unless that settles it, the argument is wrapped in a function that
-// warns when the statement runs. modifier is the first modifier if v is a time that has one, and
+// fails when the statement runs. modifier is the first modifier if v is a time that has one, and
 // otherwise an empty text.
 func (r *resolver) checkedClock(s *types.Signature, kind *clockArgument, v, modifier value) value {
 	if v.isNull() || kind == clockTime && !isUnitModifier(modifier.Value.Text) && isKnownTime(v) {
 		return v
 	}
-	warning := s.Name + " was given a " + kind.what + " that it cannot read, and returned NULL " +
-		"or another time: " + kind.hint
+	refusal := func(v types.Value) error {
+		err := types.Errorf("22007", "%s cannot read the %s '%s'", s.Name, kind.what,
+			clip(native.Text(v)))
+		err.Hint = kind.hint
+		return err
+	}
 	if v.Op == tree.OpConst && modifier.Op == tree.OpConst && isClassic(v.Type) {
 		switch r.scan(v.Offset, v.Value.Text); {
 		case v.Value.IsNull(), kind.reads(v.Value, strings.ToLower(modifier.Value.Text)):
 			return v
 		case kind != clockTime:
-			r.fail("22007", v.start(), kind.hint, "%s cannot read the %s '%s'", s.Name, kind.what,
-				clip(v.Value.Text))
+			r.failAt(refusal(v.Value), v.start())
 		}
 	}
 	if !isClassic(v.Type) || v.Type == types.Timestamptz {
@@ -253,7 +185,7 @@ func (r *resolver) checkedClock(s *types.Signature, kind *clockArgument, v, modi
 	}
 	check := func(c *types.Call, args []types.Value) (types.Value, error) {
 		if !args[0].IsNull() && !kind.reads(args[0], strings.ToLower(args[1].Text)) {
-			c.Warnings.Warn(warning)
+			return types.Value{}, refusal(args[0])
 		}
 		return args[0], c.Work(len(args[0].Text))
 	}

@@ -14,7 +14,7 @@ import (
 
 // date(x) and similar functions return texts. Such a text compares as its time does only with a
 // text in the same layout. This file converts the other operand of a comparison to that layout, or
-// warns.
+// fails.
 
 // printing records that a text, or each text of an array, is a time in a certain layout.
 type printing struct {
@@ -185,8 +185,8 @@ func (r *resolver) printAlike(operator string, values []value) {
 }
 
 // watchPrinted is like printAlike, for a value that is also a result, such as an argument of
-// greatest. It must not be converted, so the wrapper only warns. p is the printing of all the
-// values.
+// greatest. It must not be converted, so the wrapper only checks it. p is the printing of all
+// the values.
 func (r *resolver) watchPrinted(p printing, ordered bool, v value) value {
 	if !p.mixed || v.isIn(p.layout) || !r.mayBeText(v) {
 		return v
@@ -229,7 +229,7 @@ func allInLayout(c *types.Call, args []types.Value) (types.Value, error) {
 	return list.Value(), err
 }
 
-// inLayout converts a text to a layout, and warns if it cannot. In a comparison by order, the text
+// inLayout converts a text to a layout, and fails if it cannot. In a comparison by order, the text
 // may be a prefix such as '2026-03'. The arguments are the text, the layout, and the flags ordered
 // and words of printIn.
 func inLayout(c *types.Call, args []types.Value) (types.Value, error) {
@@ -244,6 +244,11 @@ func inLayout(c *types.Call, args []types.Value) (types.Value, error) {
 	}
 	// The text is in another form, so read it as a time and print that.
 	if l.isTime() {
+		if l == dateLayout && offsetForm.MatchString(v.Text) {
+			if day, err := c.Input(types.Date, v.Text); err == nil {
+				return day, nil
+			}
+		}
 		at, err := c.Input(types.Timestamptz, v.Text)
 		if err == types.ErrNeedsClock {
 			return v, err
@@ -266,10 +271,10 @@ func inLayout(c *types.Call, args []types.Value) (types.Value, error) {
 	case fits && ordered:
 		return types.Str(padded), nil
 	}
-	return v, warnOfLayout(c, l)
+	return v, errOtherLayout(l, v.Text)
 }
 
-// checkLayout returns a text unchanged, and warns if it would compare differently in the layout.
+// checkLayout returns a text unchanged, and fails if it would compare differently in the layout.
 func checkLayout(c *types.Call, args []types.Value) (types.Value, error) {
 	v, ordered := args[0], args[2].Int != 0
 	alike, err := inLayout(c, args)
@@ -277,13 +282,12 @@ func checkLayout(c *types.Call, args []types.Value) (types.Value, error) {
 	if err != nil || alike == v || ordered && beginsAlike {
 		return v, err
 	}
-	return v, warnOfLayout(c, layout(args[1].Text))
+	return v, errOtherLayout(layout(args[1].Text), v.Text)
 }
 
-func warnOfLayout(c *types.Call, l layout) error {
-	if c.Warnings == nil {
-		return types.ErrNeedsClock // only an execution can warn
-	}
-	c.Warnings.Warn("times in the layout '" + string(l) + "' are compared with a text in another")
-	return nil
+func errOtherLayout(l layout, text string) error {
+	err := types.Errorf("22007",
+		"times in the layout '%s' are compared with a text in another: '%s'", l, clip(text))
+	err.Hint = "write the text in that layout, or cast both sides to date or timestamptz"
+	return err
 }

@@ -226,12 +226,7 @@ func (r *resolver) subqueryCurrency(rel *relation, at int, p pick) currency {
 			rel = r.settled(r.wrap(rel, at))
 		}
 		s := rel.query.Select
-		// If the result is an aggregate, and there is no HAVING or ORDER BY, nothing reads an
-		// ungrouped column. A query without GROUP BY that may still read one gets no currency.
-		if o := unchecked(rel.outputs[0].Expr); o.Aggregate != nil && o.Window == nil &&
-			s.Having == nil && rel.query.Order == nil {
-			rel.scope.bare = false
-		}
+		// A query without GROUP BY that reads an ungrouped column gets no currency.
 		if s.Grouped && s.GroupBy == nil && rel.scope.bare {
 			return nil
 		}

@@ -210,47 +210,34 @@ func (r *resolver) checkGroups(rel *relation) {
 			*call = *constant(call.Type, types.Int(0), call.Offset).Expr
 		}
 	}
-	// Unless there are grouping sets, Juno's dialect allows any column in HAVING and ORDER BY. It
-	// allows one among the results only if sc.bare is set, by a * or by a min or max.
-	strict := !r.LooseNames || sc.hasSets
-	if !strict && !r.hasOneExtremum(sc) {
-		r.noteAnyRow(rel)
+	// Unless there are grouping sets, Juno's dialect allows ungrouped columns whose row a min or
+	// max chooses. It allows one among the results only if sc.bare is set, by a * or by that call.
+	if r.LooseNames && !sc.hasSets {
+		q.Select.Extreme = r.rowChooser(rel)
+		r.checkHavingAlias(rel)
 	}
 	if r.readsRowOfExtremum(sc) {
-		strict, sc.bare = false, true
+		q.Select.Extreme, sc.bare = r.rowChooser(rel), true
 	}
+	strict := q.Select.Extreme == nil
 	for i := range rel.outputs {
 		r.checkGrouped(sc, &rel.outputs[i].Expr, strict || !sc.bare)
 	}
 	r.checkGrouped(sc, &q.Select.Having, strict)
 	for i := range q.Order {
-		r.checkGrouped(sc, &q.Order[i].Expr, strict)
+		r.checkGrouped(sc, &q.Order[i].Expr, strict && !r.ignoresOrder(sc))
 	}
 	for i := range q.Select.DistinctOn {
 		r.checkGrouped(sc, &q.Select.DistinctOn[i], true)
 	}
-	// From here on, sc.bare says that the query may really read such a column.
-	sc.bare = !strict && (sc.bare || len(sc.extrema) > 0) && r.mayReadRow(rel)
-	if !strict {
-		r.chooseRow(rel)
-	}
+	// From here on, sc.bare says that the query really reads such a column.
+	sc.bare = !strict
 }
 
 func groupKey(owner tree.SelectID, i int, key *tree.Expr) *tree.Expr {
 	return &tree.Expr{
 		Op: tree.OpGroupKey, Owner: owner, Type: key.Type, Index: i, Offset: key.Offset,
 	}
-}
-
-// mayReadRow reports whether a grouped query may read a column of some row of each group.
-func (r *resolver) mayReadRow(rel *relation) bool {
-	reads := func(e *tree.Expr) bool {
-		return e != nil && (r.ungrouped(rel.scope, e) != nil ||
-			r.contains(e, func(e *tree.Expr) bool { return e.Query != nil || e.Window != nil }))
-	}
-	return reads(rel.query.Select.Having) ||
-		slices.ContainsFunc(rel.outputs, func(o output) bool { return reads(o.Expr) }) ||
-		slices.ContainsFunc(rel.query.Order, func(o tree.Order) bool { return reads(o.Expr) })
 }
 
 // checkGrouped refuses an ungrouped column in *e, and replaces its grouping expressions as keyed
@@ -280,14 +267,8 @@ func (sc *scope) aggregates(e *tree.Expr) bool {
 	return e.Aggregate != nil && e.Window == nil && e.Owner == sc.id
 }
 
-// ungrouped returns a column in e that differs within a group, or nil. Juno's dialect allows any
-// column in subqueries and windows.
-func (r *resolver) ungrouped(sc *scope, e *tree.Expr) *tree.Expr {
-	return r.findUngrouped(sc, e, !r.LooseNames || sc.hasSets)
-}
-
-// findUngrouped is ungrouped. It looks into subqueries and windows only if everywhere is set.
-func (r *resolver) findUngrouped(sc *scope, e *tree.Expr, everywhere bool) (found *tree.Expr) {
+// ungrouped returns a column in e that differs within a group, or nil.
+func (r *resolver) ungrouped(sc *scope, e *tree.Expr) (found *tree.Expr) {
 	var visit func(*tree.Expr) bool
 	visit = func(part *tree.Expr) bool {
 		switch {
@@ -300,10 +281,8 @@ func (r *resolver) findUngrouped(sc *scope, e *tree.Expr, everywhere bool) (foun
 		// Only the direct arguments of an aggregate, before WITHIN GROUP, must be grouped.
 		case sc.aggregates(part):
 			r.walkList(visit, part.Args[:part.Func.Direct]...)
-		case part.Query != nil && !everywhere:
-			r.walkList(visit, part.Args...)
 		default:
-			return part.Window == nil || everywhere
+			return true
 		}
 		return false
 	}

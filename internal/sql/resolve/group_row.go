@@ -4,27 +4,26 @@ import (
 	"slices"
 
 	"juno/internal/sql/tree"
-	"juno/internal/sql/types"
 )
 
 // This file decides from which row of a group Juno's dialect reads an ungrouped column. As in
-// SQLite, SELECT rate, max(date) FROM … takes rate from the row with the greatest date. Without a
-// min or max, the row is arbitrary.
+// SQLite, SELECT rate, max(date) FROM … takes rate from the row with the greatest date. Where
+// SQLite would take an arbitrary row, the statement is refused.
 
-// chooseRow records the min or max whose row supplies the ungrouped columns. If there are several,
-// the last one does, as in SQLite. They are counted in the results, in ORDER BY and then in HAVING,
-// and a repeated call counts where it first appears. A call with a FILTER may have no row, so any
-// call without one takes precedence.
-func (r *resolver) chooseRow(rel *relation) {
-	sc, s := rel.scope, rel.query.Select
+// rowChooser returns the min or max whose row supplies the ungrouped columns of a query. It returns
+// nil if the query has no such column, or if no single call determines the row.
+func (r *resolver) rowChooser(rel *relation) *tree.Expr {
+	sc := rel.scope
 	var parts, extrema []*tree.Expr
 	for _, o := range rel.outputs {
 		parts = append(parts, o.Expr)
 	}
-	for _, o := range rel.query.Order {
-		parts = append(parts, o.Expr)
+	if !r.ignoresOrder(sc) {
+		for _, o := range rel.query.Order {
+			parts = append(parts, o.Expr)
+		}
 	}
-	parts = append(parts, s.Having)
+	parts = append(parts, rel.query.Select.Having)
 	r.walkList(func(e *tree.Expr) bool {
 		r.step(-1, len(sc.extrema)/shortNameBytes)
 		if slices.Contains(sc.extrema, e) && r.position(extrema, e) < 0 {
@@ -32,39 +31,55 @@ func (r *resolver) chooseRow(rel *relation) {
 		}
 		return sc.extrema != nil
 	}, parts...)
-	for _, e := range extrema {
-		e = unchecked(e)
-		if s.Extreme == nil || s.Extreme.Aggregate.Filter != nil || e.Aggregate.Filter == nil {
-			s.Extreme = clone(e) // since checks may yet be wrapped around the call
-		}
+	readsRow := func(e *tree.Expr) bool { return r.ungrouped(sc, e) != nil }
+	// The executor does not track the row of a call that sorts its input.
+	if len(extrema) != 1 || unchecked(extrema[0]).Aggregate.Order != nil ||
+		!slices.ContainsFunc(parts, readsRow) {
+		return nil
 	}
-	readsRow := func(e *tree.Expr) bool { return r.findUngrouped(sc, e, true) != nil }
-	s.ReadsRow = slices.ContainsFunc(parts, readsRow)
-	switch {
-	case !s.ReadsRow:
-	case len(extrema) == 1:
-		r.out.ExtremeRow, s.WarnsOfTies = true, true
-	default:
-		r.out.AnyRow = true
+	return clone(unchecked(extrema[0])) // Checks may yet be wrapped around the call.
+}
+
+// ignoresOrder reports whether a grouped query may have any column in its ORDER BY, because it has
+// a single row. Query builders leave such an ORDER BY when they replace the results by count(*).
+func (r *resolver) ignoresOrder(sc *scope) bool {
+	return r.LooseNames && len(sc.keys) == 0 && !sc.hasSets && sc.calls.sets == 0
+}
+
+// checkHavingAlias refuses SELECT sum(amount) AS amount … HAVING amount > 0, in which the name
+// means the table's column. With max(amount) AS amount, the column and the alias have the same
+// value.
+func (r *resolver) checkHavingAlias(rel *relation) {
+	s := rel.query.Select
+	c := r.ungrouped(rel.scope, s.Having)
+	if c == nil {
+		return
+	}
+	for _, o := range rel.outputs {
+		if o.calls.aggregates == 0 || !r.sameName(o.name, c.Source.Columns[c.Index].Name) ||
+			s.Extreme != nil && r.equal(unchecked(o.Expr), s.Extreme) &&
+				r.equal(s.Extreme.Args[0], c) {
+			continue
+		}
+		r.fail(stateGrouping, c.Offset, "give the aggregate another name, or repeat it in HAVING",
+			"in HAVING, %s is the table's column and not the alias", clip(o.name))
 	}
 }
 
-// noteAnyRow warns if a result or the HAVING of a grouped query reads an arbitrary row of a group.
-func (r *resolver) noteAnyRow(rel *relation) {
-	reads := func(e *tree.Expr) bool { return e != nil && r.ungrouped(rel.scope, e) != nil }
-	if reads(rel.query.Select.Having) ||
-		slices.ContainsFunc(rel.outputs, func(o output) bool { return reads(o.Expr) }) {
-		r.warn(types.AnyRowWarning)
-	}
-	// In SELECT sum(amount) AS amount … HAVING amount > 0, the name means the table's column.
-	c := r.ungrouped(rel.scope, rel.query.Select.Having)
-	for _, o := range rel.outputs {
-		if c != nil && o.calls.aggregates > 0 &&
-			r.sameName(o.name, c.Source.Columns[c.Index].Name) {
-			r.warn("in HAVING, " + clip(o.name) + " is the table's column and not the alias: " +
-				"give the aggregate another name")
+// followsFrom reports whether an expression has the same value in all rows of a SELECT whose
+// results are equal. Otherwise SELECT DISTINCT would take a sort key from an arbitrary one of these
+// rows.
+func (r *resolver) followsFrom(results []*tree.Expr, e *tree.Expr, sc *scope) bool {
+	follows := true
+	r.walk(e, func(part *tree.Expr) bool {
+		if r.position(results, part) >= 0 {
+			return false
 		}
-	}
+		follows = follows && !sc.aggregates(part) && part.Window == nil &&
+			(part.Op != tree.OpColumn || r.owners[part.Source] != sc)
+		return follows
+	})
+	return follows
 }
 
 // hasOneExtremum reports whether the scope has a min or max, and all such calls are equal. That

@@ -39,7 +39,7 @@ func hasType(values []value, list ...types.Type) bool {
 // looseLiteralError returns the error for a text that is not a valid amount, time or date.
 func looseLiteralError(text string, t types.Type, err error) error {
 	q, ok := errors.AsType[*juno.QueryError](err)
-	if !ok || q.Code == types.FeatureNotSupported && t != types.Numeric {
+	if !ok || q.Code == types.FeatureNotSupported && t != types.Numeric || q.Hint == dayHint {
 		return err
 	}
 	what, hint := "an amount", ""
@@ -144,8 +144,9 @@ func (r *resolver) comparedTimes(values []value) types.Type {
 		case v.isLiteral() && !r.canRead(v, types.Timestamptz) && slices.ContainsFunc(values,
 			func(v value) bool { return v.src != nil && v.src.Op == parse.OpWord }):
 			return types.Dynamic // CURRENT_DATE is also a text, which may meet '2026-01'
-		case v.unknown() && !v.isNull() && !r.isOpen(v):
-			values[i] = r.readDate(v)
+		case v.unknown() && !v.isNull() && !r.isOpen(v),
+			v.Op == tree.OpParam && v.Type == types.Timestamptz && !v.cast:
+			values[i] = r.besideDate(v)
 			t = types.Timestamptz
 		case v.Type == types.Timestamptz:
 			t = v.Type
@@ -156,14 +157,6 @@ func (r *resolver) comparedTimes(values []value) types.Type {
 		return types.Dynamic
 	}
 	return t
-}
-
-// readDate reads a literal or parameter that meets a date. It may have a time of day.
-func (r *resolver) readDate(v value) value {
-	if v.isLiteral() && !r.canRead(v, types.Timestamptz) {
-		return r.read(v, types.Date)
-	}
-	return r.read(v, types.Timestamptz)
 }
 
 // comparedOthers returns the type in which values are compared if none is a Numeric, a date or a
@@ -382,10 +375,10 @@ func (r *resolver) prepareCast(e *parse.Expr, v value, to types.Type) value {
 		r.fail(stateMismatch, e.Start, "approx("+r.written(e.Args[0])+")",
 			"CAST AS %s would make floating point of an amount",
 			strings.ToUpper(r.in.Text[e.Type.Start:e.Type.End]))
-	// The cast of a text would read only its leading digits, so read an amount exactly first.
+	// An amount may be stored as a text, and must be cast as the number that it is.
 	case to == types.Int8 && v.money:
 		return r.force(v, types.Numeric)
-	// A literal is cast as a text, by SQLite's rules, under which CAST('12abc' AS integer) is 12.
+	// A literal is cast as a text, under whose rules CAST('12.7' AS integer) is 12.
 	case v.unknown() && !v.isNull() && !r.isOpen(v) &&
 		(to == types.Int8 || to == types.Float8 || to == types.Bytea):
 		return r.typed(v)

@@ -295,13 +295,19 @@ func (r *resolver) prepareArguments(s *types.Signature, at int, args []value) {
 		case a.money && slices.Contains(clockFunctions, s.Name) && !a.isNumber():
 			r.fail(stateMismatch, a.start(), "approx("+r.written(a.src)+")",
 				"%s would read an amount as a floating-point number", s.Name)
-		// One of SQLite's own scalar functions reads a text or a Dynamic by its own rules, so the
-		// value is only relabelled. An amount that would be read as a float is left to the cases
-		// below.
+		// SQLite would take a text for the integer that it begins with, or for 0.
+		case takesInteger(s, i) && !a.isNull() &&
+			hasType(args[i:i+1], types.Unknown, types.Text, types.Dynamic, types.Bytea):
+			if !r.isOpen(a) {
+				a = r.typed(a)
+			}
+			args[i] = r.force(a, types.Int8)
+		// One of SQLite's own scalar functions takes a text or a Dynamic as it is, so the value is
+		// only relabelled. A float must be converted, because SQLite would return NULL for a text
+		// that is no number.
 		case s.Native != "" && s.Only != nil && s.Role == types.ScalarRole &&
-			isClassic(r.widened(t)) &&
-			(a.Type == types.Dynamic || a.Type == types.Text || a.isLiteral() && isFloat(t)) &&
-			(!a.money || !isFloat(t)):
+			isClassic(r.widened(t)) && !isFloat(t) &&
+			(a.Type == types.Dynamic || a.Type == types.Text):
 			args[i] = relabel(r.typed(a), t)
 		// The remaining cases refuse an amount that is passed as a float. This one accepts all
 		// else.
@@ -324,6 +330,18 @@ func (r *resolver) prepareArguments(s *types.Signature, at int, args []value) {
 				"%s prints amounts only with %%s in a literal format", s.Name)
 		}
 	}
+}
+
+// takesInteger reports whether argument i of one of SQLite's functions is an integer, although the
+// signature allows any type.
+func takesInteger(s *types.Signature, i int) bool {
+	switch s.Native {
+	case "substr", "substring":
+		return i > 0
+	case "char", "zeroblob", "randomblob":
+		return true
+	}
+	return false
 }
 
 // verbs returns the letters that end the directives of a format, and any star in them.

@@ -138,9 +138,20 @@ func (r *resolver) readParameter(v value, to types.Type) value {
 		return r.force(v, to)
 	}
 	// The argument stays a text, which is read as the type when the statement runs.
-	label, at := v.Name, v.Offset
 	read := func(c *types.Call, args []types.Value) (types.Value, error) {
-		result, err := c.Input(to, args[0].Text)
+		return c.Input(to, args[0].Text)
+	}
+	call := r.scalar("parameter "+v.Name, namingParameter(v, to, read), 0, to, v.Offset, v)
+	r.arrayCasts[call.Func] = to.Element() != 0
+	return v.with(call.Expr)
+}
+
+// namingParameter returns read, a function that reads the text of the parameter v as the type to,
+// with the name of that parameter in its errors.
+func namingParameter(v value, to types.Type, read types.Scalar) types.Scalar {
+	label, at := v.Name, v.Offset
+	return func(c *types.Call, args []types.Value) (types.Value, error) {
+		result, err := read(c, args)
 		if q, ok := errors.AsType[*juno.QueryError](looseLiteralError(args[0].Text, to, err)); ok {
 			placed := *q
 			placed.Message, placed.Offset = "parameter "+label+": "+q.Message, at
@@ -148,9 +159,6 @@ func (r *resolver) readParameter(v value, to types.Type) value {
 		}
 		return result, err
 	}
-	call := r.scalar("parameter "+label, read, 0, to, at, v)
-	r.arrayCasts[call.Func] = to.Element() != 0
-	return v.with(call.Expr)
 }
 
 // isOpen reports whether a value is an open parameter: one for which neither a type nor the kind of

@@ -203,8 +203,10 @@ func (r *resolver) distinct(s *parse.Select, order []parse.OrderTerm, rel *relat
 			results = append(results, r.sortable(rel, i, "an equality").Expr)
 		}
 		for i, o := range q.Order {
-			if !r.LooseNames && r.position(results, o.Expr) < 0 {
-				r.fail(stateReference, order[i].Expr.Start, "select it too",
+			if r.position(results, o.Expr) < 0 &&
+				(!r.LooseNames || !r.followsFrom(results, o.Expr, rel.scope)) {
+				r.fail(stateReference, order[i].Expr.Start,
+					"select it too, or use GROUP BY and sort by its min or max",
 					"for SELECT DISTINCT, ORDER BY expressions must appear in select list")
 			}
 		}

@@ -253,11 +253,10 @@ func (r *resolver) tableArgument(t *schema.Table, takes schema.Argument, v value
 			refuse(t.Usage, "a text")
 		}
 	case takes == schema.Date:
-		if v.Type.Category() == 'D' || v.unknown() {
-			return r.day(v)
-		} else if !textual {
+		if !textual && !v.unknown() && v.Type.Category() != 'D' {
 			refuse(dateHint, "a date")
 		}
+		return r.wantedDay(v)
 	case takes == schema.Moment:
 		if r.isOpen(v) || isInteger(v.Type) {
 			return r.logIndex(v, "")
@@ -273,15 +272,6 @@ func (r *resolver) tableArgument(t *schema.Table, takes schema.Argument, v value
 		return r.force(v, types.Int8)
 	}
 	return r.typed(v)
-}
-
-// day converts a date or a time to a date. Juno's dialect takes the day of a time with an offset in
-// the statement's zone.
-func (r *resolver) day(v value) value {
-	if v.unknown() && r.LooseTypes && !r.isOpen(v) {
-		v = r.readDate(v)
-	}
-	return r.force(v, types.Date)
 }
 
 // asOf resolves AS OF to a log index, or to nil for the present.
@@ -314,6 +304,9 @@ func (r *resolver) asOf(t *schema.Table, a *parse.AsOf, sc *scope) *tree.Expr {
 			r.warn(query.BareDateWarning +
 				": write AS OF DATE for the end, or AS OF TIMESTAMP for the start")
 		}
+	}
+	if a.Day && (v.unknown() || v.Type.Category() == 'D' || v.Type.Category() == 'S') {
+		v = r.wantedDay(v)
 	}
 	return r.indexAt(v, day, e.Start)
 }

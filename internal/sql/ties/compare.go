@@ -24,7 +24,6 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/query"
 	"juno/internal/query/reading"
 )
 
@@ -64,7 +63,7 @@ func Compare(run Runner, q juno.Query, recorded [][]juno.Value) (Verdict, error)
 		same = same && count < len(recorded) && exactly(row) == exactly(recorded[count])
 		count++
 	}
-	warnings, err := query.Wrap(rows).Warnings(), rows.Err()
+	err = rows.Err()
 	_ = rows.Close() // Err has the outcome
 	if err != nil {
 		return Different, err
@@ -87,7 +86,7 @@ func Compare(run Runner, q juno.Query, recorded [][]juno.Value) (Verdict, error)
 			return verdict, err
 		}
 	}
-	if cause := dependence(s, q.Args, warnings); cause != "" {
+	if cause := dependence(s); cause != "" {
 		return Different, undecided(cause)
 	}
 	return Different, nil

@@ -10,8 +10,6 @@ import (
 	"juno"
 	"juno/internal/query"
 	"juno/internal/sql/parse"
-	"juno/internal/sql/resolve"
-	"juno/internal/sql/types"
 )
 
 // The functions whose value depends on the order of their input.
@@ -32,7 +30,7 @@ func Note(r *juno.QueryReceipt) string {
 	if err != nil {
 		return ""
 	}
-	cause := dependence(s, r.Args, nil)
+	cause := dependence(s)
 	if cause == "" {
 		return ""
 	}
@@ -43,7 +41,7 @@ func Note(r *juno.QueryReceipt) string {
 // dependence names a part of a statement in which the order of tied rows can decide values, or
 // returns "". It does not check whether sort keys are unique, so it may name a part that has no
 // ties. Its result can make a comparison undecided, but never makes rows acceptable.
-func dependence(s *parse.Statement, args []juno.Arg, warnings []string) (cause string) {
+func dependence(s *parse.Statement) (cause string) {
 	top := flatten(s.Query)
 	note := func(found bool, what string) {
 		if found {
@@ -82,7 +80,6 @@ func dependence(s *parse.Statement, args []juno.Arg, warnings []string) (cause s
 		}
 		return true
 	}}).WalkQuery(s.Query)
-	note(readsAnyRow(s, args, warnings), "a column that is not grouped")
 	note(addsFloats(s), "floating-point aggregates")
 	note(inheritsOrder(s), "a LIMIT whose ORDER BY is in a subquery")
 	note(s.Explain, "EXPLAIN")
@@ -117,21 +114,6 @@ func inheritsOrder(s *parse.Statement) (found bool) {
 		Expr:  func(*parse.Expr) bool { return false },
 	}).WalkQuery(s.Query)
 	return found && len(top.Order) == 0 && cmp.Or(top.Limit, top.Offset) != nil
-}
-
-// readsAnyRow reports whether the statement leaves the row of an ungrouped column undetermined.
-// warnings come from an execution, which alone knows whether a min or max had ties, and knows the
-// tables of contracts.
-func readsAnyRow(s *parse.Statement, args []juno.Arg, warnings []string) bool {
-	if slices.Contains(warnings, types.AnyRowWarning) ||
-		slices.Contains(warnings, types.TiedRowWarning) {
-		return true
-	}
-	resolved, err := resolve.Statement(s,
-		resolve.Options{Args: resolve.Arguments(args), Rules: juno.RulesVersion()})
-	// With WarningsMax warnings, the one about tied rows may have been dropped.
-	return err == nil &&
-		(resolved.AnyRow || resolved.ExtremeRow && len(warnings) >= types.WarningsMax)
 }
 
 // sortsResults reports whether a query is sorted by all its results, so that tied rows are equal.

@@ -84,7 +84,6 @@ var junoResults = []struct{ text, valid, wrong, undecided string }{
 	{"name AS x FROM t ORDER BY x > 'b', X > 'd'", "badce", "acbde abced", ""},
 	{"name FROM t ORDER BY 1 COLLATE NOCASE", "abcde", "", "acbde"},
 	{"name AS forced FROM t LEFT JOIN journal ON 0 ORDER BY forced || ''", "", "", "bacde"},
-	{"DISTINCT iif(n < 3, 'a', 'e') FROM t ORDER BY n", "ae", "", "aa"},
 }
 
 func TestCompare(t *testing.T) {
@@ -146,8 +145,6 @@ func TestNote(t *testing.T) {
 		"(SELECT a FROM t ORDER BY b) LIMIT 1":                    "",
 		"SELECT a, max(b), rank() OVER () FROM t GROUP BY a":      "",
 		"SELECT EXISTS (SELECT 1 FROM t LIMIT 1)":                 "",
-		"SELECT upper(base), min(date), max(date) FROM prices":    "not grouped",
-		"SELECT base FROM prices GROUP BY base ORDER BY date":     "not grouped",
 		"SELECT rate, max(date) FROM prices":                      "",
 		"SELECT sum(a) OVER (ORDER BY b ROWS 1 PRECEDING) FROM t": "ROWS",
 		"SELECT 1 UNION SELECT DISTINCT ON (a) b FROM t":          "DISTINCT ON",
@@ -164,13 +161,12 @@ func TestRowOfExtreme(t *testing.T) {
 	run := newRunner(t)
 	const from = " FROM (VALUES ('a', 1, 0), ('b', 1, 0), ('c', 2, 0)) t(name, n, k)"
 	for list, want := range map[string]string{
-		"lower(name) AS v, min(n)" + from:          "undecided",
-		"name AS v, min(n)" + from + " GROUP BY k": "undecided",
-		"name AS v, min(k), max(n)" + from:         "undecided",
+		"name AS v, min(n)" + from + " GROUP BY k": "several rows have the min or max",
 		"name AS v, max(n)" + from:                 "wrong",
 	} {
 		q := juno.Query{Text: "SELECT v FROM (SELECT " + list + ")"}
-		if got := outcome(Compare(run, q, [][]juno.Value{{juno.TextValue("b")}})); got != want {
+		got := outcome(Compare(run, q, [][]juno.Value{{juno.TextValue("b")}}))
+		if !strings.HasPrefix(got, want) {
 			t.Errorf("%s: b is %s, want %s", q.Text, got, want)
 		}
 	}

@@ -35,10 +35,6 @@ type Statement struct {
 	Local   bool // each node has its own result
 	Locking bool // it has FOR UPDATE or FOR SHARE
 	ByRules bool // it may mean something else under another rules version
-	// AnyRow is set if an ungrouped column is read from an arbitrary row of its group. ExtremeRow
-	// is set if one is read from the row of a single min or max, which is arbitrary only if there
-	// are ties.
-	AnyRow, ExtremeRow bool
 	// Warnings apply to every execution.
 	Warnings []string
 	// CurrencyWarning, unless it is empty, applies if the ledger has several currencies.
@@ -134,11 +130,9 @@ type Select struct {
 	Distinct   bool
 	DistinctOn []*Expr
 	// Extreme is the call of min or max that chooses the row from which ungrouped columns are read,
-	// as in SELECT rate, max(date). Without one they come from the first row of the group.
+	// as in SELECT rate, max(date). It is nil if the SELECT has no such columns. The statement
+	// fails if several rows have the extreme value, and differ in those columns.
 	Extreme *Expr
-	// ReadsRow is set if the SELECT has such ungrouped columns, and WarnsOfTies if it also has
-	// exactly one min or max to choose their row.
-	ReadsRow, WarnsOfTies bool
 }
 
 // SelectID identifies a SELECT, and its copies that have other results. A SELECT without aggregates

@@ -14,16 +14,9 @@ import (
 // ranked, the function's name continues with words that say what is done with them.
 const WatchedAmount = "watched amount"
 
-// The warnings for an ungrouped column whose row the statement does not determine.
 const (
-	AnyRowWarning  = "a column is read from any one row of its group: group by it, or aggregate it"
-	TiedRowWarning = "several rows have the min or max of their group, and a column is read from " +
-		"any one of them: use DISTINCT ON with an ORDER BY that leaves no ties"
-)
-
-const (
-	// WarningsMax bounds the warnings of one execution.
-	WarningsMax = 8
+	// warningsMax bounds the warnings of one execution.
+	warningsMax = 8
 	// rememberedMax bounds the values that Env.First remembers under keys, and rememberedBytes is
 	// the memory that is counted for each.
 	rememberedMax   = 1 << 14
@@ -46,11 +39,11 @@ type firstKey struct {
 
 var firstSeed = maphash.MakeSeed()
 
-// Warn adds a warning, unless it is already there or there are WarningsMax.
+// Warn adds a warning, unless it is already there or there are warningsMax.
 func (w *Warnings) Warn(text string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if len(w.warnings) < WarningsMax && !slices.Contains(w.warnings, text) {
+	if len(w.warnings) < warningsMax && !slices.Contains(w.warnings, text) {
 		w.warnings = append(w.warnings, text)
 	}
 }

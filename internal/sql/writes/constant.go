@@ -199,9 +199,10 @@ func (c *constants) instant(
 		parse.Abort(err)
 	}
 	// In the dialect juno, any type of time is read as a timestamptz, so that an offset in the text
-	// counts. The exception is a value outside a call in another zone than UTC, where that could
-	// move a date to another day.
-	if env.Zone = zone; c.Profile.LooseTypes && (c.inProgram || zone == time.UTC) {
+	// counts. The exceptions are outside a call, where that could move a date to another day: a
+	// cast to a date, and any value in another zone than UTC.
+	env.Zone = zone
+	if c.Profile.LooseTypes && (c.inProgram || zone == time.UTC && t != types.Date) {
 		t = types.Timestamptz
 	}
 	v, err := input(env, text, t, m)
