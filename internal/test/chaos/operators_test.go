@@ -65,7 +65,7 @@ func (x *nemesis) move(ctx context.Context, n *node) {
 		return
 	}
 	if x.operate(ctx, faultMove, n.id, "node", "move", x.town.home, fmt.Sprint(uint32(n.id)),
-		"--address", address) {
+		"--address", address, "--yes") {
 		leave()
 	}
 }
