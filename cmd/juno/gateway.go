@@ -140,7 +140,7 @@ func gatewayToBooks(
 
 // openServed opens a directory for a gateway, and returns a function that closes it. The node of a
 // copy is not started until juno promote or juno resume has made the directory take over. A copy is
-// never archived here: with --archive, the caller's archive.Prepare has normally refused it already.
+// never archived here: with --archive, the caller's archive.Prepare has normally refused it.
 func openServed(
 	ctx context.Context, path string, o backend.Options, log *slog.Logger, archive *archiver.Flags,
 ) (_ backend.Backend, close func() error, _ error) {

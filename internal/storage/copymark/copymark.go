@@ -6,7 +6,7 @@
 // entries of a copy. For example, it must not show a pending payment as expired because its
 // deadline has passed: the original may have captured it.
 //
-// A copy that was made with a tool such as cp has no mark. It is recognized only if the original has
+// A copy that a tool such as cp has made has no mark. It is recognized only if the original has
 // called [RecordIdentity], so a reader never appends entries just because [IsSet] is false.
 package copymark
 
@@ -98,8 +98,8 @@ func IsMarked(fsys vfs.FS, dir string) bool {
 	return err == nil
 }
 
-// Clear durably ends a directory's time as a copy. It removes the mark, and the recorded identity of
-// another directory.
+// Clear durably ends a directory's time as a copy. It removes the mark, and the recorded identity
+// of another directory.
 func Clear(fsys vfs.FS, dir string) error {
 	if IsDisplaced(fsys, dir) {
 		if err := remove(fsys, dir, IdentityName); err != nil {

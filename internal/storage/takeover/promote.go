@@ -43,8 +43,8 @@ func (g *Guard) decidePromotion(
 			c.Claimed, c.archive, c.adopt(), abandon)
 	case stray.First > 0:
 		return refused("entries %d to %d of the archive %s are of a copy that nobody "+
-			"promoted (writer %s). To keep them: %s && %s. If that was a test copy: %s", stray.First,
-			c.Claimed, c.archive, stray, c.scrub(), g.promotion(intent), abandon)
+			"promoted (writer %s). To keep them: %s && %s. If that was a test copy: %s",
+			stray.First, c.Claimed, c.archive, stray, c.scrub(), g.promotion(intent), abandon)
 	case c.Claimed > c.Tip && !tried:
 		return catchUp, ErrBehind
 	case c.Claimed > c.Tip:
