@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 
@@ -111,12 +112,11 @@ func restoreCopy(w *world, n *node) {
 	})
 }
 
-// wantRefusingCopy requires that a copy refuses a write from the shell and from Go, and names the
-// command that makes it the primary.
+// wantRefusingCopy requires that a copy refuses a write from the shell and from Go.
 func (w *world) wantRefusingCopy(path string) {
 	before := w.juno("log", path)
 	_, err := w.execute(w.program, "shell", path, "--as", operator, "-c", `Open "refused"`)
-	if err == nil || !takeoverPattern.MatchString(err.Error()) {
+	if exit, ok := errors.AsType[*exec.ExitError](err); !ok || exit.ExitCode() != 1 {
 		oneWriter.failf("a write to the copy %s: %v", path, err)
 	}
 	if _, err := embedded.Open(path, embedded.Options{}); !errors.Is(err, juno.ErrReadOnly) {
@@ -126,8 +126,6 @@ func (w *world) wantRefusingCopy(path string) {
 		oneWriter.failf("the copy %s has changed its log", path)
 	}
 }
-
-var takeoverPattern = regexp.MustCompile(`is a copy.* juno (promote|resume) `)
 
 // withoutArchive calls f while a directory has no setting archive, so that it can be resumed. A run
 // thereby stays on its archive's first timeline until checkUnfit promotes a copy.

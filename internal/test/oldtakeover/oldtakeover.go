@@ -1,6 +1,9 @@
 // Package oldtakeover gives a directory the files that a takeover left under release 0.9.0, where
 // any write made a copy a writer, and juno resume fenced the other directories. The present release
 // makes no such takeover, but must go on from those that were made.
+//
+// A test calls [ByWrite] or [ByResume] on a stopped directory, and then starts it as usual. The
+// scripts of cmd/juno have the command oldtakeover for that.
 package oldtakeover
 
 import (

@@ -164,7 +164,8 @@ func (l *life) tryTakeover(path string, n int, f fault) (met bool) {
 	l.whileStopped(l.nodes[0], func() {
 		saved := l.clone(l.vault)
 		r, calls := l.runFailing(n, f, "promote", path)
-		if met = len(calls) == n; r.code != 0 {
+		met = len(calls) == n
+		if r.code != 0 {
 			met = met && copymark.IsSet(vfs.OS{}, path)
 			l.must("promote", path)
 		}
