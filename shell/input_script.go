@@ -23,7 +23,7 @@ func (s *session) newScriptLines(r io.Reader) *scriptLines {
 	return &scriptLines{in: newLines(r), await: s.awaitInput, queue: make([]scriptLine, 1)}
 }
 
-// next makes the next line the current one, and returns it. Its error is that of lines.next.
+// next makes the next line the current one, and returns it with the error of lines.next.
 func (s *scriptLines) next() scriptLine {
 	if len(s.queue) == 1 {
 		s.queue[0] = s.read()
