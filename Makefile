@@ -54,6 +54,7 @@ PACKAGES ?=
 FUZZTIME ?= 10s
 # How many statements `make sql-differential` compares.
 QUERIES ?= 200000
+COLLISIONS ?= 50000
 # How many seeds `make sim`, `make metamorphic` and `make operator` run.
 SEEDS ?= 1000
 # How long a node is away in `make heal`.
@@ -431,9 +432,11 @@ upgrade: setup
 heal: setup
 	go test -count=1 -timeout 0 -v -run 'TestHeal$$' ./internal/test/chaos -how kill -away $(AWAY)
 
-# Compare QUERIES generated statements with PostgreSQL (make sql-differential QUERIES=200000).
+# Compare QUERIES generated statements with PostgreSQL (make sql-differential QUERIES=200000), and
+# COLLISIONS statements whose names collide.
 sql-differential: setup-clients
-	go test -count=1 -timeout 0 -v -run 'Test(Generated|Guards|CollidingNames)$$' ./internal/sql/oracle -queries $(QUERIES) -seed $(SEED)
+	go test -count=1 -timeout 0 -v -run 'Test(Generated|Guards|CollidingNames)$$' ./internal/sql/oracle -queries $(QUERIES) \
+		-collisions $(COLLISIONS) -seed $(SEED)
 
 # Compare QUERIES generated statements with the reference executor, and as many with SQLite.
 sql-reference: setup

@@ -103,7 +103,7 @@ func (s *session) read(text string, oids []uint32) (*prepared, error) {
 func (s *session) readText(key textKey) (parsed, error) {
 	defer s.memory.parser.Set(0)
 	s.memory.meter = parserMeter{session: s}
-	return s.texts.read(key, s.rules, &s.memory.meter)
+	return s.texts.read(key, &s.memory.meter)
 }
 
 // mayBeStale reports whether the result of parsing suggests that the cached schema lacks a new
@@ -279,7 +279,7 @@ func (s *session) describeQuery(p *prepared) error {
 	var takes []juno.ValueKind
 	var columns []juno.Column
 	err := s.parsingAgain(p.parsed, func() (err error) {
-		takes, columns, err = s.describeByRules(p, given)
+		takes, columns, err = s.ledger().Describe(s.context(), p.query, given)
 		return err
 	})
 	if err != nil {

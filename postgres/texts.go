@@ -34,19 +34,13 @@ type textKey struct {
 
 // read parses the text. The session's dialect applies to queries and writes of the ledger.
 // Statements about the session and queries of the catalog, which tools send, are parsed in
-// PostgreSQL's dialect. rules returns the ledger's rules version, and is called only if the
-// statement depends on it.
-func (k textKey) read(
-	reader *dialect.Dialect, rules func() uint8, meter resolve.Meter,
-) (p parsed, err error) {
+// PostgreSQL's dialect.
+func (k textKey) read(reader *dialect.Dialect, meter resolve.Meter) (p parsed, err error) {
 	r, err := query.Decode(juno.Query{Text: k.text})
 	if err == nil {
 		r.Default(k.with)
 		p.shift = r.Shift()
-		p.statement, err = reader.ReadMetered(r.Text, func() uint8 {
-			p.rules = new(rules())
-			return *p.rules
-		}, meter)
+		p.statement, err = reader.ReadMetered(r.Text, meter)
 	}
 	// In the dialect postgres, which is the empty name here, one attempt is enough. In the dialect
 	// juno, parse again as postgres unless the statement is for the ledger.
@@ -54,7 +48,7 @@ func (k textKey) read(
 		return p, err
 	}
 	k.with.Dialect = ""
-	standard, refusal := k.read(reader, rules, meter)
+	standard, refusal := k.read(reader, meter)
 	// The second result is used if it is not for the ledger. If both attempts fail, its error is
 	// used for a text that seems to be meant for the catalog.
 	if refusal == nil && !usesLedger(standard.statement) ||
@@ -81,9 +75,8 @@ func namesCatalog(text string) bool {
 // parsed is a parsed statement. Sessions share it through the cache, so it must not be changed.
 type parsed struct {
 	statement *dialect.Statement
-	shift     int    // how many bytes the settings have added before the client's text
-	rules     *uint8 // the rules version that its columns depend on, or nil
-	memory    int    // how much it takes to parse the statement
+	shift     int // how many bytes the settings have added before the client's text
+	memory    int // how much it takes to parse the statement
 }
 
 const (
@@ -124,9 +117,8 @@ func (t *texts) ownSchema() juno.Schema {
 	return t.own
 }
 
-// read returns a statement from the cache, or parses and caches it. A statement that depends on the
-// rules version is not cached.
-func (t *texts) read(key textKey, rules func() uint8, meter *parserMeter) (parsed, error) {
+// read returns a statement from the cache, or parses and caches it.
+func (t *texts) read(key textKey, meter *parserMeter) (parsed, error) {
 	t.mu.Lock()
 	if t.dialect == nil {
 		t.dialect = dialect.New(t.schema)
@@ -147,14 +139,14 @@ func (t *texts) read(key textKey, rules func() uint8, meter *parserMeter) (parse
 			meter.beginLong()
 		}
 		var err error
-		p, err = key.read(reader, rules, meter)
+		p, err = key.read(reader, meter)
 		// A lack of memory overrides the result, because the parser may have taken it for an error
 		// in the text and tried another reading.
 		if meter.refusal != nil {
 			return parsed{}, meter.refusal
 		}
 		p.memory = meter.bytes
-		if err != nil || p.rules != nil {
+		if err != nil {
 			return p, err
 		}
 	}

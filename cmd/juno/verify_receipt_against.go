@@ -97,9 +97,9 @@ func (o *otherLedger) compareRows(
 		return warningKeeper{query.Wrap(rows), &warnings}, nil
 	}
 	// Whole refuses a result that lacks dropped entries, and Shared one that depends on the node.
-	verdict, err := ties.Compare(run, juno.Query{
+	verdict, err := ties.CompareReceipt(run, juno.Query{
 		Text: text, Args: r.Args, At: r.At, Whole: true, Shared: true,
-	}, r.Rows)
+	}, r)
 	// A receipt has its warnings as comments in its SQL text. Print only the others.
 	printWarnings(c, slices.DeleteFunc(warnings,
 		func(warning string) bool { return strings.Contains(r.SQL, warning) }))

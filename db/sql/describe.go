@@ -30,13 +30,6 @@ func (e *Engine) Describe(
 func Describe(
 	text string, given []juno.ValueKind, contracts []juno.TableInfo,
 ) (args []juno.ValueKind, columns []juno.Column, err error) {
-	return DescribeFor(text, given, contracts, juno.RulesVersion())
-}
-
-// DescribeFor is Describe for a ledger of a rules version.
-func DescribeFor(
-	text string, given []juno.ValueKind, contracts []juno.TableInfo, rules uint8,
-) (args []juno.ValueKind, columns []juno.Column, err error) {
 	set := &contractSet{tables: make(map[string]*ContractTable)}
 	for _, t := range contracts {
 		if len(t.Columns) > 0 { // the first one is the key
@@ -45,7 +38,7 @@ func DescribeFor(
 	}
 	return describeWith(text, given, func(shape []resolve.Argument) (*plan, error) {
 		contracts := func() *contractSet { return set }
-		return makePlanWithin(context.Background(), text, shape, basis{rules: rules},
+		return makePlanWithin(context.Background(), text, shape, basis{rules: juno.RulesVersion()},
 			contracts)
 	})
 }

@@ -10,9 +10,8 @@ import (
 	"juno/internal/sql/resolve"
 )
 
-// The rules version of a ledger can change the meaning of a statement. Release 0.3.0 added columns
-// such as postings.date. They can hide an alias of the same name, but only from rules version 3 on,
-// so that older ledgers keep their results (package resolve).
+// The rules version of a ledger can change the meaning of a statement. For example, it decides
+// whether a date after AS OF means the start or the end of its day (package resolve).
 //
 // The version at the statement's head decides, so that all nodes agree. That head is final only
 // after the statement has been planned and has waited for the times that it names (moment.go). So

@@ -16,5 +16,5 @@
 //
 // Unsupported SQL gives an [Error] with a SQLSTATE, a position in the text and, where there is one,
 // another way to write it. The package is pure: the same text gives the same result, given the same
-// tables of contracts and the same rules version. It executes nothing.
+// tables of contracts. It executes nothing.
 package dialect

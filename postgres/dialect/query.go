@@ -2,7 +2,6 @@ package dialect
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"juno"
@@ -88,28 +87,11 @@ func (p *parser) describe(s *Statement, query *parse.Statement) error {
 	return nil
 }
 
-// outline resolves a query for its parameters and result columns. They can differ before and since
-// the rules version juno.RulesJournal. Finding the ledger's version may take a query, so outline
-// resolves under both versions, and calls p.rules only if the results differ.
+// outline resolves a query for its parameters and result columns.
 func (p *parser) outline(q *parse.Statement, contracts schema.Contracts) (*tree.Statement, error) {
-	o := resolve.Options{
-		Describe: true, Contracts: contracts, Rules: juno.RulesJournal, Meter: p.meter,
-	}
-	newer, err := resolve.Statement(q, o)
-	if err != nil || !newer.ByRules {
-		return newer, err
-	}
-	o.Rules = juno.RulesJournal - 1
-	older, err := resolve.Statement(q, o)
-	if err != nil {
-		return nil, err
-	}
-	same := slices.Equal(older.Query.Columns, newer.Query.Columns) &&
-		slices.Equal(older.Params, newer.Params)
-	if same || p.rules() >= juno.RulesJournal {
-		return newer, nil
-	}
-	return older, nil
+	return resolve.Statement(q, resolve.Options{
+		Describe: true, Contracts: contracts, Rules: juno.RulesVersion(), Meter: p.meter,
+	})
 }
 
 // inferred returns the types of the parameters of an INSERT's query, or nil. Its errors are

@@ -33,23 +33,12 @@ func Split(text string) []juno.Statement { return parse.Split(text, types.Postgr
 func Read(text string) (*Statement, error) { return New(juno.Schema{}).Read(text) }
 
 // Read reads one statement; semicolons may follow it. It may begin with SET STATEMENT … FOR, whose
-// settings go into Statement.Text. An error is an *Error, whose offset refers to text. Read assumes
-// the newest rules version, which is the version of the ledger's commands and SQL semantics.
-func (d *Dialect) Read(text string) (*Statement, error) {
-	return d.ReadFor(text, juno.RulesVersion)
-}
+// settings go into Statement.Text. An error is an *Error, whose offset refers to text.
+func (d *Dialect) Read(text string) (*Statement, error) { return d.ReadMetered(text, nil) }
 
-// ReadFor is Read for a ledger of any rules version. It calls rules only if the parameters or the
-// result columns of the statement depend on that version.
-func (d *Dialect) ReadFor(text string, rules func() uint8) (*Statement, error) {
-	return d.ReadMetered(text, rules, nil)
-}
-
-// ReadMetered is ReadFor with a meter, which may be nil, for the memory that reading takes.
-func (d *Dialect) ReadMetered(
-	text string, rules func() uint8, meter resolve.Meter,
-) (*Statement, error) {
-	s, err := (&parser{contracts: d.contracts, rules: rules, meter: meter}).read(text)
+// ReadMetered is Read with a meter, which may be nil, for the memory that reading takes.
+func (d *Dialect) ReadMetered(text string, meter resolve.Meter) (*Statement, error) {
+	s, err := (&parser{contracts: d.contracts, meter: meter}).read(text)
 	if err != nil {
 		return nil, wrap(err)
 	}
@@ -60,7 +49,6 @@ func (d *Dialect) ReadMetered(
 type parser struct {
 	*parse.Parser
 	contracts schema.Contracts
-	rules     func() uint8
 	meter     resolve.Meter
 }
 

@@ -55,7 +55,7 @@ func (b *builder) compare(name string, q juno.Query, r *juno.QueryReceipt) error
 // uncompared returns the error for a receipt that could not be compared. It does not make the
 // package invalid.
 func uncompared(name string, r *juno.QueryReceipt, err error) error {
-	if errors.Is(err, ties.ErrOrder) {
+	if errors.Is(err, ties.ErrUndecided) {
 		return fmt.Errorf("%w whether %s is right: %w", known.ErrUndecided, name, err)
 	}
 	if _, missing := query.AsMissingHistory(err); missing {

@@ -46,10 +46,15 @@ func Subscript(index types.Type) *types.Signature {
 		})
 }
 
+// isPath reports whether a key after -> or ->> begins like a full SQLite path.
+func isPath(key string) bool {
+	return key == "$" || strings.HasPrefix(key, "$.") || strings.HasPrefix(key, "$[")
+}
+
 // field implements -> and ->> with a key. On a text, SQLite would read a key such as '$.a' as a
 // path, so it is refused instead of silently finding nothing.
 func field(c *types.Call, args []types.Value) (types.Value, error) {
-	if c.Args[0] == types.Text && IsPath(args[1].Text) {
+	if c.Args[0] == types.Text && isPath(args[1].Text) {
 		err := types.Unsupported("a JSON path after -> or ->>")
 		err.Hint = "Write x #> '{a,b}' for a path, or x::json -> '$.a' for a key with that name."
 		return types.Value{}, err

@@ -11,7 +11,7 @@ import (
 	"juno"
 )
 
-// providerFile stands for a file whose columns have the names of newer columns of the ledger. The
+// providerFile stands for a file whose columns have the names of columns of the ledger. The
 // ledger lacks p3, and the account shop has 5 available, not 30.
 const providerFile = `WITH f (payment_id, amount, name, available, date) AS (VALUES
 	('p1', 10, 'shop', 30, DATE '2025-03-03'), ('p2', 20, 'shop', 30, DATE '2020-01-01'),

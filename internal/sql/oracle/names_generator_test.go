@@ -9,7 +9,7 @@ import (
 )
 
 // This file generates statements in which files, WITH queries, aliases and outer queries reuse the
-// names of the ledger's columns. It knows SQL's rules for scopes, and nothing about releases.
+// names of the ledger's columns. It knows SQL's rules for scopes.
 
 // field is a column of a generated relation. Its type is "text", "int8", "numeric" or "date".
 type field struct {
@@ -36,8 +36,6 @@ type collision struct {
 	// implicit says that the statement also uses columns without naming them, through * or a
 	// NATURAL JOIN. Only the other statements name hidden columns.
 	implicit bool
-	// bare says that even the qualified form has a name without a table, which may mean an alias.
-	bare bool
 }
 
 var nearestTable = regexp.MustCompile(`\{(t\d+\.)\}`)
@@ -51,10 +49,10 @@ type collider struct {
 	ledger, files []table
 	values        map[string][]string // literals that occur in the ledger's columns, by their names
 	// focus are a few columns whose names the statement prefers, so that they collide often.
-	focus          []field
-	with           []table
-	implicit, bare bool // see collision
-	tables         int  // how many aliases have been given
+	focus    []field
+	with     []table
+	implicit bool // see collision
+	tables   int  // how many aliases have been given
 }
 
 func choose[T any](r *rand.Rand, list []T) T { return list[r.IntN(len(list))] }
@@ -66,7 +64,7 @@ func (g *collider) statement() collision {
 	first := choose(g.Rand, g.ledger)
 	for len(g.focus) < 3 {
 		fields := g.nameable(first)
-		if g.IntN(3) > 0 { // New columns go last.
+		if g.IntN(3) > 0 { // The last columns include the hidden ones.
 			fields = fields[max(len(fields)-5, 0):]
 		}
 		g.focus = append(g.focus, choose(g.Rand, fields))
@@ -82,7 +80,7 @@ func (g *collider) statement() collision {
 	if definitions != nil {
 		text = "WITH " + strings.Join(definitions, ", ") + " " + text
 	}
-	return collision{text, g.implicit, g.bare}
+	return collision{text, g.implicit}
 }
 
 func (g *collider) nameable(t table) []field {
@@ -238,11 +236,12 @@ func (g *collider) selection(outer []*level, depth int, types ...string) (string
 		text += " GROUP BY 1"
 	case grouped:
 		// The position keeps the statement valid if the name means a column and not the result.
-		text, g.bare = text+" GROUP BY "+fields[0].name+", 1", true
+		text += " GROUP BY " + fields[0].name + ", 1"
 	case g.IntN(6) == 0:
 		key, _ := g.column(levels, choose(g.Rand, g.focus).typ)
 		key = g.one("coalesce("+key+") NULLS LAST", fields[0].name+" DESC NULLS LAST")
-		text += " ORDER BY " + key + ", " + strings.Join(positions, ", ") + " LIMIT 3"
+		text += " ORDER BY " + key + ", " + strings.Join(positions, " NULLS LAST, ") +
+			" NULLS LAST LIMIT 3"
 	}
 	return text, fields
 }
@@ -294,9 +293,7 @@ func (g *collider) column(levels []*level, typ string) (string, field) {
 		if qualifies || g.meetsHidden(levels, f.name) {
 			return t.text + "." + f.name, f
 		}
-		nearest := g.nearest(levels, f.name)
-		g.bare = g.bare || nearest == ""
-		return nearest + f.name, f
+		return g.nearest(levels, f.name) + f.name, f
 	}
 	return g.literal(field{typ: typ}), field{typ: typ}
 }
@@ -327,12 +324,9 @@ func occurrences(name string, tables ...table) (n int) {
 // if an alias is nearer, because the dialects differ in whether that alias counts.
 func (g *collider) nearest(levels []*level, name string) string {
 	for _, l := range slices.Backward(levels) {
-		for _, hidden := range []bool{false, true} { // a hidden column yields to a visible one
-			for _, t := range l.tables {
-				is := func(f field) bool { return f.name == name && f.hidden == hidden }
-				if slices.ContainsFunc(t.fields, is) {
-					return "{" + t.text + ".}"
-				}
+		for _, t := range l.tables {
+			if has(t.fields, name) {
+				return "{" + t.text + ".}"
 			}
 		}
 		if has(l.aliases, name) {

@@ -2,7 +2,9 @@ package oracle
 
 import (
 	"encoding/csv"
+	"flag"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -19,6 +21,8 @@ import (
 	"juno/internal/sql/schema"
 	"juno/internal/test/testenv"
 )
+
+var collisions = flag.Int("collisions", 1000, "how many statements TestCollidingNames compares")
 
 // collidingBooks has few rows, because the generated statements nest their subqueries.
 var collidingBooks = []string{
@@ -40,25 +44,52 @@ var grownTables = []string{
 }
 
 // TestCollidingNames generates statements whose own names are those of the ledger's columns, and
-// runs them on PostgreSQL with plain tables. Juno must return the same rows, or warn about a newer
-// column. Qualifying each name by its nearest table must change no result in either dialect, unless
-// the unqualified statement warns, and must end the warnings.
+// runs them on PostgreSQL with plain tables. In both dialects Juno must return the same rows or an
+// error, whatever it warns of. Qualifying each name by its nearest table must change no rows.
 func TestCollidingNames(t *testing.T) {
 	testenv.Long(t)
-	c := newCollisionTest(t)
-	for seed := *firstSeed; seed < *firstSeed+uint64(*queries/3) && c.different < 20; seed++ {
+	c, n := newCollisionTest(t), *collisions
+	tallies := []*tally{
+		{dialect: juno.DialectPostgres, refusals: map[string]int{}},
+		{dialect: juno.DialectJuno, refusals: map[string]int{}},
+	}
+	for seed := *firstSeed; seed < *firstSeed+uint64(n) && c.different < 20; seed++ {
 		g := collider{
 			Rand:   rand.New(rand.NewPCG(seed, 0)),
 			ledger: c.tables, files: c.files, values: c.values,
 		}
 		c.seed = seed
-		c.check(g.statement())
+		s := g.statement()
+		want := c.askPostgres(s.unqualified(), s.implicit)
+		for _, counts := range tallies {
+			c.check(s, want, counts)
+		}
 	}
-	n := *queries / 3
-	t.Logf("%d statements: %d with PostgreSQL's rows, %d with a warning, %d different",
-		n, c.same, c.warned, c.different)
-	if 2*c.same < n || 100*c.warned < n {
-		t.Errorf("want half with PostgreSQL's rows, and a hundredth with a warning")
+	for _, counts := range tallies {
+		counts.report(t, n)
+	}
+}
+
+// tally counts the outcomes of the generated statements in one dialect.
+type tally struct {
+	dialect          string
+	same, bothRefuse int
+	extended         int            // statements that only Juno accepts; see isExtension
+	refusals         map[string]int // of statements that only PostgreSQL accepts, by their messages
+}
+
+// report logs the counts, and fails if too few of n statements have had their rows compared.
+func (counts *tally) report(t *testing.T, n int) {
+	refused := 0
+	for _, cause := range slices.Sorted(maps.Keys(counts.refusals)) {
+		refused += counts.refusals[cause]
+		t.Logf("%s: %d refused by Juno alone: %s", counts.dialect, counts.refusals[cause], cause)
+	}
+	t.Logf("%s: of %d statements, %d have PostgreSQL's rows, %d are refused by both, %d by Juno "+
+		"alone, and %d by PostgreSQL alone", counts.dialect, n, counts.same, counts.bothRefuse,
+		refused, counts.extended)
+	if 2*counts.same < n || 20*refused > n {
+		t.Errorf("want half with PostgreSQL's rows, and at most a twentieth refused by Juno alone")
 	}
 }
 
@@ -70,8 +101,8 @@ type collisionTest struct {
 	tables, files []table
 	values        map[string][]string // by the name and type of their column
 
-	seed                    uint64
-	same, warned, different int
+	seed      uint64
+	different int
 }
 
 // The schema "shown" of PostgreSQL has the columns that * shows, and "whole" the hidden ones too.
@@ -129,7 +160,7 @@ func (c *collisionTest) copyTable(name string) table {
 		for _, f := range part.fields {
 			names = append(names, f.name)
 		}
-		o, _ := c.askJuno("SELECT "+strings.Join(names, ", ")+" FROM "+name, juno.DialectPostgres)
+		o := c.askJuno("SELECT "+strings.Join(names, ", ")+" FROM "+name, juno.DialectPostgres)
 		if len(o.rows) == 0 {
 			c.Fatalf("%s has no rows: %s", name, o.message)
 		}
@@ -176,14 +207,13 @@ func (c *collisionTest) writeFile(r *rand.Rand, name string) table {
 
 var fileCall = regexp.MustCompile(`read_csv\('[^']*(file\d+)\.csv'\)`)
 
-// askJuno also reports whether the statement warns about a newer column.
-func (c *collisionTest) askJuno(text, dialect string) (o outcome, warned bool) {
+func (c *collisionTest) askJuno(text, dialect string) outcome {
 	s, err := expand.Scope{Dialect: dialect}.Expand(c.Context(), text)
 	if err != nil {
-		return outcome{code: "error", message: err.Error()}, false
+		return outcome{code: "error", message: err.Error()}
 	}
-	o, warnings := cellsAndWarnings(c.T, c.ledger, juno.Query{Text: s.Text, Dialect: dialect})
-	return o, strings.Contains(strings.Join(warnings, "\n"), "newer column")
+	o, _ := cellsAndWarnings(c.T, c.ledger, juno.Query{Text: s.Text, Dialect: dialect})
+	return o
 }
 
 func (c *collisionTest) askPostgres(text string, implicit bool) outcome {
@@ -196,54 +226,36 @@ func (c *collisionTest) askPostgres(text string, implicit bool) outcome {
 	return outcome{rows: o.rows, code: o.code, message: o.message}
 }
 
-func (c *collisionTest) check(s collision) {
-	text := s.unqualified()
-	got, warned := c.askJuno(text, juno.DialectPostgres)
-	want := c.askPostgres(text, s.implicit)
+// check compares a statement in one dialect with want, which is PostgreSQL's outcome.
+func (c *collisionTest) check(s collision, want outcome, counts *tally) {
+	text, in := s.unqualified(), " in the dialect "+counts.dialect
+	got := c.askJuno(text, counts.dialect)
+	qualified := got
+	if got.code == "" && s.qualified() != text {
+		qualified = c.askJuno(s.qualified(), counts.dialect)
+	}
 	switch {
-	case warned:
-		c.warned++
 	case got.code != "" && want.code != "":
-	case want.code == "42702" && !s.implicit && mayBeHidden(text, want.message):
-	case want.code == "42883" && c.acceptsQualified(s, got):
+		counts.bothRefuse++
+	case got.code != "":
+		counts.refusals[got.message]++
+	case qualified.code == "" && !same(got, qualified, false):
+		c.differs("from its qualified form"+in, text, got, qualified)
+	case qualified.code == "" && isExtension(want, counts.dialect):
+		counts.extended++
 	case same(got, want, false):
-		c.same++
+		counts.same++
 	default:
-		c.differs("from PostgreSQL", text, got, want)
-	}
-	for _, dialect := range []string{juno.DialectPostgres, juno.DialectJuno} {
-		got, warned = c.askJuno(text, dialect)
-		want, stillWarned := c.askJuno(s.qualified(), dialect)
-		switch {
-		case stillWarned && !s.implicit && !s.bare:
-			c.differs("by a warning", s.qualified(), want, outcome{})
-		case warned, stillWarned, got.code != "", want.code != "":
-		case !same(got, want, false):
-			c.differs("from its qualified form in the dialect "+dialect, text, got, want)
-		}
+		c.differs("from PostgreSQL"+in, text, got, want)
 	}
 }
 
-// acceptsQualified reports whether the qualified form has the same rows. Then it is not because of
-// a name that Juno accepts what PostgreSQL refuses: it compares a text column with an integer.
-func (c *collisionTest) acceptsQualified(s collision, got outcome) bool {
-	qualified, _ := c.askJuno(s.qualified(), juno.DialectPostgres)
-	return same(got, qualified, false)
-}
-
-// mayBeHidden reports whether PostgreSQL's message about an ambiguous name quotes a hidden column.
-// In Juno such a column yields to a visible one, which a plain table cannot imitate. It may do so
-// without a warning if it is as old as its table, or if both columns describe the journal entry.
-func mayBeHidden(statement, message string) bool {
-	switch strings.Split(message, `"`)[1] {
-	case "account_key":
-		return true
-	case "tags":
-		return strings.Contains(statement, "journal ")
-	case "date":
-		return strings.Contains(statement, "entry_references")
-	}
-	return false
+// isExtension reports whether PostgreSQL refuses a statement for a reason that does not hold in a
+// dialect. Both dialects compare a text with an integer. As in SQLite, a USING or NATURAL JOIN of
+// Juno's dialect also joins other types, and takes the first of a subquery's columns of one name.
+func isExtension(refusal outcome, dialect string) bool {
+	return refusal.code == "42883" || dialect == juno.DialectJuno &&
+		(refusal.code == "42804" || strings.HasPrefix(refusal.message, "common column name"))
 }
 
 func (c *collisionTest) differs(how, text string, got, want outcome) {

@@ -28,8 +28,12 @@ func (r *resolver) choose(name string, at int, args []value) *types.Signature {
 	if r.LooseTypes {
 		return r.chooseLoosely(name, at, args)
 	}
-	if s := r.chooseArithmetic(name, at, args); s != nil {
-		return s
+	if addsDigits(name, args) {
+		for i, v := range args {
+			if isClockText(v) {
+				args[i] = r.force(v, types.Numeric) // so that a quotient keeps its fraction
+			}
+		}
 	}
 	return r.chooseStrictly(name, at, args)
 }
@@ -80,7 +84,7 @@ func (r *resolver) applySignature(s *types.Signature, at int, args []value) valu
 	known.printed = callPrinting(s, args)
 	r.checkClockArguments(s, converted)
 	r.watchArguments(s, converted)
-	s = r.readingPaths(r.collated(s, known.collation), converted)
+	s = r.collated(s, known.collation)
 	if s.Result == types.Name {
 		known.collation = max(known.collation, implicitASCII)
 	}

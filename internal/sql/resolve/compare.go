@@ -46,9 +46,6 @@ func (r *resolver) compareWritten(operator string, at int, a, b *parse.Expr, sc 
 	// In (a, b) = (SELECT x, y …), each column of the subquery is a field of a row.
 	if left.row && b.Op == parse.OpQuery {
 		rel := r.subquery(b.Query, sc)
-		for i := range min(len(left.values), len(rel.outputs)) {
-			r.rejectSelfComparison([]value{left.values[i], rel.outputs[i].value})
-		}
 		right := operand{values: r.columnsOf(rel, b.Start), row: true}
 		return r.compareOperands(operator, at, left, right)
 	}
@@ -158,7 +155,6 @@ func (r *resolver) compare(operator string, at int, a, b value) value {
 // unifyCompared converts values that are compared with each other to one type. It converts
 // constants and parameters rather than columns, so that scans can use the comparison.
 func (r *resolver) unifyCompared(operator string, at int, values []value) {
-	r.rejectSelfComparison(values)
 	r.watchEquality(operator, values)
 	r.printAlike(operator, values)
 	r.inferIndexes(values...)

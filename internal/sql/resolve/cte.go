@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"juno/internal/sql/parse"
+	"juno/internal/sql/schema"
 	"juno/internal/sql/tree"
 )
 
@@ -68,12 +69,10 @@ func (r *resolver) findCTE(w *cteScope, name parse.Ident) (unresolved *cte) {
 			case !r.sameName(e.def.Name.Text, name.Text):
 			case e.relation != nil, w.recursive:
 				return e
-			case r.ledgerTable(strings.ToLower(name.Text)) != nil:
+			case schema.Ledger(strings.ToLower(name.Text)) != nil:
 			case r.LooseNames:
-				r.warnOfNewerTable(name)
 				return e
 			case unresolved == nil && !strings.HasPrefix(name.Text, "pg_"):
-				r.warnOfNewerTable(name)
 				unresolved = e
 			}
 		}
@@ -93,7 +92,7 @@ func (r *resolver) define(e *cte) {
 	outside := r.expanded
 	for e.relation == nil {
 		r.expanded, e.reads = 0, 0
-		rel := r.settled(r.withNewer(r.query(e.def.Query, e.in.scope, e.in, e)))
+		rel := r.settled(r.query(e.def.Query, e.in.scope, e.in, e))
 		if !e.tree.Recursive {
 			e.relation = rel
 			break
@@ -198,6 +197,5 @@ func (r *resolver) readCTE(
 		c.file = c.file || r.files[source]
 	}
 	r.rename(it, e.def.Columns, e.def.Name)
-	r.addOmitted(it, rel)
 	return source, it
 }

@@ -25,7 +25,6 @@ type entryColumn struct {
 	// through a subquery or a WITH query.
 	via, table *tree.Source
 	name       string
-	hidden     bool
 	// merged says that a subquery on the way groups the table's rows by none of the entryKeys, so
 	// that one of its rows can stand for all the entries of a command.
 	merged bool
@@ -85,27 +84,9 @@ func (r *resolver) findEntryJoins(all *parts) entryJoins {
 	return j
 }
 
-// sameCommand reports whether the statement equates the log_index of two tables, also through a
-// third one.
-func (j entryJoins) sameCommand(a, b *tree.Source) bool {
-	reached := []entryOf{{table: a}}
-	for i := 0; i < len(reached); i++ {
-		for _, pair := range j.byIndex {
-			for side, c := range pair {
-				other := pair[1-side].entry()
-				if c.entry() == reached[i] && !slices.Contains(reached, other) {
-					reached = append(reached, other)
-				}
-			}
-		}
-	}
-	return slices.Contains(reached, entryOf{table: b})
-}
-
 // watchEntryJoins warns if two tables are joined by a log index, and the statement compares nothing
 // that tells their entries apart. A join of pending entries with journal entries is exempt, and
-// meansCommands exempts some others. watchEntryJoins also gives the warnings that noteYielded
-// (newer_columns.go) has postponed, unless the two tables turn out to be joined by their log index.
+// meansCommands exempts some others.
 func (r *resolver) watchEntryJoins(all *parts) {
 	j := r.findEntryJoins(all)
 	for _, pair := range j.byIndex {
@@ -113,12 +94,6 @@ func (r *resolver) watchEntryJoins(all *parts) {
 		toldApart := (j.keyed[a] && j.keyed[b]) || j.pinned[a] || j.pinned[b]
 		if !toldApart && !meansCommands(pair) && isPending(a.table) == isPending(b.table) {
 			r.warnOfEntryJoin(pair)
-		}
-	}
-	for _, y := range r.yielded {
-		r.step(-1, len(j.byIndex)*len(j.byIndex))
-		if !j.sameCommand(y.visible, y.hidden) {
-			r.warn(y.warning)
 		}
 	}
 }
@@ -215,7 +190,7 @@ func entryColumnOf(e *tree.Expr) entryColumn {
 		return entryColumn{}
 	}
 	stored := e.Source.Columns[e.Index]
-	return entryColumn{cmp.Or(via, e.Source), e.Source, stored.Name, stored.Hidden, merged}
+	return entryColumn{cmp.Or(via, e.Source), e.Source, stored.Name, merged}
 }
 
 // isEntryKey reports whether an expression is one of the entryKeys of a table of the ledger.

@@ -21,7 +21,6 @@ func (r *resolver) expr(e *parse.Expr, sc *scope) value {
 		v.Type == types.Regrole || v.Type == types.Regprocedure {
 		r.needCatalog(e.Start, v.Type.String())
 	}
-	r.rejectSelfCall(v)
 	return v
 }
 
@@ -96,7 +95,6 @@ func (r *resolver) operation(e *parse.Expr, sc *scope) value {
 		v, _ := r.scalarQuery(e, sc)
 		return v
 	case parse.OpExists:
-		r.unread[r.flatten(e.Query).Body] = true
 		return r.queryNode(tree.OpExists, types.Bool, e, r.subquery(e.Query, sc))
 	case parse.OpRow:
 		return r.record(r.rowFields(e, sc), e.Start)

@@ -37,10 +37,9 @@ func (r *resolver) source(s *parse.Source, sc *scope) (source *tree.Source) {
 		if sc.clause = (clause{name: "FROM clause of their own query level"}); s.Lateral {
 			outer = sc
 		}
-		rel := r.settled(r.withNewer(r.query(s.Query, outer, sc.ctes, nil)))
+		rel := r.settled(r.query(s.Query, outer, sc.ctes, nil))
 		source = &tree.Source{Query: rel.query, Lateral: sc.references > before}
 		it = r.derive(rel, source, sc, s.Start)
-		r.addOmitted(it, rel)
 	case s.Call != nil:
 		source, it = r.function(s, sc)
 	default:
@@ -80,8 +79,8 @@ func (r *resolver) checkNames(columns int, names []parse.Ident, table parse.Iden
 func (r *resolver) rename(it *item, names []parse.Ident, table parse.Ident) {
 	n := 0
 	for _, c := range it.columns {
-		if !c.hidden && n < len(names) && r.has(c.release) {
-			c.name = names[n].Text
+		if !c.hidden && n < len(names) {
+			c.name, c.repeated = names[n].Text, false
 			n++
 		}
 	}
@@ -114,8 +113,8 @@ func (r *resolver) derive(rel *relation, source *tree.Source, sc *scope, at int)
 	it := r.newItem(source, sc, at)
 	it.columns = it.columns[:len(rel.outputs)]
 	for i, c := range it.columns {
-		c.facts, c.release = rel.outputs[i].facts, rel.outputs[i].release
-		c.collation, c.passesOn = c.collation.ofColumn(), rel.outputs[i].passesOn
+		c.facts, c.repeated = rel.outputs[i].facts, rel.outputs[i].repeated
+		c.collation = c.collation.ofColumn()
 		r.deriveCurrency(c, rel, i)
 	}
 	if r.LooseNames {
@@ -127,11 +126,14 @@ func (r *resolver) derive(rel *relation, source *tree.Source, sc *scope, at int)
 // numberDuplicates renames columns that have the name of an earlier one to name:1, name:2 and so
 // on. SQLite does the same up to name:4, and then uses random numbers.
 func (r *resolver) numberDuplicates(columns []*column, at int) {
-	seen := make(map[string]int, len(columns))
+	seen, first := make(map[string]int, len(columns)), make(map[string]*column, len(columns))
 	for _, c := range columns {
 		r.scan(at, c.name)
 		key := strings.ToLower(c.name)
-		if seen[key]++; seen[key] > 1 {
+		if seen[key]++; seen[key] == 1 {
+			first[key] = c
+		} else {
+			first[key].repeated = true
 			check(r.Keep(len(c.name)))
 			c.name += ":" + strconv.Itoa(seen[key]-1)
 		}

@@ -155,23 +155,10 @@ func (r *resolver) groupKeys(e *parse.Expr, rel *relation) (keys []int) {
 // groupedOutput returns the result that an item of GROUP BY names or numbers, or -1. Unlike in
 // ORDER BY, a column of the SELECT's tables takes precedence over a result of the same name.
 func (r *resolver) groupedOutput(e *parse.Expr, rel *relation) int {
-	if e.Op != parse.OpName {
-		return r.findOutput(e, rel, "GROUP BY")
-	}
-	if len(e.Names) > 1 {
+	if e.Op == parse.OpName && (len(e.Names) > 1 || r.lookup(e, rel.scope) != nil) {
 		return -1
 	}
-	c, newer := r.lookup(e, rel.scope)
-	if c != nil {
-		return -1
-	}
-	i := r.findOutput(e, rel, "GROUP BY")
-	if i >= 0 {
-		r.noteAlias(e, reference{
-			meaning: rel.outputs[i].Expr, scope: rel.scope, ignored: newer, ignoredIn: rel.scope,
-		})
-	}
-	return i
+	return r.findOutput(e, rel, "GROUP BY")
 }
 
 // groupingCall resolves GROUPING(…), whose arguments checkGroups looks up.
@@ -215,9 +202,6 @@ func (r *resolver) checkGroups(rel *relation) {
 	if r.LooseNames && !sc.hasSets {
 		q.Select.Extreme = r.rowChooser(rel)
 		r.checkHavingAlias(rel)
-	}
-	if r.readsRowOfExtremum(sc) {
-		q.Select.Extreme, sc.bare = r.rowChooser(rel), true
 	}
 	strict := q.Select.Extreme == nil
 	for i := range rel.outputs {

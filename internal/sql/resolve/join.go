@@ -84,16 +84,14 @@ func (r *resolver) using(
 	names := s.Using
 	r.step(s.Start, len(left)+len(right))
 	// NATURAL joins by all visible columns that both sides have.
-	for _, c := range left {
-		if !s.Natural || c.hidden || !r.has(c.release) {
-			continue
-		}
-		if other, _ := r.findColumn(right, c.name, s.Start); other != nil && !other.hidden {
-			names = append(names, parse.Ident{Text: c.name, Start: s.Right.Start})
-		}
-	}
+	leftKeys, rightKeys := left, right
 	if s.Natural {
-		r.checkNatural(s.Start, len(names), left, right)
+		leftKeys, rightKeys = withoutHidden(left), withoutHidden(right)
+		for _, c := range leftKeys {
+			if r.findColumn(rightKeys, c.name, s.Start) != nil {
+				names = append(names, parse.Ident{Text: c.name, Start: s.Right.Start})
+			}
+		}
 	}
 	var merged []*column
 	var conditions []value
@@ -101,7 +99,7 @@ func (r *resolver) using(
 	// if it is removed from there.
 	replaced := map[*column]*column{}
 	for _, name := range names {
-		a, b := r.joinColumn(left, name), r.joinColumn(right, name)
+		a, b := r.joinColumn(leftKeys, name), r.joinColumn(rightKeys, name)
 		if _, twice := replaced[b]; twice && r.LooseNames {
 			continue
 		} else if twice {
@@ -132,24 +130,16 @@ func (r *resolver) using(
 	return merged
 }
 
+func withoutHidden(columns []*column) []*column {
+	return slices.DeleteFunc(slices.Clone(columns), func(c *column) bool { return c.hidden })
+}
+
 // joinColumn returns the column of one side of a join that USING names.
 func (r *resolver) joinColumn(columns []*column, name parse.Ident) *column {
-	// In Juno's dialect the first column of that name counts, so those after it cannot make it
-	// ambiguous.
-	if r.LooseNames {
-		r.search(name.Start, name.Text, len(columns))
-		first := slices.IndexFunc(columns,
-			func(c *column) bool { return r.sameName(c.name, name.Text) && r.has(c.release) })
-		columns = columns[:first+1]
-	}
-	c, newer := r.findColumn(columns, name.Text, name.Start)
+	c := r.findColumn(columns, name.Text, name.Start)
 	if c == nil {
 		r.fail(stateNoColumn, name.Start, "",
 			"USING (%.60s): both sides need a column of that name", name.Text)
-	}
-	if newer != nil {
-		r.warn("USING (" + clip(name.Text) + ") ignores the newer column of that name in another " +
-			"table of the join: write the condition with ON")
 	}
 	return c
 }

@@ -110,9 +110,6 @@ func (r *resolver) findOutput(e *parse.Expr, rel *relation, clause string) int {
 				r.fail(stateAmbiguousColumn, e.Start, "", "%s %.80q is ambiguous", clause, o.name)
 			}
 		}
-		if found >= 0 {
-			r.warnOfSortName(e, rel, rel.outputs[found])
-		}
 	case !r.LooseNames && (e.Op == parse.OpString || number != nil ||
 		e.Op == parse.OpNull || e.Op == parse.OpBool):
 		r.fail(stateSyntax, e.Start, "", "non-integer constant in %s", clause)

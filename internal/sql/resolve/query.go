@@ -6,7 +6,6 @@ import (
 	"strconv"
 
 	"juno/internal/sql/parse"
-	"juno/internal/sql/schema"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
@@ -17,7 +16,6 @@ type relation struct {
 	// outputs are the results of a SELECT. For VALUES, and for a set operation whose types have
 	// been found, they are expressions of OpOutput.
 	outputs     []output
-	newer       []output  // columns of later releases that * has not shown; see withNewer
 	scope       *scope    // for a SELECT
 	left, right *relation // for a set operation
 	columns     [][]value // for VALUES
@@ -37,13 +35,11 @@ type output struct {
 	name string
 	// defined is set in Juno's dialect for a result that is a column name without an alias or
 	// parentheses. It is the spelling of that column where it is defined.
-	defined string
-	aliased bool
+	defined  string
+	aliased  bool
+	repeated bool // see column.repeated
 	value
-	calls   calls          // the special calls in its expression
-	release schema.Release // the release that added a column of *
-	// passesOn becomes column.passesOn where another query reads the relation.
-	passesOn *reference
+	calls calls // the special calls in its expression
 }
 
 // query resolves a query. defining is the WITH query that it is, if that may refer to itself.

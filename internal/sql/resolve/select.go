@@ -20,22 +20,13 @@ func (r *resolver) selection(
 	r.declareWindows(s.Windows, sc)
 	sc.clause = clause{name: "SELECT", aggregates: true, windows: true, sets: true}
 	for _, result := range s.Results {
-		r.addResults(rel, r.result(result, sc))
-		if result.Expr.Op == parse.OpStar {
-			rel.inheritOmitted(r.star(result.Expr, sc))
-		}
+		rel.outputs = append(rel.outputs, r.result(result, sc)...)
 		r.checkWidth(b.Start, len(rel.outputs))
 		// In Juno's dialect, a * here or a min or max below allows ungrouped columns in the
 		// results.
 		sc.bare = sc.bare || r.LooseNames && result.Expr.Op == parse.OpStar
 	}
 	sc.bare = sc.bare || r.LooseNames && len(sc.extrema) > 0
-	if !r.unread[b] {
-		r.rejectOuterResults(s.Results, sc)
-	}
-	if s.Distinct && !r.unread[b] {
-		r.warnOfOmitted(rel, "DISTINCT")
-	}
 	sc.aliases = rel.outputs
 	if s.Where != nil {
 		sc.clause = clause{name: "WHERE"}
@@ -77,7 +68,6 @@ func (r *resolver) result(result parse.Result, sc *scope) []output {
 		r.visit(e.Start, 1)
 		o.value, o.name = r.name(e, sc)
 		o.src = e
-		o.passesOn = r.passedOn(e, sc)
 	case parse.OpQuery:
 		o.value, o.name = r.scalarQuery(e, sc)
 		o.src = e

@@ -36,10 +36,6 @@ func (r *resolver) setOperation(
 		r.fail(stateSyntax, b.Right.Start, "",
 			"SELECTs to the left and right of %s have %d and %d columns", b.SetOp, left, right)
 	}
-	r.warnOfOmitted(rel.left, b.SetOp)
-	r.warnOfOmitted(rel.right, b.SetOp)
-	// The result has the column names of the left operand, and so also its newer columns.
-	rel.newer = rel.left.newer
 	if rel.outputs = rel.left.outputs; !r.LooseTypes {
 		r.unifyAll(rel)
 	}
@@ -100,7 +96,9 @@ func (r *resolver) unify(rel *relation, want []value) *relation {
 		}
 		left, right := &rel.left.outputs[i], &rel.right.outputs[i]
 		r.markCurrency(&v, &left.value, &right.value)
-		rel.outputs[i] = output{name: left.name, defined: left.defined, value: v}
+		rel.outputs[i] = output{
+			name: left.name, defined: left.defined, repeated: left.repeated, value: v,
+		}
 	}
 	return r.settled(rel)
 }

@@ -57,7 +57,7 @@ func (r *resolver) findTable(qualifier, name string, at int) *schema.Table {
 		name = qualifier + "." + name
 	}
 	if !strings.Contains(name, ".") || r.options.Contracts == nil {
-		return r.ledgerTable(name)
+		return schema.Ledger(name)
 	}
 	t, err := r.options.Contracts.Table(name)
 	if err != nil {
@@ -76,7 +76,7 @@ func (r *resolver) failTable(qualifier, table string, at int) {
 			known = r.options.Contracts.Names()
 		}
 	}
-	hint := cmp.Or(tableHints[r.folded(name)], r.nearest(name, known))
+	hint := cmp.Or(tableHints[r.folded(name)], parse.Nearest(name, known))
 	switch {
 	case r.SQLiteTokens && (strings.HasPrefix(table, "pg_") || qualifier == "information_schema"):
 		hint = "only the PostgreSQL port has the catalog: see the tables named tables and columns"
@@ -195,8 +195,7 @@ func (r *resolver) readTable(
 	it.scalar = t.Name == "generate_series"
 	r.giveCurrencies(it, source, args)
 	for i, c := range it.columns {
-		c.release, c.index = t.Columns[i].Release, t.Columns[i].Kind == juno.LogIndex
-		c.newerThanTable = c.release > t.Release
+		c.index = t.Columns[i].Kind == juno.LogIndex
 		// A table that SQLite implements, such as json_each, may return such an amount as a text.
 		c.money = c.money || money && t.Flags&schema.Foreign != 0 && holdsText(t.Columns[i].Type)
 	}

@@ -23,7 +23,6 @@ var ledger = sync.OnceValues(func() (map[string]func() *Table, []string) {
 			if err := json.Unmarshal([]byte(encoded), t); err != nil {
 				panic("schema: ledger.txt: " + err.Error())
 			}
-			t.setReleases()
 			return t
 		})
 	}

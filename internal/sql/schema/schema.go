@@ -3,13 +3,12 @@
 // There are three kinds: the ledger's own tables, the tables of contracts, and the relations of
 // PostgreSQL's catalog. The package is pure and needs no executor, so that a client or a gateway
 // can resolve a statement by itself. The ledger's tables come from ledger.txt, which a test of
-// db/sql generates from their implementations; releases.txt says which release added each column.
-// Callers must not modify the descriptions. Read schema.go first.
+// db/sql generates from their implementations. Callers must not modify the descriptions. Read
+// schema.go first.
 //
 // A contract is a program that is deployed in the ledger as a module; its tables are named
 // module.table. A hidden column is left out of *. AS OF reads a table as it was at a log index,
-// which is the number of an entry in the ledger's log. The rules version of a ledger is the version
-// of its state machine.
+// which is the number of an entry in the ledger's log.
 package schema
 
 import (
@@ -36,8 +35,6 @@ type Table struct {
 	Unique [][]string `json:",omitzero"`
 	Flags  Flags
 	OID    uint32 `json:",omitzero"` // for a relation of the catalog
-	// Release is the release that added the table.
-	Release Release `json:"-"`
 }
 
 // Flags are properties of a table.
@@ -75,8 +72,6 @@ type Column struct {
 	// Declared is the oid of the column's type in the catalog if that type is a pseudo-type or one
 	// that Juno lacks, and is therefore read as Type, and otherwise 0.
 	Declared uint32 `json:",omitzero"`
-	// Release is the release that added the column.
-	Release Release `json:"-"`
 }
 
 // Column returns the position of a column, or -1.

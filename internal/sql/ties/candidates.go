@@ -10,7 +10,6 @@ import (
 
 	"juno"
 	"juno/internal/sql/parse"
-	"juno/internal/sql/schema"
 )
 
 // searchedRows replaces the LIMIT of a query in its candidates. If the LIMIT were removed, a
@@ -27,8 +26,7 @@ type candidates struct {
 	query  juno.Query
 	offset int   // the OFFSET of the original query
 	shown  []int // the result columns that are sort keys
-	added  int   // how many sort keys were added as results
-	first  int   // the column of the first added key
+	added  int   // how many sort keys were added after the results
 }
 
 // edit replaces the bytes [start, end) of a statement by a text.
@@ -76,7 +74,7 @@ func flatten(q *parse.Query) parse.Query {
 }
 
 // newCandidates rewrites the query q, which is parsed as s and has the given result columns. The
-// error is an ErrOrder if it cannot.
+// error is an ErrUndecided if it cannot.
 func newCandidates(s *parse.Statement, q juno.Query, columns []juno.Column) (*candidates, error) {
 	c, top := &candidates{Statement: s, query: q}, flatten(s.Query)
 	edits, err := c.liftLimits(top)
@@ -92,7 +90,7 @@ func newCandidates(s *parse.Statement, q juno.Query, columns []juno.Column) (*ca
 		// The key has to be added to the results. That needs a plain SELECT, and a key that means
 		// the same there. Juno's dialect also allows a DISTINCT that is sorted by an expression
 		// which it does not select. Adding that expression would make more rows distinct.
-		if list == nil || len(list.Results) == 0 || hidesLaterColumn(s, list, term.Expr) ||
+		if list == nil || len(list.Results) == 0 ||
 			list.Distinct && s.Profile.LooseNames && !selects(s, list, term.Expr) {
 			return nil, undecided("an ORDER BY whose keys are not selected")
 		}
@@ -109,22 +107,6 @@ func newCandidates(s *parse.Statement, q juno.Query, columns []juno.Column) (*ca
 	}
 	c.query.Text = apply(s.Text, edits...)
 	return c, nil
-}
-
-// hidesLaterColumn reports whether a sort key in Juno's dialect uses an alias that is also the name
-// of a column that a later release added. Copied into the results, the name would mean that column.
-func hidesLaterColumn(s *parse.Statement, list *parse.Select, key *parse.Expr) (found bool) {
-	(&parse.Walker{Expr: func(e *parse.Expr) bool {
-		named := func(r parse.Result) bool { return r.Alias != nil && isName(s, e, r.Alias.Text) }
-		later := func(c schema.Column) bool { return c.Release > 0 && isName(s, e, c.Name) }
-		if s.Profile.LooseNames && slices.ContainsFunc(list.Results, named) {
-			for _, table := range schema.LedgerNames() {
-				found = found || slices.ContainsFunc(schema.Ledger(table).Columns, later)
-			}
-		}
-		return true
-	}}).WalkExprs(key)
-	return found
 }
 
 // liftLimits sets c.offset, and returns the edits that raise the LIMIT to searchedRows and lower
@@ -208,29 +190,14 @@ func (c *candidates) open(run Runner) (juno.Rows, error) {
 	return nil, undecided("an ORDER BY whose keys are not selected")
 }
 
-// sortKey returns a function that gives tied candidates the same text. It also sets c.first from
-// the columns of the candidates.
-func (c *candidates) sortKey(columns []juno.Column) func([]juno.Value) string {
-	// The added columns need not be last: after a *, the columns of later releases follow them.
-	for i, column := range columns {
-		if column.Name == keyAlias {
-			c.first = i + 1 - c.added
-		}
+// sortKey returns a text that is the same for tied candidates.
+func (c *candidates) sortKey(row []juno.Value) string {
+	var b []byte
+	for _, v := range row[len(row)-c.added:] {
+		b = appendValue(b, v)
 	}
-	return func(row []juno.Value) string {
-		var b []byte
-		for _, v := range row[c.first : c.first+c.added] {
-			b = appendValue(b, v)
-		}
-		row = c.withoutKeys(row)
-		for _, i := range c.shown {
-			b = appendValue(b, row[i])
-		}
-		return string(b)
+	for _, i := range c.shown {
+		b = appendValue(b, row[i])
 	}
-}
-
-// withoutKeys returns a candidate without the sort keys that were added to it.
-func (c *candidates) withoutKeys(row []juno.Value) []juno.Value {
-	return slices.Concat(row[:c.first], row[c.first+c.added:])
+	return string(b)
 }

@@ -9,8 +9,9 @@
 // and OFFSET, among which the recorded rows are sought.
 //
 // If the rows differ, but the order of rows could explain that elsewhere in the statement, the
-// comparison is undecided and returns [ErrOrder]. The package needs only the statement and a ledger
-// that runs it. Read compare.go first.
+// comparison is undecided and returns [ErrUndecided]. So does [CompareReceipt] if the statement may
+// have had another meaning in an earlier release (meaning.go). The package needs only the statement
+// and a ledger that runs it. Read compare.go first.
 //
 // Profile.LooseNames and Profile.SQLiteTokens are set in Juno's own dialect of SQL, which resembles
 // SQLite's, and clear in PostgreSQL's.
@@ -37,13 +38,15 @@ const (
 	Equivalent         // another order or choice of tied rows
 )
 
-// ErrOrder means that a difference may come from the order in which a plan reads rows.
-var ErrOrder = errors.New("verify it with the release that signed it")
+// ErrUndecided means that a difference may come from the release that produced the recorded rows:
+// from the order in which its plan read rows, or from the meaning that it gave the statement.
+var ErrUndecided = errors.New("verify it with the release that signed it")
 
-// undecided returns an ErrOrder. cause names the part of the statement that depends on the order.
+// undecided returns an ErrUndecided. cause names the part of the statement that depends on the
+// order.
 func undecided(cause string) error {
 	return fmt.Errorf("the rows differ, but another plan can change the result of %s; %w", cause,
-		ErrOrder)
+		ErrUndecided)
 }
 
 // Runner starts a query. All calls of one comparison must read the same state.
@@ -51,7 +54,7 @@ type Runner func(juno.Query) (juno.Rows, error)
 
 // Compare runs a query, whose text has its settings, and compares the result with recorded rows. If
 // they differ, it may look for them among the candidates, which are the query's rows without its
-// LIMIT and OFFSET. The error is an ErrOrder, or comes from parsing or running the query or its
+// LIMIT and OFFSET. The error is an ErrUndecided, or comes from parsing or running the query or its
 // candidates.
 func Compare(run Runner, q juno.Query, recorded [][]juno.Value) (Verdict, error) {
 	rows, err := run(q)
@@ -127,7 +130,7 @@ func (c *candidates) include(
 		texts[i] = encode(row)
 		relevant[texts[i]] = true
 	}
-	keyOf, group := c.sortKey(rows.Columns()), ""
+	group := ""
 	// The candidates are read in groups of tied rows. surplus counts, for each text, the group's
 	// candidates minus its recorded rows so far. missing counts the recorded rows that still lack a
 	// candidate, which must come before the group ends. i is the position in the result, and is
@@ -140,12 +143,12 @@ func (c *candidates) include(
 		} else if !ok {
 			return false, rows.Err()
 		}
-		if key := keyOf(row); key != group && missing > 0 {
+		if key := c.sortKey(row); key != group && missing > 0 {
 			return false, nil
 		} else if key != group {
 			group, surplus = key, map[string]int{}
 		}
-		if text := encode(c.withoutKeys(row)); relevant[text] {
+		if text := encode(row[:len(row)-c.added]); relevant[text] {
 			surplus[text]++
 			if surplus[text] <= 0 {
 				missing--

@@ -32,7 +32,7 @@ func newRunner(t *testing.T) Runner {
 
 func outcome(v Verdict, err error) string {
 	switch {
-	case errors.Is(err, ErrOrder) && v == Different:
+	case errors.Is(err, ErrUndecided) && v == Different:
 		return "undecided"
 	case err != nil:
 		return err.Error()
@@ -83,7 +83,7 @@ var junoResults = []struct{ text, valid, wrong, undecided string }{
 	{"name AS N FROM t ORDER BY n", "abcde", "acbde", ""},
 	{"name AS x FROM t ORDER BY x > 'b', X > 'd'", "badce", "acbde abced", ""},
 	{"name FROM t ORDER BY 1 COLLATE NOCASE", "abcde", "", "acbde"},
-	{"name AS forced FROM t LEFT JOIN journal ON 0 ORDER BY forced || ''", "", "", "bacde"},
+	{"name AS forced FROM t LEFT JOIN journal ON 0 ORDER BY forced || ''", "bacde", "abcdx", ""},
 }
 
 func TestCompare(t *testing.T) {

@@ -42,12 +42,11 @@ func TestConditionFiles(t *testing.T) {
 		now.run(t, "verify", receipt, "--ledger", ledger, "--against", dir)
 
 		// In this receipt's query, "available" meant an alias, although a column has that name.
-		// If the name gets another meaning, the comparison may be unable to tell.
 		older := r.file("older-name-receipt.json")
 		verifies(t, older, ledger, "")
 		got := now.try(t, "verify", older, "--against", dir)
-		if !strings.Contains(got.stdout+got.stderr, "cannot tell") {
-			check(t, got.err)
+		if got.err == nil || !strings.Contains(got.stdout, "cannot tell") {
+			t.Errorf("want cannot tell, got %v: %s", got.err, got.stdout)
 		}
 	})
 }

@@ -60,6 +60,39 @@ func TestMixedClusterSignsAuditQueries(t *testing.T) {
 	}
 }
 
+// Release 0.9.0 gives these queries another meaning. The two halves of the cluster then sign
+// different rows, or one half refuses. Either result may win, but no node is at fault.
+func TestMixedClusterDiffersOnNames(t *testing.T) {
+	t.Parallel()
+	old, now := lastRelease.program(t), current(t)
+	c, bank := mixedBooks(t, old, now, []string{
+		"CreateCurrency USD 2", `Open "cash" kind asset floor none`, `Open "shop" kind income`,
+		`Post debit "cash" 100 USD, credit "shop" 100 USD`,
+		`Post ref "hold" pending debit "shop" 86 USD, credit "cash" 86 USD`,
+	})
+	for _, text := range []string{
+		"SELECT name, balance AS available FROM accounts WHERE available > 50",
+		"SELECT *, 1 FROM accounts",
+		"SELECT count(*) FROM postings JOIN accounts ON name = account WHERE tags IS NULL",
+	} {
+		// Each query asks other nodes first, so the repetitions pair nodes of both releases.
+		for range 8 {
+			rows, err := bank.Query(t.Context(), juno.Query{Text: text}, client.Quorum)
+			if err == nil {
+				err = rows.Close()
+			}
+			if _, refused := errors.AsType[*juno.QueryError](err); err != nil && !refused {
+				t.Errorf("%s: %v", text, err)
+			}
+		}
+	}
+	if evidence := bank.Evidence(); len(evidence) > 0 {
+		t.Errorf("the client blames nodes: %v", evidence)
+	}
+	old.shell(t, c.as("bank"), `Post debit "cash" 1 USD, credit "shop" 1 USD`)
+	c.status(t, now)
+}
+
 func TestMixedClusterAgreesOnJoins(t *testing.T) {
 	t.Parallel()
 	old, now := lastRelease.program(t), current(t)
@@ -85,7 +118,7 @@ func TestMixedClusterAgreesOnJoins(t *testing.T) {
 	uncompared, planned := 0, 0
 	isUncompared := func(err error) bool {
 		return errors.Is(err, errBothRefuse) || errors.Is(err, errNewlyAnswered) ||
-			errors.Is(err, ties.ErrOrder)
+			errors.Is(err, ties.ErrUndecided)
 	}
 	compare := func(text string) error {
 		return compareGateways(t, ours, theirs, juno.Query{Text: text, At: at})

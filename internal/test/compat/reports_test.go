@@ -77,7 +77,8 @@ func TestRecordedReportsWithOtherRows(t *testing.T) {
 	for name, r := range receipts {
 		expect := func(want bool, what string, rows ...[][]juno.Value) {
 			verdict, err := ties.Compare(run, queryOf(t, r), slices.Concat(rows...))
-			if want != (verdict != ties.Different) || err != nil && !errors.Is(err, ties.ErrOrder) {
+			if want != (verdict != ties.Different) ||
+				err != nil && !errors.Is(err, ties.ErrUndecided) {
 				t.Errorf("%s, %s: verdict %d, %v", name, what, verdict, err)
 			}
 		}

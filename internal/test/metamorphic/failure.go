@@ -33,7 +33,7 @@ const (
 	haltLasts    property = "only juno resume ends a halt"
 	oneReader    property = "whatever verifies also restores, to the same entry and checkpoints"
 	samePlans    property = "a query gives the rows of the reference executor"
-	sameNames    property = "qualifying a name changes no result, or the unqualified query warns"
+	sameNames    property = "qualifying a name changes no result"
 	conditions   property = "conditions and resulting balances follow the model, also in a retry"
 	fullBook     property = "a full book applies no new write, and answers reads and retries"
 	unfitNode    property = "an unfit node sends writers and feeds away, and marks its reads"

@@ -127,7 +127,7 @@ func compare(on func(substitute.Executor) ties.Runner, q juno.Query, steps int) 
 		}
 		verdict, err := ties.Compare(on(executor(2*steps, seed)), q, recorded)
 		switch {
-		case err != nil && !errors.Is(err, ties.ErrOrder):
+		case err != nil && !errors.Is(err, ties.ErrUndecided):
 			return outcomeOf(err)
 		case seed == 0 && verdict != ties.Different:
 			return Agreed, nil
