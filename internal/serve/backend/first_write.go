@@ -11,20 +11,21 @@ import (
 )
 
 // startForWrite runs before a query reads the session's directory. It does nothing unless the query
-// belongs to a writing statement (see nearby.Writing), which a copy refuses. If the statement signs
-// the rows of its query, as INSERT … SELECT does, the only voter with an archive starts its node
-// first, because that start may append entries from the archive.
+// belongs to a statement that signs its rows, as INSERT … SELECT does (see nearby.Writing). A copy
+// refuses such a statement. The only voter with an archive starts its node first, because that
+// start may append entries from the archive. A trial in a transaction may be rolled back, so it
+// needs neither, and a copy refuses only the commit.
 func (s *Session) startForWrite(ctx context.Context, q *juno.Query) error {
 	d := s.dir
-	writes, selects := nearby.Writes(ctx)
-	if !writes || d == nil || d.writer != nil || s.unsigned != nil || !d.ledger.ReadOnly() {
+	_, selects := nearby.Writes(ctx)
+	if !selects || d == nil || d.writer != nil || s.unsigned != nil || !d.ledger.ReadOnly() {
 		return nil
 	}
-	guard := d.ledger.Internal().Guard()
 	if d.passive() {
 		return s.refuseCopy()
 	}
-	if !selects || guard.Archive == "" || !guard.Alone() {
+	guard := d.ledger.Internal().Guard()
+	if guard.Archive == "" || !guard.Alone() {
 		return nil
 	}
 	behind := guard.Admit(ctx) != nil
