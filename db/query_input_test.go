@@ -120,6 +120,7 @@ func TestNoColumnComesFromAnArbitraryRow(t *testing.T) {
 		{"sum(amount)" + byTarget + " HAVING date > '2023-03-01'", varies},
 		{"sum(amount)" + byTarget + " ORDER BY date", varies},
 		{"*" + byTarget, varies},
+		{"b FROM (VALUES (1, 2)) AS t(a, b) GROUP BY a", "!b is not the same in all rows"},
 		{"reference, min(amount), max(amount)" + fromSales, varies},
 		{"sum(amount), (SELECT date)" + fromSales, varies},
 		{"sum(amount) OVER ()" + byTarget, varies},

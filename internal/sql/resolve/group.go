@@ -231,7 +231,7 @@ func (r *resolver) checkGrouped(sc *scope, e **tree.Expr, strict bool) {
 		return
 	}
 	if c := r.ungrouped(sc, *e); c != nil {
-		name := c.Source.Columns[c.Index].Name
+		name := sc.nameOf(c)
 		if !r.LooseNames {
 			r.fail(stateGrouping, c.Offset, "group by it or aggregate it",
 				"column %.160q must appear in the GROUP BY clause or be "+
@@ -244,6 +244,19 @@ func (r *resolver) checkGrouped(sc *scope, e **tree.Expr, strict bool) {
 			"%s is not the same in all rows of a group", clip(name))
 	}
 	*e = r.keyed(sc, *e)
+}
+
+// nameOf returns the name by which a query reads a column of one of the scope's tables. It is not
+// the source's own name if a list such as t(a, b) has renamed the column.
+func (sc *scope) nameOf(e *tree.Expr) string {
+	for _, it := range sc.items {
+		for _, c := range it.columns {
+			if c.source == e.Source && c.position == e.Index {
+				return c.name
+			}
+		}
+	}
+	return e.Source.Columns[e.Index].Name
 }
 
 // aggregates reports whether an expression is an aggregate over the rows of the scope.
