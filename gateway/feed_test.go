@@ -94,8 +94,8 @@ func TestTailReadsNoMoreThanItKeeps(t *testing.T) {
 	}
 }
 
-// TestTailGivesUpItsMemory matters for a gateway of many books, each of which has its own lines. The
-// limit is the process's, so this test is not parallel.
+// TestTailGivesUpItsMemory matters for a gateway of many books, each of which has its own lines.
+// The limit is the process's, so this test is not parallel.
 func TestTailGivesUpItsMemory(t *testing.T) {
 	s := newSite(t, Options{})
 	s.pay()

@@ -11,8 +11,8 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// tailBytesMax limits the lines of one cache. It holds about a second of the log at a high load, and
-// leaves most of the memory of all caches to others.
+// tailBytesMax limits the lines of one cache. It holds about a second of the log at a high load,
+// and leaves most of the memory of all caches to others.
 const tailBytesMax = 8 << 20
 
 // takenBytes is the size from which a follower gets no further lines at once. A follower that has
