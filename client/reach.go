@@ -94,6 +94,19 @@ func (c *Client) Await(ctx context.Context) error {
 	})
 }
 
+// LimitQuorumWait makes a call fail with ErrNoQuorum once it has waited that long for a quorum to
+// tell the end of the log, or the used request numbers. It limits neither the running time of a
+// query nor the wait for an outcome. It is for Juno's own servers, whose requests have no deadline.
+func (c *Client) LimitQuorumWait(limit time.Duration) { c.quorumWait.Store(int64(limit)) }
+
+// withQuorumWait returns ctx with the deadline of LimitQuorumWait, if there is one.
+func (c *Client) withQuorumWait(ctx context.Context) (context.Context, context.CancelFunc) {
+	if limit := time.Duration(c.quorumWait.Load()); limit > 0 {
+		return context.WithTimeout(ctx, limit)
+	}
+	return ctx, func() {}
+}
+
 // AwaitOne waits until one node has responded, which is enough for Local queries and Status. Admin
 // does not need Await either. It returns the same errors as Await.
 func (c *Client) AwaitOne(ctx context.Context) error {

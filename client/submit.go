@@ -297,6 +297,8 @@ func (c *Client) finish(ctx context.Context, w *waiting) {
 // Next returns the next request number that this client would use. The first time it asks a quorum
 // of voters for the highest one in their logs.
 func (c *Client) Next(ctx context.Context) (juno.RequestID, error) {
+	ctx, cancel := c.withQuorumWait(ctx)
+	defer cancel()
 	err := c.await(ctx, func() bool { return c.next != 0 || c.findNext(time.Time{}) })
 	c.mu.Lock()
 	defer c.mu.Unlock()

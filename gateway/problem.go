@@ -110,7 +110,10 @@ var problems = []struct {
 		juno.ErrReadOnly, http.StatusForbidden,
 		"Send commands to a gateway of the cluster, or of a directory with its node key.", 0,
 	},
-	{juno.ErrNoQuorum, http.StatusServiceUnavailable, "GET /readyz says more.", time.Second},
+	{
+		juno.ErrNoQuorum, http.StatusServiceUnavailable,
+		"GET /readyz says more. A read with read=local needs no quorum.", time.Second,
+	},
 	{juno.ErrRefused, http.StatusUnprocessableEntity, "", 0},
 	{juno.ErrMalformed, http.StatusUnprocessableEntity, "", 0},
 	{juno.ErrUnknownKey, http.StatusUnprocessableEntity, "", 0},

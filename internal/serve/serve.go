@@ -86,6 +86,9 @@ func Start(b backend.Backend, o Options) (*Server, error) {
 	if err != nil || o.HTTP == "" && o.Postgres == "" {
 		return s, err
 	}
+	if k, remote := b.(*backend.Remote); remote {
+		k.LimitQuorumWait(backend.ConfirmWithin)
+	}
 	if s.access, err = newAccess(s.options); err != nil {
 		return nil, err
 	}

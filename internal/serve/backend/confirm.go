@@ -17,9 +17,9 @@ import (
 )
 
 const (
-	// confirmWithin is how long a confirmation may take while the node hears a quorum of voters.
+	// ConfirmWithin is how long a confirmation may take while the node hears a quorum of voters.
 	// It is longer than an election.
-	confirmWithin = 10 * time.Second
+	ConfirmWithin = 10 * time.Second
 	// silentWithin is how long a confirmation may take while the node hears no quorum. It lets a
 	// node that has just started, or was paused, connect to the others.
 	silentWithin = 2 * time.Second
@@ -95,7 +95,7 @@ func (l *Local) askQuorum() error {
 	if err := l.quorumRefusal(); err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), confirmWithin)
+	ctx, cancel := context.WithTimeout(context.Background(), ConfirmWithin)
 	defer cancel()
 	within := silentWithin
 	if l.confirmations.failing.Load() {

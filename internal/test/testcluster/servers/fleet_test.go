@@ -49,6 +49,7 @@ type fleet struct {
 	// contradicted is the node that gets wrong state hashes from the others, or 0.
 	contradicted atomic.Uint32
 
+	home       string // the clients' directory
 	flags      serve.Flags
 	options    [observerID + 1]serve.Options // by node, so that a restart keeps the addresses
 	closePorts [observerID + 1]func()
@@ -82,16 +83,21 @@ func newFleet(r run, writeTimeout bool) *fleet {
 	f.id = home.Genesis.ID()
 	f.admin, err = home.AdminKey("ann")
 	r.check(err)
-	gateway, err := backend.Connect(r.Context(), backend.Options{Err: io.Discard}, o.Home, "bank")
-	r.check(err)
-	gateway.Track()
-	r.check(gateway.Meet(r.Context()))
-	f.serve(gatewayID, "bank", gateway, gateway.Close)
+	f.home = o.Home
+	f.connectGateway()
 	for _, text := range []string{"CreateCurrency USD 2", `Open "cash" floor none`, `Open "shop"`} {
 		f.wantStatus(gatewayID, "/v1/commands", text, http.StatusOK)
 	}
 	f.Settle()
 	return f
+}
+
+func (f *fleet) connectGateway() {
+	gateway, err := backend.Connect(f.Context(), backend.Options{Err: io.Discard}, f.home, "bank")
+	f.check(err)
+	gateway.Track()
+	f.check(gateway.Meet(f.Context()))
+	f.serve(gatewayID, "bank", gateway, gateway.Close)
 }
 
 func (f *fleet) serveNode(id juno.NodeID) {
