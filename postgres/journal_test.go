@@ -2,6 +2,8 @@ package postgres
 
 import (
 	"errors"
+	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -85,14 +87,45 @@ func TestInsertWithReference(t *testing.T) {
 	for _, again := range []bool{false, true} {
 		var index int64
 		var replayed bool
-		var date string
+		var date time.Time
 		day := time.Date(2026, 1, 31, 0, 0, 0, 0, time.UTC)
 		err := conn.QueryRow(t.Context(), insert, "r", day).Scan(&index, &replayed, &date)
 		if !again {
 			first = index
 		}
-		if err != nil || index != first || replayed != again || date != "2026-01-31" {
+		if err != nil || index != first || replayed != again || !date.Equal(day) {
 			t.Errorf("got entry %d, replayed %v, %s, %v", index, replayed, date, err)
+		}
+	}
+}
+
+func TestReturningHasTheTypesOfSelect(t *testing.T) {
+	conn := connectAsAlice(t)
+	typesOf := func(text string) (all []string) {
+		described, err := conn.Prepare(t.Context(), "", text)
+		if err != nil {
+			t.Fatalf("%s: %v", text, err)
+		}
+		for _, f := range described.Fields {
+			all = append(all, fmt.Sprint(f.Name, " ", f.DataTypeOID))
+		}
+		return all
+	}
+	for _, c := range []struct{ table, given, generated string }{
+		{
+			"transfers",
+			"source, target, amount, currency, memo, reference, date, payment_id, tags",
+			", log_index, committed_at, op, transfer_id, actor",
+		},
+		{"postings", "account, side, amount, currency, tags", ", date, memo, reference, op"},
+		{"accounts", "name, kind, floor, ceiling, currency, tags, currencies", ""},
+	} {
+		query := "SELECT " + c.given + " FROM " + c.table
+		got := typesOf("INSERT INTO " + c.table + " (" + c.given + ") " + query + " RETURNING " +
+			c.given + c.generated)
+		want := typesOf("SELECT " + c.given + c.generated + " FROM " + c.table)
+		if !slices.Equal(got, want) {
+			t.Errorf("%s: got %v, want %v", c.table, got, want)
 		}
 	}
 }

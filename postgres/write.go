@@ -10,6 +10,7 @@ import (
 	"juno/internal/access/caller"
 	"juno/internal/command/transaction"
 	"juno/internal/query"
+	"juno/internal/sql/schema"
 	"juno/postgres/dialect"
 )
 
@@ -67,11 +68,16 @@ func (s *session) returned(w *juno.Write) []column {
 	if len(w.Returning) == 0 {
 		return nil
 	}
-	columns := make([]juno.Column, len(w.Returning))
+	columns, oids := make([]juno.Column, len(w.Returning)), make([]uint32, len(w.Returning))
+	table := schema.Ledger(w.Into)
 	for i, r := range w.Returning {
 		columns[i] = r.Column
+		// A column of the table has the type that a query gives it, which its kind may not tell.
+		if n := table.Column(r.Of); n >= 0 {
+			oids[i] = uint32(table.Columns[n].Type)
+		}
 	}
-	return columnsOf(columns, nil, s.settings.exact)
+	return columnsOf(columns, oids, s.settings.exact)
 }
 
 // write is INSERT and CALL.
