@@ -135,6 +135,10 @@ func (w *Write) Add(row []Value) error {
 			return err
 		}
 	}
+	key := *written.Conflict(w)
+	if i := slices.Index(w.Columns, key); i >= 0 && row[i].Kind == Null {
+		return &CellError{key, written.ErrNullKey}
+	}
 	var err error
 	if r.Text, err = r.command(); err != nil {
 		return err

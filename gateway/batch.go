@@ -13,6 +13,7 @@ import (
 	"juno/internal/command"
 	"juno/internal/command/journal"
 	"juno/internal/command/submit"
+	"juno/internal/query"
 )
 
 // The Idempotency-Key of an atomic batch is signed with its first command, together with a digest
@@ -155,6 +156,7 @@ func (g *Gateway) answerAll(
 		at = g.findCulprit(r, &o)
 	}
 	g.completeReplay(r, &o)
+	query.RestateUnapplied(&o.Result, o.Index-juno.Index(at))
 	a := g.outcomeOf(r, client, &o)
 	// These two codes concern the batch as a whole, so no entry is named for them.
 	ofAll := a.Code == juno.CodeAtomic || a.Code == journal.CodeKeyReused

@@ -36,7 +36,8 @@ func TestClientsRefundAndDecline(t *testing.T) {
 
 func TestAdviceOfARefusalHasItsCaution(t *testing.T) {
 	s := signingSite(t)
-	s.expect("POST /v1/commands", `{"text":"transfer(alice->ben, 1 USD)"}`, 422, "owns it")
+	s.expect("POST /v1/commands", `{"text":"transfer(alice->ben, 1 USD)"}`, 422,
+		"check the name first; whoever opens an account owns it")
 	s.wantCell(`no account ben; create it with Open "ben"`,
 		"SELECT result FROM commands ORDER BY log_index DESC LIMIT 1")
 }

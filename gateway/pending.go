@@ -79,7 +79,9 @@ type notNull[T any] struct{ value T }
 // UnmarshalJSON implements json.Unmarshaler.
 func (n *notNull[T]) UnmarshalJSON(text []byte) error {
 	if isNull(text) {
-		return errors.New("amount, currency and postings cannot be null: leave them out")
+		return errors.New("amount, currency and postings cannot be null: give amount and " +
+			"currency, or postings. To capture everything, leave all three out. To refund " +
+			"everything, send a reversal instead")
 	}
 	d := json.NewDecoder(bytes.NewReader(text))
 	d.DisallowUnknownFields()

@@ -64,6 +64,7 @@ func TestNullNeverWidensAWrite(t *testing.T) {
 		{"/v1/batches", batchOf(entry(""), null), "entries[1]: reference"},
 		{"/v1/batches/each", batchOf(null, entry("")), "entries[0]: reference"},
 		{"/v1/journal/refunds", `{"entry":"r","reference":null,` + part + "}", "reference"},
+		{"/v1/journal/refunds", `{"entry":"r","amount":null,"currency":"USD"}`, "send a reversal"},
 		{"/v1/pending/captures", `{"entry":"h","keep":true,"id":null,` + part + "}", "id"},
 		{"/v1/pending/captures", `{"entry":"h","force":true,"reference":null}`, "reference"},
 		{"/v1/pending", entry(`"reference":"h","until":null,`), "until: it is null"},
@@ -100,6 +101,13 @@ func TestNullNeverWidensAWrite(t *testing.T) {
 		}
 		s.expect(c.route, c.body, 200, isApplied, headers...)
 	}
+}
+
+func TestReferenceTwiceInABatchNamesNoEntry(t *testing.T) {
+	entry := func(memo string) string {
+		return `{"reference":"r","memo":"` + memo + `",` + oneDollar + "}"
+	}
+	signingSite(t).expect("POST /v1/batches", batchOf(entry("a"), entry("b")), 422, "is used twice")
 }
 
 // statusWith returns the HTTP status with which a route gives a response that contains a text.

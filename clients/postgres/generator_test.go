@@ -123,8 +123,9 @@ func (g *generator) addWork(binds bool) {
 func (g *generator) addInsert(binds bool) {
 	returning := returnings[g.IntN(len(returnings))]
 	columns := []string{"source", "target", "amount", "currency", "memo", "reference"}
+	skip := " ON CONFLICT (reference) DO NOTHING"
 	if g.IntN(4) == 0 {
-		columns = columns[:5]
+		columns, skip = columns[:5], " ON CONFLICT DO NOTHING"
 	}
 	var s statement
 	var rows []string
@@ -141,7 +142,7 @@ func (g *generator) addInsert(binds bool) {
 		rows = append(rows, "("+strings.Join(cells, ", ")+")")
 	}
 	s.Text = "INSERT INTO transfers (" + strings.Join(columns, ", ") + ") VALUES " +
-		strings.Join(rows, ", ") + g.pick("", "", "", " ON CONFLICT (reference) DO NOTHING")
+		strings.Join(rows, ", ") + g.pick("", "", "", skip)
 	if returning.columns != "" {
 		s.Text += " RETURNING " + returning.columns
 	}

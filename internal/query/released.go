@@ -97,9 +97,11 @@ func IsCommandTooLong(err error) bool { return commandTooLong().MatchString(err.
 func Caution(code juno.Code, message string) string {
 	switch {
 	case code == juno.CodeAccount:
-		return "whoever opens an account owns it, so let another party open its own"
+		return "check the name first; whoever opens an account owns it, so let another party " +
+			"open its own"
 	case code == juno.CodeFunds && strings.Contains(message, "an operator runs SetAccount"):
-		return "floor none lets the account's owner create money, and pay it to anybody"
+		return "fund the account first, or pay less; floor none lets the account's owner create " +
+			"money, and pay it to anybody"
 	case code == juno.CodeExcess && unknownSide().MatchString(message):
 		return "check the account and the currency: the entry may never have had such a posting"
 	}
@@ -117,6 +119,10 @@ var (
 	// The second capture group is therefore optional.
 	unreadBound = pattern(`^statement \d+ of the group: cmd:\d+:14: (.*)\n +\d+ \| ` +
 		`\(require \([<>]= \((?:balance|available) (?:.*?\) "(expect\[\d+\]\.\w+): )?`)
+	// usedReference matches the refusal of a reference that an entry has. Its capture groups are
+	// the text up to the end of the reference, and the entry.
+	usedReference = pattern(`^((?:statement \d+ of the group: )?reference "(?:[^"\\]|\\.)*") ` +
+		`was used by entry (\d+) for `)
 	changedID = pattern(`^the payment (".*") has changed: it is not in the expected state$`)
 )
 
@@ -131,6 +137,22 @@ func ChangedID(code juno.Code, message string) (quoted string, ok bool) {
 		return "", false
 	}
 	return found[1], true
+}
+
+// UsedTwice follows a reference that two writes of one statement, transaction or batch have.
+const UsedTwice = " is used twice: another row of this statement, transaction or batch has it"
+
+// RestateUnapplied rewords a refusal that blames a reference on an entry from first on. first is
+// the index at which a trial or a refused atomic batch begins, so that entry was never applied.
+func RestateUnapplied(r *juno.Result, first juno.Index) {
+	if r.Code != juno.CodeReference {
+		return
+	}
+	if found := usedReference().FindStringSubmatch(r.Message); found != nil {
+		if entry, err := strconv.ParseUint(found[2], 10, 64); err == nil && entry >= uint64(first) {
+			r.Message = found[1] + UsedTwice
+		}
+	}
 }
 
 // Plain returns the message of a refusal without the parts that mislead the sender of a typed

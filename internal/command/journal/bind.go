@@ -40,9 +40,18 @@ type Arguments interface {
 	IsNull(offset int) bool
 }
 
-// Bind returns the command with these values, under the newest rules.
-func (t Template) Bind(values Arguments) (*Command, *Error) {
-	return t.parse(&binding{values: values})
+// Omitted is an optional clause that was left out because its value is null.
+type Omitted struct {
+	Clause    string // its keyword, such as ref
+	Offset    int    // of its placeholder
+	Statement int    // its index in Command.Statements, or -1 for a clause of a group
+}
+
+// Bind returns the command with these values, under the newest rules, and the omitted clauses.
+func (t Template) Bind(values Arguments) (*Command, []Omitted, *Error) {
+	b := &binding{values: values}
+	c, err := t.parse(b)
+	return c, b.omitted, err
 }
 
 // Uses returns the use of each value by the offset of its placeholder.
@@ -54,12 +63,13 @@ func (t Template) Uses() (map[int]Use, *Error) {
 
 // parse reads the template under the newest rules. b supplies the values, or collects their uses.
 func (t Template) parse(b *binding) (*Command, *Error) {
-	b.source = t.Source
-	c, s := new(Command), scanner{text: t.Text, rules: juno.RulesVersion(), binding: b}
-	if s.command(c, nil); s.err != nil {
+	b.source, b.command = t.Source, new(Command)
+	s := scanner{text: t.Text, rules: juno.RulesVersion(), binding: b}
+	s.command(b.command, nil)
+	if s.err != nil {
 		return nil, s.err
 	}
-	return c, nil
+	return b.command, nil
 }
 
 // binding is the scanner's access to the placeholders of a Template. Either values is set and
@@ -68,6 +78,9 @@ type binding struct {
 	source string
 	values Arguments
 	uses   map[int]Use
+
+	command *Command // as far as it has been read
+	omitted []Omitted
 }
 
 // shown returns the text from the last token on, as it was written.
@@ -149,9 +162,12 @@ func (s *scanner) omits() bool {
 		return false
 	}
 	ahead := *s
-	switch ahead.word() {
+	switch clause := ahead.word(); clause {
 	case "id", "ref", "date", "memo", "kind", "owner", "status", "of", "holder", "until":
 		if ahead.atValue() && s.binding.values.IsNull(ahead.at) {
+			s.binding.omitted = append(s.binding.omitted, Omitted{
+				Clause: clause, Offset: ahead.at, Statement: len(s.binding.command.Statements) - 1,
+			})
 			s.at = ahead.at + 1
 			return true
 		}

@@ -10,6 +10,7 @@ import (
 	"juno/internal/command/cost"
 	"juno/internal/command/journal"
 	"juno/internal/command/submit"
+	"juno/internal/query"
 	"juno/internal/query/nearby"
 )
 
@@ -303,6 +304,7 @@ func (s *Session) sendBatch(
 		v.Outcome = juno.Outcome{Err: err, Request: outcomes[0].Request}
 	} else if i := submit.Culprit(outcomes); i >= 0 {
 		v.Outcome = outcomes[i]
+		query.RestateUnapplied(&v.Result, v.Index-juno.Index(i))
 		if i >= guards {
 			v.culprit = items[i-guards]
 		}

@@ -1,9 +1,11 @@
 package transaction
 
 import (
+	"errors"
 	"strings"
 
 	"juno"
+	"juno/internal/command/written"
 	"juno/internal/query"
 )
 
@@ -16,8 +18,11 @@ import (
 func Fill(w *juno.Write, rows juno.Rows, added func() error) ([]query.Note, error) {
 	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
 		if err := w.Add(row); err != nil {
-			return nil, fail("22023", "row %d: column %v", len(w.Texts)+1, err).
-				advise("Nothing of the statement was written.")
+			state, hint := "22023", "Nothing of the statement was written."
+			if errors.Is(err, written.ErrNullKey) {
+				state, hint = written.StateNullKey, "Nothing was written: "+written.NullKeyHint+"."
+			}
+			return nil, fail(state, "row %d: column %v", len(w.Texts)+1, err).advise(hint)
 		}
 		if err := added(); err != nil {
 			return nil, err

@@ -212,6 +212,7 @@ func (s *Session) trySteps(
 		f := finding{earlier: t.Step < len(before), moves: t.Moves, changes: t.Changes}
 		f.Result, f.keys, f.sums = t.Result, t.Keys, t.Sums
 		replay.Resolve(&f.Outcome)
+		query.RestateUnapplied(&f.Result, head.Index+1)
 		f.repeats = f.Replayed
 		if !f.earlier {
 			f.item = items[t.Step-len(before)]
@@ -242,8 +243,7 @@ func (b *buffer) usedTwice(it *item) (juno.Outcome, bool) {
 			result := juno.Result{Status: juno.StatusOK, Value: first.value}
 			return juno.Outcome{Result: result, Replayed: true}, true
 		default:
-			return refusal(juno.CodeReference, "reference %q is used twice in the transaction",
-				n.name), true
+			return refusal(juno.CodeReference, "reference %q%s", n.name, query.UsedTwice), true
 		}
 	}
 	return juno.Outcome{}, false

@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/internal/command/submit"
+	"juno/internal/query"
 )
 
 // Batch collects writes that are sent together. The zero value is empty.
@@ -114,7 +115,11 @@ func Unapplied(outcomes []juno.Outcome, mode juno.Mode) error {
 	if i < 0 {
 		return nil
 	}
-	err := AtEntry(i, Refusal(&outcomes[i].Result))
+	result := outcomes[i].Result
+	if mode == juno.Atomic {
+		query.RestateUnapplied(&result, outcomes[i].Index-juno.Index(i))
+	}
+	err := AtEntry(i, Refusal(&result))
 	applied := func(o juno.Outcome) bool { return o.Result.Status == juno.StatusOK }
 	if mode != juno.Atomic && slices.ContainsFunc(outcomes, applied) {
 		return fmt.Errorf("%w, but other commands were applied: %w", err, juno.ErrUnknown)

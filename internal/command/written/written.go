@@ -7,6 +7,20 @@
 // it. For that reason the type parameter A stands for juno.Amount.
 package written
 
+import "errors"
+
+// ErrNullKey refuses a row that has no value in the column that ON CONFLICT names. NULL conflicts
+// with nothing, so the row would be paid each time that the statement runs.
+var ErrNullKey = errors.New("ON CONFLICT cannot recognize a row without a value here, so a retry " +
+	"would pay again")
+
+// StateNullKey is the SQLSTATE of ErrNullKey, not_null_violation, and NullKeyHint is its remedy.
+const (
+	StateNullKey = "23502"
+	NullKeyHint  = "give every row a value in the column that ON CONFLICT names; || gives NULL " +
+		"if one of its operands is NULL"
+)
+
 // CellBytesMax limits one value of a written row. Parsing a value such as a list of tags takes many
 // times its length in memory, so a value that cannot fit into a command is refused unparsed. The
 // limit is eight times the text of a command, which leaves space for escapes and blanks.

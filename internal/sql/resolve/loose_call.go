@@ -326,7 +326,7 @@ func (r *resolver) prepareArguments(s *types.Signature, at int, args []value) {
 	if (s.Name == "printf" || s.Name == "format") && s.Native != "" &&
 		slices.ContainsFunc(args[1:], func(v value) bool { return v.money }) {
 		if !args[0].isLiteral() || strings.ContainsAny(verbs(args[0].Value.Text), "dixXofFeEgGu*") {
-			r.fail(stateMismatch, at, s.Name+"('%s', round(x, 2))",
+			r.fail(stateMismatch, at, s.Name+"('%s', fixed(x, 2))",
 				"%s prints amounts only with %%s in a literal format", s.Name)
 		}
 	}

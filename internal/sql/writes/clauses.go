@@ -53,6 +53,10 @@ func (p *parser) onConflict() {
 	if at := p.Peek().Start; !p.Word("do") || !p.Word("nothing") {
 		parse.Refuse(at, hint, "ON CONFLICT can only DO NOTHING: rows are never updated")
 	}
+	if key := *written.Conflict(&p.write); key != "" && !slices.Contains(p.write.Columns, key) {
+		parse.Fail(written.StateNullKey, p.columns[0].Start, "add "+key+" to the columns",
+			"%s: %v", key, written.ErrNullKey)
+	}
 	p.write.SkipConflicts = true
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/command/written"
 	"juno/internal/query"
 	"juno/internal/sql/parse"
 	"juno/internal/sql/schema"
@@ -261,6 +262,9 @@ func add(w *juno.Write, row []*parse.Expr, cells []juno.Value) {
 		if table := schema.WritableOf(w.Into); !table.Takes(cell.Column) {
 			hint = w.Into + " takes " + givenNames(table)
 		}
+	}
+	if errors.Is(err, written.ErrNullKey) {
+		parse.Fail(written.StateNullKey, at, written.NullKeyHint, "%v", err)
 	}
 	fail(at, hint, "%v", err)
 }

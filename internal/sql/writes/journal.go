@@ -63,10 +63,11 @@ func (p *parser) commandValue() *callNode {
 
 // bind returns the command with the values of its parameters.
 func (t *template) bind(c *constants) command.Parsed {
-	fields, invalid := t.Bind(boundValues{t, c})
+	fields, omitted, invalid := t.Bind(boundValues{t, c})
 	if invalid != nil {
 		failInvalid(invalid)
 	}
+	checkOmitted(fields, omitted)
 	// The command is parsed again, so that only a text that the ledger will read as these fields
 	// gets signed. A program may be written in a way that makes the text a memo, and NULL may have
 	// omitted every clause.
