@@ -24,7 +24,7 @@ func TestStateOfALiar(t *testing.T) {
 	dir := filepath.Join(unpackOld(t, "certified"), "node3")
 	addLie(t, dir)
 	wantOld(t, cli.ExitOK, "signed only by node3", "verify", dir)
-	code, out, says := runOld("shell", dir, "--format", "csv", "-c",
+	code, out, says := runOld("shell", dir, "--read", "local", "--format", "csv", "-c",
 		"SELECT name, balance FROM accounts WHERE name IN ('001', '003') ORDER BY name")
 	if want := "name,balance\n001,480\n003,1\n"; code != cli.ExitOK || plainLines(out) != want {
 		t.Errorf("exit code %d, %s\ngot %q, want %q", code, says, out, want)

@@ -81,11 +81,3 @@ func (r *resolver) followsFrom(results []*tree.Expr, e *tree.Expr, sc *scope) bo
 	})
 	return follows
 }
-
-// hasOneExtremum reports whether the scope has a min or max, and all such calls are equal. That
-// call then decides which row of a group is read.
-func (r *resolver) hasOneExtremum(sc *scope) bool {
-	return len(sc.extrema) > 0 && !slices.ContainsFunc(sc.extrema[1:], func(e *tree.Expr) bool {
-		return r.position(sc.extrema[:1], e) < 0
-	})
-}
