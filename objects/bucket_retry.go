@@ -52,16 +52,12 @@ func (b *bucket) putNew(ctx context.Context, name string, from io.ReaderAt, size
 			return false, err
 		}
 		err := b.put(ctx, name, io.NewSectionReader(from, 0, size), size, o)
-		var r minio.ErrorResponse
-		errors.As(err, &r)
-		unknown := r.StatusCode == http.StatusNotImplemented || r.Code == "NotImplemented"
-		if conditional && unknown {
+		if conditional && isNotImplemented(err) {
 			b.unconditional.Store(true)
 			return true, err
 		}
 		tries++
-		// A conflict means that another conditional write of the object was in progress.
-		return r.StatusCode == http.StatusConflict && tries < triesMax, err
+		return isConflict(err) && tries < triesMax, err
 	})
 }
 

@@ -7,7 +7,8 @@
 //	err = out.Commit()
 //
 // A [Store] is one such directory or bucket prefix. This file has the interfaces, and directory.go
-// and bucket.go have the two implementations.
+// and bucket.go have the two implementations. A [Folder] is for files whose names several machines
+// compete for.
 //
 // This package is not for applications (docs/CLIENTS.md#go-packages).
 //
