@@ -35,6 +35,14 @@ type Log interface {
 	Stored() (*consensus.Stored, error)
 }
 
+// ArchivingLog is a Log that may have to store entries elsewhere before it may have them.
+type ArchivingLog interface {
+	// Commit calls write once it is safe to write the entries, which write also syncs. It may block
+	// for as long as that takes. An error stops the node. Commit is called by the goroutine that
+	// calls Write, and must not keep or change the entries.
+	Commit(entries []juno.Entry, write func() error) error
+}
+
 // Group is one atomic write to the log. The reset or the truncation is applied first, then the
 // entries, then the records.
 type Group struct {

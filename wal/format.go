@@ -39,7 +39,7 @@ import (
 //
 //	offset size field
 //	     0    7 "JUNOWAL"
-//	     7    1 version: 1, or 2 once the log is fenced ([Log.Fence], [Options.Fenced])
+//	     7    1 version: 1, 2 once the log is fenced ([Log.Fence]), or 3 ([Log.FenceTail])
 //	     8    8 number of the segment, as in its name
 //	    16    8 number of the oldest segment of the log when this one was begun
 //	    24   32 cluster id
@@ -86,6 +86,8 @@ const (
 	formatVersion = 1
 	// fencedVersion has the layout of version 1. See Log.Fence.
 	fencedVersion = 2
+	// tailVersion has that layout too. See Log.FenceTail.
+	tailVersion = 3
 
 	segmentHeaderBytes = 108
 	batchHeaderBytes   = 13
@@ -167,15 +169,10 @@ type segmentHeader struct {
 	cluster juno.ClusterID
 	base    juno.Pos // the tip when the segment was begun
 	salt    uint64
-	fenced  bool // whether the segment has format 2; see Log.Fence
+	fences  byte // how far the format was raised above formatVersion; see Log.Fence
 }
 
-func (h *segmentHeader) version() byte {
-	if h.fenced {
-		return fencedVersion
-	}
-	return formatVersion
-}
+func (h *segmentHeader) version() byte { return formatVersion + h.fences }
 
 func appendSegmentHeader(b []byte, h *segmentHeader) []byte {
 	from := len(b)
@@ -201,15 +198,15 @@ func parseSegmentHeader(b []byte) (h segmentHeader, err error) {
 		return h, fmt.Errorf("segment begins with %q, want %q", b[:7], segmentMagic)
 	}
 	// Check the version first, because a newer format may keep its checksum elsewhere.
-	if v := b[7]; v > fencedVersion {
-		return h, fmt.Errorf("%w: format %d, this program knows %d", ErrVersion, v, fencedVersion)
+	if v := b[7]; v > tailVersion {
+		return h, fmt.Errorf("%w: format %d, this program knows %d", ErrVersion, v, tailVersion)
 	}
 	stored := binary.BigEndian.Uint32(b[segmentHeaderBytes-checksumBytes:])
 	if got := crc32.Checksum(b[:segmentHeaderBytes-checksumBytes], castagnoli); got != stored {
 		return h, fmt.Errorf("segment header: checksum %08x, stored %08x", got, stored)
 	}
 	d := juno.NewDecoder(b[7 : segmentHeaderBytes-checksumBytes])
-	h.fenced = b[7] == fencedVersion
+	h.fences = max(b[7], formatVersion) - formatVersion
 	d.Version(h.version(), "segment")
 	h.number, h.oldest = d.U64(), d.U64()
 	h.cluster = d.Hash()

@@ -129,7 +129,7 @@ func (d *damagedLoad) readHeaders(numbers []uint64) error {
 		}
 		last = max(last, number)
 	}
-	cluster, fenced := cmp.Or(o.Cluster, newest.cluster), false
+	cluster, fences := cmp.Or(o.Cluster, newest.cluster), byte(0)
 	// Ignore a TIP of another cluster. Otherwise TIP can supply the last segment's header.
 	if t := d.tip; t != nil && cluster != noHash && cluster != t.header.cluster {
 		d.tip = nil
@@ -156,10 +156,10 @@ func (d *damagedLoad) readHeaders(numbers []uint64) error {
 	for number := oldest; number <= last; number++ {
 		h, ok := headers[number]
 		if !ok || h.cluster != cluster {
-			h = segmentHeader{number: number, oldest: oldest, cluster: cluster, fenced: fenced}
+			h = segmentHeader{number: number, oldest: oldest, cluster: cluster, fences: fences}
 			ok = false
 		}
-		fenced = h.fenced
+		fences = h.fences
 		d.segments = append(d.segments, &segment{
 			path: segmentPath(o.Dir, number), header: h, seed: seedOf(h.salt), headerLost: !ok,
 		})
@@ -196,7 +196,7 @@ func (d *damagedLoad) readHeader(number uint64, last bool) (h segmentHeader, ok 
 	//     unless TIP knows that segment or a later one.
 	sumAt := segmentHeaderBytes - checksumBytes
 	newer := crc32.Checksum(b[:sumAt], castagnoli) == binary.BigEndian.Uint32(b[sumAt:])
-	for b[7] = formatVersion; b[7] <= fencedVersion; b[7]++ {
+	for b[7] = formatVersion; b[7] <= tailVersion; b[7]++ {
 		if _, err := parseSegmentHeader(b); err == nil {
 			return segmentHeader{}, false, nil
 		}

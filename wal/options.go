@@ -70,6 +70,9 @@ type Options struct {
 	// of it. If Boot is empty, it is Linux's boot id when FS is vfs.OS, and unknown otherwise. The
 	// simulator uses its count of power failures.
 	Boot string
+
+	// raised is the format that Log.Fence or Log.FenceTail has asked for, or 0.
+	raised byte
 }
 
 // complete checks the options and fills in their defaults.

@@ -126,7 +126,7 @@ func (l *Log) beginAfter(sealed *segment, oldest uint64) error {
 	}
 	h := segmentHeader{
 		number: sealed.number() + 1, oldest: oldest, cluster: l.cluster,
-		base: l.encoder.tip, salt: salt, fenced: l.options.Fenced || sealed.header.fenced,
+		base: l.encoder.tip, salt: salt, fences: max(l.options.fences(), sealed.header.fences),
 	}
 	g, err := createSegment(&l.options, &h, v.stateRecords())
 	if err != nil {
