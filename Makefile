@@ -220,7 +220,7 @@ clients/%/node_modules: clients/%/package-lock.json | setup-clients
 	@touch $@
 
 # Where .ci/setup installs the programs that Debian does not have.
-test-services test-kubernetes test-psql lint-scripts: export SERVICES_DIR ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/juno/services
+test-services failovers test-kubernetes test-psql lint-scripts: export SERVICES_DIR ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/juno/services
 # Test against MinIO on loopback, and run the Helm chart's pods as processes.
 test-services:
 	@.ci/setup services
@@ -400,6 +400,13 @@ metamorphic: build-engines-tests
 operator: setup
 	.ci/test one ./cmd/juno -test.run 'TestOperator$$' -test.timeout 0 -operator.seed $(SEED) \
 		-operator.seeds $(SEEDS)
+
+# Take a primary and its standby through LIVES lives, in a folder and on MinIO.
+failovers: LIVES ?= 200
+failovers: setup
+	@.ci/setup services
+	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./cmd/juno -test.run 'TestFailovers(InAFolder|OnS3)$$' \
+		-test.timeout 0 -services -lives.seed $(SEED) -lives $(LIVES)
 
 # Search the model of the failover protocol within its largest bounds.
 failover-model: setup

@@ -121,6 +121,16 @@ type HistoryReport struct {
 	// ArchiveProblem says why the archive cannot be read or what it lacks, or names a successor of
 	// the ledger.
 	ArchiveProblem string
+	// Primary says that the node commits its entries in the archive, and Standby that it follows
+	// the entries which another directory commits there.
+	Primary, Standby bool
+	// Uploads counts the objects that a primary has committed since its start, UploadFailures its
+	// failed attempts, and UploadMicros the time of both.
+	Uploads, UploadFailures, UploadMicros int64
+	// StandbyLagMillis is the time since a standby last had every committed entry.
+	StandbyLagMillis int64
+	// StandbyProblem says why a standby could not be promoted; empty: no reason is known.
+	StandbyProblem string
 }
 
 // StorageReport is what a node knows of damage to its files.
@@ -294,6 +304,13 @@ func (h *HistoryReport) fields() []reportField {
 		{"archive", &h.Archive},
 		{"archive verified index", &h.Verified},
 		{"archive problem", &h.ArchiveProblem},
+		{"primary", &h.Primary},
+		{"standby", &h.Standby},
+		{"uploads", &h.Uploads},
+		{"upload failures", &h.UploadFailures},
+		{"upload us", &h.UploadMicros},
+		{"standby lag ms", &h.StandbyLagMillis},
+		{"standby problem", &h.StandbyProblem},
 	}
 }
 

@@ -46,13 +46,12 @@ func (o *Options) checkLateParts(ctx context.Context, listed []Part) error {
 // lateError returns the ErrConflict that names late parts.
 func lateError(late ...Part) error {
 	var names []string
-	var parts []archivefile.Part
 	for _, p := range late {
-		names, parts = append(names, p.Name), append(parts, archivefile.Part(p))
+		names = append(names, p.Name)
 	}
-	return archivefile.NewLateError(corruptError{fmt.Errorf("%w: %s has other entries than the "+
-		"ledger, as after a late upload of a former primary, so the archive cannot be restored",
-		ErrConflict, listNames(names))}, parts...)
+	return corruptError{fmt.Errorf("%w: %s has other entries than the ledger, as after a late "+
+		"upload of a former primary, so the archive cannot be restored", ErrConflict,
+		listNames(names))}
 }
 
 // overlapping returns the parts that share an entry with another, ignoring placeholders and parts

@@ -84,10 +84,10 @@ func conflict(chain, conflicting []Part) error {
 			ours = append(ours, p.Name)
 		}
 	}
-	return corruptError{fmt.Errorf("%w: one in %s, another in %s. For a single node, juno "+
-		"promote --abandon keeps the history of the directory that it is run on. Without such a "+
-		"directory, copy the files of one history to another place, and verify them there with "+
-		"--known", ErrConflict, listNames(ours), listNames(theirs))}
+	return corruptError{fmt.Errorf("%w: one in %s, another in %s. To keep the history of a "+
+		"directory, archive it to a new location. Without such a directory, copy the files of one "+
+		"history to another place, and verify them there with --known", ErrConflict,
+		listNames(ours), listNames(theirs))}
 }
 
 // hashesAround returns the chain's hashes at the entry before each of the other parts, and at the

@@ -24,6 +24,7 @@ import (
 var ErrGap = errors.New("the archive has a gap")
 
 // Read passes everything that an archive has of a ledger to a receiver, as if it were one export.
+// That includes the tail, in which a single node commits entries before a part has them.
 // Parts that overlap must be intact and agree. After ErrGap, ErrDamaged or ErrConflict, the
 // receiver has got nothing. If an operator has given up the entries of a gap, the history begins
 // with the snapshot after it, provided that there is one and that the receiver's own history does
@@ -113,6 +114,19 @@ func (r *reader) show(to relay.Receiver, partial bool, progress func(n uint64)) 
 			return err
 		}
 		before += here
+	}
+	return r.showTail(to, endOf(parts), partial)
+}
+
+// showTail ends a read with the entries that the archive's tail has after the entry last. A partial
+// read ends at the tail's first gap or invalid object.
+func (r *reader) showTail(to relay.Receiver, last juno.Index, partial bool) error {
+	// The receiver's own last entry is shown again, so that it gets a certificate to compare.
+	after, t := max(last+1, r.after.Index)-1, &relay.Tracer{Receiver: to}
+	t.At.Index = after
+	err := r.listing.timeline.ShowTail(r.ctx, r.from, after, t)
+	if err != nil && (!partial || t.Failed != nil || !errors.Is(err, snapshot.ErrCorrupt)) {
+		return err
 	}
 	return to.End()
 }

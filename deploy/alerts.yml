@@ -1,7 +1,7 @@
 # What an operator of a Juno cluster is woken for. Each node is scraped at /metrics of its gateway
 # (juno server DIR --gateway ADDRESS). The gateways of the cluster are in the same job, with the
-# label part="gateway", and so are standbys (juno restore --follow --metrics ADDRESS), with
-# part="standby". The series of juno gateway --books have the label book.
+# label part="gateway", and so is juno restore --follow --metrics ADDRESS, with part="standby".
+# A primary and its standby count as nodes. The series of juno gateway --books have the label book.
 # docs/METRICS.md says what to do about each.
 groups:
   - name: juno
@@ -33,7 +33,9 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is a voter and does not vote."
       - alert: JunoNodeStalled
-        expr: juno_writable == 0 and on (job, book) max by (job, book) (juno_writable) == 1
+        expr: |
+          juno_writable == 0 and on (job, book) max by (job, book) (juno_writable) == 1
+          unless juno_standby_unfit
         for: 10m
         labels: { severity: ticket }
         annotations:
@@ -164,6 +166,27 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.job }} has an archive, but no round has ever succeeded."
+      - alert: JunoArchiveDown
+        expr: juno_archive_down == 1
+        for: 1m
+        labels: { severity: page }
+        annotations:
+          summary: "{{ $labels.instance }} cannot commit in its archive, so writes have stopped."
+      # Raise the threshold if the bucket is far away.
+      - alert: JunoArchiveSlow
+        expr: |
+          rate(juno_archive_upload_seconds_total[10m]) / rate(juno_archive_uploads_total[10m]) > 0.5
+          or rate(juno_archive_upload_failures_total[10m]) / rate(juno_archive_uploads_total[10m]) > 0.05
+        for: 15m
+        labels: { severity: ticket }
+        annotations:
+          summary: "The uploads of {{ $labels.instance }} are slow or fail often, which delays every write."
+      - alert: JunoStandbyUnfit
+        expr: juno_standby_unfit == 1
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "The standby {{ $labels.instance }} could not take over; its log says why."
       - alert: JunoStandbyDown
         expr: up{job=~"juno.*", part="standby"} == 0
         for: 5m

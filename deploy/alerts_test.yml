@@ -278,3 +278,35 @@ tests:
           - exp_labels: { severity: page, job: juno }
             exp_annotations:
               summary: No write to juno can commit; juno status says why.
+  # The primary p1 is healthy, p2 uploads slowly, and p3 not at all. The standby s2 lacks a key.
+  - interval: 1m
+    input_series:
+      - { series: 'juno_archive_uploads_total{job="juno",instance="p1"}', values: '0+12x30' }
+      - { series: 'juno_archive_upload_seconds_total{job="juno",instance="p1"}', values: '0+1x30' }
+      - { series: 'juno_archive_uploads_total{job="juno",instance="p2"}', values: '0+12x30' }
+      - { series: 'juno_archive_upload_seconds_total{job="juno",instance="p2"}', values: '0+12x30' }
+      - { series: 'juno_archive_down{job="juno",instance="p3"}', values: '1x30' }
+      - { series: 'juno_writable{job="juno",instance="p1"}', values: '1x30' }
+      - { series: 'juno_writable{job="juno",instance="s1"}', values: '0x30' }
+      - { series: 'juno_standby_unfit{job="juno",instance="s1"}', values: '0x30' }
+      - { series: 'juno_standby_unfit{job="juno",instance="s2"}', values: '1x30' }
+    alert_rule_test:
+      - { eval_time: 20m, alertname: JunoNodeStalled, exp_alerts: [] }
+      - eval_time: 20m
+        alertname: JunoArchiveSlow
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: juno, instance: p2 }
+            exp_annotations:
+              summary: The uploads of p2 are slow or fail often, which delays every write.
+      - eval_time: 2m
+        alertname: JunoArchiveDown
+        exp_alerts:
+          - exp_labels: { severity: page, job: juno, instance: p3 }
+            exp_annotations:
+              summary: p3 cannot commit in its archive, so writes have stopped.
+      - eval_time: 6m
+        alertname: JunoStandbyUnfit
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: juno, instance: s2 }
+            exp_annotations:
+              summary: The standby s2 could not take over; its log says why.

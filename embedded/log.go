@@ -42,6 +42,8 @@ type clusterLog struct {
 	dir      *datadir.Directory
 	settings *datadir.Settings
 	archive  *tier.Tier // nil without the setting
+	// commit uploads entries, if the ledger needs that, before it lets them be written.
+	commit func(entries []juno.Entry, write func() error) error
 	// ownEngine is true if Juno's own consensus engine runs on the log. Unlike other engines, it
 	// survives a failed read.
 	ownEngine bool
@@ -66,7 +68,10 @@ type clusterLog struct {
 	noted  int
 }
 
-var _ cluster.Log = (*clusterLog)(nil)
+var (
+	_ cluster.Log          = (*clusterLog)(nil)
+	_ cluster.ArchivingLog = (*clusterLog)(nil)
+)
 
 // wal returns the current log, which replace may close and replace later.
 func (l *clusterLog) wal() *wal.Log {
@@ -91,6 +96,11 @@ func (l *clusterLog) Write(g cluster.Group) error {
 		return err
 	}
 	return l.wal().Append(&b)
+}
+
+// Commit implements cluster.ArchivingLog.
+func (l *clusterLog) Commit(entries []juno.Entry, write func() error) error {
+	return l.commit(entries, write)
 }
 
 // Sync implements cluster.Log.

@@ -113,6 +113,9 @@ func limits(o *Options) consensus.Limits {
 // Open fails with [ErrReadOnly] for a copy of a single-node ledger, such as a backup or a restored
 // directory, until juno promote or juno resume has made it the primary. Use OpenReader to look at
 // one. The backup of a cluster's voter opens read-only.
+//
+// A directory that was served with juno gateway --archive commits each entry in that archive first.
+// Open then fails if the archive is out of reach, or if a standby has been promoted.
 func Open(path string, o Options) (*Ledger, error) {
 	l, err := readDirectory(path, &o)
 	if err != nil {
@@ -281,8 +284,8 @@ func ledgerIn(dir *datadir.Directory, o *Options) (_ *Ledger, err error) {
 		clients: make(map[string]*Client), undecided: make(map[string]*cluster.Ticket),
 	}
 	// An update or a repair warns of a fenced directory only after it has appended entries, which
-	// may lift the fence. A promotion lifts it too. So these get no warning here.
-	if !o.updates && len(o.RepairFrom) == 0 && !o.intent.Has(takeover.Promote) {
+	// may lift the fence. A standby lifts it too. So these get no warning here.
+	if !o.updates && len(o.RepairFrom) == 0 && !o.intent.Has(takeover.Follow) {
 		l.warnIfOutdated()
 	}
 	l.damage.prepare(o)
@@ -292,6 +295,7 @@ func ledgerIn(dir *datadir.Directory, o *Options) (_ *Ledger, err error) {
 	}
 	l.guard, l.coverage = l.newGuard(o.Lookup), l.newTracker()
 	l.repairer = l.newRepairer()
+	l.tail.prepare(o.intent)
 	if err := budget.Confine(l.settings.MemoryBytes); err != nil {
 		return nil, err
 	}
@@ -364,7 +368,7 @@ func (l *Ledger) logOptions() wal.Options {
 func (l *Ledger) useLog(log *wal.Log, o wal.Options) {
 	l.log = &clusterLog{
 		log: log, options: o, dir: l.dir, settings: &l.settings,
-		fatal: l.fatal, warn: l.warn, damage: &l.damage,
+		fatal: l.fatal, warn: l.warn, damage: &l.damage, commit: l.commit,
 		ownEngine: l.settings.Engine == datadir.OwnEngine,
 		readBack:  readBack{Ledger: l, requests: make(chan *confirmation, 1)},
 	}

@@ -7,6 +7,7 @@ import (
 	"juno/db/state"
 	"juno/internal/command/typed"
 	"juno/internal/storage/copymark"
+	"juno/internal/storage/takeover"
 )
 
 // Contracts returns the state as programs in Hopper, the language of contracts, see it. It is for a
@@ -14,9 +15,10 @@ import (
 //
 // A node would end the pending entries that are [Ledger.Overdue] before it ran a program, so they
 // have ended in this state too. The exception is a backup or another copy that has not been opened
-// for writing. It is shown as its log has left it.
+// for writing, and a directory that a standby may have replaced. It is shown as its log has left
+// it.
 func (l *Ledger) Contracts() hopper.State {
-	if copymark.IsSet(l.fsys, l.dir.Path) {
+	if copymark.IsSet(l.fsys, l.dir.Path) || takeover.IsBound(l.fsys, l.dir.Path) {
 		return state.Contracts(l.db().State())
 	}
 	return state.Contracts(l.stateAfterDeadlines())

@@ -93,5 +93,6 @@ func (l *Ledger) historyReport() juno.HistoryReport {
 	// A damaged file counts as if nothing were archived.
 	noted, _ := l.dir.Archived()
 	h.Verified = noted.To.Index
+	l.tail.report(&h)
 	return h
 }

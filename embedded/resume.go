@@ -14,9 +14,9 @@ import (
 // OpenFor is Open for a step of juno resume or juno promote, the subcommands that make a
 // copy the writer. intent names the step, and is takeover.Ordinary for other subcommands. With
 // takeover.Prepare the directory is checked and catches up with the archive as at a start, but no
-// node starts.
+// node starts. With takeover.Follow it is opened as a standby; see internals.Standby.
 func OpenFor(intent takeover.Intent, path string, o Options) (*Ledger, error) {
-	o.intent, o.ReadOnly = intent, intent.Has(takeover.Prepare)
+	o.intent, o.ReadOnly = intent, intent.Has(takeover.Prepare|takeover.Follow)
 	return Open(path, o)
 }
 

@@ -1,6 +1,7 @@
 package embedded
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -32,7 +33,7 @@ func (l *Ledger) SubmitProposal(p *cluster.Proposal) (*cluster.Ticket, error) {
 	if l.node == nil {
 		return nil, l.notWritable()
 	}
-	if err := l.guard.CheckWrite(); err != nil {
+	if err := cmp.Or(l.guard.CheckWrite(), l.checkArchive()); err != nil {
 		return nil, err
 	}
 	if err := l.refusal(); err != nil {

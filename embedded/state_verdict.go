@@ -80,6 +80,8 @@ func (l *Ledger) reportConsensus(r *juno.NodeReport, s *cluster.Status) {
 	case l.guard.Problem() != "":
 		// The field Storage.Damage has the entries and the remedies.
 		r.Stalled = l.guard.Last().Summary()
+	case l.checkArchive() != nil:
+		r.Stalled = health.ArchiveDown
 	case l.repairs && l.view.Load().damaged():
 		r.Stalled = health.Rebuilding
 	}

@@ -61,8 +61,8 @@ func TestFilesOfANewerVersion(t *testing.T) {
 			return err
 		}, `want "juno key 1"`},
 		{
-			filepath.Join(path, logName, "00000001.wal"), "JUNOWAL\x02", "JUNOWAL\x03", opens,
-			"written by a newer version of Juno: format 3, this program knows 2",
+			filepath.Join(path, logName, "00000001.wal"), "JUNOWAL\x02", "JUNOWAL\x04", opens,
+			"written by a newer version of Juno: format 4, this program knows 3",
 		},
 		{filepath.Join(path, logName, "DURABLE"), "JUNODUR\x01", "JUNODUR\x02", opens, ""},
 		{filepath.Join(path, heldName), "\x01", "\x02", opens, ""},

@@ -249,7 +249,7 @@ var (
 // Describe implements prometheus.Collector.
 func (c *nodeCollector) Describe(to chan<- *prometheus.Desc) {
 	for _, g := range slices.Concat(gauges, nodeGauges, voterGauges, storageGauges, witnessGauges,
-		archiveSettingGauges, archiveGauges) {
+		archiveSettingGauges, archiveGauges, primaryGauges, standbyGauges) {
 		to <- prometheus.NewDesc(g.name, g.help, nil, nil)
 	}
 	for _, d := range []*prometheus.Desc{
@@ -269,7 +269,7 @@ func (c *nodeCollector) Collect(to chan<- prometheus.Metric) {
 	ctx := context.Background()
 	r, err := c.gateway.report(ctx)
 	// juno_writable is sent even if the node gives no report, because it then matters most.
-	commits := err == nil && len(health.Obstacles(r)) == 0
+	commits := err == nil && len(health.Obstacles(r)) == 0 && !r.History.Standby
 	one(writable, prometheus.GaugeValue, yes(commits && c.gateway.checkSigner(ctx) == nil))
 	if err != nil {
 		return
@@ -282,11 +282,16 @@ func (c *nodeCollector) Collect(to chan<- prometheus.Metric) {
 	if r.Witnesses > 0 {
 		figures = append(figures, witnessGauges...)
 	}
-	if r.History.Archive != "" {
+	if r.History.Archive != "" && !r.History.Standby {
 		figures = append(figures, archiveSettingGauges...)
 	}
-	// ArchivedAgeMillis is -1 if nothing was ever archived.
-	if r.Archived > 0 || r.ArchivedAgeMillis > 0 {
+	if r.History.Primary {
+		figures = append(figures, primaryGauges...)
+	}
+	// ArchivedAgeMillis is -1 if nothing was ever archived. A standby runs no rounds.
+	if r.History.Standby {
+		figures = append(figures, standbyGauges...)
+	} else if r.Archived > 0 || r.ArchivedAgeMillis > 0 {
 		figures = append(figures, archiveGauges...)
 	}
 	for _, g := range figures {

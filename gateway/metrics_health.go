@@ -68,6 +68,39 @@ var archiveGauges = []gauge{
 	},
 }
 
+// primaryGauges exist for a single node that commits its entries in its archive.
+var primaryGauges = []gauge{
+	{
+		"juno_archive_uploads_total", "Objects that the primary has committed in its archive.",
+		func(r *juno.NodeReport) float64 { return float64(r.History.Uploads) }, true,
+	},
+	{
+		"juno_archive_upload_seconds_total", "Time that those uploads have taken.",
+		func(r *juno.NodeReport) float64 { return float64(r.History.UploadMicros) / 1e6 }, true,
+	},
+	{
+		"juno_archive_upload_failures_total", "Attempts to upload that have failed.",
+		func(r *juno.NodeReport) float64 { return float64(r.History.UploadFailures) }, true,
+	},
+	{
+		"juno_archive_down", "1 while writes stop because an upload fails or hangs.",
+		func(r *juno.NodeReport) float64 { return yes(r.Stalled == health.ArchiveDown) }, false,
+	},
+}
+
+// standbyGauges exist for a gateway that follows the entries which a primary commits.
+var standbyGauges = []gauge{
+	{
+		"juno_standby_lag_seconds",
+		"Time since the standby last had the whole archive, or since the start if it never had.",
+		func(r *juno.NodeReport) float64 { return seconds(r.History.StandbyLagMillis) }, false,
+	},
+	{
+		"juno_standby_unfit", "1 if the standby could not be promoted, as for lack of a key.",
+		func(r *juno.NodeReport) float64 { return yes(r.History.StandbyProblem != "") }, false,
+	},
+}
+
 // seconds converts an age in milliseconds; -1 stands for none in both units.
 func seconds(millis int64) float64 {
 	if millis < 0 {

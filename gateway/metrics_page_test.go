@@ -54,8 +54,8 @@ func TestMetricsTable(t *testing.T) {
 	}
 	section("Ledger", append(listed(gauges), "juno_build_info", "juno_writable"))
 	section("Witnesses", listed(witnessGauges))
-	section("Archive", append(listed(archiveSettingGauges), listed(archiveGauges)...))
-	section("Standby", collected(standby.NewMetrics()))
+	section("Archive", listed(slices.Concat(archiveSettingGauges, archiveGauges, primaryGauges)))
+	section("Standby", append(collected(standby.NewMetrics()), "juno_standby_unfit"))
 	section("Node", collected(&nodeCollector{}))
 	section("Queries", collected(&queryCollector{}))
 	section("PostgreSQL port", collected(&postgresCollector{}))

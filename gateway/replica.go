@@ -59,8 +59,8 @@ func (g *Gateway) prepareReplica(
 }
 
 // prepareRead prepares a read as of an entry, or of the present if at is 0. The state at an entry
-// that the node has cannot change, so such a read is always local. A copy without a running node
-// has nobody to ask, and is read locally by default.
+// that the node has cannot change, so such a read is always local. Some ledgers, such as a copy
+// without a running node, are read locally by default.
 func (g *Gateway) prepareRead(
 	w http.ResponseWriter, r *http.Request, at juno.Index,
 ) (*http.Request, error) {
@@ -69,7 +69,7 @@ func (g *Gateway) prepareRead(
 		return r, nil
 	}
 	isPast := at != 0 && at <= g.ledger.Head().Index
-	if isPast || how == ReadLocal || how == "" && !replica.RunsNode() {
+	if isPast || how == ReadLocal || how == "" && !replica.ConfirmsByDefault() {
 		g.warnIfStale(w, r)
 		return r, nil
 	}

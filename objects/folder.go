@@ -41,7 +41,8 @@ type Folder interface {
 
 var (
 	// ErrNoFolder means that the directory of a Folder does not exist. It is no fs.ErrNotExist,
-	// because the files may only be out of reach. A bucket has no directories, and never returns it.
+	// because the files may only be out of reach. A bucket has no directories, and never returns
+	// it.
 	ErrNoFolder = errors.New("the folder does not exist")
 	// ErrUnconditional means that a store cannot refuse the second creation of a name.
 	ErrUnconditional = errors.New("the store cannot refuse to create a file that exists")

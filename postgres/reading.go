@@ -7,11 +7,12 @@ import (
 	"juno/internal/sys/optional"
 )
 
-// defaultReading returns the value of juno.read in a new session. It is local only where no node
-// can be asked, as on a passive backup.
+// defaultReading returns the value of juno.read in a new session. It is local only for some single
+// nodes, such as a passive backup.
 func (s *session) defaultReading() Reading {
 	_, several := s.server.ledger.(Cluster)
-	if replica, ok := s.server.ledger.(optional.Replica); several || ok && replica.RunsNode() {
+	replica, ok := s.server.ledger.(optional.Replica)
+	if several || ok && replica.ConfirmsByDefault() {
 		return ReadQuorum
 	}
 	return ReadLocal

@@ -168,12 +168,12 @@ func TestOpenErrors(t *testing.T) {
 	newer := mem.Clone()
 	f, err := newer.OpenReadWrite(segmentPath(testDir, 1))
 	must(t, err)
-	_, err = f.WriteAt([]byte{3}, 7)
+	_, err = f.WriteAt([]byte{4}, 7)
 	must(t, err)
 	o.FS = newer
 	_, err = Open(o)
 	wantErr(t, err, ErrVersion)
-	if !strings.Contains(err.Error(), "format 3, this program knows 2") {
+	if !strings.Contains(err.Error(), "format 4, this program knows 3") {
 		t.Errorf("unclear: %v", err)
 	}
 	for name, bad := range map[string]Options{

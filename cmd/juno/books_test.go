@@ -133,7 +133,7 @@ func TestAdviceClosesOneBook(t *testing.T) {
 	gateway := s.serve("gateway", "--books", "tenants")
 	s.awaitBook(gateway.book("north", north), http.StatusOK)
 	s.awaitBook(gateway.book("south", south), http.StatusOK)
-	said, _ := s.command("promote", "tenants/north", "--force").CombinedOutput()
+	said, _ := s.command("promote", "tenants/north", "--accept-loss").CombinedOutput()
 	advised := regexp.MustCompile(`: (mv .*)`).FindAllStringSubmatch(string(said), -1)
 	if len(advised) != 2 {
 		t.Fatalf("want a command that closes the book and one that opens it, got %s", said)
@@ -144,7 +144,7 @@ func TestAdviceClosesOneBook(t *testing.T) {
 		s.must(cmd.Run())
 	}
 	follow(advised[0][1])
-	s.run("promote", "tenants/north", "--force")
+	s.run("promote", "tenants/north", "--accept-loss")
 	gateway.book("south", south).mustPay(t, "meanwhile")
 	follow(advised[1][1])
 	s.awaitBook(gateway.book("north", north), http.StatusOK)

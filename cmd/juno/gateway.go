@@ -8,8 +8,9 @@ import (
 	"fmt"
 	"log/slog"
 	"strings"
+	"time"
 
-	"juno/embedded"
+	"juno/datadir"
 	"juno/internal/cli"
 	"juno/internal/serve"
 	"juno/internal/serve/archiver"
@@ -22,7 +23,8 @@ var gatewayVerb = cli.Verb{
 	Summary: "serve HTTP, the web UI and the PostgreSQL protocol",
 	Help: `  juno gateway books --sign-as alice
   curl localhost:7180/v1/accounts
-  juno gateway books --archive DIR       also archive the log, to a directory or S3
+  juno gateway books --archive DIR       commit each entry in a directory or S3 too
+  juno gateway west --archive DIR --standby --promote-after 30s
   juno gateway --connect town            a cluster; no single node is trusted
   juno gateway --books tenants           each ledger in a directory, below /NAME/
   juno gateway --scratch bank,alice      a temporary ledger for tests
@@ -45,6 +47,10 @@ of each ledger, and --tokens only guards /metrics.
 
 With --scratch it prints its address as JSON. A line such as "advance 7 days" on standard input
 moves the ledger's clock, and the end of the input deletes the ledger.
+
+With --standby, a copy from juno restore follows the primary of --archive, and serves reads. juno
+promote makes it the primary, and so does --promote-after. A replaced primary becomes a standby by
+itself, so both machines can have the same flags. See docs/FAILOVER.md.
 ` + archiveFlagHelp,
 	Args:  "[DIR]",
 	Setup: setupGateway,
@@ -58,6 +64,7 @@ func setupGateway(set *flag.FlagSet) cli.Action {
 	books := set.String("books", "", "serve each ledger in this `directory`")
 	o.Add(set)
 	archive := archiver.AddFlags(set)
+	archive.AddStandby()
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
 		if err := archive.Check(); err != nil {
 			return err
@@ -69,6 +76,10 @@ func setupGateway(set *flag.FlagSet) cli.Action {
 		if given["books"] {
 			if len(words) > 0 || given["connect"] || given["scratch"] {
 				return cli.Usagef("--books: leave out DIR, --connect and --scratch")
+			}
+			if given["promote-after"] {
+				return cli.Usagef("--books: leave out --promote-after, with which the books " +
+					"could end up on different gateways")
 			}
 			return gatewayToBooks(ctx, c, *books, o, archive)
 		}
@@ -99,23 +110,45 @@ func setupGateway(set *flag.FlagSet) cli.Action {
 	}
 }
 
-// gatewayToDirectory serves an embedded ledger.
+// gatewayToDirectory serves an embedded ledger. If the directory changes its role between primary
+// and standby, it is opened again, and the ports are closed for that moment.
 func gatewayToDirectory(
-	ctx context.Context, c cli.Console, path string, o serve.Options, archive *archiver.Flags,
+	ctx context.Context, c cli.Console, path string, o serve.Options, flags *archiver.Flags,
 ) error {
-	if err := archive.Prepare(ctx, backendOptions(c), path); err != nil {
-		return err
+	for reopens := false; ; reopens = true {
+		archive, err := flags.Prepare(ctx, path)
+		if err != nil {
+			return err
+		}
+		// Ask any shell that has the directory open to release it. That shell then writes through
+		// the gateway. A shell never holds the lock of a copy.
+		if !backend.IsPassive(path) {
+			backend.AskForLock(path)
+		}
+		ledger, closeLedger, err := openServed(ctx, path, backendOptions(c), o.Log, archive)
+		if reopens && errors.Is(err, datadir.ErrLocked) && ctx.Err() == nil {
+			// juno promote has found the directory closed, and has opened it for a moment.
+			<-time.After(lockPoll)
+			continue
+		} else if err != nil {
+			return err
+		}
+		ended := runGateway(ctx, c, ledger, &o)
+		if err := closeLedger(); !backend.ChangesRole(ended) && !backend.ChangesRole(err) {
+			return errors.Join(ended, withoutRepeat(ended, err))
+		} else if ctx.Err() != nil {
+			return nil
+		}
+		o.Log.Info("the gateway changes its role", "event", "role_changed", "why", ended)
 	}
-	// Ask any shell that has the directory open to release it. That shell then writes through the
-	// gateway. A copy is not opened for writing yet, so it needs no lock.
-	if !backend.IsPassive(path) {
-		backend.AskForLock(path)
+}
+
+// withoutRepeat returns the error of closing a ledger, unless that only repeats its failure.
+func withoutRepeat(failure, closing error) error {
+	if failure != nil && closing != nil && failure.Error() == closing.Error() {
+		return nil
 	}
-	ledger, closeLedger, err := openServed(ctx, path, backendOptions(c), o.Log, archive)
-	if err != nil {
-		return err
-	}
-	return errors.Join(runGateway(ctx, c, ledger, o), closeLedger())
+	return closing
 }
 
 // gatewayToBooks serves the embedded ledgers in a directory.
@@ -125,10 +158,11 @@ func gatewayToBooks(
 	open := func(
 		ctx context.Context, path string, o backend.Options, log *slog.Logger,
 	) (backend.Backend, func() error, error) {
-		if err := archive.Prepare(ctx, o, path); err != nil {
+		own, err := archive.Prepare(ctx, path)
+		if err != nil {
 			return nil, nil, err
 		}
-		return openServed(ctx, path, o, log, archive)
+		return openServed(ctx, path, o, log, own)
 	}
 	ports, err := serve.StartBooks(root, open, o)
 	if err != nil {
@@ -136,47 +170,6 @@ func gatewayToBooks(
 	}
 	// A book that hangs must not end the others, so the watchdog covers only the process itself.
 	return runPorts(ctx, c, ports, "each book in "+root, func(context.Context) error { return nil })
-}
-
-// openServed opens a directory for a gateway, and returns a function that closes it. The node of a
-// copy is not started until juno promote or juno resume has made the directory take over. A copy is
-// never archived here: with --archive, the caller's archive.Prepare has normally refused it.
-func openServed(
-	ctx context.Context, path string, o backend.Options, log *slog.Logger, archive *archiver.Flags,
-) (_ backend.Backend, close func() error, _ error) {
-	// attach lets other programs write through the directory's socket, and keeps asking the
-	// ledger's witnesses for cosignatures.
-	attach := func(ledger *embedded.Ledger) (detach func()) {
-		unshare := service.Share(log, ledger)
-		unwitness := keepWitnessed(ctx, cli.Console{Err: o.Err}, ledger)
-		return func() {
-			unwitness()
-			unshare()
-		}
-	}
-	if backend.IsPassive(path) {
-		standby, err := backend.OpenStandby(o, path, attach)
-		if err != nil {
-			return nil, nil, err
-		}
-		fmt.Fprintf(o.Err, "note: %s is a copy, so it accepts no writes, and no pending entry "+
-			"expires or is captured, until juno promote or juno resume\n", path)
-		return standby, standby.Close, nil
-	}
-	ledger, err := backend.OpenLedger(o, path)
-	if err != nil {
-		return nil, nil, err
-	}
-	finish, err := archive.Start(ledger, ledger.Close, o, log)
-	if err != nil {
-		return nil, nil, err
-	}
-	detach, node := attach(ledger), backend.NewNode(o, ledger, ledger.Report)
-	return node, func() error {
-		node.Disconnect()
-		detach()
-		return finish()
-	}, nil
 }
 
 // gatewayToCluster serves the cluster of a clients' directory. If the cluster is temporarily
@@ -195,15 +188,17 @@ func gatewayToCluster(ctx context.Context, c cli.Console, path string, o serve.O
 	} else if err != nil {
 		return err
 	}
-	return runGateway(ctx, c, k, o)
+	return runGateway(ctx, c, k, &o)
 }
 
-// runGateway serves a ledger until ctx ends, or the ledger or a port fails.
-func runGateway(ctx context.Context, c cli.Console, b backend.Backend, o serve.Options) error {
-	ports, err := serve.Start(b, o)
+// runGateway serves a ledger until ctx ends, or the ledger or a port fails. It stores the
+// addresses of the ports in o, so that another call gets the same ones.
+func runGateway(ctx context.Context, c cli.Console, b backend.Backend, o *serve.Options) error {
+	ports, err := serve.Start(b, *o)
 	if err != nil {
 		return err
 	}
+	ports.Pin(o)
 	alive := func(ctx context.Context) error {
 		// Only a hang counts. A copy has no node but serves reads, and a failure ends the gateway.
 		_ = b.Alive(ctx)

@@ -22,7 +22,7 @@ import (
 
 // site is a working directory in which a test runs juno as an operator does.
 type site struct {
-	t   *testing.T
+	t   testing.TB
 	dir string
 	env []string // of the processes; nil for the environment of the test
 }
@@ -142,13 +142,17 @@ func (p served) call(method, path, body string) (status int, answer string) {
 
 // pay posts a payment, and returns the HTTP status.
 func (p served) pay(reference string) int {
-	status, _ := p.call(http.MethodPost, "/v1/journal", fmt.Sprintf(`{"reference":%q,"postings":[`+
-		`{"account":"cash","debit":"1","currency":"USD"},`+
-		`{"account":"shop","credit":"1","currency":"USD"}]}`, reference))
+	status, _ := p.call(http.MethodPost, "/v1/journal", paymentBody(reference))
 	return status
 }
 
-func (p served) mustPay(t *testing.T, reference string) {
+func paymentBody(reference string) string {
+	return fmt.Sprintf(`{"reference":%q,"postings":[`+
+		`{"account":"cash","debit":"1","currency":"USD"},`+
+		`{"account":"shop","credit":"1","currency":"USD"}]}`, reference)
+}
+
+func (p served) mustPay(t testing.TB, reference string) {
 	t.Helper()
 	if status := p.pay(reference); status/100 != 2 {
 		t.Fatalf("payment %s has status %d\n%s", reference, status, p.Tail())
@@ -209,7 +213,7 @@ func (s site) wantPayments(name string, acknowledged []string) {
 	}
 }
 
-func wantExitCode(t *testing.T, err error, want int) {
+func wantExitCode(t testing.TB, err error, want int) {
 	t.Helper()
 	var exit *exec.ExitError
 	if !errors.As(err, &exit) || exit.ExitCode() != want {
@@ -218,7 +222,7 @@ func wantExitCode(t *testing.T, err error, want int) {
 }
 
 // TestSwitchOverLosesNoPayment stops a primary under load, switches to the standby, and back. With
-// an hour between rounds, only the final round can archive the payments. With a millisecond, the
+// an hour between rounds, only the final round gathers the payments. With a millisecond, the
 // stop interrupts a round.
 func TestSwitchOverLosesNoPayment(t *testing.T) {
 	testenv.Slow(t)
@@ -245,89 +249,20 @@ func TestSwitchOverLosesNoPayment(t *testing.T) {
 	}
 }
 
-// TestStandbyFencesRunningPrimary fails over while the old primary runs. Only the flag has named
-// the archive to either directory.
-func TestStandbyFencesRunningPrimary(t *testing.T) {
-	testenv.Slow(t)
-	s := newSite(t)
-	s.create("east")
-	east := s.serve("gateway", "east", "--archive", "vault", "--archive-every", "20ms")
-	s.awaitRound(east)
-	s.run("restore", "vault", "west", "--update", "--keys", "east")
-	s.run("promote", "west")
-	west := s.serve("gateway", "west", "--archive", "vault")
-	s.awaitRound(west)
-
-	s.until("the fence", func() bool {
-		status, _ := east.call(http.MethodGet, "/readyz", "")
-		return status == http.StatusServiceUnavailable
-	})
-	if got, want := east.pay("late"), http.StatusServiceUnavailable; got != want {
-		t.Errorf("the old primary answers a payment with %d, want %d", got, want)
-	}
-	west.mustPay(t, "new")
-	wantExitCode(t, east.Stop(), 1)
-	s.must(west.Stop())
-
-	// The fence does not depend on the flag, because the flag has written the setting.
-	out, err := s.command("shell", "east", "-c", `Open "late"`).CombinedOutput()
-	if err == nil || !strings.Contains(string(out), "another copy has taken over") {
-		t.Errorf("a write to the stopped old primary: %v\n%s", err, out)
-	}
-	s.run("restore", "vault", "check")
-	s.wantPayments("check", []string{"new"})
-}
-
-// TestFailedRoundsStopNoPayment puts a file where the archive's folder should be.
-func TestFailedRoundsStopNoPayment(t *testing.T) {
-	testenv.Slow(t)
-	s := newSite(t)
-	s.create("books")
-	s.must(os.WriteFile(s.path("mount"), nil, 0o600))
-	flags := []string{"books", "--archive", "mount/vault", "--archive-every", "20ms"}
-	p := s.serve("gateway", flags...)
-	s.until("a warning", func() bool { return strings.Contains(p.Tail(), "round failed") })
-	p.mustPay(t, "first")
-	age, configured := p.metric("juno_archive_age_seconds"), p.metric("juno_archive_configured")
-	if age != "" || configured != "1" {
-		t.Errorf("before any successful round the age is %q, and configured is %q", age, configured)
-	}
-	wantExitCode(t, p.Stop(), 1)
-	if !strings.Contains(p.Tail(), "juno archive books --to "+s.path("mount/vault")) {
-		t.Errorf("the failure names no remedy:\n%s", p.Tail())
-	}
-
-	p = s.serve("gateway", flags...)
-	p.mustPay(t, "second")
-	s.must(os.Remove(s.path("mount")))
-	s.awaitRound(p)
-	s.must(p.Stop())
-	s.run("restore", "mount/vault", "check")
-	s.wantPayments("check", []string{"first", "second"})
-
-	out, err := s.command("gateway", "books", "--archive", "other").CombinedOutput()
-	wantExitCode(t, err, 1)
-	if !strings.Contains(string(out), "contradicts the setting archive") {
-		t.Errorf("another archive: %s", out)
-	}
-}
-
-// TestArchivedTakeoverIsServed starts a copy that was resumed and has archived that. An
-// outage of the archive must not keep such a primary from starting again.
-func TestArchivedTakeoverIsServed(t *testing.T) {
+// TestResumedCopyContinuesItsArchive serves a copy that was restored from a backup archive.
+func TestResumedCopyContinuesItsArchive(t *testing.T) {
 	testenv.Slow(t)
 	s := newSite(t)
 	s.create("lost")
 	s.run("archive", "lost", "--to", "vault")
 	s.run("restore", "vault", "books", "--keys", "lost")
 	s.run("resume", "books")
-	s.run("shell", "books", "-c", `Open "new"`)
-	s.run("archive", "books", "--to", "vault")
-	s.must(s.serve("gateway", "books", "--archive", "vault").Stop())
-
-	s.must(os.Rename(s.path("vault"), s.path("unmounted")))
-	s.must(os.WriteFile(s.path("vault"), nil, 0o600))
-	s.serve("gateway", "books", "--archive", "vault").mustPay(t, "during-outage")
+	p := s.serve("gateway", "books", "--archive", "vault")
+	p.mustPay(t, "new")
+	s.run("restore", "vault", "check")
+	s.wantPayments("check", []string{"new"})
+	s.must(p.Stop())
+	s.fails(1, "contradicts the setting archive", "gateway", "books", "--archive", "other")
 }
 
 // TestEveryBookIsArchived also checks that a refused book does not affect the others.

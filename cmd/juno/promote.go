@@ -1,101 +1,78 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"flag"
 	"fmt"
-	"io"
 	"time"
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
 	"juno/internal/cli"
 	"juno/internal/keys/cosign"
-	"juno/internal/keys/inventory"
 	"juno/internal/recovery/salvage"
 	"juno/internal/serve/archiver"
 	"juno/internal/serve/backend"
 	"juno/internal/serve/bookroot"
 	"juno/internal/storage/copymark"
-	"juno/internal/storage/halt"
 	"juno/internal/storage/takeover"
-	"juno/objects"
 	"juno/vfs"
 )
 
 var promoteVerb = cli.Verb{
 	Name:    "promote",
 	Summary: "make a standby the primary, in a failover or a switch-over",
-	Help: `  juno promote standby                     catch up, and replace the primary
-  juno promote books --abandon             undo a mistaken promotion of another directory
-  juno promote --books tenants             every book of a gateway, after juno restore --books
+	Help: `  juno promote west                    replace the primary, and lose nothing
+  juno promote west --accept-loss      the same if the archive is lost, or is only a backup
+  juno promote --books tenants         every book of a gateway
 
-A failover of a ledger of one node takes three commands:
+A failover of a ledger of one node takes these commands:
 
-  juno gateway books --archive s3://bucket/books                           on the primary
-  juno restore s3://bucket/books standby --update --follow --keys saved    on the standby
-  juno promote standby                                                     when it is needed
+  juno gateway east --archive s3://bucket/books                  on the primary
+  juno restore s3://bucket/books west --keys saved               on the standby
+  juno gateway west --archive s3://bucket/books --standby
+  juno promote west                                              when it is needed
 
-Stop the old primary first if you can. It learns of the promotion only from the archive, so a
-primary that cannot read the archive goes on accepting payments. After a clean stop nothing is lost,
-and to fail back you promote the old primary in the same way.
+The command asks the gateway that runs in DIR, or else opens DIR itself. DIR then has every entry
+that the old primary has acknowledged or shown. The old primary can commit nothing more, and becomes
+a standby, so you need not stop it. To fail back, promote it in the same way.
 
-The command waits for a running update, appends the entries that DIR lacks from its archive, and
-makes DIR the primary. It then stores a signed promotion record in the archive, which begins a new
-timeline. Every other directory that reads the record is fenced: it refuses writes. A running
-primary reads the record within a minute. Entries that the old primary archives afterwards are
-abandoned. They stay in the archive, juno status names them, and juno restore --writer restores them
-read-only.
+That needs an archive in which the primary commits its entries, as it does with --archive. If the
+archive is out of reach, or was only written by juno archive, the command refuses. --accept-loss
+then promotes DIR with the entries that it can get. This stops no other machine, so do that first,
+and stop the gateway of DIR too. DIR leaves the archive for good, unless that is only a backup which
+DIR continues. Give its next gateway a new, empty --archive.
 
-DIR may lack the old primary's last entries, which may have voided a scheduled payment. So if any
-entry is pending, or with --hold-deadlines, the command holds deadlines. Send the lost commands
-again, and then end the hold with juno resume.
+Lost entries may have voided a scheduled payment. So --accept-loss holds deadlines if any entry is
+pending. Send the lost commands again, and then end the hold with juno resume.
 
-The promotion is refused if it would give up archived entries. That happens if DIR has another
-history than the archive, if the entries cannot be read, or if a copy wrote them without a
-promotion. --abandon keeps the history of DIR, and abandons those entries.
-
-It also refuses if the archive is not named, unreachable or empty, or has a forged or damaged
-promotion record. --force promotes DIR anyway. Without the archive, nobody is fenced until a later
-round of juno archive or of a gateway stores the record.
-
-Exit code 0 means that the record is stored, unless a warning of --force says otherwise. Exit code 4
-means that DIR accepts writes, but that the record may not be stored: repeat the command. A
-promotion does not end a halt. See docs/FAILOVER.md.
+Exit code 4 means that the old primary may have been stopped, and DIR has not taken over: repeat the
+command. A promotion does not end a halt. See docs/FAILOVER.md.
 `,
 	Args:  "[DIR]",
-	Setup: forBooks(setupPromote, "abandon"),
+	Setup: forBooks(setupPromote),
 }
 
-// lockPoll is the interval at which a promotion tries to lock a standby that is being updated.
+// lockPoll is the interval at which a promotion tries to lock a directory, or to reach its gateway.
 const lockPoll = 20 * time.Millisecond
 
-// lockGrace is how long a promotion tries to lock a directory that is not a copy. juno restore
-// --follow may hold that lock for a moment, but a running primary keeps it.
+// lockGrace is how long a promotion waits for the lock of a directory before it says so.
 const lockGrace = time.Second
 
 // promotion is one run of juno promote.
 type promotion struct {
-	c      cli.Console
-	party  *cosign.Party
-	path   string
-	intent takeover.Intent
-	hold   bool
-	yes    bool
-
-	// waited reports whether the note about waiting for an update was printed.
-	waited bool
+	c                     cli.Console
+	party                 *cosign.Party
+	path                  string
+	acceptLoss, hold, yes bool
 }
 
 func setupPromote(set *flag.FlagSet) cli.Action {
 	address := set.String("archive", "",
 		"the `directory` or s3://BUCKET/PREFIX of the archive, if DIR has no setting archive")
 	hold := set.Bool("hold-deadlines", false, holdUsage)
-	abandon := set.Bool("abandon", false, "keep the history of DIR, and give up other entries")
-	force := set.Bool("force", false, "promote without the archive, or despite a bad record")
+	accept := set.Bool("accept-loss", false, "promote even if entries may be lost, and stop nobody")
 	yes := yesFlag(set)
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
 		if err := refuseEmpty(set, "archive"); err != nil {
@@ -104,13 +81,7 @@ func setupPromote(set *flag.FlagSet) cli.Action {
 		if !archiver.FitsSetting(*address) {
 			return cli.Usagef("--archive begins or ends with a blank, or has a line break")
 		}
-		p := &promotion{c: c, path: words[0], intent: takeover.Promote, hold: *hold, yes: *yes}
-		if *abandon {
-			p.intent |= takeover.Abandon
-		}
-		if *force {
-			p.intent |= takeover.Force
-		}
+		p := &promotion{c: c, path: words[0], acceptLoss: *accept, hold: *hold, yes: *yes}
 		if p.party, err = cosign.Open(p.path, nil); err != nil {
 			return err
 		}
@@ -130,7 +101,7 @@ func (p *promotion) checkDirectory() error {
 		return err
 	}
 	if err := bookroot.CheckPlace(p.party.Dir); err != nil {
-		return fmt.Errorf("nothing was promoted, because that could fence another book: %w", err)
+		return fmt.Errorf("nothing was promoted, because that could replace another book: %w", err)
 	}
 	_, errKey := p.party.Dir.NodePublic()
 	switch {
@@ -158,200 +129,78 @@ func (p *promotion) useArchive(ctx context.Context, address string) error {
 	if err != nil {
 		return err
 	}
-	if !configured && !p.intent.Has(takeover.Force) {
+	if !configured {
 		// A mistyped address must not become the setting, which would contradict the right one.
 		if _, err := salvage.Open(ctx, address, dir.Genesis.ID(), warnTo(p.c)); err != nil {
 			return fmt.Errorf("--archive: %w. Is it mounted, and is the address right? To go on "+
-				"without its entries, and without fencing the old primary, add --force", err)
+				"without its entries, give --accept-loss in place of --archive", err)
 		}
 	}
 	return archiver.WriteSetting(dir, address)
 }
 
-// run opens the directory twice. The first time, prepare lets it catch up and runs the checks, and
-// no node is started. The second time, the directory takes over. run then stores the promotion
-// record in the archive.
-func (p *promotion) run(ctx context.Context) (err error) {
-	o, change, err := p.prepare(ctx)
-	if err != nil {
-		return err
-	}
-	// This start catches up once more, because the old primary may still be archiving.
-	ledger, err := p.open(ctx, p.intent, change)
-	if err != nil {
-		return err
-	}
-	err = ledger.Internal().CheckWritable()
-	// The entries of that start may include the first pending one.
-	if err == nil && change == nil && !o.pending {
-		if o, change, err = p.planHold(ctx, ledger); change != nil && err == nil {
-			_, err = ledger.Propose(ctx, juno.EntryMode, change.Payload())
-		}
-	}
-	if err == nil {
-		err = p.publish(ctx, ledger)
-	}
-	last := lastEntry(ledger)
-	if err = errors.Join(err, ledger.Close()); err != nil {
-		return err
-	}
-	o.print(p.c.Out)
-	o.warnOfContracts(p.c.Err, change != nil || o.held)
-	fmt.Fprintf(p.c.Out, "promoted; %s is the primary, and its last entry is %d\n", p.path, last)
-	// The deadlines are held, by this promotion or since earlier.
-	if change != nil || o.held {
-		o.advise(p.c.Out, p.path, true)
-	}
-	return nil
-}
-
-// lastEntry returns the newest committed entry, which may not have been executed yet.
-func lastEntry(ledger *embedded.Ledger) juno.Index {
-	return max(ledger.Head().Index, ledger.Status().Committed.Index)
-}
-
-// open opens the directory with an intent, which says whether it only catches up or also takes
-// over. change, unless nil, is logged first. No overdue entry is ended. If another process has the
-// lock, open waits: without a limit for a copy, which is probably being updated, and otherwise for
-// lockGrace.
-func (p *promotion) open(
-	ctx context.Context, intent takeover.Intent, change *juno.ModeChange,
-) (*embedded.Ledger, error) {
-	o := unlimitedOptions(p.c)
-	o.DeferDeadlines = true
+// run promotes the directory itself, or asks the gateway that has it open. It waits while another
+// process has the lock of a copy, which is then being updated, or opened by a gateway.
+func (p *promotion) run(ctx context.Context) error {
+	// asked says that a gateway has promoted the directory, and is opening it again.
+	asked, waited := false, false
 	for began := time.Now(); ; {
-		ledger, err := backend.OpenFor(ctx, o, p.path, intent, change)
-		if !errors.Is(err, datadir.ErrLocked) {
-			return ledger, err
+		var err error = datadir.ErrLocked
+		if !asked && backend.HasStandby(p.path) {
+			err = p.askStandby(ctx)
+			if asked = err == nil; !asked && !errors.Is(err, backend.ErrNoStandby) {
+				return err
+			}
+		} else if last, errRunning := backend.RunningPrimary(ctx, p.party.Dir); errRunning == nil {
+			return p.concludeRunning(last)
+		} else if !asked {
+			if err = p.promoteHere(ctx); !errors.Is(err, datadir.ErrLocked) {
+				return err
+			}
 		}
-		if waited := time.Since(began) > lockGrace; waited && !backend.IsCopy(p.path) {
-			return nil, fmt.Errorf("%w; stop that process, and repeat the command", err)
-		} else if waited && !p.waited {
-			p.waited = true
-			fmt.Fprintf(p.c.Err, "note: waiting for the update of %s to end\n", p.path)
+		waiting := time.Since(began)
+		if waiting > backend.ConnectWithin && !backend.IsCopy(p.path) {
+			return p.giveUp(asked, err)
+		} else if waiting > lockGrace && !waited && !asked {
+			waited = true
+			fmt.Fprintf(p.c.Err, "note: waiting for the process that has %s open\n", p.path)
 		}
 		select {
 		case <-ctx.Done():
-			return nil, ctx.Err()
+			return ctx.Err()
 		case <-time.After(lockPoll):
 		}
 	}
 }
 
-// prepare appends the entries that the directory lacks from its archive, or fails if the promotion
-// must be refused. It returns the overdue entries, and the signed mode change that holds the
-// deadlines, if one is needed.
-func (p *promotion) prepare(ctx context.Context) (o overdue, _ *juno.ModeChange, err error) {
-	ledger, err := p.open(ctx, p.intent|takeover.Prepare, nil)
-	if err != nil {
-		return o, nil, err
+// askStandby promotes the directory through the socket of its gateway.
+func (p *promotion) askStandby(ctx context.Context) error {
+	if p.acceptLoss || p.hold {
+		return fmt.Errorf("a gateway runs in %s: stop it before --accept-loss or --hold-deadlines",
+			p.path)
 	}
-	defer func() { err = errors.Join(err, ledger.Close()) }()
-	for _, problem := range inventory.Compare(ctx, ledger.Directory(), ledger.Directory(), 0) {
-		warnTo(p.c)(problem)
-	}
-	// Ask for a confirmation if a recovery has replaced this ledger.
-	if text := ledger.Internal().Guard().Last().Superseded(); text != "" {
-		if err := confirmTakeover(p.c, p.yes, text); err != nil {
-			return o, nil, err
-		}
-	}
-	if halted, _ := isHalted(ctx, ledger); halted { // planHold returns the error
-		fmt.Fprintf(p.c.Err, "note: the ledger is halted, and stays so until juno resume, which "+
-			"also takes --hold-deadlines\n")
-	}
-	return p.planHold(ctx, ledger)
+	return backend.PromoteRunning(ctx, p.path)
 }
 
-// planHold returns the overdue entries, and the signed mode change that holds the deadlines, if one
-// is needed.
-func (p *promotion) planHold(
-	ctx context.Context, ledger *embedded.Ledger,
-) (o overdue, _ *juno.ModeChange, err error) {
-	if o, err = findOverdue(ctx, p.c, ledger); err != nil {
-		return o, nil, err
+// concludeRunning ends the promotion of a directory whose node runs, and has the entry last.
+func (p *promotion) concludeRunning(last juno.Index) error {
+	if p.hold || !takeover.IsBound(vfs.OS{}, p.path) {
+		return fmt.Errorf("%s: %w; stop that process, and repeat the command", p.path,
+			datadir.ErrLocked)
 	}
-	// A hold is logged as a resume, which would end a halt. A halted ledger acts on no deadline.
-	halted, err := isHalted(ctx, ledger)
-	if err != nil || halted || o.held || !p.hold && !needsHold(p.path, &o) {
-		return o, nil, err
-	}
-	if obstacle := holdObstacle(p.party, ledger.Membership(), &o); obstacle != "" && !p.hold {
-		return o, nil, confirmUnheld(p.c, p.yes, obstacle)
-	}
-	change, err := p.approveHold(ledger.Membership())
-	return o, change, err
-}
-
-// isHalted reports whether the ledger is halted, according to the directory or to a signed mode
-// change in its archive.
-func isHalted(ctx context.Context, ledger *embedded.Ledger) (bool, error) {
-	halted, number, err := ledger.Halted(ctx)
-	if err != nil {
-		return false, err
-	}
-	own := halt.State{Halted: halted, Number: number}
-	guard := ledger.Internal().Guard()
-	state, err := guard.Last().NewestHalt(ctx, own, ledger.Membership())
-	return state.Halted, err
-}
-
-// approveHold signs the change that holds the deadlines, with the keys of the directory.
-func (p *promotion) approveHold(members *juno.EpochConfig) (*juno.ModeChange, error) {
-	hold := &juno.ModeChange{HoldDeadlines: true, Nonce: nowMillis(), Reason: "promote"}
-	keys, err := cosign.Approvers(p.path, members, p.party.Dir.NodeKey)
-	for i := 0; err == nil && i < len(keys); i++ {
-		err = keys[i].Try(func(key juno.PrivateKey) { hold.Approve(key, p.party.Dir.Genesis.ID()) })
-	}
-	return hold, err
-}
-
-// publish runs the round that stores the promotion record, and archives the first entries.
-func (p *promotion) publish(ctx context.Context, ledger *embedded.Ledger) error {
-	guard := ledger.Internal().Guard()
-	var failure error
-	// The guard compares the directory with the archive. It does so again after the round, because
-	// only the archive shows whether the record was stored.
-	found := guard.Check(ctx)
-	if found.HasFiles() && !found.IsFenced() {
-		failure = p.round(ctx, ledger, guard.Archive)
-		found = guard.Check(ctx)
-	}
-	switch {
-	// Another directory has replaced this one as the primary.
-	case found.IsFenced():
-		return errors.New(found.Describe())
-	// The record is in the archive, and names this directory.
-	case found.IsPrimary():
-		if failure != nil {
-			warnTo(p.c)(fmt.Sprintf("the promotion is stored, but the round has failed: %v",
-				failure))
-		}
-		noteAbandoned(ctx, p.c, guard)
-	// The archive is not named, cannot be read, or is empty, which --force accepts.
-	case p.intent.Has(takeover.Force) && !found.HasFiles():
-		warnTo(p.c)("no promotion record is stored, so nobody is fenced: keep the old primary " +
-			"stopped. The first round that reaches the archive stores the record")
-	default:
-		fmt.Fprintf(p.c.Err, "juno promote: %s is the writer, but its promotion record may not be "+
-			"stored, so the old primary may not be fenced: %v. Repeat the command\n", p.path,
-			cmp.Or(failure, found.Err))
-		return cli.ExitUnknown
-	}
+	p.printPromoted(last)
 	return nil
 }
 
-// round runs one round of the archiver, without printing its result.
-func (p *promotion) round(ctx context.Context, ledger *embedded.Ledger, address string) error {
-	store, err := objects.Open(address, vfs.OS{})
-	if err != nil {
-		return err
+// giveUp ends the wait for a directory that is no copy, and whose node does not answer.
+func (p *promotion) giveUp(promoted bool, locked error) error {
+	if !promoted {
+		return fmt.Errorf("%w; stop that process, and repeat the command", locked)
 	}
-	output := archiverOutput(p.c)
-	output.Results = io.Discard
-	a, err := archiver.New(ledger, archiver.Options{Address: address, Store: store, Output: output})
-	if err != nil {
-		return err
-	}
-	return a.RoundWhenUnlocked(ctx)
+	fmt.Fprintf(p.c.Out, "promoted; %s is the primary, and its gateway is still starting\n", p.path)
+	return nil
+}
+
+func (p *promotion) printPromoted(last juno.Index) {
+	fmt.Fprintf(p.c.Out, "promoted; %s is the primary, and its last entry is %d\n", p.path, last)
 }

@@ -59,7 +59,7 @@ func TestReadersFindALongFile(t *testing.T) {
 	for name, read := range map[string]func(failoverSite){
 		"update": func(s failoverSite) { s.must("restore", s.vault, s.west, "--update") },
 		"promote": func(s failoverSite) {
-			s.must("promote", s.west)
+			s.must("promote", s.west, "--accept-loss")
 			files, _ := filepath.Glob(s.vault + "/timelines/*/*/000000000001-*.juno")
 			if len(files) > 0 {
 				s.Errorf("the promotion has abandoned the long file, and written %s", files)
@@ -75,17 +75,4 @@ func TestReadersFindALongFile(t *testing.T) {
 			s.wantHidden(s.west)
 		})
 	}
-}
-
-func TestAnAbandonedLongFileCanBeRestored(t *testing.T) {
-	testenv.Slow(t)
-	s := newOverlappingSite(t, 17) // so that the long file is far from the archive's end
-	if text := s.must("promote", s.west, "--abandon"); !strings.Contains(text, "--writer first") {
-		t.Errorf("the promotion does not name the abandoned entries: %s", text)
-	}
-	if text := s.must("status", s.west); !strings.Contains(text, "--writer first") {
-		t.Errorf("the status does not name the abandoned entries: %s", text)
-	}
-	s.must("restore", s.vault, s.west+"-abandoned", "--writer", "first")
-	s.wantHidden(s.west + "-abandoned")
 }

@@ -24,7 +24,7 @@ type failoverSite struct {
 	east, west, vault string
 }
 
-// newFailoverSite promotes the primary once, so that the archive has a timeline already.
+// newFailoverSite gives the archive a tail, which alone has the account named archived.
 func newFailoverSite(t *testing.T) failoverSite {
 	top := t.TempDir()
 	s := failoverSite{
@@ -32,11 +32,10 @@ func newFailoverSite(t *testing.T) failoverSite {
 	}
 	s.must("init", s.east, "--clients", "bank")
 	s.must("shell", s.east, "-c", `Open "first"`)
-	s.must("archive", s.east, "--to", s.vault)
-	s.must("promote", s.east, "--archive", s.vault)
+	machine := site{t: t, dir: top}
+	machine.must(machine.serve("gateway", "east", "--archive", s.vault).Stop())
 	s.must("restore", s.east, s.west, "--update")
 	s.must("shell", s.east, "-c", `Open "archived"`)
-	s.must("archive", s.east, "--to", s.vault)
 	return s
 }
 
@@ -85,7 +84,7 @@ func (s failoverSite) wantEastFenced() {
 // TestInterruptedPromotion lets the archive fail at some of a promotion's calls, once or for good.
 func TestInterruptedPromotion(t *testing.T) {
 	testenv.Long(t)
-	const stride = 13 // a promotion makes over a hundred calls
+	const stride = 2 // a promotion makes some dozens of calls
 	unknown := 0
 	for _, lasts := range []bool{false, true} {
 		for n, reached := int64(1), true; reached; n += stride {
@@ -117,10 +116,7 @@ func (s failoverSite) promoteFailingAt(n int64, lasts bool) (_ cli.ExitCode, rea
 	code, text := s.try("promote", s.west)
 	remove()
 	s.Log(text)
-	switch {
-	case code == cli.ExitUnknown && n%2 == 0:
-		s.must("archive", s.west, "--to", s.vault) // a round completes it too
-	case code != 0:
+	if code != 0 {
 		s.must("promote", s.west)
 	}
 	s.wantEastFenced()
@@ -135,7 +131,7 @@ func (s failoverSite) promoteFailingAt(n int64, lasts bool) (_ cli.ExitCode, rea
 	return code, calls.Load() >= n
 }
 
-// TestPromotionWaitsForUpdate holds the lock of a standby, as an update does, and of a primary.
+// TestPromotionWaitsForUpdate holds the lock of a standby, as an update does.
 func TestPromotionWaitsForUpdate(t *testing.T) {
 	testenv.Slow(t)
 	s := newFailoverSite(t)
@@ -150,14 +146,9 @@ func TestPromotionWaitsForUpdate(t *testing.T) {
 		}
 		return func() { _ = held.Close() }
 	}
-	unlock := lock(s.east)
-	if code, text := s.try("promote", s.east); code != 1 || !strings.Contains(text, "stop that") {
-		t.Errorf("beside a running primary: exit code %d\n%s", code, text)
-	}
-	unlock()
-	unlock = lock(s.west)
+	unlock := lock(s.west)
 	code, text := s.run(func(text string) {
-		if strings.Contains(text, "waiting for the update") {
+		if strings.Contains(text, "waiting for the process") {
 			unlock()
 		}
 	}, "promote", s.west)
@@ -183,7 +174,7 @@ func TestRoundFencesRunningPrimaryWithoutSetting(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer east.Close()
-	s.must("promote", s.west, "--archive", s.vault)
+	s.must("promote", s.west, "--archive", s.vault, "--accept-loss")
 	if code, text := s.try("archive", s.east, "--to", s.vault); code != 1 {
 		t.Fatalf("the old primary's round: exit code %d\n%s", code, text)
 	}

@@ -245,10 +245,15 @@ func restoreOnce(
 	o.Inspect = func(l *embedded.Ledger) (err error) {
 		r.time, r.first = l.Head().Time, l.FirstEntry()
 		guard := l.Internal().Guard()
+		archive := guard.Archive
 		r.takeover = guard.TakeoverCommand()
-		if guard.Archive == "" && salvage.KindOf(o.Sources[0]) == salvage.Archive {
+		if archive == "" && salvage.KindOf(o.Sources[0]) == salvage.Archive {
+			archive = o.Sources[0]
 			r.takeover = fmt.Sprintf("juno promote %s --archive %s", shellWord(path),
 				shellWord(salvage.NameOf(o.Sources[0])))
+		}
+		if archive != "" && guard.LacksTail(ctx, archive) {
+			r.takeover += " --accept-loss"
 		}
 		// An update lists no overdue entries, because it is for the source ledger to end them.
 		if !o.Import.Update {

@@ -22,6 +22,7 @@ import (
 	"juno/internal/serve/standby"
 	"juno/internal/storage/archivefile"
 	"juno/internal/storage/lineage"
+	"juno/internal/storage/tail"
 	"juno/internal/storage/takeover"
 	"juno/vfs"
 )
@@ -129,7 +130,8 @@ func (f *follower) step(ctx context.Context) error {
 		f.options.KnownEnd = f.last
 	}
 	r, err := restoreOnce(ctx, f.c, f.path, f.options)
-	switch {
+	// A promotion can come at any moment, so both cases below must have the same answer.
+	switch tookOver := f.hasTakenOver(); {
 	case err == nil:
 		f.metrics.Updated(began, r.Tip.Index, r.time.Time())
 		if first {
@@ -142,7 +144,7 @@ func (f *follower) step(ctx context.Context) error {
 		f.current, f.last, f.failing = began, r.Tip.Index, false
 		// A new standby has only now received its settings, from the directory of --keys.
 		return f.checkSetting()
-	case ctx.Err() != nil, f.hasTakenOver() && f.isPrimary(ctx):
+	case ctx.Err() != nil, tookOver && f.isPrimary(ctx):
 		return nil // the caller ends the command
 	// An error ends the command in three cases:
 	//
@@ -150,7 +152,7 @@ func (f *follower) step(ctx context.Context) error {
 	//   - The archive's history was refused, for a reason that is not transient.
 	//   - No update has succeeded yet, and the error is not transient. It is then most likely a
 	//     mistake in the command.
-	case f.hasTakenOver(), !f.isTransient(err) && (first || isRefusal(err)):
+	case tookOver, !f.isTransient(err) && (first || isRefusal(err)):
 		if abandoned, ok := errors.AsType[*abandonedError](err); ok {
 			abandoned.follows = true
 		}
@@ -211,20 +213,21 @@ func (f *follower) hasTakenOver() bool {
 // isPrimary reports whether an operator has promoted or resumed the directory, and no other
 // directory is known to have replaced it. A former primary is no standby, so the command must not
 // report success for it.
-func (f *follower) isPrimary(ctx context.Context) bool {
-	// The directory records a writer for each takeover, the newest last. Resumed is false if it has
-	// taken over without replacing the primary.
-	writers := lineage.Read(vfs.OS{}, f.path)
-	if len(writers) == 0 || !writers[len(writers)-1].Resumed {
-		return false
-	}
+func (f *follower) isPrimary(ctx context.Context) (is bool) {
 	// The takeover has happened while this command ran, so it is recent.
 	if f.wasCopy {
 		return true
 	}
-	// The directory may have been resumed long ago, and replaced since. The comparison with the
+	// Only a directory that was restored from an archive has recorded its keys, and only one that
+	// has taken over without a tail has a writer.
+	state, writers := tail.ReadState(vfs.OS{}, f.path), lineage.Read(vfs.OS{}, f.path)
+	promoted := state.Binds() && state.Keys != "" || writers.LastResumed().First > 0
+	// The directory may have been promoted long ago, and replaced since. The comparison with the
 	// archive also records a new fence in the directory, which Outdated then finds.
-	return forkFromArchive(ctx, f.c, f.path) == 0 && takeover.Outdated(vfs.OS{}, f.path) == ""
+	withGuard(f.c, f.path, func(guard *takeover.Guard) {
+		is = promoted && guard.Check(ctx).Fork == 0 && guard.Replacement(ctx) == ""
+	})
+	return is && takeover.Outdated(vfs.OS{}, f.path) == ""
 }
 
 // checkSetting fails if the standby exists, and its setting archive names another archive than the

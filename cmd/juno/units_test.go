@@ -13,7 +13,7 @@ import (
 )
 
 // unitList returns the words of all lines of a unit in deploy that set a key.
-func unitList(t *testing.T, unit, key string) (words []string) {
+func unitList(t testing.TB, unit, key string) (words []string) {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join("..", "..", "deploy", unit+"@.service"))
 	if err != nil {
@@ -51,6 +51,24 @@ func TestArchiverStopsLast(t *testing.T) {
 	}
 }
 
+// TestGatewayUnitRunsAStandby runs the command of the gateway's unit with the flags that the manual
+// gives it. The process must outlast its promotion.
+func TestGatewayUnitRunsAStandby(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	s.create("east")
+	s.must(s.serve("gateway", "east", "--archive", "vault").Stop())
+	s.run("restore", "vault", "west", "--keys", "east")
+	standby, err := launch.Start(s.unitCommand("juno-gateway", "west",
+		"--archive vault --standby --promote-after 30s --listen 127.0.0.1:0"), "")
+	s.must(err)
+	t.Cleanup(standby.Kill)
+	s.must(standby.Ready())
+	s.run("promote", "west")
+	s.run("shell", "west", "-c", `Open "new"`)
+	s.must(standby.Stop())
+}
+
 // TestStandbyUnitEndsWithAPromotion runs the command of the standby's unit, and checks that systemd
 // does not start it again after the exit code that a promotion gives.
 func TestStandbyUnitEndsWithAPromotion(t *testing.T) {
@@ -62,7 +80,7 @@ func TestStandbyUnitEndsWithAPromotion(t *testing.T) {
 	s.must(err)
 	t.Cleanup(standby.Kill)
 	s.awaitOutput(standby, "has the whole archive")
-	s.run("promote", "west")
+	s.run("promote", "west", "--accept-loss")
 	s.must(standby.Wait())
 	if got := unitList(t, "juno-standby", "Restart"); !slices.Equal(got, []string{"on-failure"}) {
 		t.Errorf("the unit has Restart=%s, want on-failure", got)

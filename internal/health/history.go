@@ -22,6 +22,9 @@ func HistoryFacts(h *juno.HistoryReport) (all []juno.Fact) {
 		all = append(all, juno.TextFact("archive prefix",
 			"not reported; if juno.conf has the ellipsis too, replace it with the real prefix"))
 	}
+	if h.StandbyProblem != "" {
+		all = append(all, juno.TextFact("standby problem", h.StandbyProblem))
+	}
 	if h.ArchiveProblem != "" {
 		all = append(all, juno.TextFact("archive problem", h.ArchiveProblem))
 	}

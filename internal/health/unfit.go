@@ -19,6 +19,9 @@ const (
 	KeyRefused = "the other voters do not admit this node's key, as after a removal or replacement"
 	// Rebuilding is reported by a node that rebuilds its state by replaying the log.
 	Rebuilding = "the state is damaged, and is being rebuilt"
+	// ArchiveDown is reported by a single node that commits through its archive, while an upload
+	// fails or hangs.
+	ArchiveDown = "the archive does not take new entries, so writes stop until it does"
 	// HaltedItself is reported by a node that accepts no commands because two different states
 	// at one checkpoint each have enough voters to overrule a node (docs/SPECIFICATION.md, Y4).
 	// Its report also has Halted set.
@@ -50,6 +53,8 @@ var (
 	// SQLSTATE 25006, as a standby of PostgreSQL does.
 	ErrCopy = unfit("this is a copy of the ledger, which accepts no writes until juno promote or "+
 		"juno resume makes it the primary", juno.ErrReadOnly)
+	// ErrArchive refuses a write to a node that reports ArchiveDown.
+	ErrArchive = unfit(ArchiveDown, juno.ErrBusy)
 	// ErrStopped refuses requests to a node that has failed.
 	ErrStopped = unfit("the node has stopped after a failure; its log has the reason")
 	// ErrNotReady ends a client's wait for new entries at a server that has not been ready for

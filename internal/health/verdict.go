@@ -86,6 +86,8 @@ func OfNode(r *juno.NodeReport, c Conditions) Verdict {
 		v.Writes = ErrQuarantined
 	case c.Stopped, c.StateFailed:
 		v.Writes = ErrStopped
+	case r.Stalled == ArchiveDown:
+		v.Writes = ErrArchive
 	case !votesAlone(r):
 		// During a rebuild, another node completes the write sooner. The only voter has no such
 		// node, so its writes wait for the end of the rebuild.
@@ -144,6 +146,8 @@ func staleness(r *juno.NodeReport, behind bool) string {
 	switch {
 	case r.Stalled == Removed:
 		return "was removed from the cluster"
+	case r.Stalled == ArchiveDown:
+		return "cannot reach its archive, so a standby may have replaced it"
 	case votesAlone(r):
 		// The only voter has acknowledged every write itself.
 		return ""

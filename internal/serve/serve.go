@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"os"
 	"slices"
+	"strconv"
 	"sync"
 	"sync/atomic"
 
@@ -174,6 +175,16 @@ func (s *Server) listen(flag, address string) (net.Listener, error) {
 			flag, at))
 	}
 	return listener, nil
+}
+
+// Pin stores the numbers of the open ports in o, where they may have been 0.
+func (s *Server) Pin(o *Options) {
+	for address, p := range map[*string]*port{&o.HTTP: s.http, &o.Postgres: s.postgres} {
+		if host, _, err := net.SplitHostPort(*address); err == nil && p != nil {
+			number := p.listener.Addr().(*net.TCPAddr).Port
+			*address = net.JoinHostPort(host, strconv.Itoa(number))
+		}
+	}
 }
 
 // URL returns the address of the HTTP port, which must be served.

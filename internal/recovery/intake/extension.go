@@ -219,7 +219,7 @@ func (x *Extension) AppendTo(log *wal.Log, alone bool) error {
 // stagedBatch returns the next batch of staged entries, beginning with from, and their records. A
 // batch ends at the first certificate after importBatchBytes, or at half of the log's limit for a
 // batch. It does not end inside an atomic batch of commands. With alone, a batch that ends at a
-// certificate also gets the records of promisesAt.
+// certificate also gets the records of PromisesAt.
 func (x *Extension) stagedBatch(from juno.Index, alone bool) (_ *wal.Batch, err error) {
 	b, size := &wal.Batch{}, 0
 	var atomicEnd juno.Index
@@ -251,6 +251,6 @@ func (x *Extension) stagedBatch(from juno.Index, alone bool) (_ *wal.Batch, err 
 		return b, err
 	}
 	c, err := juno.ParseProof(proof.Bytes)
-	b.Records = append(b.Records, promisesAt(c)...)
+	b.Records = append(b.Records, PromisesAt(c)...)
 	return b, err
 }

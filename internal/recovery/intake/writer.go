@@ -177,7 +177,7 @@ func (w *Writer) Finish(alone bool) (err error) {
 		return err
 	}
 	if alone {
-		w.batch.Records = append(w.batch.Records, promisesAt(w.proof)...)
+		w.batch.Records = append(w.batch.Records, PromisesAt(w.proof)...)
 	}
 	return w.flush()
 }
@@ -232,10 +232,10 @@ func (w *Writer) noteEpochs() error {
 	return w.Dir.NoteEpochs(salvage.ExtendEpochs(w.Audit.Epochs(), logged))
 }
 
-// promisesAt returns the consensus records that the only voter needs to start from a log that ends
+// PromisesAt returns the consensus records that the only voter needs to start from a log that ends
 // with the given certificate, which may be nil. After the last entry of an epoch, such as a
 // recovery, the voter has promised nothing yet, and needs none.
-func promisesAt(proof *juno.QuorumCertificate) []juno.Record {
+func PromisesAt(proof *juno.QuorumCertificate) []juno.Record {
 	if proof == nil || proof.Head.Type == juno.EntryConfig {
 		return nil
 	}

@@ -16,10 +16,13 @@ import (
 	"juno/internal/storage/halt"
 	"juno/internal/storage/held"
 	"juno/internal/storage/lineage"
-	"juno/internal/storage/takeover"
 	"juno/verify/files"
 	"juno/wal"
 )
+
+// ErrGrown means that the sources show more voters than the only one, whose log they would
+// complete.
+var ErrGrown = errors.New("the ledger has several voters")
 
 // Complete appends the committed entries that the sources have after the end of the log. The log
 // must not be open. o.Held is the position that the directory remembers having had (package held),
@@ -84,7 +87,7 @@ func (r *Repairer) Complete(ctx context.Context, o wal.Options) (err error) {
 	// A copy is expected to be behind its archive, so catching up is no repair, unless the copy has
 	// lost entries that it once had. An operator who names sources has asked for a repair.
 	catchesUp := len(r.Named) == 0 && had.Index <= x.Start.Index &&
-		(copymark.IsSet(r.Guard.FS, r.Dir.Path) || r.Guard.Intent.Has(takeover.Promote))
+		copymark.IsSet(r.Guard.FS, r.Dir.Path)
 	if last := log.LastIndex(); last > x.Start.Index && !catchesUp {
 		r.Repaired(o.Dir+" lacked "+salvage.Entries(x.Start.Index+1, last), "")
 	}
@@ -94,6 +97,34 @@ func (r *Repairer) Complete(ctx context.Context, o wal.Options) (err error) {
 		return r.settleTail(ctx, log, sources)
 	}
 	return nil
+}
+
+// Extend appends the entries that the archive of the settings has after the end of an open log, and
+// calls before first if there are any. knownEnd is salvage.Source.KnownEnd.
+func (r *Repairer) Extend(
+	ctx context.Context, log *wal.Log, knownEnd juno.Index, before func() error,
+) (err error) {
+	s, err := salvage.Open(ctx, r.Guard.Archive, r.Guard.Ledger, r.Warn)
+	if err != nil {
+		return err
+	}
+	s.KnownEnd = knownEnd
+	sources := []*salvage.Source{s}
+	x, err := r.stageTail(ctx, log, juno.Pos{}, sources)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, x.Discard()) }()
+	if x.Tip == x.Start {
+		return nil
+	}
+	if err := before(); err != nil {
+		return err
+	}
+	if err := r.inheritMarks(ctx, x, juno.Pos{}, sources); err != nil {
+		return err
+	}
+	return x.AppendTo(log, true)
 }
 
 // inheritMarks records who wrote the staged entries, and the halt of a named source. It fails
@@ -210,9 +241,8 @@ func checkTail(x *intake.Extension, had juno.Pos) error {
 	for _, e := range epochs {
 		change, _ := juno.ParseConfigChange(e.Entry.Payload) // the audit has accepted it
 		if len(change.Next.Voters) > 1 {
-			return fmt.Errorf("the ledger has several voters after entry %d, so this node "+
-				"returns only by juno node recover, or without a quorum by juno recover",
-				e.Entry.Index)
+			return fmt.Errorf("%w after entry %d, so this node returns only by juno node "+
+				"recover, or without a quorum by juno recover", ErrGrown, e.Entry.Index)
 		}
 	}
 	return err

@@ -91,11 +91,10 @@ func TestAnOldArchiveCostsNoMorePages(t *testing.T) {
 	end := must(Run(t.Context(), t.TempDir(), o)).Tip
 	atMost(older/1000+15, "a restore")
 
-	promote := func(step takeover.Intent) *embedded.Ledger {
-		return must(embedded.OpenFor(takeover.Promote|step, backup, embedded.Options{}))
-	}
-	must(0, promote(takeover.Prepare).Close())
-	standby := &books{promote(takeover.Ordinary), t, backup}
+	follower := must(embedded.OpenFor(takeover.Follow, backup, embedded.Options{}))
+	must(0, errors.Join(must(follower.Internal().Standby()).CatchUp(t.Context()), follower.Close()))
+	promoted := must(embedded.OpenFor(takeover.AcceptLoss, backup, embedded.Options{}))
+	standby := &books{promoted, t, backup}
 	defer standby.Close()
 	if got, err := standby.Position(end.Index); got != end {
 		t.Errorf("an older backup has not caught up with %s: %s, %v", end, got, err)

@@ -18,6 +18,7 @@ import (
 	"juno/internal/storage/lineage"
 	"juno/internal/storage/relay"
 	"juno/objects"
+	"juno/snapshot"
 	"juno/vfs"
 )
 
@@ -204,6 +205,9 @@ func (s *Source) ChooseAbandoned(ctx context.Context, writer string, end juno.In
 // causes a warning, and the read continues with the next file.
 func (r *reading) openArchive(ctx context.Context, after juno.Index) error {
 	l, err := r.list(ctx, after)
+	if err != nil {
+		return err
+	}
 	// If a part without a snapshot begins with entry 1, it is moved to the front. The history then
 	// begins with the entries, and not with a snapshot.
 	parts := l.Parts
@@ -211,7 +215,11 @@ func (r *reading) openArchive(ctx context.Context, after juno.Index) error {
 	if whole > 0 && parts[whole].From == 1 {
 		parts = slices.Concat(parts[whole:whole+1], parts[:whole], parts[whole+1:])
 	}
-	r.proven = l.Last()
+	end, err := l.Timeline.TailEnd(ctx, r.Store)
+	if err = r.tolerateTail(err); err != nil {
+		return err
+	}
+	r.proven = max(l.Last(), end)
 	if len(parts) > 0 && parts[0].State {
 		r.start = parts[0].To - 1
 	}
@@ -233,9 +241,29 @@ func (r *reading) openArchive(ctx context.Context, after juno.Index) error {
 				return err
 			}
 		}
-		return nil
+		// A reader that has entries of the tail gets the last one again, with its certificate.
+		from := max(l.Last()+1, after)
+		if !l.Timeline.HasTail() && end == 0 || !want(from, max(from, end)) {
+			return nil
+		}
+		t := &relay.Tracer{Receiver: to}
+		t.At.Index = from - 1
+		if err := l.Timeline.ShowTail(ctx, r.Store, from-1, t); t.Failed == nil {
+			return r.tolerateTail(err)
+		}
+		return t.Failed
 	}
-	return err
+	return nil
+}
+
+// tolerateTail warns of an error that lies in the objects of an archive's tail, and returns any
+// other one.
+func (r *reading) tolerateTail(err error) error {
+	if !errors.Is(err, snapshot.ErrCorrupt) {
+		return unread(err)
+	}
+	r.warnf("%v", err)
+	return nil
 }
 
 // inOrder yields the parts of an archive in the order for reading. If the history has begun without

@@ -2,8 +2,7 @@
 // that adds the new entries. Read archiver.go first.
 //
 // Package archive writes the files. A round also does everything else that an operator relies on.
-// It fences other directories after a takeover, which means that it leaves a record in the archive
-// on which they refuse to write. It reads the files back so that the node may drop its entries, and
+// It reads the files back so that the node may drop its entries, and
 // records its success for monitoring. Only a node's regular archive lets it drop entries; see
 // regular.go.
 //
@@ -13,11 +12,9 @@
 // # Terms
 //
 // In a ledger of one voter, the primary is the directory that writes, and a standby is a copy that
-// follows the archive. A copy refuses writes until it takes over, by juno promote or by juno
-// resume. It is then a new writer, and the directory that it was copied from is the original. A
-// timeline is one branch of the history in an archive. A promotion normally begins a new one, and
-// so does a resume of release 0.9.0 that abandons entries of the former primary. The guard (package
-// takeover) compares a directory with its archive and decides these matters. The tracker (package
+// follows the archive. With --archive, the primary commits each entry in the archive's tail
+// (package tail), and its rounds gather those entries into parts. The guard (package takeover)
+// compares a directory with its archive, and decides whether it may add to it. The tracker (package
 // coverage) remembers which entries the regular archive has had.
 package archiver
 
@@ -83,6 +80,8 @@ type Archiver struct {
 
 	tracker *coverage.Tracker // nil until a round finds the regular archive, or Lacking sets it
 	accept  bool              // Options.AcceptLoss
+	// untrimmed says that the warning about a tail that cannot be deleted has been printed.
+	untrimmed bool
 	// warning is the tracker's last warning, which is not printed again.
 	warning string
 }
@@ -130,8 +129,7 @@ func (a *Archiver) Round(ctx context.Context) error {
 	if err := a.checkContinuity(ctx, expected); err != nil {
 		return err
 	}
-	// These two errors fail the round, but only after it has archived as much as it can.
-	unfenced := a.checkFenceable(ctx)
+	// This error fails the round, but only after it has archived as much as it can.
 	uncertified := a.certifyTail(ctx)
 	last, err := a.update(ctx)
 	if a.accept && regular && permitsAccepting(err) {
@@ -157,7 +155,7 @@ func (a *Archiver) Round(ctx context.Context) error {
 	}
 	// conclude may clear the error of the update, but such a round is not recorded as successful.
 	updated := err == nil
-	err = errors.Join(a.conclude(ctx, regular, err), unfenced, uncertified)
+	err = errors.Join(a.conclude(ctx, regular, err), uncertified)
 	// The record of a round feeds the monitoring. A one-off copy to another destination must not
 	// refresh it, or it would hide a dead archiver. If the node drops entries, neither must a round
 	// that has begun again in an empty location, which may be the archive's mount point.
@@ -171,13 +169,28 @@ func (a *Archiver) Round(ctx context.Context) error {
 // update adds the new entries to the archive, and returns the archive's last entry.
 func (a *Archiver) update(ctx context.Context) (juno.Index, error) {
 	if a.guard.Alone() {
-		return a.updateTimeline(ctx)
+		return a.updateAlone(ctx)
 	}
 	last, err := a.upload(ctx)
 	if a.inService && errors.Is(err, archive.ErrAhead) && a.isAheadByPeer(ctx) {
 		err = nil
 	}
 	return last, err
+}
+
+// updateAlone is update for the only voter, which another directory may have replaced.
+func (a *Archiver) updateAlone(ctx context.Context) (juno.Index, error) {
+	view, err := a.guard.Enter(ctx, a.store, a.to.address)
+	if err != nil {
+		return 0, err
+	}
+	a.o.To = view
+	last, err := a.upload(ctx)
+	if err != nil {
+		return last, a.guard.Explain(ctx, a.to.address, err)
+	}
+	a.guard.NoteRound(a.to.address, last)
+	return last, nil
 }
 
 func (a *Archiver) upload(ctx context.Context) (juno.Index, error) {

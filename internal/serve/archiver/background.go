@@ -21,13 +21,14 @@ import (
 const FinalRoundMax = time.Minute
 
 // Start runs rounds beside an open ledger, the first one at once. A failed round is only a warning
-// in the log, because an outage of the archive must not stop payments.
+// in the log. The only voter first begins the archive's tail, unless it commits there already.
 //
 // closeLedger closes the ledger, and Start takes charge of it: the caller calls the returned
 // function instead, after the ports have drained. That runs the final round, closes the ledger, and
 // fails unless the archive has every committed entry. If Start fails, it has closed the ledger.
 func (f *Flags) Start(
-	ledger *embedded.Ledger, closeLedger func() error, o backend.Options, log *slog.Logger,
+	ctx context.Context, ledger *embedded.Ledger, closeLedger func() error, o backend.Options,
+	log *slog.Logger,
 ) (finish func() error, _ error) {
 	if !f.Enabled() {
 		return closeLedger, nil
@@ -43,7 +44,11 @@ func (f *Flags) Start(
 	if err != nil {
 		return nil, errors.Join(err, closeLedger())
 	}
-	ctx, stop := context.WithCancel(context.Background())
+	ledger.Internal().RequireTail()
+	if err := a.beginTail(ctx); err != nil {
+		return nil, errors.Join(err, closeLedger())
+	}
+	ctx, stop := context.WithCancel(context.WithoutCancel(ctx))
 	var running sync.WaitGroup
 	running.Go(func() { a.repeat(ctx, f.every) })
 	return func() error {
@@ -53,16 +58,35 @@ func (f *Flags) Start(
 	}, nil
 }
 
-// repeat runs rounds until ctx ends.
+// repeat runs rounds until ctx ends. A cluster that has shrunk to one voter gets one at once.
 func (a *Archiver) repeat(ctx context.Context, every time.Duration) {
 	for ctx.Err() == nil {
-		if err := a.Round(ctx); err != nil && ctx.Err() == nil {
+		err := a.beginTail(ctx)
+		if err == nil {
+			err = a.Round(ctx)
+		}
+		if err == nil {
+			a.trimTail(ctx)
+		} else if ctx.Err() == nil && !a.isStopped() {
 			a.output.Warn(fmt.Sprintf("an archive round failed, and is tried again: %s",
 				juno.Clean(err.Error())))
 		}
+		a.pause(ctx, every)
+	}
+}
+
+// pause waits for the next round.
+func (a *Archiver) pause(ctx context.Context, every time.Duration) {
+	for due, poll := time.After(every), time.Tick(time.Second); ; {
 		select {
 		case <-ctx.Done():
-		case <-time.After(every):
+			return
+		case <-due:
+			return
+		case <-poll:
+			if a.ledger.Internal().LacksTail() {
+				return
+			}
 		}
 	}
 }
@@ -76,6 +100,9 @@ func (a *Archiver) repeat(ctx context.Context, every time.Duration) {
 func (a *Archiver) finish(closeLedger func() error, o backend.Options) error {
 	ctx, cancel := context.WithTimeout(context.Background(), FinalRoundMax)
 	defer cancel()
+	if a.ledger.Internal().CommitsInArchive() {
+		return a.finishPrimary(ctx, closeLedger)
+	}
 	err := a.RoundWhenUnlocked(ctx)
 	if err != nil && a.guard.Check(ctx).IsFenced() {
 		// No later round can succeed, and the error has the remedies.

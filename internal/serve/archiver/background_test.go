@@ -3,9 +3,7 @@ package archiver
 import (
 	"context"
 	"errors"
-	"flag"
 	"io"
-	"log/slog"
 	"path/filepath"
 	"sync/atomic"
 	"testing"
@@ -32,7 +30,8 @@ func (s *busyStore) CreateNew(ctx context.Context, name string) (objects.Writer,
 }
 
 // TestWriteAfterTheFinalRoundIsArchived commits an entry between the final round and the close, as
-// a client of a node's own port can. Another node is then writing to the archive.
+// a client of a node's own port can. Another node is then writing to the archive. Only a cluster's
+// node has such a round, so the single node of this test has no tail.
 func TestWriteAfterTheFinalRoundIsArchived(t *testing.T) {
 	must := func(err error) {
 		t.Helper()
@@ -43,20 +42,16 @@ func TestWriteAfterTheFinalRoundIsArchived(t *testing.T) {
 	path, vault := filepath.Join(t.TempDir(), "books"), filepath.Join(t.TempDir(), "vault")
 	_, err := datadir.Create(path, datadir.Options{Clients: []string{"bank"}, Open: true})
 	must(err)
-	set := flag.NewFlagSet("", flag.ContinueOnError)
-	f, o := AddFlags(set), backend.Options{Err: io.Discard}
-	must(set.Parse([]string{"--archive", vault}))
-	must(f.Check())
-	busy := &busyStore{Store: f.store}
-	f.store = busy
-	must(f.Prepare(t.Context(), o, path))
+	folder, err := objects.Open(vault, vfs.OS{})
+	must(err)
+	busy, o := &busyStore{Store: folder}, backend.Options{Err: io.Discard}
 	ledger, err := backend.OpenLedger(o, path)
 	must(err)
 	client, err := ledger.Client("bank")
 	must(err)
 
 	var acknowledged juno.Index
-	finish, err := f.Start(ledger, func() error {
+	closeLedger := func() error {
 		outcomes, err := client.SubmitEach(t.Context(), []string{"CreateAccount a"},
 			juno.Single, nil)
 		if err == nil {
@@ -64,9 +59,13 @@ func TestWriteAfterTheFinalRoundIsArchived(t *testing.T) {
 		}
 		busy.refusals.Store(3)
 		return errors.Join(err, ledger.Close())
-	}, o, slog.New(slog.DiscardHandler))
+	}
+	a, err := New(ledger, Options{
+		Address: vault, Store: busy, Repeats: true, inService: true,
+		Output: Output{io.Discard, io.Discard, func(string) {}, func(string) {}},
+	})
 	must(err)
-	must(finish())
+	must(a.finish(closeLedger, o))
 
 	store, err := archivefile.Open(vault)
 	must(err)

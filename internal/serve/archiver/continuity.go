@@ -9,15 +9,12 @@ import (
 	"juno/embedded"
 	"juno/internal/serve/backend"
 	"juno/internal/storage/archivefile"
-	"juno/internal/storage/lineage"
-	"juno/vfs"
 )
 
 // A standby reads the archive from another machine, and a switch-over relies on the exit code of
 // the primary's last round. The address alone does not show that both see the same files: here it
 // may lead to an empty mount point, to another bucket, or to an older copy. So a round first looks
 // for the entry with which the previous round has ended, and writes nothing if that is missing.
-// checkContinuity makes an exception for takeovers.
 //
 // This check is called continuity. It applies to the archive that a directory's settings name, from
 // the first time that a service (a gateway or a node) archives that directory. In other cases, juno
@@ -41,32 +38,23 @@ func (a *Archiver) expectedEntry() juno.Index {
 	if expected == 0 && !last.Restarted && len(last.Had) > 0 {
 		expected = last.Had[len(last.Had)-1].Last
 	}
-	if order := lineage.ReadOrder(vfs.OS{}, a.to.dir.Path); order.Promoted &&
-		order.Writer.First > expected {
-		// A promotion has examined the archive since, and may replace a timeline that ends earlier.
-		return 0
-	}
 	return expected
 }
 
 // checkContinuity fails if the destination lacks the expected entry, which an earlier round has
-// left there, unless the round has a takeover to complete or to report. The tracker records the
-// result.
+// left there. The tracker records the result.
 func (a *Archiver) checkContinuity(ctx context.Context, expected juno.Index) error {
 	if expected == 0 {
 		return nil
 	}
 	accepted, err := a.hasEntry(ctx, expected)
-	if err == nil && !accepted {
-		accepted, err = a.guard.Reclaim(ctx, a.timelineRound())
-	}
 	if err != nil {
 		return err
 	}
 	if accepted {
 		return a.tracker.NoteLacking(0)
 	}
-	return errors.Join(a.explainLacking(ctx, expected), a.tracker.NoteLacking(expected))
+	return errors.Join(a.explainLacking(expected), a.tracker.NoteLacking(expected))
 }
 
 func (a *Archiver) hasEntry(ctx context.Context, index juno.Index) (bool, error) {
@@ -75,19 +63,13 @@ func (a *Archiver) hasEntry(ctx context.Context, index juno.Index) (bool, error)
 }
 
 // explainLacking returns the error of a refused round, with the harmless remedy first.
-func (a *Archiver) explainLacking(ctx context.Context, expected juno.Index) error {
-	promote := ""
-	if a.guard.Compare(ctx, a.to.address).LacksOwnTimeline() {
-		promote = fmt.Sprintf(" If this is the real archive, and the promotion of %s has used a "+
-			"copy of it, stop the gateway or the server and run: juno promote %[1]s.",
-			a.to.dir.Path)
-	}
+func (a *Archiver) explainLacking(expected juno.Index) error {
 	return fmt.Errorf("%s lacks entry %d, which was archived before, so it may not be the archive "+
-		"that a standby reads. Nothing is archived, and a promotion of a standby cannot be seen. "+
-		"First mount the folder or correct the address; the next round then succeeds.%s If you "+
-		"accept this location instead, standbys that read the old location get nothing more, and "+
-		"promoting one of them loses the later payments. Only if the files are gone for good, "+
-		"and no standby was promoted: %s", a.store, expected, promote, a.tracker.AcceptCommand())
+		"that a standby reads. Nothing is archived. First mount the folder or correct the "+
+		"address; the next round then succeeds. If you accept this location instead, standbys "+
+		"that read the old location get nothing more, and promoting one of them loses the later "+
+		"payments. Only if the files are gone for good, and no standby was promoted: %s", a.store,
+		expected, a.tracker.AcceptCommand())
 }
 
 // Lacking returns an error if the archive of a ledger's settings lacks the entry with which the
@@ -115,7 +97,7 @@ func Lacking(ctx context.Context, ledger *embedded.Ledger) error {
 	if has, err := a.hasEntry(ctx, expected); has || err != nil {
 		return nil
 	}
-	return a.explainLacking(ctx, expected)
+	return a.explainLacking(expected)
 }
 
 // confirmContinuity ends a round that has archived the entries up to last, and records last as the

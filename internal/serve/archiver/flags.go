@@ -1,18 +1,22 @@
 package archiver
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
 	"fmt"
+	"os"
 	"time"
 
 	"juno/datadir"
 	"juno/internal/cli"
-	"juno/internal/health"
 	"juno/internal/recovery/salvage"
 	"juno/internal/serve/backend"
-	"juno/internal/storage/lineage"
+	"juno/internal/storage/archivefile"
+	"juno/internal/storage/copymark"
+	"juno/internal/storage/tail"
+	"juno/internal/storage/takeover"
 	"juno/objects"
 	"juno/vfs"
 )
@@ -21,11 +25,15 @@ import (
 // that it serves. Without --archive, and on a nil *Flags, the methods archive nothing.
 //
 // A service calls Check once. For each directory it calls Prepare, opens the ledger, and calls
-// Start.
+// Start on the result of Prepare.
 type Flags struct {
 	set     *flag.FlagSet
 	address string
 	every   time.Duration
+	// offersStandby says that the service can run a standby, and standby is --standby.
+	offersStandby, standby bool
+	// PromoteAfter is --promote-after, or 0.
+	PromoteAfter time.Duration
 	// store is the archive, which Check opens. All books share it, because a store in a folder
 	// locks that folder against every other store while it writes a file.
 	store objects.Store
@@ -35,9 +43,17 @@ type Flags struct {
 func AddFlags(set *flag.FlagSet) *Flags {
 	f := &Flags{set: set}
 	set.StringVar(&f.address, "archive", "",
-		"archive the log to this `directory` or s3://BUCKET/PREFIX")
+		"keep the log in this `directory` or s3://BUCKET/PREFIX too")
 	set.DurationVar(&f.every, "archive-every", time.Minute, "pause between the rounds of --archive")
 	return f
+}
+
+// AddStandby also defines --standby and --promote-after.
+func (f *Flags) AddStandby() {
+	f.offersStandby = true
+	f.set.BoolVar(&f.standby, "standby", false, "if DIR is a copy, follow the primary of --archive")
+	f.set.DurationVar(&f.PromoteAfter, "promote-after", 0,
+		"as a standby, take over when the primary has been silent for this `time`")
 }
 
 // Enabled reports whether --archive names an archive.
@@ -51,6 +67,11 @@ func (f *Flags) Check() (err error) {
 	switch given := cli.GivenFlags(f.set); {
 	case !given["archive"] && given["archive-every"]:
 		return cli.Usagef("--archive-every applies only with --archive")
+	case !given["archive"] && (f.standby || given["promote-after"]):
+		return cli.Usagef("--standby and --promote-after need --archive")
+	case given["promote-after"] && f.PromoteAfter < tail.PromoteAfterMin:
+		return cli.Usagef("want --promote-after of %s or more: an idle primary shows that it is "+
+			"alive only every %s", tail.PromoteAfterMin, tail.Prompt.Beat)
 	case !given["archive"]:
 		return nil
 	case f.address == "": // an unset shell variable must not turn archiving off
@@ -66,63 +87,86 @@ func (f *Flags) Check() (err error) {
 
 // Prepare refuses a directory that must not be archived to --archive. Otherwise it writes that
 // address into the directory's setting archive. It must come before the ledger is opened, because a
-// node reads that setting only then, and learns of a takeover only from the archive that it names.
-func (f *Flags) Prepare(ctx context.Context, o backend.Options, path string) error {
-	if !f.Enabled() {
-		return nil
+// node reads that setting only then. It returns the flags for this directory: one that commits its
+// entries in an archive needs the rounds even without --archive.
+func (f *Flags) Prepare(ctx context.Context, path string) (*Flags, error) {
+	if f == nil || !f.Enabled() && !takeover.WasPrimary(vfs.OS{}, path) {
+		return f, nil
 	}
 	if err := backend.WantEntries(path); err != nil {
-		return err
+		return nil, err
 	}
 	dir, err := datadir.Open(path)
 	if err != nil {
-		return err
+		return nil, err
+	}
+	if !f.Enabled() {
+		return f.fromSetting(dir)
 	}
 	configured, err := CheckSetting(dir, f.address)
+	if err == nil {
+		err = cmp.Or(RefuseRetired(dir), f.refuseCopy(dir))
+	}
+	// An address that cannot be used must not become the setting, which would contradict the next.
+	if err == nil && !configured && !isClusterNode(dir) {
+		err = f.try(ctx, dir)
+	}
 	if err != nil {
-		return err
+		return nil, err
 	}
-	if err := RefuseRetired(dir); err != nil {
-		return err
-	}
-	if err := f.refuseCopy(ctx, o, dir, configured); err != nil {
-		return err
-	}
-	return WriteSetting(dir, f.address)
+	return f, WriteSetting(dir, f.address)
 }
 
-// refuseCopy fails for a copy that no operator has made the primary, unless it is a node of a
-// cluster or has archived its takeover. A test machine that is started with production's flags
-// would otherwise put its entries into production's archive. configured says that the directory's
-// setting archive already names --archive.
-func (f *Flags) refuseCopy(
-	ctx context.Context, o backend.Options, dir *datadir.Directory, configured bool,
-) error {
-	copied := backend.IsCopy(dir.Path)
-	var writer lineage.Writer
-	// writer is the newest takeover or resume. Its First stays 0 if there was none.
-	if all := lineage.Read(vfs.OS{}, dir.Path); len(all) > 0 {
-		writer = all[len(all)-1]
+// fromSetting returns flags that name the archive of a directory's settings.
+func (f *Flags) fromSetting(dir *datadir.Directory) (*Flags, error) {
+	settings, err := dir.Settings(os.LookupEnv)
+	if err != nil || settings.Archive == "" {
+		return f, err
 	}
-	// A resumed writer alone does not show the operator's intention, because drills under release
-	// 0.9.0 and earlier have left the same record. A directory that has been archiving already is
-	// no drill: it is a primary that was resumed, for example after a halt.
-	wasArchived := configured && health.Archive.Last(vfs.OS{}, dir.Path).Time != 0
-	isPrimary := !copied && (writer.First == 0 || (writer.Resumed && wasArchived))
-	if isPrimary || lineage.ReadOrder(vfs.OS{}, dir.Path).Promoted || isClusterNode(dir) {
+	own := *f
+	own.address = settings.Archive
+	own.store, err = objects.Open(own.address, vfs.OS{})
+	return &own, err
+}
+
+// try checks an archive that a single node's settings do not name yet.
+func (f *Flags) try(ctx context.Context, dir *datadir.Directory) error {
+	state, ledger := tail.ReadState(vfs.OS{}, dir.Path), dir.Genesis.ID()
+	switch {
+	case archivefile.Same(state.Left, f.address):
+		return fmt.Errorf("%s has left the archive %s for good: name a new, empty one", dir.Path,
+			salvage.NameOf(f.address))
+	case backend.IsCopy(dir.Path) || state.Binds():
+		_, err := salvage.Open(ctx, f.address, ledger, func(string) {})
+		return err
+	}
+	err := tail.In(f.store, ledger).Try(ctx)
+	if errors.Is(err, objects.ErrUnconditional) {
+		return fmt.Errorf("%w. %s", err, tail.UnfitStore)
+	}
+	return err
+}
+
+// refuseCopy fails for the copy of a single node, unless it is meant to be a standby. A test
+// machine that is started with production's flags could otherwise take over from production.
+func (f *Flags) refuseCopy(dir *datadir.Directory) error {
+	_, errKey := dir.NodePublic()
+	switch copied := backend.IsCopy(dir.Path); {
+	case f.standby && isClusterNode(dir):
+		return fmt.Errorf("%s belongs to a cluster, which needs no standby", dir.Path)
+	case !copied || isClusterNode(dir):
+		return nil
+	case copymark.Read(vfs.OS{}, dir.Path).Rewound:
+		return fmt.Errorf("%s was restored to a point in time, and stays there", dir.Path)
+	case f.standby && errKey != nil:
+		return fmt.Errorf("%w; a standby needs the node's key: juno restore %s NEWDIR --keys KEYS",
+			errKey, salvage.NameOf(f.address))
+	case f.standby, f.offersStandby && takeover.WasPrimary(vfs.OS{}, dir.Path):
 		return nil
 	}
-	remedy := fmt.Sprintf("If it is to replace the primary, stop the primary and run: juno "+
-		"promote %s --archive %s. For a test, use juno restore --sandbox", dir.Path,
-		salvage.NameOf(f.address))
-	if copied {
-		return fmt.Errorf("%s is a copy, and --archive is for the primary. %s", dir.Path, remedy)
-	}
-	if f.hasArchivedTakeover(ctx, o, dir, writer, configured) {
-		return nil
-	}
-	return fmt.Errorf("%s took over at entry %d, and has not archived its takeover, so it may be "+
-		"a test copy. %s", dir.Path, writer.First, remedy)
+	return fmt.Errorf("%s is a copy. To follow the primary, run juno gateway with --standby. To "+
+		"replace the primary, run: juno promote %[1]s --archive %s. For a test, use juno restore "+
+		"--sandbox", dir.Path, salvage.NameOf(f.address))
 }
 
 // isClusterNode reports whether a directory belongs to a node beside other voters. Such a node
@@ -133,26 +177,4 @@ func isClusterNode(dir *datadir.Directory) bool {
 	}
 	members, err := dir.Memberships(dir.Genesis.ID())
 	return err == nil && len(members.Newest().Config().Voters) > 1
-}
-
-// hasArchivedTakeover reports whether the archive has the first entry of w, which is the newest
-// takeover or resume of the directory.
-func (f *Flags) hasArchivedTakeover(
-	ctx context.Context, o backend.Options, dir *datadir.Directory, w lineage.Writer,
-	configured bool,
-) bool {
-	log, err := backend.OpenLog(o, dir.Path)
-	if err == nil {
-		guard := log.Internal().Guard()
-		c := guard.CompareEnd(ctx, f.address)
-		if c.Err == nil && !c.HasTakeover(w) { // only a complete listing shows an absence
-			c = guard.Compare(ctx, f.address)
-		}
-		if errors.Join(c.Err, log.Close()) == nil {
-			return c.HasTakeover(w)
-		}
-	}
-	// An outage of the archive must not keep a primary from starting again, so the record of the
-	// last round stands in for the archive.
-	return configured && health.Archive.Last(vfs.OS{}, dir.Path).Index >= w.First
 }

@@ -33,7 +33,7 @@ type directory struct {
 	released juno.Head
 	// overdueAt is the newest head at which pending entries were found to be past their deadlines,
 	// or 0. Queries at that head show them as expired or captured, unless copied is set: the
-	// directory was then a copy (IsCopy), which is read as it was. See overdue.go.
+	// directory was then a copy (IsCopy) or bound to a tail, and is read as it was. See overdue.go.
 	overdueAt juno.Index
 	copied    bool
 	// began is the time of the last AdvanceDeadlines, which is called between transactions.

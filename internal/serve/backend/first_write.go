@@ -8,6 +8,7 @@ import (
 	"juno/internal/health"
 	"juno/internal/query/nearby"
 	"juno/internal/storage/takeover"
+	"juno/vfs"
 )
 
 // startForWrite runs before a query reads the session's directory. It does nothing unless the query
@@ -28,7 +29,7 @@ func (s *Session) startForWrite(ctx context.Context, q *juno.Query) error {
 	if guard.Archive == "" || !guard.Alone() {
 		return nil
 	}
-	behind := guard.Admit(ctx) != nil
+	behind := guard.Admit(ctx) != nil || takeover.IsBound(vfs.OS{}, d.path)
 	// The signer is not needed yet. Obtaining it starts the node, or connects to the holder.
 	if _, err := s.signer(); err != nil {
 		return err

@@ -10,6 +10,7 @@ import (
 	"juno/embedded"
 	"juno/internal/query"
 	"juno/internal/storage/copymark"
+	"juno/internal/storage/takeover"
 	"juno/internal/sys/optional"
 	"juno/vfs"
 )
@@ -39,6 +40,9 @@ func WarnOverdue(o Options, reader *embedded.Ledger) (bool, error) {
 	if IsCopy(path) {
 		shown = fmt.Sprintf("%s is a copy, so it is read as it was at %s, with them pending",
 			path, head.Time)
+	} else if takeover.IsBound(vfs.OS{}, path) {
+		shown = fmt.Sprintf("A standby may have replaced %s, so it is read as it was at %s, with "+
+			"them pending", path, head.Time)
 	}
 	fmt.Fprintf(o.Err, "warning: deadlines of pending entries have passed since entry %d. %s. "+
 		"To list them: "+overdueQuery+"\n", head.Index, shown, head.Index)
@@ -54,7 +58,7 @@ func (d *directory) noteOverdue() error {
 	}
 	overdue, err := WarnOverdue(d.options, d.ledger)
 	if overdue {
-		d.overdueAt, d.copied = head, IsCopy(d.path)
+		d.overdueAt, d.copied = head, IsCopy(d.path) || takeover.IsBound(vfs.OS{}, d.path)
 	}
 	return err
 }

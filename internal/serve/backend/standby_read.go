@@ -1,10 +1,12 @@
 package backend
 
 import (
+	"cmp"
 	"context"
 	"sync"
 
 	"juno"
+	"juno/internal/health"
 	"juno/internal/query"
 	"juno/internal/query/nearby"
 	"juno/internal/serve/nodeport"
@@ -78,6 +80,10 @@ func (s *Standby) Report(ctx context.Context) (*juno.NodeReport, error) {
 	if err == nil && o.ReadOnly() {
 		r.Reachable = true
 	}
+	// A primary that has started without its archive follows until it can claim the tail.
+	if err == nil && s.follows && !IsCopy(s.dir.Path) {
+		r.Stalled = health.ArchiveDown
+	}
 	return r, err
 }
 
@@ -96,6 +102,13 @@ func (s *Standby) Head() juno.Head {
 
 // Err implements Backend.
 func (s *Standby) Err() error {
+	select {
+	case <-s.failed:
+		if s.follows {
+			return cmp.Or(s.current.Load().Err(), ErrPromoted)
+		}
+	default:
+	}
 	o, done := s.use()
 	defer done()
 	return o.Err()
@@ -175,11 +188,15 @@ func (s *Standby) Status(ctx context.Context) ([]juno.Fact, error) {
 	return o.Status(ctx)
 }
 
-// RunsNode implements optional.Replica.
-func (s *Standby) RunsNode() bool { return s.current.Load().RunsNode() }
+// ConfirmsByDefault implements optional.Replica.
+func (s *Standby) ConfirmsByDefault() bool { return s.current.Load().ConfirmsByDefault() }
 
 // Confirm implements optional.Replica.
 func (s *Standby) Confirm(ctx context.Context) (context.Context, error) {
+	if s.follows {
+		// The primary may have acknowledged entries since the last poll.
+		return ctx, health.ErrCopy
+	}
 	o, done := s.use()
 	defer done()
 	return o.Confirm(ctx)

@@ -10,6 +10,7 @@ import (
 	"juno/db"
 	"juno/internal/command/outcome"
 	"juno/internal/health"
+	"juno/internal/storage/tail"
 	"juno/wal"
 )
 
@@ -32,6 +33,8 @@ func (s *Standby) Verdict() health.Verdict {
 	// A client that connects right after a promotion must not be told that this is a copy.
 	if node, err := s.node(); err == nil {
 		return node.Verdict()
+	} else if errors.Is(err, health.ErrArchive) {
+		return health.Verdict{Writes: err, Unfit: err}
 	}
 	return health.Verdict{Copy: true}
 }
@@ -44,7 +47,9 @@ func (g guard) Verdict() health.Verdict { return g.backend.Verdict() }
 // makes a client try again or elsewhere, or that says that the outcome is unknown. The server's log
 // has the failure.
 func PublicError(err error) error {
-	switch failed := errors.Is(err, db.ErrFailed) || errors.Is(err, wal.ErrFailed); {
+	failed := errors.Is(err, db.ErrFailed) || errors.Is(err, wal.ErrFailed) ||
+		errors.Is(err, tail.ErrUnavailable)
+	switch {
 	case errors.Is(err, health.ErrRebuilding):
 		return health.ErrRebuilding
 	case !failed:

@@ -58,7 +58,8 @@ func (n Node) Setup(set *flag.FlagSet) cli.Action {
 			}
 		}
 		opening := backend.Options{Version: n.Version, Err: c.Err}
-		if err := n.Archive.Prepare(ctx, opening, words[0]); err != nil {
+		archive, err := n.Archive.Prepare(ctx, words[0])
+		if err != nil {
 			return err
 		}
 		// A shell or another session may hold the lock of the directory. Ask it to release the
@@ -68,7 +69,7 @@ func (n Node) Setup(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return err
 		}
-		closeNode, err := n.Archive.Start(s.Ledger, s.Close, opening, o.Log)
+		closeNode, err := archive.Start(ctx, s.Ledger, s.Close, opening, o.Log)
 		if err != nil {
 			return err
 		}

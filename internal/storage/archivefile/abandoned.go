@@ -33,20 +33,6 @@ func (a Abandoned) WriterName() string {
 	return a.Writer.String()
 }
 
-// LateError is the error of a round that has found late files. Parts are those files: they differ
-// from the directory's log, and either overlap other files of their timeline or have the name of a
-// file that the round wants to write.
-type LateError struct {
-	error
-	Parts []Part
-}
-
-// NewLateError returns a LateError that wraps err.
-func NewLateError(err error, parts ...Part) error { return &LateError{err, parts} }
-
-// Unwrap serves errors.Is.
-func (e *LateError) Unwrap() error { return e.error }
-
 // Abandoned returns the files that t, the winning timeline, hides. Timelines of higher rank come
 // first. Within a folder, the run that reaches furthest comes first.
 func (t *Timeline) Abandoned(ctx context.Context, at objects.Store) (found []Abandoned, _ error) {

@@ -97,19 +97,6 @@ func (t *Timeline) NoteEpochs(
 	return note(t.rank(), all, max(inherited, len(upTo(t.Record.BranchPoint()))))
 }
 
-// Members returns the newest memberships that the timeline, or one of lower rank, has archived. A
-// new record that lacked them would be overruled.
-func (t *Timeline) Members(
-	ctx context.Context, at objects.Store, g *juno.Genesis,
-) (*verify.Memberships, error) {
-	c := &chooser{at: unwrap(at), ledger: t.ledger, shared: t.shared}
-	parts, err := c.endOfFirst(ctx, t.folders()[0])
-	if err != nil {
-		return nil, err
-	}
-	return c.proven(ctx, g, parts, rank{number: t.NextNumber()})
-}
-
 // provenFor returns the memberships that a record must have in order not to be overruled.
 func (c *chooser) provenFor(ctx context.Context, r *Record) (*verify.Memberships, error) {
 	first := c.timeline(r).folders()[0]

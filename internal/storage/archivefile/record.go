@@ -25,7 +25,8 @@ const (
 	writersBytesMax = 8 << 10
 )
 
-// Record is a promotion record, which begins a timeline. For example, number 1, the writer
+// Record is a promotion record, with which release 0.9.0 began a timeline. For example,
+// number 1, the writer
 // "5-00c0ffee00c0ffee-resumed" and one ancestor that ends with entry 4 say that this writer
 // archives everything from entry 5 on in its own folder.
 //

@@ -40,8 +40,7 @@ type Timeline struct {
 	// chosen. All timelines share that folder for their records.
 	shared []string
 	// unusable are the records that would outrank the timeline, and why each does not. The reason
-	// is errOverruled for a record that lacks a change of membership. The timeline's own rank is
-	// among them if IsDamaged is true.
+	// is errOverruled for a record that lacks a change of membership.
 	unusable map[rank]error
 	// end, unless zero, is the last entry of the timeline's own folder that is shown.
 	end juno.Pos
@@ -61,9 +60,6 @@ func (t *Timeline) rank() rank {
 	}
 	return t.Record.rank()
 }
-
-// NextNumber returns the number of a record that outranks the timeline.
-func (t *Timeline) NextNumber() uint64 { return t.rank().number + 1 }
 
 // folderOf returns the folder of the timeline that a writer has begun.
 func folderOf(ledger juno.ClusterID, w lineage.Writer) string {
@@ -98,13 +94,10 @@ func (t *Timeline) Locate(marker string) string {
 // Has reports whether the ledger's own folder had a marker when the timeline was chosen.
 func (t *Timeline) Has(name string) bool { return slices.Contains(t.shared, name) }
 
-// IsDamaged reports whether the timeline's record came from a directory's memory (see Winner), and
-// the archive has an invalid object under its name.
-func (t *Timeline) IsDamaged() bool { return t.unusable[t.rank()] != nil }
-
-// IsStored reports whether the archive had the timeline's record, if it needs one.
-func (t *Timeline) IsStored() bool {
-	return t.Record == nil || (t.Has(t.Record.Name()) && !t.IsDamaged())
+// IsLost reports whether the archive has lost its promotion records, and the caller of Winner
+// remembers none.
+func (t *Timeline) IsLost() bool {
+	return t.Record == nil && t.Fault != nil && t.Has(gapMarker(t.ledger))
 }
 
 // IsClaimedBy reports whether the archive had an object that is named like a writer's record.
@@ -117,7 +110,7 @@ func (t *Timeline) IsClaimedBy(w lineage.Writer) bool {
 // claims returns the ranks that the names of records claim, the highest first.
 func claims(ledger juno.ClusterID, markers []string) (all []rank) {
 	for _, name := range markers {
-		if r, ok := parseRank(name, ledger, recordPrefix); ok {
+		if r, ok := parseRank(name, ledger, recordPrefix); ok && r != tailRank {
 			all = append(all, r)
 		}
 	}
@@ -297,44 +290,6 @@ func (t *Timeline) all(ctx context.Context, at objects.Store) ([]*Timeline, erro
 		all = append(all, c.timeline(nil))
 	}
 	return all, nil
-}
-
-// RecordOf returns the newest verified record of a writer, whether or not it wins; nil if there is
-// none. t is the winner.
-func (t *Timeline) RecordOf(
-	ctx context.Context, at objects.Store, w lineage.Writer,
-) (*Record, error) {
-	if t.Writer() != w && !t.IsClaimedBy(w) {
-		return nil, nil
-	}
-	all, err := t.all(ctx, at)
-	for _, other := range all {
-		if other.Writer() == w {
-			return other.Record, nil
-		}
-	}
-	return nil, err
-}
-
-// Begin returns the timeline of a record that was just signed, and outranks t.
-func (t *Timeline) Begin(r *Record) *Timeline {
-	return &Timeline{Record: r, ledger: t.ledger, shared: t.shared}
-}
-
-// Upto returns the ancestors for a new timeline that branches from t after the part p. last is the
-// position at the end of p.
-func (t *Timeline) Upto(p Part, last juno.Pos) (ancestors []Ancestor) {
-	for _, f := range t.folders() {
-		if p.isIn(folderOf(t.ledger, f.Writer)) {
-			return append(ancestors, Ancestor{f.Writer, last})
-		}
-		// An ancestor before the folder of p must not supply entries after the new branch point.
-		if f.Last.Index >= last.Index {
-			f.Last = last
-		}
-		ancestors = append(ancestors, f)
-	}
-	return ancestors
 }
 
 // folders lists the folders from which the timeline takes its files: the ancestors, and then the

@@ -63,7 +63,7 @@ func (t *Tracker) SurveyAndMark(
 	ctx context.Context, at objects.Store, l *archivefile.Listing, dropped juno.Index,
 ) error {
 	last := t.Last()
-	mayHaveHadFiles := len(last.Had) > 0 || last.forgotten || t.TakesOver
+	mayHaveHadFiles := len(last.Had) > 0 || last.forgotten
 	if len(l.Parts) > 0 || !mayHaveHadFiles {
 		if err := t.Survey(ctx, at, l, dropped); err != nil {
 			return err
@@ -76,7 +76,7 @@ func (t *Tracker) SurveyAndMark(
 		if t.LogKept != datadir.KeepUnarchived {
 			*a = Answer{Archive: a.Archive, Reached: a.Reached}
 		}
-		a.Restarted, a.Unfenced, a.Unavailable, a.forgotten = true, t.TakesOver, nil, false
+		a.Restarted, a.Unavailable, a.forgotten = true, nil, false
 	})
 	if err != nil {
 		return err

@@ -9,8 +9,12 @@ import (
 	"juno/vfs"
 )
 
-// KnownName is the file of a ledger's directory that holds its Known.
-const KnownName = "archive.known"
+const (
+	// KnownName is the file of a ledger's directory that holds its Known.
+	KnownName = "archive.known"
+	// TimelineName is the file that holds the newest promotion record that a directory has seen.
+	TimelineName = "timeline"
+)
 
 // Known is what a directory remembers of its archive. Above all it stores the fence: a directory is
 // fenced, and refuses to write, once it learns that an operator has chosen another writer in its

@@ -15,8 +15,8 @@
 // promotion may abandon archived entries, which then no longer count. A ledger that juno recover
 // has made is the successor of its predecessor, and supersedes it.
 //
-// Read lineage.go first. known.go stores what a directory has learned from its archive, and
-// order.go an operator's order to be the primary. Package takeover makes the decisions.
+// Read lineage.go first. known.go stores what a directory has learned from its archive. Package
+// takeover makes the decisions.
 package lineage
 
 import (
@@ -62,13 +62,6 @@ func Draw(first juno.Index, resumed bool) Writer { return Writer{first, rand.Uin
 // directory in which the ledger was created.
 const directoryBits = 0xffffffff << 32
 
-// Confirmed returns a new, resumed writer in the same directory as w, for a resume of a directory
-// that has written before. It keeps the directoryBits of the id, and draws the other bits. A copy
-// that was made with cp keeps the old id, so the new writer can fence it.
-func (w Writer) Confirmed(first juno.Index) Writer {
-	return Writer{first, w.ID&directoryBits | uint64(rand.Uint32()), true}
-}
-
 func (w Writer) sameDirectory(other Writer) bool { return (w.ID^other.ID)&directoryBits == 0 }
 
 // String returns FIRST-ID or FIRST-ID-resumed.
@@ -91,7 +84,7 @@ func (w Writer) ObjectName(ledger juno.ClusterID) string {
 	return objectPrefix(ledger) + w.String()
 }
 
-// DisputeName returns the name under which an archive records that another directory has other
+// DisputeName returns the name under which release 0.9.0 recorded that another directory has other
 // entries in place of this writer's.
 func (w Writer) DisputeName(ledger juno.ClusterID) string {
 	return w.ObjectName(ledger) + "-disputed"

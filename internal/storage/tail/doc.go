@@ -1,7 +1,7 @@
 // Package tail commits the entries of a single-node ledger in its archive.
 //
-// The tail is one numbered sequence of objects in the folder tail/LEDGER of the archive. An entry is
-// committed when an [Object] with it exists. The store lets only one directory create a name, so
+// The tail is one numbered sequence of objects in the folder tail/LEDGER of the archive. An entry
+// is committed when an [Object] with it exists. The store lets only one directory create a name, so
 // the history never branches, however many directories have the node's key. Clocks decide when a
 // directory tries to become the primary, but never whether it succeeds.
 //

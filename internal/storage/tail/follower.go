@@ -1,6 +1,7 @@
 package tail
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -55,20 +56,20 @@ var errMoved = errors.New("the log has moved")
 // Follow appends the new entries of the tail, and reports whether it had any new object. It returns
 // ErrNone or ErrEnded, after the last object, if the primary does not write the tail.
 func (f *Follower) Follow(ctx context.Context) (news bool, err error) {
-	before := f.number()
+	before := f.Number()
 	if err = f.advance(ctx); err != nil {
 		f.heard = time.Time{}
 	} else if time.Since(f.noted) >= f.Timing.Beat {
-		f.noted, err = time.Now(), f.note(f.number())
+		f.noted, err = time.Now(), f.note(f.Number())
 	}
 	if err == nil && f.ended {
 		err = ErrEnded
 	}
-	return f.number() != before, err
+	return f.Number() != before, err
 }
 
-// number returns the newest object up to which the log is known to have all entries.
-func (f *Follower) number() uint64 {
+// Number returns the newest object up to which the log is known to have all entries.
+func (f *Follower) Number() uint64 {
 	if f.last == nil {
 		return f.State.Number
 	}
@@ -82,7 +83,7 @@ func (f *Follower) advance(ctx context.Context) error {
 		return f.catchUp(ctx)
 	}
 	for range 2 {
-		o, err := f.read(ctx, f.number()+1)
+		o, err := f.read(ctx, f.Number()+1)
 		if errors.Is(err, fs.ErrNotExist) {
 			return nil
 		}
@@ -110,7 +111,7 @@ func (f *Follower) catchUp(ctx context.Context) error {
 
 func (f *Follower) pass(ctx context.Context) error {
 	// Whatever the log has now was in the archive before the listing.
-	tip, known := f.Log.Tip(), f.number()
+	tip, known := f.Log.Tip(), f.Number()
 	listed, err := f.listFrom(ctx, known)
 	if err != nil {
 		return err
@@ -171,8 +172,8 @@ func (f *Follower) take(ctx context.Context, o *Object) error {
 	if err := f.checkAgrees(o, min(end.Index, tip.Index)); err != nil {
 		return err
 	}
-	if o.Number > f.number() {
-		if err := f.judge(o, end.Index <= tip.Index); err != nil {
+	if o.Number > f.Number() {
+		if err := f.demoteIfReplaced(o, end.Index <= tip.Index); err != nil {
 			return err
 		}
 	}
@@ -215,14 +216,15 @@ func (f *Follower) bridge(ctx context.Context, o *Object) error {
 	return errMoved
 }
 
-// judge demotes the directory if an object after the one that it knows shows another primary. That
-// may be a directory with the same sessions, of which this one is a clone. A crash leaves only one
-// object that its writer has not logged. isLogged says that the log has the object's entries.
+// demoteIfReplaced demotes the directory if an object after the one that it knows shows another
+// primary. That may be a directory with the same sessions, of which this one is a clone. A crash
+// leaves only one object that its writer has not logged. isLogged says that the log has the
+// object's entries.
 //
-// The demotion comes before the object is taken. Otherwise a restart would find the directory at the
-// end of the tail, in a session that it owns.
-func (f *Follower) judge(o *Object, isLogged bool) error {
-	own := f.State.owns(o.Session)
+// The demotion comes before the object is taken. Otherwise a restart would find the directory at
+// the end of the tail, in a session that it owns.
+func (f *Follower) demoteIfReplaced(o *Object, isLogged bool) error {
+	own := f.State.Owns(o.Session)
 	switch {
 	case o.Kind == KindEntries && isLogged:
 		f.unseen = 0
@@ -238,15 +240,15 @@ func (f *Follower) judge(o *Object, isLogged bool) error {
 // Owns reports whether the newest session that Follow has seen is the directory's own, or the
 // directory was about to begin the tail.
 func (f *Follower) Owns() bool {
-	return f.isBeginning() || f.last != nil && f.State.owns(f.last.Session)
+	return f.isBeginning() || f.last != nil && f.State.Owns(f.last.Session)
 }
 
-func (f *Follower) isBeginning() bool { return f.State.Beginning && f.number() == f.State.Number }
+func (f *Follower) isBeginning() bool { return f.State.Beginning && f.Number() == f.State.Number }
 
 // Settle stores that the directory goes on without the tail, which its own session has ended.
 func (f *Follower) Settle() error {
 	next := f.State
-	next.Number, next.Ended = f.number(), true
+	next.Number, next.Ended = f.Number(), true
 	return f.save(next)
 }
 
@@ -273,14 +275,27 @@ func (f *Follower) Claim(ctx context.Context, may func() error) (*Writer, error)
 		return nil, f.taken(f.last.Number + 1)
 	}
 	if !f.probed {
-		if err := f.probe(ctx); err != nil {
+		if err := cmp.Or(f.probe(ctx), f.checkFirst(ctx)); err != nil {
 			return nil, err
 		}
 		f.probed = true
 	}
 	// The claim stores the state together with its session.
-	f.State.Number, f.State.Ended, f.State.Beginning = f.number(), false, begins
+	f.State.Number, f.State.Ended, f.State.Beginning = f.Number(), false, begins
 	return f.claim(ctx, tip, voter)
+}
+
+// checkFirst returns ErrLost if the first object is missing, which as a claim is never deleted. A
+// primary may have added objects to an emptied archive before it noticed the loss.
+func (f *Follower) checkFirst(ctx context.Context) error {
+	if f.Number() == 0 {
+		return nil
+	}
+	_, err := f.read(ctx, 1)
+	if errors.Is(err, fs.ErrNotExist) {
+		return f.lacks(1)
+	}
+	return err
 }
 
 // Insist is Claim for an operator, who wants to replace even a busy primary. It goes on after a

@@ -155,9 +155,7 @@ func (m *Member) claim(ctx context.Context, at juno.Pos, voter juno.Member) (*Wr
 func (m *Member) Prepare(ctx context.Context, after juno.Index) (last uint64, _ error) {
 	switch o, err := m.Last(ctx); {
 	case errors.Is(err, ErrNone):
-		if err := m.Folder.Make(); err != nil {
-			return 0, err
-		}
+		return 0, m.Try(ctx)
 	case err != nil:
 		return 0, err
 	case !o.Ends() || o.End().Index > after:
@@ -176,6 +174,9 @@ func (m *Member) Begin(
 ) (*Writer, error) {
 	next := m.State
 	next.Number, next.Sessions, next.Beginning, next.Ended = last, nil, true, false
+	if last < next.Trimmed { // the directory has moved to another archive
+		next.Trimmed = 0
+	}
 	// claim stores the state together with its session.
 	m.State = next
 	return m.claim(ctx, at, voter)

@@ -14,6 +14,8 @@ import (
 
 const (
 	objectVersion = 1
+	// objectVersionMax tells the objects of later releases from junk, such as a text.
+	objectVersionMax = 8
 	// objectTag begins the message that a node signs.
 	objectTag = "juno tail 1\n"
 	// objectBytesMax is the longest object. It allows for the largest batch of a log.
@@ -54,7 +56,7 @@ func (s Session) String() string { return hex.EncodeToString(s[:]) }
 //	number       8 bytes, at least 1
 //	session      16 bytes
 //	before       a position (40)
-//	entries      only for KindEntries: a count of at least 1, and each as juno.AppendEntry writes it
+//	entries      only for KindEntries: a count of at least 1, and juno.AppendEntry of each
 //	certificate  only for KindEntries: juno.AppendCertificate
 //	signature    64 bytes, of objectTag, the ledger's id, and the SHA-256 of all bytes before
 type Object struct {
@@ -174,6 +176,9 @@ func (o *Object) appendBody(b []byte) []byte {
 // parseObject decodes an object, and checks that its entries lead from Before to the position of
 // its certificate. It verifies no signature. The entries alias b.
 func parseObject(b []byte) (*Object, error) {
+	if len(b) > 0 && b[0] > objectVersionMax {
+		return nil, errors.New("it is no object of the tail")
+	}
 	d := juno.NewDecoder(b)
 	d.Version(objectVersion, "object of the tail")
 	o := &Object{Kind: Kind(d.U8()), Number: d.U64()}

@@ -44,7 +44,8 @@ func TestEveryFlippedBitIsFound(t *testing.T) {
 	for _, b := range [][]byte{claim, entries} {
 		o, err := parseObject(b)
 		must(t, err)
-		if !o.isSignedBy(testVoter.Public, testLedger) || o.isSignedBy(testVoter.Public, juno.Hash{}) {
+		if !o.isSignedBy(testVoter.Public, testLedger) ||
+			o.isSignedBy(testVoter.Public, juno.Hash{}) {
 			t.Fatal("the signature must count for its own ledger, and for no other")
 		}
 		for bit := range 8 * len(b) {

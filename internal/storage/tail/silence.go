@@ -2,8 +2,8 @@ package tail
 
 import "time"
 
-// PromoteAfterMin is the shortest silence after which a standby may take over by itself. It is three
-// beats, and longer than a pause for a promotion.
+// PromoteAfterMin is the shortest silence after which a standby may take over by itself. It is
+// three beats, and longer than a pause for a promotion.
 const PromoteAfterMin = 15 * time.Second
 
 // Silence measures for how long a standby has seen that the primary writes nothing. For example,
@@ -25,7 +25,8 @@ func (s *Silence) Observe(now time.Time, free bool) time.Duration {
 		s.last, s.total = time.Time{}, 0
 		return 0
 	}
-	// A poll can hang for a whole outage of the archive, and then succeed. That time does not count.
+	// A poll can hang for a whole outage of the archive, and then succeed. That time does not
+	// count.
 	if !s.last.IsZero() {
 		s.total += min(now.Sub(s.last), 2*s.Poll)
 	}

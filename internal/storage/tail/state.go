@@ -57,7 +57,8 @@ func (s State) Binds() bool {
 	return s.Damage != nil || !s.Ended && (s.Number > 0 || len(s.Sessions) > 0)
 }
 
-func (s State) owns(session Session) bool { return slices.Contains(s.Sessions, session.String()) }
+// Owns reports whether a session is one of the directory's.
+func (s State) Owns(session Session) bool { return slices.Contains(s.Sessions, session.String()) }
 
 // trying returns the state with one more session. The oldest one always stays, because it may be
 // the only one whose claim exists.

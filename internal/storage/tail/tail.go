@@ -41,9 +41,16 @@ var (
 	ErrInvalid = errors.New("invalid object in the archive's tail")
 	// ErrForked means that a log and the tail have different entries at one index.
 	ErrForked = errors.New("the archive has another history")
+	// ErrUnavailable is for callers, who wrap with it the error of a directory that can neither
+	// write through its tail nor go on without it.
+	ErrUnavailable = errors.New("cannot commit through the archive")
 	// ErrNoKey means that a directory lacks the key of the ledger's only voter.
 	ErrNoKey = errors.New("the directory lacks the node's present key")
 )
+
+// UnfitStore is the remedy for an objects.ErrUnconditional.
+const UnfitStore = "Choose a store that docs/FAILOVER.md lists as fit, or keep only a backup in " +
+	"this one, with juno archive --follow"
 
 // Tail is the tail of one ledger in one archive.
 type Tail struct {
@@ -188,6 +195,14 @@ func (t Tail) Entries(ctx context.Context, after juno.Index) iter.Seq2[*Object, 
 			}
 		}
 	}
+}
+
+// Try creates the folder of the tail, and returns objects.ErrUnconditional if the store is unfit.
+func (t Tail) Try(ctx context.Context) error {
+	if err := t.Folder.Make(); err != nil {
+		return err
+	}
+	return t.probe(ctx)
 }
 
 // probe returns objects.ErrUnconditional unless the store refuses the second creation of a name.

@@ -27,7 +27,7 @@ const (
 // Writer is one session of a primary. It is safe for concurrent use.
 type Writer struct {
 	session Session
-	// claimed is the number of the session's claim, and number that of its newest object.
+	// claimed is the number of the session's claim, and number belongs to its newest object.
 	claimed uint64
 	number  atomic.Uint64
 	// attempt is the upload that is under way, or nil.
@@ -52,8 +52,8 @@ type Writer struct {
 	failure error
 }
 
-// turnLock is a mutex that serves its waiters in order, so that a busy primary cannot keep Keep from
-// its turn. Its capacity is 1.
+// turnLock is a mutex that serves its waiters in order, so that a busy primary cannot keep Keep
+// from its turn. Its capacity is 1.
 type turnLock chan struct{}
 
 func (l turnLock) Lock()   { l <- struct{}{} }
@@ -89,8 +89,8 @@ func newWriter(m *Member, claim *Object, voter juno.Member) *Writer {
 }
 
 // Commit stores entries in the tail, and then calls write, which must make them durable in the log.
-// It repeats a failed upload until ctx ends. After an error the session is over, and the entries may
-// be in the tail or not. Once the tail has ended, Commit only calls write.
+// It repeats a failed upload until ctx ends. After an error the session is over, and the entries
+// may be in the tail or not. Once the tail has ended, Commit only calls write.
 func (w *Writer) Commit(ctx context.Context, entries []juno.Entry, write func() error) error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -122,7 +122,8 @@ func (w *Writer) add(ctx context.Context, o *Object, write func() error) (err er
 	if w.failure != nil {
 		return w.failure
 	}
-	// The next name may have this object, or get it later. So the session cannot go on with another.
+	// The next name may have this object, or get it later. So the session cannot go on with
+	// another.
 	defer func() { w.failure = err }()
 	o.Number, o.Session, o.Before = w.number.Load()+1, w.session, w.at
 	if err := w.upload(ctx, o); err != nil {
@@ -283,8 +284,8 @@ func (w *Writer) Confirm(ctx context.Context) error {
 	return nil
 }
 
-// Audit returns ErrLost if the archive lacks the session's claim, its newest object, or the one that
-// was the newest at the previous call. It must not run beside Trim.
+// Audit returns ErrLost if the archive lacks the session's claim, its newest object, or the one
+// that was the newest at the previous call. It must not run beside Trim.
 func (w *Writer) Audit(ctx context.Context) error {
 	newest := w.number.Load()
 	for _, number := range []uint64{w.claimed, w.audited.Load(), newest} {

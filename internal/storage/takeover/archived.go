@@ -8,14 +8,13 @@ import (
 
 	"juno"
 	"juno/internal/storage/archivefile"
-	"juno/internal/storage/copymark"
 	"juno/internal/storage/lineage"
 	"juno/objects"
 )
 
 // An archive can lose the part in which a takeover begins. The replaced directory would then agree
-// with the archive again, and the unsigned marker of the new writer cannot fence it. So a round
-// that has archived a resumed takeover also stores the signed fence file LEDGER/fence-WRITER-HASH,
+// with the archive again, and the unsigned marker of the new writer cannot fence it. So release
+// 0.9.0 also stored the signed fence file LEDGER/fence-WRITER-HASH for each resumed takeover,
 // with the chain hash of the writer's first entry. That file fences a directory only if the archive
 // has lost the takeover, or the directory's log has another entry at that index (see
 // lostTakeovers).
@@ -41,46 +40,6 @@ func archivedTakeovers(ledger juno.ClusterID, markers []string) (all []archivedT
 		}
 	}
 	return all
-}
-
-// NoteRound runs after a successful round, which has archived the entries up to last. For the only
-// voter's own archive, it notes in the directory that the archive has files, which later copies
-// inherit. It then also stores the fence file of the newest resumed takeover.
-func (g *Guard) NoteRound(ctx context.Context, r Round, last juno.Index) error {
-	if err := g.identify(ctx, r); err != nil {
-		return err
-	}
-	if !g.isOwn(r.Address) || !g.Alone() || last == 0 || copymark.IsSet(g.FS, g.Dir) {
-		return nil
-	}
-	// An archiver needs no write access. The identity is recorded here for a directory that has got
-	// its setting archive since its last start.
-	_ = g.editKnown(func(k *lineage.Known) { k.Seen = true })
-	_ = copymark.RecordIdentity(g.FS, g.Dir)
-	w := lineage.Read(g.FS, g.Dir).Takeovers().LastResumed()
-	// No file is needed without a resumed takeover, before its first entry is archived, or if an
-	// earlier round has dealt with it.
-	if w.First == 0 || w.First > last || w == g.signed {
-		return nil
-	}
-	first, err := g.Pos(w.First)
-	if err != nil { // the log has dropped it, so many later files prove the takeover
-		return nil
-	}
-	name := fmt.Sprintf("%s%s-%s", fencePrefix(g.Ledger), w, first.Hash)
-	l, err := archivefile.List(ctx, r.Store, g.Ledger, archivefile.OnlyMarkers)
-	if err == nil && !slices.Contains(l.Markers, name) {
-		if _, err := r.NodeKey(); err != nil {
-			// An archiver without the key reports that only once.
-			g.signed = w
-			return err
-		}
-		err = r.putSigned(ctx, name, l.Timeline.Locate(name))
-	}
-	if err == nil {
-		g.signed = w
-	}
-	return err
 }
 
 // lostTakeovers returns the fence files of takeovers that the archive has lost, and that are not
@@ -131,8 +90,8 @@ func LostTakeover(
 		if t.First > max(last, l.Last()) { // a round may have added files since they were read
 			return fmt.Sprintf("it has lost the entries from %d on, at least up to the takeover "+
 				"at entry %d. Put the files back, or run juno archive beside writer %s. To give "+
-				"the entries up, stop that writer, and run juno promote with --abandon on another "+
-				"directory", last+1, t.First, t.Writer), err
+				"the entries up, stop that writer, and run juno promote with --accept-loss on "+
+				"another directory", last+1, t.First, t.Writer), err
 		}
 	}
 	return "", err

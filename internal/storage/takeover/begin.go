@@ -29,12 +29,12 @@ const (
 	// until the caller calls Guard.Settle, so that a crash cannot separate a takeover from the hold
 	// of its deadlines.
 	Logs
-	// Promote is for juno promote. It makes the directory the primary of a new timeline.
-	Promote
-	// Abandon makes a promotion keep the log as it is, and give up the archive's other entries.
-	Abandon
-	// Force makes a promotion go on despite an invalid record, or without the archive.
-	Force
+	// Follow opens a standby, which starts no node and appends the entries of the archive's tail.
+	Follow
+	// AcceptLoss is for juno promote --accept-loss. It lets a copy take over without a tail.
+	AcceptLoss
+	// Thrifty makes the directory use its archive less often while it is idle; see tail.Thrifty.
+	Thrifty
 )
 
 // Has reports whether an intent includes any of the intents that are combined in other.
@@ -47,13 +47,7 @@ var ErrBehind = errors.New("the archive has later entries")
 // write, ErrBehind if it must first catch up, and a refusal that wraps juno.ErrReadOnly if it must
 // not write. Any other error is a failure to decide, such as the end of ctx.
 func (g *Guard) Admit(ctx context.Context) error {
-	// A promotion gives up the archived entries that it does not find, so it lists every file. The
-	// start that completes it directly follows one with Prepare, which has done that.
-	d := quick
-	if g.Intent.Has(Promote) && g.Intent.Has(Prepare) {
-		d = exhaustive
-	}
-	c := g.keep(g.compare(ctx, g.address(), d))
+	c := g.Check(ctx)
 	if err := ctx.Err(); err != nil { // an interrupt is no outage of the archive
 		return err
 	}
@@ -80,8 +74,7 @@ func (g *Guard) Begin(last juno.Index) error {
 		// not asked that archive whether the fence has ended.
 		g.Check(context.Background())
 	}
-	if _, damage := g.readKnown(g.Dir); damage != nil && g.Archive == "" && g.Alone() &&
-		!g.Intent.Has(Force) {
+	if _, damage := g.readKnown(g.Dir); damage != nil && g.Archive == "" && g.Alone() {
 		// The file may have held such a fence, together with the only address of its archive.
 		return &refusal{reason: fmt.Sprintf("%v, and there is no setting archive. %s", damage,
 			knownAdvice)}
@@ -91,9 +84,6 @@ func (g *Guard) Begin(last juno.Index) error {
 	}
 	if err := g.forgetFence(); err != nil {
 		return err
-	}
-	if g.Intent.Has(Promote) {
-		g.last.Store(&uncompared) // the order has overcome whatever the comparison had found
 	}
 	if g.Intent.Has(Logs) {
 		return nil
@@ -112,7 +102,7 @@ func (g *Guard) Settle() error {
 }
 
 // drawWriter decides by the last comparison whether the directory may write. If that needs a new
-// writer, it stores one that begins with the entry first. For a promotion it also stores the order.
+// writer, it stores one that begins with the entry first.
 func (g *Guard) drawWriter(first juno.Index) error {
 	c := g.Last()
 	next, err := g.next(c, true, nil)
@@ -121,22 +111,8 @@ func (g *Guard) drawWriter(first juno.Index) error {
 	}
 	g.noting.Lock()
 	defer g.noting.Unlock()
-	before := lineage.Read(g.FS, g.Dir)
-	// A directory that has written before keeps the half of its writer id that identifies the
-	// directory. A copy draws a whole new id.
-	own, _ := before.Of(first)
-	after := append(before.UpTo(first), own.Confirmed(first))
-	if copymark.IsSet(g.FS, g.Dir) {
-		after = c.withTakeover(before, first, next == fence)
-	}
-	if next == fence {
-		// The order is written before the writers. After a crash in between, an order for a new
-		// writer names no writer of the directory, and so is not in force.
-		if err := g.newOrder(c, before, after[len(after)-1]).Write(g.FS, g.Dir); err != nil {
-			return err
-		}
-	}
-	return after.Write(g.FS, g.Dir)
+	writers := c.withTakeover(lineage.Read(g.FS, g.Dir), first, g.Intent.Has(AcceptLoss))
+	return writers.Write(g.FS, g.Dir)
 }
 
 // withTakeover returns the writers of a copy after it has taken over at the entry first. known has
@@ -195,17 +171,11 @@ func (g *Guard) next(c *Comparison, tried bool, failure error) (step, error) {
 	}
 	f := facts{
 		barred: bar != nil, several: !g.Alone(), copied: copymark.IsSet(g.FS, g.Dir),
-		resumed: g.Intent.Has(Resume) && g.address() == "", fenced: c.fenced(), forked: c.Fork > 0,
+		resumed: g.Intent.Has(AcceptLoss) ||
+			g.Intent.Has(Resume) && g.address() == "" && !IsBound(g.FS, g.Dir),
+		fenced: c.fenced(), forked: c.Fork > 0, lacksRecord: c.lacksRecord(),
 		listed: c.Claimed > c.Tip, behind: c.Behind(), otherWriter: c.Other.First > 0,
 		lacksOwn: c.Other.First > c.Tip+1, tried: tried, fenceUnknown: c.MayBeFenced(),
-		awaitsRecord: c.awaitsRecord(),
-	}
-	if g.Intent.Has(Promote) && !f.barred {
-		next, err := g.decidePromotion(c, g.Intent, tried, failure)
-		if refused, ok := errors.AsType[*refusal](err); ok {
-			refused.promotion = true
-		}
-		return next, err
 	}
 	switch next := decide(f); {
 	case next == catchUp:
@@ -228,16 +198,19 @@ func (g *Guard) explain(c *Comparison, f facts, failure error) *refusal {
 		return &refusal{reason: g.DescribeCopy()}
 	case f.fenceUnknown:
 		return &refusal{reason: c.describeUnknownFence()}
+	case f.lacksRecord:
+		return &refusal{reason: fmt.Sprintf("%v. Another copy may have replaced %s. Put the "+
+			"record back. Only if no other copy is the primary: %s", c.fault(), c.dir, c.abandon())}
 	}
-	return c.cannotAppend(failure, c.abandon())
+	return c.cannotAppend(failure)
 }
 
 // cannotAppend is the refusal of a directory that lacks entries of the archive. failure, which may
-// be nil, is the error of the attempt to append them, and abandon the command that gives them up.
-func (c *Comparison) cannotAppend(failure error, abandon string) *refusal {
+// be nil, is the error of the attempt to append them.
+func (c *Comparison) cannotAppend(failure error) *refusal {
 	cause := cmp.Or(failure, c.Err, errors.New("the archive has stopped answering"))
 	return &refusal{reason: fmt.Sprintf("%s lacks entries %d to %d of the archive %s, and "+
 		"cannot append them: %v. Correct that and repeat the command, or name another source "+
 		"with juno scrub --from. To give the entries up: %s", c.dir, c.Tip+1, c.Claimed,
-		c.archive, cause, abandon)}
+		c.archive, cause, c.abandon())}
 }

@@ -84,7 +84,7 @@ func (g *Guard) search(ctx context.Context, address string, d depth) *search {
 	c := &Comparison{
 		ledger: g.Ledger, dir: g.Dir, archive: redact.Location(address), alone: g.Alone(),
 		copied: copymark.IsSet(g.FS, g.Dir), own: lineage.Read(g.FS, g.Dir),
-		order: lineage.ReadOrder(g.FS, g.Dir), location: location(address),
+		bound: IsBound(g.FS, g.Dir), location: location(address),
 		configured: g.isConfigured(address), depth: d,
 	}
 	s := &search{Comparison: c, guard: g}
@@ -130,8 +130,8 @@ func (g *Guard) search(ctx context.Context, address string, d depth) *search {
 	if c.alone && (c.Fork > 0 || c.Behind()) {
 		s.proveWriters(ctx, l.Parts)
 	}
-	if c.alone && c.timeline != nil { // at least the first request has been answered
-		s.obeyTimeline(ctx)
+	if c.alone && !c.bound && c.timeline != nil { // at least the first request has been answered
+		s.obeyTimeline()
 		if !c.fenced() {
 			s.findFence(ctx, c.markers)
 		}

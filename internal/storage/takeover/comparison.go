@@ -7,7 +7,6 @@ import (
 	"juno/internal/storage/archivefile"
 	"juno/internal/storage/halt"
 	"juno/internal/storage/lineage"
-	"juno/verify"
 )
 
 // Comparison is how a log relates to an archive. For example, with Tip 9, Proven 7 and Fork 5, both
@@ -33,15 +32,15 @@ type Comparison struct {
 	// writers are the writers that the archive names, and halts its halts and resumes.
 	writers lineage.Writers
 	halts   halt.Archive
-	// order is the directory's order, or zero.
-	order lineage.Order
+	// bound says that the directory writes only through the tail, which makes fences needless.
+	bound bool
 	// own are the writers of the directory's history.
 	own lineage.Writers
 	// ahead has the proven hashes of a file that extends beyond Tip, or is nil. Guard.Last compares
 	// later entries with it.
 	ahead *evidence
 	// fencedBy is the writer whose promotion record or signed fence file fences the directory, or
-	// zero. It is a placeholder if overruled is set.
+	// zero.
 	fencedBy lineage.Writer
 	// lost says that the archive once had the entries of that writer, and that either it has lost
 	// them or the log has another entry in place of the first.
@@ -68,11 +67,6 @@ type Comparison struct {
 	// nil if the archive has not answered.
 	timeline *archivefile.Timeline
 	markers  []string
-	// archived is the newest memberships in the archive; nil unless a record may have to be signed.
-	archived *verify.Memberships
-	// overruled says that the directory's order is void, because its log lacks a change of
-	// membership that the archive has.
-	overruled bool
 }
 
 // Behind reports whether the archive is proven to go on after the log.
@@ -102,7 +96,9 @@ func (c *Comparison) otherWriter() lineage.Writer {
 }
 
 // overtaken reports whether another writer has continued the log of the only voter.
-func (c *Comparison) overtaken() bool { return c.alone && c.Behind() && c.Other.First > 0 }
+func (c *Comparison) overtaken() bool {
+	return c.alone && !c.bound && c.Behind() && c.Other.First > 0
+}
 
 // superseded reports whether a copy has taken over from a directory that is itself a writer.
 func (c *Comparison) superseded() bool { return c.overtaken() && !c.copied }
@@ -112,13 +108,12 @@ func (c *Comparison) differs() bool { return c.Fork > 0 || c.superseded() || c.f
 
 // stopped reports whether a takeover keeps the directory from writing until it is promoted. That
 // is so if it is fenced. It is also so if another writer has continued its log without a fork, and
-// it may lack entries of its own writer, unless its promotion is about to abandon the archive's
-// later entries.
+// it may lack entries of its own writer.
 func (c *Comparison) stopped() bool {
 	// If the other writer begins after the next entry, this directory's writer wrote that entry. A
 	// copy may always be older than its original.
 	lacksOwn := c.copied || c.Other.First > c.Tip+1
-	return c.fenced() || (c.overtaken() && c.Fork == 0 && lacksOwn && !c.awaitsRecord())
+	return c.fenced() || (c.overtaken() && c.Fork == 0 && lacksOwn)
 }
 
 // fenced reports whether an operator has chosen another writer in the directory's place. Either a
@@ -129,7 +124,7 @@ func (c *Comparison) fenced() bool {
 	if c.fencedBy.First > 0 {
 		return true
 	}
-	if !c.alone || c.Fork == 0 && !c.overtaken() {
+	if !c.alone || c.bound || c.Fork == 0 && !c.overtaken() {
 		return false
 	}
 	own, _ := c.own.Of(c.Tip + 1)
@@ -153,15 +148,12 @@ func (c *Comparison) Problem() string {
 // Describe says how the log and the archive differ, and what to do. It returns "" if they agree.
 func (c *Comparison) Describe() string {
 	switch {
-	case c.overruled:
-		return fmt.Sprintf("another copy has changed the node's key or the membership, and %s "+
-			"lacks that change, so do not write here. To fail back, %s", c.dir, c.adopt())
 	case c.fencedBy.First > 0:
 		return c.describeFence()
 	case c.Fork > 0:
 		return fmt.Sprintf("forked from the archive %s: entries %d to %d here differ from its "+
 			"entries %d to %d. %s", c.archive, c.Fork, c.Tip, c.Fork, c.Claimed, c.waysOut())
-	case c.Behind() && c.Other.First > 0:
+	case c.Behind() && c.Other.First > 0 && !c.bound:
 		return fmt.Sprintf("another copy has taken over: the archive %s has entries %d to %d of "+
 			"writer %s, and %s ends with entry %d. To continue here with those entries, %s. Only "+
 			"if that copy was a mistake, %s", c.archive, c.Other.First, c.Claimed, c.Other, c.dir,

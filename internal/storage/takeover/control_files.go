@@ -10,6 +10,7 @@ import (
 	"juno/internal/storage/coverage"
 	"juno/internal/storage/halt"
 	"juno/internal/storage/lineage"
+	"juno/internal/storage/tail"
 	"juno/vfs"
 )
 
@@ -34,10 +35,10 @@ func ControlFiles(fsys vfs.FS, dir string) (all []ControlFile) {
 	_, err := lineage.ReadKnown(fsys, dir)
 	add(lineage.KnownName, err, knownAdvice)
 	add(lineage.FileName, lineage.Check(fsys, dir), "It lists the takeovers. juno scrub rebuilds "+
-		"it from the archive and its intact part; repeat a juno promote that was not archived yet")
-	_, err = lineage.LastOrder(fsys, dir)
-	add(lineage.OrderName, err, "It recorded the last juno promote, so no round "+
-		"abandons entries of another writer. Repeat that command, or delete the file")
+		"it from the archive and its intact part")
+	add(tail.FileName, tail.ReadState(fsys, dir).Damage, "It recorded whether the directory is "+
+		"the primary, so the directory becomes a standby at its next start. juno promote makes it "+
+		"the primary")
 	_, err = readTimeline(fsys, dir)
 	add(lineage.TimelineName, err, "It held a copy of the archive's newest promotion record. "+
 		"juno scrub replaces it")

@@ -21,15 +21,22 @@ func (g *Guard) DescribeCopy() string {
 }
 
 // TakeoverCommand returns the command that makes a copy of a single-node ledger the primary. A copy
-// with an archive needs a promotion, because only that catches up and fences the old primary.
+// with an archive needs a promotion, because only that catches up and replaces the old primary.
 func (g *Guard) TakeoverCommand() string {
-	switch address := g.address(); {
-	case g.Archive != "":
-		return "juno promote " + g.Dir
-	case address != "":
-		return fmt.Sprintf("juno promote %s --archive %s", g.Dir, address)
+	address := g.address()
+	if address == "" && IsBound(g.FS, g.Dir) {
+		return "juno promote " + g.Dir + " --accept-loss"
+	} else if address == "" {
+		return "juno resume " + g.Dir
 	}
-	return "juno resume " + g.Dir
+	command := "juno promote " + g.Dir
+	if g.Archive == "" {
+		command += " --archive " + address
+	}
+	if c := g.Last(); c.HasFiles() && !c.HasTail() {
+		command += " --accept-loss"
+	}
+	return command
 }
 
 // CheckCopy returns a juno.ErrReadOnly for a copy of a single-node ledger. It does not ask the

@@ -8,7 +8,7 @@ type facts struct {
 	barred  bool // it is retired, or the backup of one voter among several
 	several bool // other nodes vote too, so consensus decides who writes
 	copied  bool // it is a copy (package copymark)
-	resumed bool // an operator resumes it, and it has no archive
+	resumed bool // an operator resumes it without an archive, or accepts a loss
 	fenced  bool // an operator has chosen another writer in its place
 	forked  bool // the archive is proven to have other entries at its indexes
 
@@ -19,7 +19,7 @@ type facts struct {
 	tried       bool // it has already tried to append them
 
 	fenceUnknown bool // the file that stores a fence is damaged, and the archive cannot be compared
-	awaitsRecord bool // it has an order, and its next round abandons the archive's later entries
+	lacksRecord  bool // the archive has lost a promotion record that it has never seen
 }
 
 // step is what a directory does next.
@@ -30,25 +30,24 @@ const (
 	catchUp       // append the later entries, and decide again
 	write         // go on as the writer that it is
 	takeOver      // become a new writer
-	fence         // become a new writer that stops all others
 )
 
 // decide returns the next step of a directory. It implements the table "If a directory refuses to
-// write" in docs/FAILOVER.md. An empty case means that the directory may write.
+// write" in docs/ARCHIVES.md. An empty case means that the directory may write.
 func decide(f facts) step {
 	switch {
 	case f.barred:
 		return refuse
 	case f.several:
 		return write
-	case f.fenced, f.fenceUnknown:
+	case f.fenced, f.fenceUnknown, f.lacksRecord:
 		return refuse
 	case f.copied && f.resumed:
 		return takeOver
 	case f.copied:
 		return refuse
-	case !f.listed, f.awaitsRecord:
-		// There is nothing to catch up with, or the directory's promotion will abandon it.
+	case !f.listed:
+		// There is nothing to catch up with.
 	case f.forked:
 		// A fork by a writer that nobody has resumed does not stop this directory, because that
 		// writer may be a test copy. The node reports itself as unhealthy instead.

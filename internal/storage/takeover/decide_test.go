@@ -14,7 +14,7 @@ func TestDecisionOverAllFacts(t *testing.T) {
 	var f facts
 	all := []*bool{
 		&f.barred, &f.several, &f.resumed, &f.copied, &f.fenced, &f.forked, &f.listed, &f.behind,
-		&f.otherWriter, &f.lacksOwn, &f.tried, &f.fenceUnknown, &f.awaitsRecord,
+		&f.otherWriter, &f.lacksOwn, &f.tried, &f.fenceUnknown, &f.lacksRecord,
 	}
 	for bits := range 1 << len(all) {
 		for i, fact := range all {
@@ -22,9 +22,9 @@ func TestDecisionOverAllFacts(t *testing.T) {
 		}
 		next := decide(f)
 		writes, alone := next != refuse && next != catchUp, !f.several && !f.barred
-		lacks := alone && !f.copied && f.listed && !f.forked && !f.awaitsRecord
+		lacks := alone && !f.copied && f.listed && !f.forked
 		onlyStray := f.otherWriter && !f.lacksOwn && !f.copied
-		fenced := f.fenced || f.fenceUnknown
+		fenced := f.fenced || f.fenceUnknown || f.lacksRecord
 		evidence := fenced || f.copied && !f.resumed || lacks && f.behind
 		for rule, broken := range map[string]bool{
 			"a barred directory does nothing": f.barred && next != refuse,
@@ -34,7 +34,6 @@ func TestDecisionOverAllFacts(t *testing.T) {
 			"a copy waits for an operator":    alone && f.copied && !f.resumed && next != refuse,
 			"only evidence stops a ledger":    alone && !evidence && next == refuse,
 			"a stray copy stops no original":  alone && onlyStray && !fenced && !writes,
-			"only a promotion fences":         next == fence,
 			"a copy draws an id":              alone && f.copied && next == write,
 			"an original keeps its id":        !f.copied && next == takeOver,
 			"its writer's entries are tried once": (next == catchUp) !=

@@ -14,37 +14,13 @@ import (
 
 // A fence file says that an operator has chosen a writer, and fences the directories that do not
 // know that writer. It is named LEDGER/fence-WRITER, and holds the node's signature of
-// fenceMessage, so write access to the archive is not enough to make one. A promotion stores one,
-// so that the replaced writer stays fenced if the archive loses the promotion record. Release 0.8.0
-// stored one when the archive could not take the entries of a resumed writer. archived.go describes
-// a second kind, whose name ends with a hash.
+// fenceMessage, so write access to the archive is not enough to make one. Releases 0.8.0 and
+// 0.9.0 stored them, so that a replaced writer stays fenced if the archive loses other files.
+// archived.go describes a second kind, whose name ends with a hash.
 
 func fencePrefix(ledger juno.ClusterID) string { return ledger.String() + "/fence-" }
 
 func fenceMessage(name string) []byte { return []byte("juno fence 1\n" + name) }
-
-// HasTakeover reports whether the archive has the first entry of w, which is one of the directory's
-// writers. It does not count if the archive's entries at a fork are attributed to w, because those
-// are not the entries that this directory has written.
-func (c *Comparison) HasTakeover(w lineage.Writer) bool {
-	atFork, _ := c.writers.Of(c.Fork)
-	return slices.Contains(c.writers, w) && c.Proven >= w.First && atFork != w
-}
-
-// putSigned signs the name of a fence file, and stores the signature in the given object. name is
-// the file's name as listings show it. object differs from that if the file is in the folder of a
-// timeline.
-func (r Round) putSigned(ctx context.Context, name, object string) error {
-	key, err := r.NodeKey()
-	if err != nil {
-		return err
-	}
-	signature := key.Sign(fenceMessage(name))
-	if signature == (juno.Signature{}) { // files never change, so it must not be stored
-		return errors.New("the agent with the node's key has not signed")
-	}
-	return archivefile.Put(ctx, r.Store, object, signature[:])
-}
 
 // findFence looks for the fence file of a writer that is not part of the directory's history.
 func (s *search) findFence(ctx context.Context, markers []string) {

@@ -40,7 +40,7 @@ func Outdated(fsys vfs.FS, dir string) string {
 	k, _ := lineage.ReadKnown(fsys, dir) // ControlFiles reports a damaged file
 	// A Proven of 0 means that no fence is stored. A copy keeps the warning even if its setting
 	// names another archive.
-	if k.Proven == 0 || (!copymark.IsSet(fsys, dir) && hasLeft(dir, k)) {
+	if k.Proven == 0 || IsBound(fsys, dir) || (!copymark.IsSet(fsys, dir) && hasLeft(dir, k)) {
 		return ""
 	}
 	return fmt.Sprintf("%s is out of date: another copy has taken over, and has written up to "+
@@ -101,7 +101,7 @@ func (g *Guard) Inherit(writers lineage.Writers, last juno.Index) error {
 // named. Entries of another writer are accepted only from a named source, or in a promotion. They
 // mark the directory as a copy, so that it draws an id of its own before it writes.
 func (g *Guard) Accept(all, named lineage.Writers, after, last juno.Index) error {
-	if g.Intent.Has(Promote) { // the decision to catch up has looked at these writers
+	if g.Intent.Has(Follow) || IsBound(g.FS, g.Dir) { // a standby follows whoever is the primary
 		named = all
 	}
 	copied := copymark.IsSet(g.FS, g.Dir)

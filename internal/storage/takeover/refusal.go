@@ -24,17 +24,10 @@ type refusal struct {
 	reason string
 	// replaced says that another copy has taken over.
 	replaced bool
-	// promotion says that juno promote was refused.
-	promotion bool
 }
 
 // Error implements error.
-func (r *refusal) Error() string {
-	if r.promotion {
-		return "nothing was promoted: " + r.reason
-	}
-	return juno.ErrReadOnly.Error() + ": " + r.reason
-}
+func (r *refusal) Error() string { return juno.ErrReadOnly.Error() + ": " + r.reason }
 
 // Is serves errors.Is.
 func (r *refusal) Is(target error) bool {

@@ -9,22 +9,25 @@ import (
 
 // promote returns the command that makes a directory the primary of the compared archive.
 func (c *Comparison) promote(dir string) string {
-	if c.configured {
-		return "juno promote " + dir
+	command := "juno promote " + dir
+	if !c.configured {
+		command += " --archive " + c.archive
 	}
-	return fmt.Sprintf("juno promote %s --archive %s", dir, c.archive)
+	if !c.HasTail() {
+		command += " --accept-loss"
+	}
+	return command
 }
 
-// abandon returns the command that keeps the directory's history, and gives up the archive's other
-// entries.
-func (c *Comparison) abandon() string { return c.promote(c.dir) + " --abandon" }
+// abandon returns the command that keeps the directory's history, and leaves the archive.
+func (c *Comparison) abandon() string { return "juno promote " + c.dir + " --accept-loss" }
 
-// keep is the remedy that keeps the directory's history and gives up the archive's. A cluster has
-// no timelines, so it needs a new archive instead. The restore fetches the entries that a shortened
-// log has dropped, with which the new archive then begins.
+// keep is the remedy that keeps the directory's history and gives up the archive's. Either kind of
+// ledger then needs a new archive. The restore fetches the entries that a shortened log has
+// dropped, with which the new archive begins.
 func (c *Comparison) keep() string {
 	if c.alone {
-		return "stop both directories and run: " + c.abandon()
+		return "stop both directories, and leave this archive for a new one: " + c.abandon()
 	}
 	return fmt.Sprintf("stop the nodes, and begin a new archive in an empty location: juno "+
 		"restore %s COPY && juno archive COPY --to NEWARCHIVE. Then name that archive in the "+
@@ -41,28 +44,14 @@ func (c *Comparison) switchOver(dir string, prepare ...string) string {
 }
 
 // catchUp is the remedy for a directory whose log the archive continues.
-func (c *Comparison) catchUp() string {
-	if c.stray(c.Tip+1).First > 0 { // a promotion appends no entries of such a writer
-		return c.switchOver(c.dir, c.scrub())
-	}
-	return c.switchOver(c.dir)
-}
-
-// scrub returns the command that appends the archive's later entries, whoever has written them.
-func (c *Comparison) scrub() string { return "juno scrub " + c.dir + " --from " + c.archive }
+func (c *Comparison) catchUp() string { return c.switchOver(c.dir) }
 
 // adopt is the remedy for a directory that has entries which the archive's history lacks.
 func (c *Comparison) adopt() string {
 	if !c.alone {
 		return "juno recover, with the archive as the only source"
 	}
-	keys := c.dir
-	// An overruled directory may have a key that was replaced, so the keys must come from the other
-	// one.
-	if c.overruled {
-		keys = "OTHER"
-	}
-	restore := "juno restore " + c.archive + " NEWDIR --keys " + keys
+	restore := "juno restore " + c.archive + " NEWDIR --keys " + c.dir
 	// If the archive's history is a stray writer's, the restore must name that writer.
 	if w, taken := c.writers.Of(c.Fork); taken && len(c.writers.Confirming(w)) == 0 {
 		restore += " --writer " + w.String()
@@ -72,13 +61,9 @@ func (c *Comparison) adopt() string {
 
 // waysOut names the remedies of a fork.
 func (c *Comparison) waysOut() string {
-	switch {
-	case c.fenced():
+	if c.fenced() {
 		return "Another copy has taken over, so do not write here. To fail " +
 			"back, " + c.adopt() + ". Only if that copy was a mistake, " + c.keep()
-	case c.awaitsRecord() && c.stray(c.Fork).First == 0:
-		return fmt.Sprintf("The next round completes the promotion, and abandons those entries: "+
-			"juno archive %s --to %s", c.dir, c.archive)
 	}
 	return "To keep this history, " + c.keep() + ". To keep the archive's history, " + c.adopt()
 }
@@ -103,7 +88,8 @@ func (c *Comparison) describeFence() string {
 	}
 	return fmt.Sprintf("another copy has taken over at entry %d, as writer %s of the archive %s, "+
 		"so do not write to %s.%s To have a "+
-		"standby here, run: juno restore %[3]s NEWDIR --update --follow --keys %[4]s. To have the "+
-		"primary here, %[6]s. Only if the other copy took over by mistake, %[7]s",
+		"standby here, run: juno restore %[3]s NEWDIR --keys %[4]s && juno gateway NEWDIR "+
+		"--archive %[3]s --standby. To have the primary here, %[6]s. Only if the other copy "+
+		"took over by mistake, %[7]s",
 		w.First, w, c.archive, c.dir, found, failBack, c.keep())
 }

@@ -1,8 +1,9 @@
 // Package takeover decides whether a directory may write to its ledger.
 //
 // All copies of a single-node ledger have the same key, so two of them could write at once and fork
-// the ledger. They share only the archive. A [Guard] therefore compares a directory's log with its
-// archive by chain hashes, and every start of a node passes [Guard.Begin]. Unsigned data alone
+// the ledger. They share only the archive. If that has a tail, package tail lets only one of them
+// commit, and the directory is called bound. For all other directories, a [Guard] compares the log
+// with the archive by chain hashes. Every start of a node passes [Guard.Begin]. Unsigned data alone
 // stops no running primary, and neither does a lost archive. In a cluster, consensus decides who
 // writes, and the comparison detects lost entries.
 //
@@ -32,17 +33,16 @@
 // that is not recognized as a copy, such as a snapshot of a volume. It has the same writer id as
 // its original.
 //
-// juno promote makes a resumed writer, and so did juno resume up to release 0.9.0. It stores an
-// order in the directory, which names the new writer and the writers that it replaces. A stray
-// writer has replaced nobody, and may be a test copy. juno resume makes one of a copy without an
-// archive, and up to release 0.9.0 any write to a copy did. A directory knows a writer if it
-// continues that writer's entries, or if its order replaces that writer.
+// A promotion through the tail loses no entry, and needs no new writer. juno promote --accept-loss
+// makes a resumed writer, as every promotion and resume did up to release 0.9.0. A stray writer has
+// replaced nobody, and may be a test copy. juno resume makes one of a copy without an archive. A
+// directory knows a writer if it continues that writer's entries.
 //
-// A directory is fenced, and refuses to write, once it learns that an operator has chosen another
-// writer in its place. It learns that from the writer's archived entries, from a promotion record,
-// or from a signed fence file. It stores the fence in its lineage.Known, so that the fence outlasts
-// an outage of the archive. A directory is retired once juno recover adopt has told it of a
-// successor that replaces its ledger.
+// An unbound directory is fenced, and refuses to write, once it learns that an operator has chosen
+// a writer in its place. It learns that from the writer's archived entries, from a promotion
+// record, or from a signed fence file. It stores the fence in its lineage.Known, so that the fence
+// outlasts an outage of the archive. A directory is retired once juno recover adopt has told it of
+// a successor that replaces its ledger.
 //
 // # The archive
 //
@@ -50,18 +50,10 @@
 // which are small objects such as the name of a writer. The names of the parts only claim entries.
 // An entry is proven once a certificate for it has been verified.
 //
-// A failover can leave two histories in one archive. As in PostgreSQL, a promotion therefore
-// normally begins a timeline, which has a folder of its own. A signed promotion record, or record
-// for short, names the timeline's writer and its branch point: the last entry that it takes from
-// earlier timelines, its ancestors. Their later entries are abandoned. Each record has a number,
-// and the valid record with the highest number is the winner, whose timeline readers see. The
-// ledger's first timeline has no record. A record is overruled, and cannot win, if it lacks a
-// change of membership that an earlier timeline has archived, because it may be signed with a key
-// that was replaced.
-//
-// For example, the archive has entries 1 to 4 when a standby is promoted, so the record branches at
-// entry 4. The standby archives its entry 5 in its own folder. If the old primary's upload of
-// another entry 5 arrives after that, it is abandoned.
+// Release 0.9.0 began a timeline at each promotion, which is a branch of the history with a folder
+// of its own. Its signed promotion record, or record for short, names the timeline's writer. The
+// valid record with the highest number is the winner. Readers see its timeline, and rounds add
+// their parts to it. This release reads records and fence files, and writes none.
 //
 // Package archivefile has the details. docs/SPECIFICATION.md §6 states the protocol, and
 // docs/DECISIONS.md#failover gives the reasons for it.

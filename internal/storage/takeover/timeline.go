@@ -6,19 +6,18 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"juno"
 	"juno/internal/storage/archivefile"
 	"juno/internal/storage/controlfile"
 	"juno/internal/storage/lineage"
-	"juno/verify"
 	"juno/vfs"
 )
 
-// This file decides who the primary is in an archive with timelines. The writer of the winning
-// timeline is the primary, unless an operator has resumed another writer in that timeline since. A
-// directory that does not know the primary is normally fenced. A directory with an order may have
-// to sign a record of its own to become the primary. See docs/SPECIFICATION.md §6.
+// This file decides who the primary is in an archive with the timelines of release 0.9.0. The
+// writer of the winning timeline is the primary, unless an operator has resumed another writer in
+// that timeline since. An unbound directory that does not know the primary is fenced.
 
 // storedTimeline is the control file with the newest promotion record that a directory has seen.
 // With it, the directory still uses the right timeline if the archive loses the record. Name is the
@@ -77,10 +76,21 @@ func (c *Comparison) fault() error {
 	return c.timeline.Fault
 }
 
-// knows reports whether a writer is part of the directory's history, or its order replaces that
-// writer.
-func (c *Comparison) knows(w lineage.Writer) bool {
-	return c.own.MayInclude(w) || slices.Contains(c.order.Replaces, w)
+// lacksRecord reports whether the archive of an unbound single node has had a promotion record, and
+// neither the archive nor the directory has one now. The promoted writer is then not known.
+func (c *Comparison) lacksRecord() bool {
+	return c.alone && !c.bound && c.timeline != nil && c.timeline.IsLost()
+}
+
+// knows reports whether a writer is part of the directory's history.
+func (c *Comparison) knows(w lineage.Writer) bool { return c.own.MayInclude(w) }
+
+// HasTail reports whether the archive has the marker of a tail, which may have ended since.
+func (c *Comparison) HasTail() bool { return c.timeline != nil && c.timeline.HasTail() }
+
+// Continues reports whether the log has every entry of the archive, and may add its own to them.
+func (c *Comparison) Continues() bool {
+	return c.HasFiles() && c.Err == nil && c.fault() == nil && !c.differs() && c.Claimed <= c.Tip
 }
 
 // lastResume returns the writer that ranks highest among those that were resumed in the winning
@@ -98,105 +108,20 @@ func (c *Comparison) lastResume() (last lineage.Writer) {
 	return last
 }
 
-// IsPrimary reports whether the winning record is in the archive and names the writer of the
-// directory's order, and no other writer has been resumed in that timeline since.
-func (c *Comparison) IsPrimary() bool {
-	return c.listed && c.isBranched() && c.timeline.IsStored() &&
-		c.timeline.Writer() == c.order.Writer && c.lastResume().First == 0
-}
-
 // IsFenced reports whether another directory has replaced this one.
 func (c *Comparison) IsFenced() bool { return c.fenced() }
 
 // HasFiles reports whether the archive has answered, and has files of the ledger.
 func (c *Comparison) HasFiles() bool { return c.listed && c.Claimed > 0 }
 
-// awaitsRecord reports whether the directory's order can only be carried out by a new record.
-func (c *Comparison) awaitsRecord() bool {
-	return c.HasFiles() && needsRecord(c.timeline, c.own, c.order, c.ledger, c.configured)
-}
-
-// needsRecord is awaitsRecord for an archive that has files. t is its winning timeline, own has the
-// directory's writers, and o is its order. configured says that the "archive" setting names this
-// archive.
-func needsRecord(
-	t *archivefile.Timeline, own lineage.Writers, o lineage.Order, ledger juno.ClusterID,
-	configured bool,
-) bool {
-	switch {
-	case o.Writer.First == 0:
-		// Only a directory with an order signs a record.
-		return false
-	case t.IsDamaged():
-		// The archive has other bytes under the name of the winning record. Objects are never
-		// replaced, so only a record with a higher number repairs that.
-		return true
-	case t.Writer() == o.Writer:
-		// The order has been carried out.
-		return false
-	case t.IsClaimedBy(o.Writer), t.Record != nil && !own.MayInclude(t.Writer()):
-		// The directory's own record has not won, or the winner belongs to a writer outside the
-		// directory's history. For example, a late record of a writer that the order replaces has
-		// outranked the directory's.
-		return true
+// obeyTimeline fences a directory that does not know the writer of the winning timeline.
+func (s *search) obeyTimeline() {
+	w := s.timeline.Writer()
+	// A copy that was restored from an export has the history without knowing its writers.
+	continues := s.copied && s.Fork == 0 && min(s.Tip, s.Proven) >= w.First
+	if w.First > 0 && !s.knows(w) && !continues {
+		s.fencedBy = w
 	}
-	// A resume normally continues the present timeline. A promotion begins a new one, with two
-	// exceptions. If the promoted directory has begun the archive itself, there is no other writer
-	// to replace. And an archive that is not configured, such as one for an auditor, gets a record
-	// only if its entries conflict with the log (see Resolve).
-	begun := t.Record == nil && t.Has(o.Writer.ObjectName(ledger))
-	return o.Promoted && configured && !begun
-}
-
-// obeyTimeline fences a directory that does not know the writer of the winning timeline, or whose
-// order is overruled by a change of membership.
-func (s *search) obeyTimeline(ctx context.Context) {
-	if w := s.timeline.Writer(); w.First > 0 && !s.knows(w) {
-		// A copy that was restored from an export has the history without knowing its writers.
-		continues := s.copied && s.Fork == 0 && min(s.Tip, s.Proven) >= w.First
-		if !continues {
-			s.fencedBy = w
-		}
-	}
-	// signs says that the directory's next round may sign a record. That record would be overruled
-	// if the log lacked a change of membership that the archive has. juno promote needs the
-	// archive's memberships too, for checkSigner.
-	signs := s.order.Writer.First > 0 && (s.Fork > 0 || s.awaitsRecord())
-	if !signs && !s.guard.Intent.Has(Promote) {
-		return
-	}
-	archived, err := s.timeline.Members(ctx, s.store, s.guard.Genesis)
-	own, errOwn := s.guard.loggedMembers()
-	if err = cmp.Or(err, errOwn); err != nil {
-		s.Err = cmp.Or(s.Err, err)
-		return
-	}
-	s.archived = archived
-	if signs && !archivefile.HasChanges(own, archived) {
-		// The writer that has made the change is not known, so the stored fence gets a placeholder.
-		s.fencedBy, s.overruled = lineage.Writer{First: s.order.Writer.First, Resumed: true}, true
-	}
-}
-
-// loggedMembers returns the memberships that the log proves.
-func (g *Guard) loggedMembers() (*verify.Memberships, error) {
-	epochs, err := g.Epochs()
-	if err != nil {
-		return nil, err
-	}
-	return archivefile.Members(g.Genesis, g.Ledger, epochs)
-}
-
-// stray returns the first stray writer in the archive that begins with the entry since or later,
-// and that the directory does not know. It returns zero if there is none.
-func (c *Comparison) stray(since juno.Index) lineage.Writer {
-	for _, w := range c.writers.UpTo(c.Claimed) {
-		// Confirming is empty if no operator has ever resumed the directory of w.
-		if w.First >= since && !c.knows(w) && len(c.writers.Confirming(w)) == 0 {
-			return w
-		}
-	}
-	return lineage.Writer{}
 }
 
 // FirstAbandoned returns the first entry of the log that another directory's promotion has
@@ -253,4 +178,13 @@ func (g *Guard) Abandoned(ctx context.Context) (notes []string, _ error) {
 		notes, named[a.WriterName()] = append(notes, note), true
 	}
 	return notes, err
+}
+
+// dateOf returns a text such as " of 2027-01-04T20:56:57Z", or "" if the log lacks the entry.
+func (g *Guard) dateOf(index juno.Index) string {
+	e, err := g.Entry(index)
+	if err != nil {
+		return ""
+	}
+	return " of " + e.Time.Time().UTC().Format(time.RFC3339)
 }

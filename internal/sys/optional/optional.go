@@ -150,9 +150,10 @@ type Replica interface {
 	// Writers returns the history of takeovers, in which a copy of a single-node ledger became the
 	// one that writes. Package lineage defines the format.
 	Writers() string
-	// RunsNode reports whether a node runs in this process. Otherwise the ledger is a copy, such as
-	// a passive backup, whose readers have chosen the state that it has.
-	RunsNode() bool
+	// ConfirmsByDefault reports whether a read calls Confirm unless it asks to be local. That is
+	// not so for a copy, whose readers have chosen the state that it has. Nor is it for a primary
+	// that commits in its archive, whose reads must go on while the archive is down.
+	ConfirmsByDefault() bool
 	// Confirm waits until queries see every write that any node had acknowledged before the call.
 	// Reads under the returned context are not stale.
 	Confirm(ctx context.Context) (context.Context, error)

@@ -73,7 +73,7 @@ func TestArchive(t *testing.T) {
 		archive, dir := r.unpack(t, "archive"), filepath.Join(t.TempDir(), "restored")
 		current(t).run(t, "restore", archive, dir, "--keys", r.unpack(t, "single"))
 		sameRows(t, []string{dir}, r.expected(t, "expected.json"))
-		current(t).run(t, "promote", dir, "--archive", archive)
+		current(t).run(t, "promote", dir, "--archive", archive, "--accept-loss")
 		acceptsWrites(t, r, dir)
 		current(t).run(t, "archive", dir, "--to", archive)
 		verifies(t, archive, r.facts(t).Single.Ledger, "")

@@ -27,7 +27,7 @@ func TestStoredBackupOfBooks(t *testing.T) {
 			t.Errorf("the backups end at the entries %s, want %s", got, want)
 		}
 		now.run(t, "restore", "--books", at("backup"), at("new"), "--from", at("vault"))
-		now.run(t, "promote", "--books", at("new"), "--archive", at("vault"))
+		now.run(t, "promote", "--books", at("new"), "--archive", at("vault"), "--accept-loss")
 		hasBalance(t, at("new/north"), "shop", "7")
 		hasBalance(t, at("new/south"), "shop", "5")
 	})

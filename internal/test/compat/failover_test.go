@@ -64,7 +64,8 @@ func TestPromotedDirectoryGoesOn(t *testing.T) {
 func TestStoredStandbyIsPromoted(t *testing.T) {
 	eachOf(t, withTimelines, func(t *testing.T, r release) {
 		now, at := current(t), r.failover(t)
-		now.run(t, "promote", at("standby"))
+		now.refuses(t, "--accept-loss", "promote", at("standby"))
+		now.run(t, "promote", at("standby"), "--accept-loss")
 		now.shell(t, []string{at("standby")}, sitePayment)
 		now.run(t, "archive", at("standby"), "--to", at("vault"))
 		now.run(t, "restore", at("vault"), at("later"))
@@ -93,6 +94,23 @@ func TestPromotionsFence(t *testing.T) {
 	})
 }
 
+// Without any record or fence file, only the gap marker shows that "west" may have been replaced.
+func TestLostRecordsStopAnOldPrimary(t *testing.T) {
+	eachOf(t, withTimelines, func(t *testing.T, r release) {
+		at := r.failover(t)
+		for _, pattern := range []string{
+			"vault/*/fence-*", "vault/*/promotion-*", "vault/timelines", "east/archive.known",
+			"east/timeline",
+		} {
+			files, _ := filepath.Glob(at(pattern))
+			for _, file := range files {
+				check(t, os.RemoveAll(file))
+			}
+		}
+		current(t).refuses(t, "lost its promotion record", "shell", at("east"), "-c", sitePayment)
+	})
+}
+
 // archive.coverage has an entry that every round must find, so that an archive whose volume is not
 // mounted is not begun again.
 func TestStoredReachOfArchive(t *testing.T) {
@@ -110,10 +128,10 @@ func TestStoredReachOfArchive(t *testing.T) {
 func TestStoredChecksumOfControlFile(t *testing.T) {
 	eachOf(t, withTimelines, func(t *testing.T, r release) {
 		at := r.failover(t)
-		text, err := os.ReadFile(at("north/order"))
+		text, err := os.ReadFile(at("north/timeline"))
 		check(t, err)
 		damaged := strings.Replace(string(text), "-resumed", "0-resumed", 1)
-		check(t, os.WriteFile(at("north/order"), []byte(damaged), 0o600))
+		check(t, os.WriteFile(at("north/timeline"), []byte(damaged), 0o600))
 		got := current(t).try(t, "status", at("north"))
 		if !strings.Contains(got.stdout+got.stderr, "damaged") {
 			t.Errorf("the damage is not reported: %+v", got)

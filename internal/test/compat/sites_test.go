@@ -33,7 +33,7 @@ func TestWritersAndUpdatableCopies(t *testing.T) {
 			now.run(t, "restore", at(source), at(target), "--update")
 			hasBalance(t, at(target), "shop", "31")
 		}
-		now.run(t, "promote", at("standby"))
+		now.run(t, "promote", at("standby"), "--accept-loss")
 		now.shell(t, []string{at("standby")}, sitePayment)
 		verifies(t, at("standby"), f.Standby.Ledger, "")
 	})

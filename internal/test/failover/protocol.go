@@ -199,9 +199,11 @@ func (t *turn) send(entry history, ends bool) {
 
 func (t *turn) primary() {
 	had, left := &t.from.left, &t.w.left
-	t.try("pays", had.payments > 0, func() { t.send(history(had.payments), false); left.payments-- })
+	t.try("pays", had.payments > 0,
+		func() { t.send(history(had.payments), false); left.payments-- })
 	t.try("beats", had.beats > 0, func() { left.beats--; t.send(0, false) })
-	t.try("replaces its key", had.rotations > 0, func() { left.rotations--; t.send(rotation, false) })
+	t.try("replaces its key", had.rotations > 0,
+		func() { left.rotations--; t.send(rotation, false) })
 	t.try("adds voters", had.growths > 0, func() { left.growths--; t.send(growth, true) })
 	t.try("ends the tail", had.ends > 0, func() { left.ends--; t.send(0, true) })
 	// The product keeps every thousandth object. Here a round keeps the one at which it ends.
@@ -209,7 +211,8 @@ func (t *turn) primary() {
 		t.round()
 		t.e.noted = t.d.at
 		t.w.deletable |= (1<<t.d.at - 1) &^ t.w.kept
-		if t.w.kept |= 1 << t.d.at; t.without == keepLaterObject {
+		t.w.kept |= 1 << t.d.at
+		if t.without == keepLaterObject {
 			t.w.deletable |= t.w.kept
 		}
 	})
@@ -318,8 +321,8 @@ func (t *turn) archive() {
 }
 
 // check requires that the archive has every entry that a session has acknowledged, and every shown
-// one while nobody has written without the tail. Also, every directory must be able to reach the end
-// of the tail by following it, and one with the key must be able to claim it there.
+// one while nobody has written without the tail. Also, every directory must be able to reach the
+// end of the tail by following it, and one with the key must be able to claim it there.
 func (p protocol) check(w *world) string {
 	last, restored := w.last(), w.restored()
 	inTail := last.number != 0 && !last.ends

@@ -17,21 +17,25 @@ var (
 	fullWorlds = map[string]world{
 		"two standbys, deletion": newWorld(2, bound{payments: 3, promotions: 2, rounds: 1}),
 		"a crash, a late upload": newWorld(1, bound{
-			payments: 2, beats: 1, claims: 1, promotions: 1, crashes: 1, lateUploads: 1, rounds: 1,
+			payments: 2, beats: 1, claims: 1, promotions: 1, crashes: 1, lateUploads: 1,
+			rounds: 1,
 		}),
 		"a clone": newWorld(1, bound{
 			payments: 2, claims: 2, promotions: 1, crashes: 1, clones: 1, rounds: 1,
 		}),
 		"a new key": newWorld(2, bound{payments: 1, promotions: 2, rotations: 1, rounds: 1}),
 		"growth and shrinking": newWorld(1, bound{
-			payments: 2, claims: 2, promotions: 1, growths: 1, crashes: 1, lateUploads: 1, rounds: 1,
+			payments: 2, claims: 2, promotions: 1, growths: 1, crashes: 1, lateUploads: 1,
+			rounds: 1,
 		}),
 		"an end": newWorld(1, bound{
 			payments: 2, claims: 2, promotions: 1, ends: 1, crashes: 1, rounds: 1,
 		}),
-		"a lost mount": newWorld(1, bound{payments: 2, beats: 1, promotions: 2, unmounts: 1, rounds: 2}),
+		"a lost mount": newWorld(1,
+			bound{payments: 2, beats: 1, promotions: 2, unmounts: 1, rounds: 2}),
 		"the upgrade": newOldWorld(bound{
-			payments: 2, claims: 2, promotions: 1, crashes: 1, lateUploads: 1, rounds: 2, oldWrites: 1,
+			payments: 2, claims: 2, promotions: 1, crashes: 1, lateUploads: 1, rounds: 2,
+			oldWrites: 1,
 		}),
 	}
 	// deepWorlds have millions of states each.
@@ -39,7 +43,8 @@ var (
 		"all four directories": newWorld(2, bound{
 			payments: 2, claims: 1, promotions: 1, crashes: 1, lateUploads: 1, clones: 1, rounds: 1,
 		}),
-		"three promotions": newWorld(2, bound{payments: 2, promotions: 3, lateUploads: 2, rounds: 1}),
+		"three promotions": newWorld(2,
+			bound{payments: 2, promotions: 3, lateUploads: 2, rounds: 1}),
 	}
 )
 
@@ -80,7 +85,8 @@ func TestEveryRuleIsNeeded(t *testing.T) {
 		keepLaterObject: {deletion, acknowledges},
 		createNoFolder:  {newWorld(0, bound{payments: 1, unmounts: 1}), lacks},
 		demote: {
-			newWorld(0, bound{payments: 2, claims: 1, clones: 1}), "an old clone takes over by itself",
+			newWorld(0, bound{payments: 2, claims: 1, clones: 1}),
+			"an old clone takes over by itself",
 		},
 		respectEnd:        {newWorld(1, bound{payments: 1, ends: 1, promotions: 1}), lacks},
 		roundBeforeBegin:  {upgrade, lacks},

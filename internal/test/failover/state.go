@@ -46,8 +46,8 @@ const (
 
 // directory is a ledger's directory with its process.
 type directory struct {
-	// These fields are durable. noted is the stored number of an object, which may be older than the
-	// log, and sessions is a set of ids.
+	// These fields are durable. noted is the stored number of an object, which may be older than
+	// the log, and sessions is a set of ids.
 	log                        history
 	noted                      uint8
 	sessions                   uint16
@@ -81,7 +81,8 @@ type world struct {
 	// late has requests that can still arrive.
 	late  [2]object
 	parts history
-	// deletable and kept are sets of numbers. marked says that the archive shuts out the old release.
+	// deletable and kept are sets of numbers. marked says that the archive shuts out the old
+	// release.
 	deletable, kept uint16
 	marked          bool
 	// dirs has the primary, two standbys and a clone.

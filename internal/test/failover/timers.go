@@ -8,7 +8,8 @@ const (
 	noAutomaticBooks    rule = "Books are promoted by hand"
 
 	beatEvery, pauseFor, promoteAfter = 5, 5, 15
-	// slack is the first poll that finds the next name free, and the one that has read the last object.
+	// slack is the first poll that finds the next name free, and the one that has read the last
+	// object.
 	slack = 2
 )
 
@@ -80,7 +81,8 @@ func (m timers) steps(s *clocked, visit func(*step[clocked])) {
 	try("a second", "passes while the poll hangs", s.down, func(n *clocked) { m.tick(n, true) })
 }
 
-// tick lets the standby poll, and then the primary beat. That order is the worse one for the primary.
+// tick lets the standby poll, and then the primary beat. That order is the worse one for the
+// primary.
 func (m timers) tick(s *clocked, hangs bool) {
 	for i := range s.books[:m.books] {
 		b := &s.books[i]
@@ -92,7 +94,8 @@ func (m timers) tick(s *clocked, hangs bool) {
 			b.idle, b.news = 0, true
 		}
 	}
-	if s.hung = min(s.hung+1, promoteAfter); !hangs {
+	s.hung = min(s.hung+1, promoteAfter)
+	if !hangs {
 		s.hung = 0
 	}
 	s.paused -= min(s.paused, 1)

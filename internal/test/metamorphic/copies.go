@@ -128,7 +128,7 @@ func (w *world) wantRefusingCopy(path string) {
 }
 
 // withoutArchive calls f while a directory has no setting archive, so that it can be resumed. A run
-// thereby stays on its archive's first timeline until checkUnfit promotes a copy.
+// thereby leaves its archive alone until checkUnfit promotes a copy.
 func withoutArchive(path string, f func()) {
 	file := filepath.Join(path, "juno.conf")
 	settings := must(os.ReadFile(file))

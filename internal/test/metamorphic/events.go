@@ -71,14 +71,14 @@ func (w *world) checkUndamaged() {
 
 func restart(w *world, n *node) { w.whileStopped(n, func() {}) }
 
-// promote begins a timeline, through which all later copies and reads of the archive go. A node
+// promote makes the node a new writer, which all later copies and rounds must know. A node
 // without an archive only restarts.
 func promote(w *world, n *node) {
 	w.passTime()
 	w.archiveAll()
 	w.whileStopped(n, func() {
 		if n.retention == "archived" {
-			w.juno("promote", n.path)
+			w.juno("promote", n.path, "--accept-loss")
 		}
 	})
 }

@@ -70,9 +70,12 @@ func (w *world) copyWhileHalted() {
 			made("from-archive", "restore", archive, "--keys", older),
 			made("from-export", "restore", export, "--keys", halted),
 		} {
-			// This start stores no promotion record, so the original goes on.
-			promotion := takeover.Promote | takeover.Force
-			check(must(embedded.OpenFor(promotion, path, embedded.Options{})).Close())
+			if path == behind.path {
+				l := must(embedded.OpenFor(takeover.Follow, path, embedded.Options{}))
+				check(errors.Join(must(l.Internal().Standby()).CatchUp(w.ctx), l.Close()))
+			}
+			// This start archives nothing, so the original goes on.
+			check(must(embedded.OpenFor(takeover.AcceptLoss, path, embedded.Options{})).Close())
 			w.wantHalted(path, want, order)
 			w.juno("resume", path)
 			w.wantHalted(path, false, order)

@@ -51,7 +51,7 @@ func (w *world) restoreAllBooks(t *testing.T) {
 	w.certify()
 	w.juno("archive", "--books", w.temp, "--to", archive)
 	w.juno("restore", "--books", backup, root, "--from", archive)
-	w.juno("promote", "--books", root, "--archive", archive)
+	w.juno("promote", "--books", root, "--archive", archive, "--accept-loss")
 	w.juno("status", "--books", root)
 	book := filepath.Join(root, filepath.Base(w.home))
 	count := w.juno("shell", book, "--format", "csv", "-c", "SELECT count(*) AS n FROM transfers")

@@ -31,7 +31,7 @@ func (w *world) checkUnfit() {
 		w.archiveAll()
 		w.juno("restore", w.archivePath(), successor, "--update", "--keys", n.path)
 		w.wantRefusingCopy(successor)
-		w.juno("promote", successor, "--yes")
+		w.juno("promote", successor, "--yes", "--accept-loss")
 		if _, err := w.execute(w.program, "archive", n.path, "--to", w.archivePath()); err == nil {
 			unfitNode.failf("a round of the replaced primary succeeds")
 		}

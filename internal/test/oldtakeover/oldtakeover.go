@@ -18,7 +18,7 @@ import (
 // ByWrite makes a copy a writer that replaces nobody. Its next start logs its first entry.
 func ByWrite(path string) error { return takeOver(path, false) }
 
-// ByResume makes a directory a writer that fences the others with its next round. Its next start
+// ByResume makes a copy a writer whose archived entries fence the others. Its next start
 // logs its first entry.
 func ByResume(path string) error { return takeOver(path, true) }
 
@@ -29,16 +29,6 @@ func takeOver(path string, resumed bool) error {
 	}
 	first, fsys := reader.Status().Last.Index+1, vfs.OS{}
 	before, w := lineage.Read(fsys, path).UpTo(first-1), lineage.Draw(first, resumed)
-	if !copymark.IsSet(fsys, path) {
-		own, _ := before.Of(first)
-		w = own.Confirmed(first)
-	}
-	if resumed {
-		var last lineage.Order
-		last, err = lineage.LastOrder(fsys, path)
-		order := lineage.Order{Writer: w, Replaces: append(last.Replaces, last.Writer)}
-		err = errors.Join(err, order.Write(fsys, path))
-	}
-	return errors.Join(err, reader.Close(), append(before, w).Write(fsys, path),
+	return errors.Join(reader.Close(), append(before, w).Write(fsys, path),
 		copymark.Clear(fsys, path))
 }

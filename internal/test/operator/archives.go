@@ -53,7 +53,7 @@ func (l *life) files(pattern string) (all []file) {
 		f := file{path: path}
 		_, err := fmt.Sscanf(filepath.Base(path), "%d-%d", &f.first, &f.last)
 		l.check(err)
-		if f.first != gapMarker && !slices.Contains(l.abandoned, f) {
+		if f.first != gapMarker {
 			all = append(all, f)
 		}
 	}
@@ -84,7 +84,6 @@ func (l *life) onlyCopies(n *node) []file {
 	all := l.files("*[0-9]")
 	candidates := slices.Clone(all)
 	// Only the lost file may tell a late upload in its folder from the ledger's history.
-	all = append(all, l.abandoned...)
 	for _, f := range l.files("*.state") { // it has a snapshot in place of the first file at least
 		all = append(all, file{f.path, all[0].last + 1, f.last})
 	}

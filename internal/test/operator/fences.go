@@ -78,7 +78,7 @@ func (l *life) tell(messenger string) {
 func (l *life) tellRunning() {
 	old, c := l.nodes[0], l.behindCopy(0)
 	l.archive()
-	l.must("promote", c)
+	l.must("promote", c, "--accept-loss")
 	l.run("archive", old.path, "--to", l.vault).exits(1).says("has taken over")
 	l.whileUnmounted(func() {
 		late := []string{payment(l.newName("late")), payment(l.newName("late"))}
@@ -130,7 +130,7 @@ func (l *life) failBackForked() {
 	r := l.run("status", original).exits(cli.ExitVerify)
 	l.stop(other)
 	const command = `juno (archive \S+ --to \S+[^.\s]|restore \S+ \S+ --keys \S+( --writer \S+)?|` +
-		`scrub \S+ --from \S+|promote \S+[^\s,.])`
+		`scrub \S+ --from \S+|promote \S+ --accept-loss)`
 	const remedy = command + "(" + separatorPattern + command + ")+"
 	names := strings.NewReplacer("OTHER", other.path, "NEWDIR", next)
 	for _, step := range separator.Split(r.says(remedy).find(remedy), -1) {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"juno/internal/cli"
@@ -14,7 +15,7 @@ import (
 // switchArchive names another archive in the settings of the stopped nodes, and starts them. That
 // archive must then be intact, and have the whole history.
 func (l *life) switchArchive(vault string) {
-	l.vault, l.abandoned, l.copies = vault, nil, nil
+	l.vault, l.copies = vault, nil
 	l.settings = fmt.Sprintf("log_kept = archived\narchive = %s\n", vault)
 	for _, n := range l.nodes {
 		l.configure(n.path, l.settings)
@@ -98,4 +99,8 @@ func (l *life) refillFromBackup() {
 	l.must("archive", backup, "--to", l.vault)
 	l.wantWhole()
 	l.rehearse()
+}
+
+func (l *life) filesSince(before []file) []file {
+	return slices.DeleteFunc(l.files("*"), func(f file) bool { return slices.Contains(before, f) })
 }

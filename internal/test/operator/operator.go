@@ -78,15 +78,10 @@ var events = []event{
 	{"promote", single, (*life).promoteCopy},
 	{"promote-back", single, (*life).promoteBack},
 	{"promote-unnamed", single, (*life).promoteUnnamed},
-	{"promote-in-outage", single, (*life).promoteInOutage},
-	{"promote-two", single, (*life).promoteTwo},
-	{"late-upload", single, (*life).uploadLate},
 	{"fenced-returns", single, (*life).returnFenced},
-	{"stray-archived", Embedded, (*life).archiveStray},
 	{"forged-record", single, (*life).forgeRecord},
 	{"services", single, (*life).switchOverServices},
 	{"served-copy", single, (*life).serveCopy},
-	{"abandoned-follower", single, (*life).followAbandoned},
 	{"new-archive", single, (*life).leaveArchive},
 	{"forked-cluster", FourNodes, (*life).forkCluster},
 	{"refill", single, (*life).refillFromBackup},
@@ -116,20 +111,13 @@ type life struct {
 
 // model is what the ledger, its copies and its archive must have.
 type model struct {
-	paid      []string // the references, in order
-	archived  int      // how many of them the archive has
-	abandoned []file   // the files of the archive that a promotion has left behind
-	copies    []replica
-	halted    bool
+	paid     []string // the references, in order
+	archived int      // how many of them the archive has
+	copies   []replica
+	halted   bool
 	// served has the directories that a service has archived with --archive, and their clones.
 	// Their rounds refuse an archive that lacks the end of the previous round.
 	served []string
-}
-
-func (m model) clone() model {
-	m.paid, m.abandoned = slices.Clone(m.paid), slices.Clone(m.abandoned)
-	m.copies, m.served = slices.Clone(m.copies), slices.Clone(m.served)
-	return m
 }
 
 type node struct {

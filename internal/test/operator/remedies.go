@@ -1,7 +1,6 @@
 package operator
 
 import (
-	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -53,8 +52,7 @@ func (r remedy) in(path string) remedy {
 // placeholder OTHER. It returns the directory that was promoted, or "" if none was.
 func (l *life) apply(r remedy, other string) (primary string) {
 	l.Helper()
-	// A standby makes only its first update, because --follow would never end.
-	names := strings.NewReplacer("OTHER", other, "ARCHIVE", l.vault, " --follow", "")
+	names := strings.NewReplacer("OTHER", other, "ARCHIVE", l.vault)
 	for _, command := range separator.Split(names.Replace(string(r.in(l.newPath("new")))), -1) {
 		args := strings.Fields(command)[1:]
 		l.must(args...)
@@ -63,40 +61,4 @@ func (l *life) apply(r remedy, other string) (primary string) {
 		}
 	}
 	return primary
-}
-
-// tryEach runs each remedy of a message, because an operator may choose any. It leaves those that
-// promote a directory to try. Before each further one, it puts back the model, the archive and the
-// named directories, which are stopped. The life goes on from a random one.
-func (l *life) tryEach(r result, paths []string, try func(remedy)) {
-	var all []remedy
-	for _, each := range r.remedies() {
-		if each.has("juno promote") {
-			all = append(all, each)
-		} else {
-			l.apply(each, "") // such as the restore of abandoned entries
-		}
-	}
-	if len(all) == 0 {
-		l.Fatal("no remedy leads to a primary")
-	}
-	l.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
-	paths = append(slices.Clone(paths), l.vault)
-	for _, each := range all[1:] {
-		before := l.model.clone()
-		var saved []string
-		for _, path := range paths {
-			saved = append(saved, l.clone(path))
-		}
-		l.Log("try", each)
-		try(each)
-		l.stopAll()
-		for i, path := range paths {
-			l.check(os.RemoveAll(path))
-			l.check(os.Rename(saved[i], path))
-		}
-		l.model = before
-	}
-	l.Log("keep", all[0])
-	try(all[0])
 }

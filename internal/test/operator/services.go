@@ -8,7 +8,6 @@ import (
 	"slices"
 	"time"
 
-	"juno/internal/cli"
 	"juno/internal/serve/archiver"
 	"juno/internal/serve/backend"
 )
@@ -23,14 +22,15 @@ func (l *life) startArchiving(n *node) error {
 	flags := archiver.AddFlags(set)
 	l.check(set.Parse([]string{"--archive", l.vault}))
 	l.check(flags.Check())
-	if err := flags.Prepare(l.Context(), o, n.path); err != nil {
+	flags, err := flags.Prepare(l.Context(), n.path)
+	if err != nil {
 		l.Log("--archive:", err)
 		return err
 	}
 	l.check(l.start(n))
 	l.served = append(l.served, n.path)
-	var err error
-	n.close, err = flags.Start(n.Ledger, n.close, o, slog.New(slog.NewTextHandler(l.Output(), nil)))
+	log := slog.New(slog.NewTextHandler(l.Output(), nil))
+	n.close, err = flags.Start(l.Context(), n.Ledger, n.close, o, log)
 	return err
 }
 
@@ -44,6 +44,27 @@ func (l *life) payWhileArchiving(n *node) {
 	l.pay()
 	l.stop(n)
 	l.archived = len(l.paid)
+}
+
+// withTail calls f while the primary is stopped, and its archive has a tail with its last payment.
+func (l *life) withTail(f func()) {
+	n := l.nodes[0]
+	l.stop(n)
+	l.check(l.startArchiving(n))
+	l.stop(n)
+	// Without the service there are no rounds, so only the tail has this payment.
+	l.check(l.start(n))
+	l.pay()
+	l.stop(n)
+	f()
+	l.detach(n.path)
+}
+
+// detach ends the tail of a stopped primary, and starts it. The other events use the archive only
+// as a backup.
+func (l *life) detach(path string) {
+	l.must("archive", path, "--detach")
+	l.continueIn(path)
 }
 
 // follower is a running juno restore --follow.
@@ -66,7 +87,8 @@ func (l *life) startFollower() follower {
 	return f
 }
 
-// switchOverServices runs the three commands of the manual. A second standby follows the change.
+// switchOverServices switches over to a copy that juno restore --follow updates.
+// A second standby follows the change.
 func (l *life) switchOverServices() {
 	old := l.nodes[0]
 	l.archive()
@@ -85,42 +107,26 @@ func (l *life) switchOverServices() {
 	second.stop()
 	(<-second.ended).exits(0).lacks("warning")
 	l.wantCopy(second.path, l.paid)
-	l.continueIn(standby.path)
+	l.wantFenced(old.path)
+	l.detach(standby.path)
 	l.wantOnlyPrimary(old.path)
 }
 
-// serveCopy starts a copy with --archive, and follows the refusal's advice.
+// serveCopy starts a copy with --archive, which must be refused until the copy is promoted.
 func (l *life) serveCopy() {
 	old, n := l.nodes[0], &node{path: l.behindCopy(1)}
 	l.stop(old)
+	l.check(l.startArchiving(old))
+	l.payWhileArchiving(old)
 	err := l.startArchiving(n)
 	if err == nil {
 		l.Fatal("a copy archives itself")
 	}
-	l.tryEach(result{t: l.T, said: err.Error()}, []string{old.path, n.path}, func(each remedy) {
-		l.nodes[0] = &node{path: l.apply(each, old.path)}
-		l.check(l.startArchiving(l.nodes[0]))
-		l.payWhileArchiving(l.nodes[0])
-		l.continueIn(l.nodes[0].path)
-		l.wantOnlyPrimary(old.path)
-	})
-}
-
-// followAbandoned lets a standby fetch entries that a promotion then abandons.
-func (l *life) followAbandoned() {
-	l.archive()
-	c, old := l.behindCopy(0), l.nodes[0]
-	kept, end := len(l.paid), l.archiveEnd()
-	l.abandon(l.archiveDoomed())
-	ahead := l.startFollower()
-	defer ahead.stop()
-	l.stop(old)
-	history := l.model.clone().paid
-	l.loseAfter(kept, end)
-	l.must("promote", c, "--abandon")
-	(<-ahead.ended).exits(cli.ExitVerify).says("abandoned")
-	l.wantCopy(ahead.path, history)
-	l.continueIn(c)
+	l.follow(result{t: l.T, said: err.Error()}, `juno promote \S+ --archive \S*vault`)
+	l.nodes[0] = n
+	l.check(l.startArchiving(n))
+	l.payWhileArchiving(n)
+	l.wantFenced(old.path)
+	l.detach(n.path)
 	l.wantOnlyPrimary(old.path)
-	l.wantListed(history)
 }

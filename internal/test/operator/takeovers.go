@@ -12,7 +12,6 @@ import (
 	"juno/embedded"
 	"juno/internal/storage/copymark"
 	"juno/internal/storage/storefault"
-	"juno/vfs"
 )
 
 // replica is a directory that can take over, with the number of payments that it has.
@@ -136,14 +135,17 @@ func (l *life) behindCopy(files int) string {
 
 func (l *life) failingTakeover() {
 	const callsMax = 24
-	l.tryTakeover(l.behindCopy(1+l.IntN(3)), 1+l.IntN(callsMax), fault(l.IntN(int(faults))))
+	backup := l.behindCopy(1 + l.IntN(3))
+	l.withTail(func() { l.tryTakeover(backup, 1+l.IntN(callsMax), fault(l.IntN(int(faults)))) })
 }
 
 func (l *life) everyFailingTakeover() {
 	backup, f := l.behindCopy(2), fault(l.IntN(int(faults)))
-	for n := 1; l.tryTakeover(l.clone(backup), n, f); {
-		n++
-	}
+	l.withTail(func() {
+		for n := 1; l.tryTakeover(l.clone(backup), n, f); {
+			n++
+		}
+	})
 }
 
 // everyOutageTakeover lets an outage begin at each call of a promotion. The archive's newest file
@@ -152,27 +154,26 @@ func (l *life) everyOutageTakeover() {
 	l.pay()
 	l.pay()
 	backup := l.behindCopy(1)
-	for n := 1; l.tryTakeover(l.clone(backup), n, failsFromThen); {
-		n++
-	}
+	l.withTail(func() {
+		for n := 1; l.tryTakeover(l.clone(backup), n, failsFromThen); {
+			n++
+		}
+	})
 }
 
-// tryTakeover promotes a copy while the n-th call to the archive fails, and reports whether the
-// promotion makes that call before the takeover. The copy must get every payment. The archive is
-// put back afterwards, so that the primary can go on.
+// tryTakeover promotes a copy while the n-th call to the archive fails, and reports whether there
+// was such a call. The copy must get every payment. The archive is put back afterwards, so that the
+// stopped primary can go on.
 func (l *life) tryTakeover(path string, n int, f fault) (met bool) {
-	l.whileStopped(l.nodes[0], func() {
-		saved := l.clone(l.vault)
-		r, calls := l.runFailing(n, f, "promote", path)
-		met = len(calls) == n
-		if r.code != 0 {
-			met = met && copymark.IsSet(vfs.OS{}, path)
-			l.must("promote", path)
-		}
-		l.wantCopy(path, l.paid)
-		l.check(os.RemoveAll(l.vault))
-		l.check(os.Rename(saved, l.vault))
-	})
+	saved := l.clone(l.vault)
+	r, calls := l.runFailing(n, f, "promote", path)
+	met = len(calls) == n
+	if r.code != 0 {
+		l.must("promote", path)
+	}
+	l.wantCopy(path, l.paid)
+	l.check(os.RemoveAll(l.vault))
+	l.check(os.Rename(saved, l.vault))
 	return met
 }
 
@@ -236,7 +237,7 @@ func (l *life) loseRotation() {
 	c := replica{path: l.newPath("restored")}
 	r := l.must("restore", l.vault, c.path, "--keys", l.nodes[0].path)
 	l.copies = nil // they lack the new key
-	l.must("promote", c.path)
+	l.must("promote", c.path, "--accept-loss")
 	if l.topology == Embedded {
 		l.follow(r, `juno key rotate \S+ --as bank`)
 	}

@@ -1,0 +1,184 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+	"github.com/johannesboyne/gofakes3"
+	"github.com/johannesboyne/gofakes3/backend/s3mem"
+
+	"juno/internal/test/testenv"
+)
+
+// servePair starts a primary east and its standby west, with the same flags.
+func (s site) servePair(flags ...string) (east, west served) {
+	flags = append([]string{"--archive", "vault", "--standby"}, flags...)
+	east = s.serve("gateway", append(flags, "east")...)
+	s.run("restore", "vault", "west", "--keys", "east")
+	return east, s.serve("gateway", append(flags, "west")...)
+}
+
+func (s site) awaitStatus(p served, path string, want int) {
+	s.t.Helper()
+	s.until(fmt.Sprint("status ", want, " of ", path), func() bool {
+		status, _ := p.call(http.MethodGet, path, "")
+		return status == want
+	})
+}
+
+// TestReplacedPrimaryBecomesAStandby promotes a standby beside an idle primary, and back.
+func TestReplacedPrimaryBecomesAStandby(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	s.create("east")
+	east, west := s.servePair()
+	east.mustPay(t, "first")
+	if got, want := west.pay("refused"), http.StatusServiceUnavailable; got != want {
+		t.Errorf("the standby answers a payment with %d, want %d", got, want)
+	}
+	s.fails(1, "stop it before --accept-loss", "promote", "west", "--accept-loss")
+	s.run("promote", "west")
+	if status, _ := east.call(http.MethodGet, "/v1/accounts/shop?read=quorum", ""); status == 200 {
+		t.Error("the replaced primary answers a quorum read")
+	}
+	s.awaitStatus(west, "/readyz", http.StatusOK)
+	west.mustPay(t, "second")
+	s.run("promote", "west")
+	s.until("the old primary to follow", func() bool {
+		return east.metric("juno_standby_unfit") == "0" &&
+			east.metric("juno_head_index") == west.metric("juno_head_index")
+	})
+	s.run("promote", "east")
+	s.wantPayments("east", []string{"first", "second"})
+	s.must(errors.Join(east.Stop(), west.Stop()))
+}
+
+// TestOutageOfTheArchive takes the archive away from a running primary, and from one that starts.
+func TestOutageOfTheArchive(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	s.create("east")
+	east := s.serve("gateway", "east", "--archive", "vault", "--write-timeout", "1s")
+	east.mustPay(t, "before")
+	for _, restarts := range []bool{false, true} {
+		s.must(os.Rename(s.path("vault"), s.path("share")))
+		s.must(os.Mkdir(s.path("vault"), 0o700))
+		if restarts {
+			east.Kill()
+			east = s.serve("gateway", "east")
+		}
+		reference := fmt.Sprint("during-", restarts)
+		if status := east.pay(reference); status/100 == 2 || s.references("east")[reference] {
+			t.Errorf("a payment without the archive has status %d, or is shown", status)
+		}
+		s.awaitStatus(east, "/readyz", http.StatusServiceUnavailable)
+		if status, body := east.call(http.MethodGet, "/v1/accounts/shop", ""); status != 200 {
+			t.Errorf("a read has status %d: %s", status, body)
+		}
+		s.must(errors.Join(os.Remove(s.path("vault")), os.Rename(s.path("share"), s.path("vault"))))
+		s.awaitStatus(east, "/readyz", http.StatusOK)
+		east.mustPay(t, reference)
+	}
+	s.must(east.Stop())
+	s.run("verify", "vault")
+}
+
+// TestUnfitStoreIsRefused uses a bucket that ignores the condition of a creation.
+func TestUnfitStoreIsRefused(t *testing.T) {
+	testenv.Slow(t)
+	s, memory := newSite(t), s3mem.New()
+	s.must(memory.CreateBucket("vault"))
+	bucket := gofakes3.New(memory).Server()
+	s = s.withEndpoint(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		r.Header.Del("If-None-Match")
+		bucket.ServeHTTP(w, r)
+	}))
+	s.create("east")
+	s.fails(1, "cannot refuse .* juno archive --follow", "gateway", "east", "--archive",
+		"s3://vault/b")
+	s.run("archive", "east", "--to", "s3://vault/b")
+	s.must(s.serve("gateway", "east", "--archive", "fit").Stop())
+}
+
+// TestEmptiedArchiveStopsThePrimary deletes the objects of the tail, but not their folder, so that
+// uploads go on succeeding as they would in a bucket.
+func TestEmptiedArchiveStopsThePrimary(t *testing.T) {
+	testenv.Long(t)
+	s := newSite(t)
+	s.create("east")
+	east := s.serve("gateway", "east", "--archive", "vault")
+	east.mustPay(t, "kept")
+	names, _ := filepath.Glob(s.path("vault/tail/*/0*"))
+	for _, name := range names {
+		s.must(os.Remove(name))
+	}
+	wantExitCode(t, east.Wait(), 1)
+	s.awaitMessage(east, "juno promote east --accept-loss")
+	s.fails(1, "emptied or rolled back", "gateway", "east", "--archive", "vault")
+	s.run("promote", "east", "--accept-loss")
+	s.serve("gateway", "east", "--archive", "new").mustPay(t, "again")
+	s.run("restore", "new", "check")
+	s.wantPayments("check", []string{"kept", "again"})
+}
+
+var postgresAt = regexp.MustCompile(`psql \S*?(127\.0\.0\.1:\d+)`)
+
+// TestStandbyTakesOverByItself kills the primary. A driver with both addresses must pay again.
+func TestStandbyTakesOverByItself(t *testing.T) {
+	testenv.Long(t)
+	s := newSite(t)
+	s.create("east")
+	east, west := s.servePair("--promote-after", "15s", "--pg", "127.0.0.1:0")
+	var hosts []string
+	for _, p := range []served{west, east} {
+		s.awaitMessage(p, "psql ")
+		hosts = append(hosts, postgresAt.FindStringSubmatch(s.output(p))[1])
+	}
+	pay := func(reference string) error {
+		conn, err := pgx.Connect(t.Context(), "postgres://bank@"+strings.Join(hosts, ",")+
+			"/juno?target_session_attrs=read-write&sslmode=disable")
+		if err != nil {
+			return err
+		}
+		_, err = conn.Exec(t.Context(), "INSERT INTO transfers (source, target, amount, currency, "+
+			"reference) VALUES ('cash', 'shop', 1, 'USD', $1)", reference)
+		return errors.Join(err, conn.Close(t.Context()))
+	}
+	s.must(pay("before"))
+	east.Kill()
+	killed := time.Now()
+	s.until("the takeover", func() bool { return pay("after") == nil })
+	if took := time.Since(killed); took < 14*time.Second || took > 25*time.Second {
+		t.Errorf("payments have paused for %s, want 15 to 25 seconds", took)
+	}
+	s.wantPayments("west", []string{"before", "after"})
+}
+
+// TestTailIsTrimmed commits over a thousand objects, and lets an early standby catch up afterwards.
+func TestTailIsTrimmed(t *testing.T) {
+	testenv.Long(t)
+	s := newSite(t)
+	s.create("east")
+	east := s.serve("gateway", "east", "--archive", "vault", "--archive-every", "500ms")
+	s.run("restore", "vault", "west", "--keys", "east")
+	var paid []string
+	for n := range 1050 {
+		paid = append(paid, fmt.Sprint("p", n))
+		east.mustPay(t, paid[n])
+	}
+	s.until("the deletion", func() bool {
+		names, _ := filepath.Glob(s.path("vault/tail/*/0*"))
+		return len(names) < 200
+	})
+	s.run("promote", "west")
+	s.wantPayments("west", paid)
+	s.run("verify", "vault")
+}

@@ -1,0 +1,222 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"time"
+
+	"juno"
+	"juno/datadir"
+	"juno/embedded"
+	"juno/internal/keys/cosign"
+	"juno/internal/keys/inventory"
+	"juno/internal/recovery/repair"
+	"juno/internal/recovery/salvage"
+	"juno/internal/serve/archiver"
+	"juno/internal/serve/backend"
+	"juno/internal/storage/archivefile"
+	"juno/internal/storage/copymark"
+	"juno/internal/storage/halt"
+	"juno/internal/storage/tail"
+	"juno/internal/storage/takeover"
+	"juno/objects"
+	"juno/vfs"
+)
+
+// This file promotes a directory in which no gateway runs.
+
+// promoteHere opens the directory twice. As a standby, it catches up and takes the primary's role.
+// Its node then starts for a moment, to log a hold if one is needed. No overdue entry is ended.
+func (p *promotion) promoteHere(ctx context.Context) error {
+	options := unlimitedOptions(p.c)
+	options.DeferDeadlines = true
+	ledger, err := backend.OpenFor(ctx, options, p.path, takeover.Follow, nil)
+	if err != nil {
+		return err
+	}
+	plan, err := p.takeRole(ctx, ledger)
+	if err = errors.Join(err, ledger.Close()); err != nil {
+		return err
+	}
+	// A gateway or an update may get the lock in between, but only for a moment.
+	for began := time.Now(); ; <-time.After(lockPoll) {
+		ledger, err = backend.OpenFor(ctx, options, p.path, plan.intent, plan.change)
+		if !errors.Is(err, datadir.ErrLocked) || time.Since(began) > lockGrace {
+			break
+		}
+	}
+	if err != nil {
+		return err
+	}
+	if address := ledger.Internal().Guard().Archive; plan.intent != 0 && address != "" {
+		if err := p.round(ctx, ledger, address); err != nil {
+			warnTo(p.c)(fmt.Sprintf("the archive lacks the promotion until a round: %v", err))
+		}
+	}
+	// The newest committed entry may not have been executed yet.
+	last := max(ledger.Head().Index, ledger.Status().Committed.Index)
+	if err = errors.Join(ledger.Internal().CheckWritable(), ledger.Close()); err != nil {
+		return err
+	}
+	held := plan.change != nil || plan.overdue.held
+	plan.overdue.print(p.c.Out)
+	plan.overdue.warnOfContracts(p.c.Err, held)
+	p.printPromoted(last)
+	if held {
+		plan.overdue.advise(p.c.Out, p.path, true)
+	}
+	return nil
+}
+
+// startPlan says how the node of a promoted directory is first started.
+type startPlan struct {
+	intent  takeover.Intent
+	overdue overdue
+	// change is the signed mode change that holds the deadlines, or nil.
+	change *juno.ModeChange
+}
+
+// takeRole claims the tail of the archive, or else accepts the loss. Whatever an operator must
+// confirm is asked before the directory changes its role.
+func (p *promotion) takeRole(ctx context.Context, l *embedded.Ledger) (plan startPlan, err error) {
+	guard := l.Internal().Guard()
+	if text := guard.Check(ctx).Superseded(); text != "" {
+		if err := confirmTakeover(p.c, p.yes, text); err != nil {
+			return plan, err
+		}
+	}
+	holds := p.hold || copymark.Read(vfs.OS{}, p.path).HoldDeadlines
+	standby, refusal := p.claim(ctx, l)
+	if refusal != nil && (!p.acceptLoss || ctx.Err() != nil) {
+		return plan, refusal
+	}
+	if refusal != nil && standby != nil {
+		if err := standby.CatchUp(ctx); errors.Is(err, repair.ErrGrown) {
+			return plan, err
+		} else if err != nil {
+			warnTo(p.c)(fmt.Sprintf("the newest entries of the archive may be missing: %v", err))
+		}
+	}
+	for _, problem := range inventory.Compare(ctx, l.Directory(), l.Directory(), 0) {
+		warnTo(p.c)(problem)
+	}
+	if plan.overdue, err = findOverdue(ctx, p.c, l); err != nil {
+		return plan, err
+	}
+	if holds || refusal != nil && plan.overdue.pending {
+		plan.change, err = p.planHold(ctx, l, &plan.overdue)
+	}
+	if err != nil || refusal == nil {
+		return plan, err
+	}
+	plan.intent = takeover.AcceptLoss
+	return plan, p.leaveArchive(ctx, l)
+}
+
+// claim makes the directory the primary of its archive's tail. The standby is nil without an
+// archive.
+func (p *promotion) claim(ctx context.Context, l *embedded.Ledger) (*embedded.Standby, error) {
+	if l.Internal().Guard().Archive == "" {
+		return nil, fmt.Errorf("%s has no setting archive, so it can neither catch up nor stop "+
+			"the old primary: add --archive ARCHIVE. To go on without one: juno promote %[1]s "+
+			"--accept-loss", p.path)
+	}
+	standby, err := l.Internal().Standby()
+	if err != nil {
+		return nil, err
+	}
+	return standby, backend.Promote(ctx, standby)
+}
+
+// leaveArchive prepares the takeover of a directory that cannot claim a tail. The directory stays
+// with an archive that is only a backup, and whose entries it continues.
+func (p *promotion) leaveArchive(ctx context.Context, l *embedded.Ledger) error {
+	dir, guard := l.Directory(), l.Internal().Guard()
+	if err := l.Internal().CheckVoterKey(); err != nil {
+		return err
+	}
+	state := tail.ReadState(vfs.OS{}, p.path)
+	stays := guard.Check(ctx).Continues() && guard.IsOnlyBackup(ctx)
+	if os.Getenv("JUNO_ARCHIVE") != "" && !stays {
+		return fmt.Errorf("%s must leave its archive: unset JUNO_ARCHIVE", p.path)
+	}
+	warnTo(p.c)("no other machine is stopped by this promotion: keep the old primary stopped")
+	// The directory is a copy until its node has started, so a crash leaves it unable to write.
+	if err := guard.Demote(); err != nil {
+		return err
+	}
+	if stays {
+		state.Ended = state.Binds()
+		return state.Write(vfs.OS{}, p.path)
+	}
+	if guard.Archive != "" {
+		state.Left = archivefile.Absolute(guard.Archive)
+		fmt.Fprintf(p.c.Err, "note: %s has left the archive %s. Give its gateway a new, empty "+
+			"--archive\n", p.path, salvage.NameOf(guard.Archive))
+	}
+	// The next archive need not have what this one had, and no entry may be dropped until it has.
+	return errors.Join(dir.SetArchived(datadir.Archived{}), l.Internal().Coverage().Reach(0),
+		dir.SetArchive(""), guard.Forget(),
+		tail.State{Left: state.Left}.Write(vfs.OS{}, p.path))
+}
+
+// planHold returns the signed mode change that holds the deadlines, or nil if none can be logged.
+func (p *promotion) planHold(
+	ctx context.Context, ledger *embedded.Ledger, o *overdue,
+) (*juno.ModeChange, error) {
+	// A hold is logged as a resume, which would end a halt. A halted ledger acts on no deadline.
+	halted, err := isHalted(ctx, ledger)
+	if halted {
+		fmt.Fprintf(p.c.Err, "note: the ledger is halted, and stays so until juno resume, which "+
+			"also takes --hold-deadlines\n")
+	}
+	if err != nil || halted || o.held {
+		return nil, err
+	}
+	if obstacle := holdObstacle(p.party, ledger.Membership(), o); obstacle != "" && !p.hold {
+		return nil, confirmUnheld(p.c, p.yes, obstacle)
+	}
+	return p.approveHold(ledger.Membership())
+}
+
+// isHalted reports whether the ledger is halted, according to the directory or to a signed mode
+// change in its archive.
+func isHalted(ctx context.Context, ledger *embedded.Ledger) (bool, error) {
+	halted, number, err := ledger.Halted(ctx)
+	if err != nil {
+		return false, err
+	}
+	own := halt.State{Halted: halted, Number: number}
+	guard := ledger.Internal().Guard()
+	state, err := guard.Last().NewestHalt(ctx, own, ledger.Membership())
+	return state.Halted, err
+}
+
+// approveHold signs the change that holds the deadlines, with the keys of the directory.
+func (p *promotion) approveHold(members *juno.EpochConfig) (*juno.ModeChange, error) {
+	hold := &juno.ModeChange{HoldDeadlines: true, Nonce: nowMillis(), Reason: "promote"}
+	keys, err := cosign.Approvers(p.path, members, p.party.Dir.NodeKey)
+	for i := 0; err == nil && i < len(keys); i++ {
+		err = keys[i].Try(func(key juno.PrivateKey) { hold.Approve(key, p.party.Dir.Genesis.ID()) })
+	}
+	return hold, err
+}
+
+// round archives the first entry of a directory that has stayed with its backup archive. Other
+// directories that read that archive then refuse to start.
+func (p *promotion) round(ctx context.Context, ledger *embedded.Ledger, address string) error {
+	store, err := objects.Open(address, vfs.OS{})
+	if err != nil {
+		return err
+	}
+	output := archiverOutput(p.c)
+	output.Results = io.Discard
+	a, err := archiver.New(ledger, archiver.Options{Address: address, Store: store, Output: output})
+	if err != nil {
+		return err
+	}
+	return a.RoundWhenUnlocked(ctx)
+}

@@ -1,0 +1,148 @@
+package backend
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"time"
+
+	"juno"
+	"juno/embedded"
+	"juno/internal/command/outcome"
+	"juno/internal/storage/tail"
+	"juno/internal/storage/takeover"
+	"juno/objects"
+	"juno/vfs"
+)
+
+// A gateway changes its role by opening its directory again: as a primary with OpenLedger, or as a
+// standby with OpenFollower. The backend of either role fails when the role is over.
+
+// ErrPromoted is the failure of a standby whose directory has become the primary.
+var ErrPromoted = errors.New("the standby has become the primary")
+
+// ChangesRole reports whether the failure of a backend only asks to open its directory again.
+func ChangesRole(err error) bool {
+	return errors.Is(err, ErrPromoted) || errors.Is(err, tail.ErrTaken)
+}
+
+// MustFollow reports whether OpenLedger has failed because the directory was replaced, or because
+// its archive is out of reach. OpenFollower then serves the directory until that changes.
+func MustFollow(path string, err error) bool {
+	lasting := errors.Is(err, tail.ErrLost) || errors.Is(err, tail.ErrForked) ||
+		errors.Is(err, objects.ErrUnconditional) || errors.Is(err, juno.ErrNewer)
+	return errors.Is(err, tail.ErrUnavailable) && !lasting ||
+		errors.Is(err, outcome.ErrReplaced) && IsCopy(path) && takeover.IsBound(vfs.OS{}, path)
+}
+
+// promoteWithin bounds a promotion that loses one race after another, or whose archive hangs.
+const promoteWithin = 5 * time.Minute
+
+// follower is the goroutine that updates the ledger of a Standby.
+type follower struct {
+	*Standby
+	standby *embedded.Standby
+	log     *slog.Logger
+	// promoteAfter is the silence of the primary after which the standby takes over; 0: never.
+	promoteAfter time.Duration
+	silence      tail.Silence
+	// requests has the replies of the waiting calls of juno promote.
+	requests chan func(error)
+}
+
+// OpenFollower opens a directory as a standby that follows the tail of its archive. It takes over
+// when juno promote asks for that, or after the primary has been silent for promoteAfter, unless
+// that is 0. It then fails with ErrPromoted.
+func OpenFollower(
+	ctx context.Context, o Options, path string, promoteAfter time.Duration, log *slog.Logger,
+) (*Standby, error) {
+	ledger, err := OpenFor(ctx, o, path, takeover.Follow, nil)
+	if err != nil {
+		return nil, err
+	}
+	s := &Standby{options: o, dir: ledger.Directory(), follows: true, failed: make(chan struct{})}
+	f := &follower{
+		Standby: s, log: log, promoteAfter: promoteAfter, requests: make(chan func(error)),
+	}
+	if f.standby, err = ledger.Internal().Standby(); err == nil {
+		err = f.publish(NewLocal(ledger))
+	}
+	if err != nil {
+		return nil, errors.Join(err, ledger.Close())
+	}
+	ctx, s.stop = context.WithCancel(context.WithoutCancel(ctx))
+	unlisten, err := listenForPromotion(ctx, path, f.requests)
+	if err != nil {
+		return nil, errors.Join(err, s.Close())
+	}
+	s.working.Go(func() {
+		defer unlisten()
+		if f.run(ctx) {
+			close(s.failed)
+		}
+		// The reply to a promotion is still on its way.
+		<-ctx.Done()
+	})
+	return s, nil
+}
+
+// publish gives the backend the ledger's present keys and request numbers.
+func (f *follower) publish(local *Local) error {
+	prefix, err := local.Internal().Prefix()
+	if err == nil {
+		f.replace(&opening{Local: local, prefix: prefix, detach: func() {}})
+	}
+	return err
+}
+
+// run follows the tail. It reports true once the role is over, and false when ctx has ended.
+func (f *follower) run(ctx context.Context) bool {
+	f.silence.Poll = f.standby.Timing().Poll
+	for !f.poll(ctx) {
+		select {
+		case <-ctx.Done():
+			return false
+		case <-time.After(f.silence.Poll):
+		case reply := <-f.requests:
+			err := Promote(ctx, f.standby)
+			reply(err)
+			if err == nil {
+				f.log.Info("promoted by juno promote", "event", "promoted")
+				return true
+			}
+		}
+	}
+	return true
+}
+
+// poll reads the tail once, and reports whether the role is over.
+func (f *follower) poll(ctx context.Context) bool {
+	silent, _ := f.standby.Poll(ctx) // it warns by itself
+	o := f.current.Load()
+	if o.Head().Index != o.prefix.Last() {
+		_ = f.publish(o.Local) // only a failed state causes an error
+	}
+	if o.Err() != nil || f.standby.Reclaim(ctx) {
+		return true
+	}
+	quiet := f.silence.Observe(time.Now(), silent)
+	if f.promoteAfter == 0 || quiet < f.promoteAfter {
+		return false
+	}
+	f.silence.Observe(time.Now(), false)
+	if err := f.standby.TakeOver(ctx); err != nil {
+		f.log.Warn("the standby has not taken over: "+juno.Clean(err.Error()), "event", "warning")
+		return false
+	}
+	f.log.Warn(fmt.Sprintf("promoted, because the primary was silent for %s", f.promoteAfter),
+		"event", "promoted")
+	return true
+}
+
+// Promote is embedded.Standby.Promote with a limit of time.
+func Promote(ctx context.Context, s *embedded.Standby) error {
+	ctx, cancel := context.WithTimeout(ctx, promoteWithin)
+	defer cancel()
+	return s.Promote(ctx)
+}
