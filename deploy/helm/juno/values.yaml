@@ -24,6 +24,10 @@ topologyKey: kubernetes.io/hostname
 # and a minute if it is empty.
 archive: { location: "", every: "" }
 
+# Runs a primary and its standby in place of the cluster and its gateway. It needs archive.location,
+# and the Secret <release>-keys. The standby takes over after promoteAfter without a sign of life.
+pair: { enabled: false, promoteAfter: 30s }
+
 # The pods of the nodes. Each value is written as in a pod or a container.
 resources:
   requests: { cpu: "1", memory: 2Gi }

@@ -73,3 +73,20 @@ readinessProbe:
   httpGet: { path: "/readyz?check={{ .checks }}", port: http, scheme: {{ .scheme }} }
   timeoutSeconds: 5
 {{- end }}
+
+{{/* The flags that follow from the values of the gateway. */}}
+{{- define "juno.gatewayArgs" -}}
+{{- with .signAs }}
+- {{ print "--sign-as=" . | quote }}
+{{- end }}
+{{- if .postgres }}
+- --pg=0.0.0.0:7132
+{{- end }}
+{{- if .tlsSecret }}
+- --tls-cert=/tls/tls.crt
+- --tls-key=/tls/tls.key
+{{- end }}
+{{- if and .postgres .tlsSecret }}
+- --require-tls
+{{- end }}
+{{- end }}

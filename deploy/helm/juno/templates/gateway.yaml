@@ -1,4 +1,4 @@
-{{- if .Values.gateway.enabled }}
+{{- if and .Values.gateway.enabled (not (dig "pair" "enabled" false .Values.AsMap)) }}
 {{- $name := printf "%s-gateway" .Release.Name }}
 {{- $values := .Values.gateway }}
 {{- $pod := dict "root" . "values" $values "labels" (dict "juno/part" "gateway") }}
@@ -58,19 +58,7 @@ spec:
             - --connect=.
             - --listen=0.0.0.0:7180
             - --tokens=/tokens/tokens
-            {{- with $values.signAs }}
-            - {{ print "--sign-as=" . | quote }}
-            {{- end }}
-            {{- if $values.postgres }}
-            - --pg=0.0.0.0:7132
-            {{- end }}
-            {{- if $values.tlsSecret }}
-            - --tls-cert=/tls/tls.crt
-            - --tls-key=/tls/tls.key
-            {{- end }}
-            {{- if and $values.postgres $values.tlsSecret }}
-            - --require-tls
-            {{- end }}
+            {{- include "juno.gatewayArgs" $values | indent 12 }}
             {{- with $values.extraArgs }}{{ toYaml . | nindent 12 }}{{ end }}
           {{- include "juno.fields" (pick $values "env" "envFrom") | indent 10 }}
           ports:

@@ -1,6 +1,6 @@
 {{- $values := .Values.podMonitor | default dict }}
 {{- if $values.enabled }}
-{{- range $part := list "node" "gateway" }}
+{{- range $part := dig "pair" "enabled" false .Values.AsMap | ternary (list "pair") (list "node" "gateway") }}
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
@@ -16,7 +16,7 @@ spec:
         credentials:
           name: {{ required "podMonitor.tokenSecret must name a Secret with a read token" $values.tokenSecret | quote }}
           key: token
-      {{- if and (eq $part "gateway") $.Values.gateway.tlsSecret }}
+      {{- if and (ne $part "node") $.Values.gateway.tlsSecret }}
       scheme: https
       {{- with $values.tlsConfig }}
       tlsConfig: {{ toJson . }}

@@ -1,3 +1,4 @@
+{{- if not (dig "pair" "enabled" false .Values.AsMap) }}
 {{- $root := . }}
 {{- $archive := .Values.archive | default dict }}
 {{- $env := .Values.env | default list }}
@@ -115,3 +116,4 @@ spec:
   maxUnavailable: {{ div (sub .Values.nodes 1) 3 }}
   selector:
     matchLabels: { app.kubernetes.io/instance: {{ .Release.Name }}, juno/part: node }
+{{- end }}
