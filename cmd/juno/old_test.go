@@ -231,7 +231,7 @@ func TestOldDirectories(t *testing.T) {
 			t.Parallel()
 			top := unpackOld(t, test.archive)
 			dir := filepath.Join(top, test.dir)
-			args, want := []string{"shell", dir, "--format", "csv"}, ""
+			args, want := []string{"shell", dir, "--read", "local", "--format", "csv"}, ""
 			for _, query := range oldQueries {
 				args = append(args, "-c", query)
 				want += transcript(t, dir+".txt", "shell "+test.dir+" --format csv -c '"+query+"'")

@@ -36,6 +36,10 @@ func TestExpansionIsRefused(t *testing.T) {
 	wide := "WITH w AS (SELECT " + listOf("1 x", resolve.ColumnsMax-1) +
 		", 1 z), v AS (SELECT 1 y) "
 	long := strings.Repeat("n", 100_000)
+	var named []string
+	for i := range resolve.ColumnsMax {
+		named = append(named, fmt.Sprint("1 x", i))
+	}
 	for _, c := range []struct{ name, text, want string }{
 		{"stars in WITH", chainOf(listOf("*", 10), 9) + " SELECT 1 FROM a9", columns},
 		{
@@ -63,8 +67,8 @@ func TestExpansionIsRefused(t *testing.T) {
 				", v WHERE 1 IN (" + listOf("y", 100_000) + ")", steps,
 		},
 		{
-			"natural joins", wide + "SELECT 1 FROM " + listOf("w", 200) +
-				strings.Repeat(" NATURAL JOIN w", 200), steps,
+			"natural joins", "WITH w AS (SELECT " + strings.Join(named, ", ") +
+				") SELECT 1 FROM w" + strings.Repeat(" NATURAL JOIN w", 200), steps,
 		},
 		{"ORDER BY names", wide + "SELECT * FROM w ORDER BY " + listOf("z", 200_000), steps},
 		{"GROUP BY a long result", "SELECT '" + long + "' GROUP BY " + listOf("1", 100_000), steps},
