@@ -3,6 +3,7 @@ package compat
 import (
 	"encoding/json"
 	"fmt"
+	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
@@ -67,10 +68,12 @@ func TestImportedRefunds(t *testing.T) {
 
 // writeOutcome has the fields of a gateway's answer that a retry must get again.
 type writeOutcome struct {
-	Status, Code string
-	Index        int
-	Replayed     bool
-	Balances     []struct {
+	// Status is "applied", or else what marks a refusal: "refused" in 0.9.0, and now 422.
+	Status   any
+	Code     string
+	Index    int
+	Replayed bool
+	Balances []struct {
 		Account, Currency, Balance, Available string
 		Version                               int
 	}
@@ -101,7 +104,7 @@ func TestRetriesOfWritesWithConditions(t *testing.T) {
 				want.Replayed = true
 			} else {
 				// A refusal does not use up its reference, so the retry is a new entry.
-				want.Index = got.Index
+				want.Status, want.Index = http.StatusUnprocessableEntity, got.Index
 			}
 			if fmt.Sprint(got) != fmt.Sprint(want) {
 				t.Errorf("%s: got %s, want %+v", filepath.Base(file), text, want)
