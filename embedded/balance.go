@@ -16,5 +16,8 @@ func (l *Ledger) Balance(
 	if err := l.refusal(); err != nil {
 		return juno.Amount{}, err
 	}
+	if err := l.checkLease(ctx); err != nil {
+		return juno.Amount{}, err
+	}
 	return l.db().Balance(ctx, account, currency, at)
 }

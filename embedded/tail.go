@@ -219,9 +219,23 @@ func (i internals) ConfirmPrimary(ctx context.Context) error {
 		return nil
 	case errors.Is(err, tail.ErrTaken):
 		i.l.fatal(i.l.unavailable(err))
-		return health.ErrCopy
+		return health.ErrReplaced
 	}
 	return health.ErrArchive
+}
+
+// checkLease refuses a read of a primary that a standby has replaced.
+func (l *Ledger) checkLease(ctx context.Context) error {
+	w := l.tail.session()
+	if w == nil {
+		return nil
+	}
+	err := w.CheckLease(ctx)
+	if errors.Is(err, tail.ErrTaken) {
+		l.fatal(l.unavailable(err))
+		return health.ErrReplaced
+	}
+	return err
 }
 
 // TrimTail deletes the objects of the tail that parts have made needless. covered reads the parts

@@ -46,11 +46,16 @@ func TestReplacedPrimaryBecomesAStandby(t *testing.T) {
 	}
 	s.fails(1, "stop it before --accept-loss", "promote", "west", "--accept-loss")
 	s.run("promote", "west")
+	s.awaitStatus(west, "/readyz", http.StatusOK)
+	west.mustPay(t, "second")
+	// A standby may lag, so only an answer that precedes the change of role must be up to date.
+	status, body := east.call(http.MethodGet, "/v1/accounts/shop", "")
+	if status == 200 && !strings.Contains(s.output(east), "changes its role") {
+		t.Errorf("the replaced primary answers a read with %s", body)
+	}
 	if status, _ := east.call(http.MethodGet, "/v1/accounts/shop?read=quorum", ""); status == 200 {
 		t.Error("the replaced primary answers a quorum read")
 	}
-	s.awaitStatus(west, "/readyz", http.StatusOK)
-	west.mustPay(t, "second")
 	s.run("promote", "west")
 	s.until("the old primary to follow", func() bool {
 		return east.metric("juno_standby_unfit") == "0" &&

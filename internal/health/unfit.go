@@ -53,6 +53,8 @@ var (
 	// SQLSTATE 25006, as a standby of PostgreSQL does.
 	ErrCopy = unfit("this is a copy of the ledger, which accepts no writes until juno promote or "+
 		"juno resume makes it the primary", juno.ErrReadOnly)
+	// ErrReplaced refuses a read of a primary that has not become a standby yet.
+	ErrReplaced = unfit("a standby has replaced this primary")
 	// ErrArchive refuses a write to a node that reports ArchiveDown.
 	ErrArchive = unfit(ArchiveDown, juno.ErrBusy)
 	// ErrStopped refuses requests to a node that has failed.

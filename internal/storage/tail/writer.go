@@ -33,6 +33,7 @@ type Writer struct {
 	// attempt is the upload that is under way, or nil.
 	attempt atomic.Pointer[attempt]
 	stats   stats
+	lease   lease
 	// audited is the newest object at the last Audit.
 	audited atomic.Uint64
 
@@ -45,6 +46,8 @@ type Writer struct {
 	voter juno.Member
 	// uploaded is when the newest object was created, and noted when its number was last stored.
 	uploaded, noted time.Time
+	// sole is when the lease of the previous primary has run out.
+	sole time.Time
 	// requests counts the requests for a pause that the session has seen.
 	requests uint64
 	// ended says that the tail has ended. failure is why the session is over otherwise, or nil.
@@ -85,6 +88,10 @@ func newWriter(m *Member, claim *Object, voter juno.Member) *Writer {
 	}
 	w.number.Store(claim.Number)
 	w.audited.Store(claim.Number)
+	w.lease.since.Store(new(time.Time))
+	if claim.Number > 1 {
+		w.sole = time.Now().Add(leaseOver)
+	}
 	return w
 }
 
@@ -101,6 +108,7 @@ func (w *Writer) Commit(ctx context.Context, entries []juno.Entry, write func() 
 		w.failure = fmt.Errorf("entry %d does not continue the archive's tail, which ends with "+
 			"entry %d", entries[0].Index, w.at.Index)
 	}
+	time.Sleep(time.Until(w.sole))
 	return w.add(ctx, &Object{Kind: KindEntries, Entries: entries}, write)
 }
 
@@ -171,6 +179,9 @@ func (w *Writer) upload(ctx context.Context, o *Object) error {
 			err = w.try(ctx, o, encoded)
 		}
 		if err == nil {
+			// An earlier try may have created the object, and a claim may have followed it.
+			w.lease.since.Store(&began)
+			w.lease.failure.Store(nil)
 			w.uploaded = time.Now()
 			w.stats.uploads.Add(1)
 			w.stats.nanos.Add(int64(w.uploaded.Sub(began)))
@@ -190,8 +201,7 @@ func (w *Writer) try(ctx context.Context, o *Object, encoded []byte) error {
 	if err := w.m.create(ctx, o, encoded, w.voter); err != nil {
 		return err
 	}
-	// The monotonic clock stands still while a machine is suspended, and the other one can be set.
-	if max(time.Since(w.uploaded), time.Since(w.uploaded.Round(0))) < distrustAfter {
+	if elapsed(w.uploaded, time.Now()) < distrustAfter {
 		return nil
 	}
 	return w.m.checkNewest(ctx, o.Number)
@@ -207,16 +217,19 @@ func sleep(ctx context.Context, d time.Duration) bool {
 	}
 }
 
-// Problem returns why the upload that is under way does not complete, or nil.
+// Problem returns why the upload that is under way does not complete, or else why the lease could
+// not be renewed. It is nil while the archive works.
 func (w *Writer) Problem() error {
-	a := w.attempt.Load()
-	if a == nil {
-		return nil
+	a, unread := w.attempt.Load(), w.lease.failure.Load()
+	switch {
+	case a != nil && a.failure != nil:
+		return a.failure
+	case a != nil && time.Since(a.began) > slowAfter:
+		return fmt.Errorf("an upload has been pending for %d s", int(time.Since(a.began).Seconds()))
+	case unread != nil:
+		return *unread
 	}
-	if waited := time.Since(a.began); a.failure == nil && waited > slowAfter {
-		return fmt.Errorf("an upload has been pending for %d s", int(waited.Seconds()))
-	}
-	return a.failure
+	return nil
 }
 
 // Stats returns the totals of the session.
@@ -257,7 +270,8 @@ func (w *Writer) beat(ctx context.Context) error {
 	switch {
 	case w.Ended() || w.failure != nil:
 		return w.failure
-	case time.Since(w.uploaded) >= due:
+	// After a failed read, a beat shows whether the archive is down.
+	case time.Since(w.uploaded) >= due, w.lease.failure.Load() != nil:
 		return w.add(ctx, &Object{Kind: KindBeat}, func() error { return nil })
 	case time.Since(w.noted) >= due:
 		return w.note()

@@ -152,7 +152,7 @@ type Replica interface {
 	Writers() string
 	// ConfirmsByDefault reports whether a read calls Confirm unless it asks to be local. That is
 	// not so for a copy, whose readers have chosen the state that it has. Nor is it for a primary
-	// that commits in its archive, whose reads must go on while the archive is down.
+	// that commits in its archive. Its queries check a lease, and go on while the archive is down.
 	ConfirmsByDefault() bool
 	// Confirm waits until queries see every write that any node had acknowledged before the call.
 	// Reads under the returned context are not stale.
