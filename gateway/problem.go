@@ -103,7 +103,11 @@ var problems = []struct {
 	// another server after 503, but stay with this one after 429.
 	{health.ErrUnfit, http.StatusServiceUnavailable, "GET /readyz says more.", time.Second},
 	{juno.ErrBusy, http.StatusTooManyRequests, "", time.Second},
-	{juno.ErrReused, http.StatusConflict, "GET /v1/keys/{key} says which number is free.", 0},
+	{
+		juno.ErrReused, http.StatusConflict,
+		"If this is a retry, GET /v1/requests/{client}/{number} has the outcome of the first " +
+			"attempt. Only for a new payment, GET /v1/keys/{key} says which number is free.", 0,
+	},
 	{juno.ErrPending, http.StatusConflict, "GET /v1/pending has its state.", 0},
 	{juno.ErrHalted, http.StatusServiceUnavailable, "", time.Minute},
 	{

@@ -81,7 +81,7 @@ var states = []struct {
 	{health.ErrCopy, "25006", "Send it to the ledger's primary."},
 	{health.ErrUnfit, "57P03", ""}, // before ErrBusy and ErrNoQuorum, which it may also match
 	{juno.ErrBusy, "53400", "Try again in a moment."},
-	{juno.ErrReused, "23505", "SHOW juno.request says which number is next."},
+	{juno.ErrReused, "23505", transaction.ReusedHint},
 	{juno.ErrHalted, "57P03", ""},
 	{juno.ErrReadOnly, "25006", "Ask a server that has the key of its node."},
 	{transaction.ErrNoWriteQuorum, "57P03", "Writes need a quorum. See juno status."},

@@ -155,6 +155,32 @@ func TestUnknown(t *testing.T) {
 	}
 }
 
+// TestUnknownWithGeneratedNames: the retry gets the ids and references of the first attempt.
+func TestUnknownWithGeneratedNames(t *testing.T) {
+	ledger, alice := shop(t)
+	conn := connect(t, listen(t, ledger, Options{Sign: lost{alice}}))
+	for i, returned := range []string{"payment_id", "reference", "payment_id, reference"} {
+		for rows := 1; rows <= 2; rows++ {
+			memo := fmt.Sprintf("'case %d with %d'", i, rows)
+			row := "('alice', 'bob', 1, 'USD', " + memo + ")"
+			insert := "INSERT INTO transfers (source, target, amount, currency, memo) VALUES " +
+				row + strings.Repeat(", "+row, rows-1) + " RETURNING " + returned
+			_, err := conn.Exec(t.Context(), insert, pgx.QueryExecModeSimpleProtocol)
+			e, ok := errors.AsType[*pgconn.PgError](err)
+			if !ok || e.Code != "08007" {
+				t.Fatalf("%s: got %v", insert, err)
+			}
+			set, _, _ := strings.Cut(e.Hint, " and ")
+			got := simple(t, conn, set+"; "+insert)
+			paid := simple(t, conn, "SELECT "+returned+" FROM transfers WHERE memo = "+memo)
+			want := strings.Replace(paid, "SELECT", "INSERT 0", 1)
+			if strings.TrimLeft(got, "SET\n") != want || strings.Count(paid, "\n") != rows+1 {
+				t.Errorf("%s: the retry gives %q, and the ledger has %q", insert, got, paid)
+			}
+		}
+	}
+}
+
 // TestReaders: whoever only reads is told who can write.
 func TestReaders(t *testing.T) {
 	conn := connect(t, listen(t, open(t), Options{}))

@@ -114,9 +114,13 @@ func (s *Session) Logged(ctx context.Context, request juno.RequestID) (string, j
 // other writes.
 func errReused(b *buffer) error {
 	return fail("23505", "request number %d was used by entry %d, for other writes", b.request,
-		b.loggedAt).advise("If this is a retry, the table commands has the outcome of the " +
-		"first attempt. Take a new number only for a new payment.")
+		b.loggedAt).advise(ReusedHint)
 }
+
+// ReusedHint is the remedy for a juno.ErrReused. A retry can differ from its first attempt, for
+// example if a query supplies its rows, and would pay again under a new number.
+const ReusedHint = "If this is a retry, the table commands has the outcome of the first " +
+	"attempt. Take a new number only for a new payment."
 
 // sameWrites reports whether a logged command is the commit of these items, whatever its nonce and
 // preconditions were.

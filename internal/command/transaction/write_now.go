@@ -20,8 +20,8 @@ func (s *Session) writeAtOnce(ctx context.Context, st *Statement) (*Result, erro
 	var err error
 	if p != nil {
 		newBytes, err = s.checkPacked(ctx, st, p, b)
-	} else {
-		err = s.checkUnpacked(st, b)
+	} else if err = s.checkUnpacked(st, b); err == nil {
+		err = s.adoptLoggedNames(ctx, st, b)
 	}
 	if err != nil {
 		return nil, err
