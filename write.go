@@ -135,8 +135,7 @@ func (w *Write) Add(row []Value) error {
 			return err
 		}
 	}
-	key := *written.Conflict(w)
-	if i := slices.Index(w.Columns, key); i >= 0 && row[i].Kind == Null {
+	if key := w.nullKey(row); key != "" {
 		return &CellError{key, written.ErrNullKey}
 	}
 	var err error
@@ -156,6 +155,31 @@ func (w *Write) Add(row []Value) error {
 		w.given = append(w.given, given)
 	}
 	return nil
+}
+
+// nullKey returns the column by which the statement would recognize a repetition of a row, if the
+// row has no value there. Without ON CONFLICT or RETURNING replayed, a NULL is no mistake: ORMs send
+// it for every field that is not set.
+func (w *Write) nullKey(row []Value) (key string) {
+	returns := func(column string) bool {
+		return slices.ContainsFunc(w.Returning, func(c Returned) bool { return c.Of == column })
+	}
+	// RETURNING * has the column replayed too, but drivers add that unasked.
+	expectsReplays := returns("replayed") &&
+		slices.ContainsFunc(ReturnedColumns, func(c ColumnInfo) bool { return !returns(c.Name) })
+	if !w.SkipConflicts && !expectsReplays {
+		return ""
+	}
+	named := *written.Conflict(w)
+	for i, column := range w.Columns {
+		if column == named || named == "" && (column == "reference" || column == "payment_id") {
+			if row[i].Kind != Null {
+				return ""
+			}
+			key = column
+		}
+	}
+	return key
 }
 
 // Tag returns PostgreSQL's command tag for the statement: "INSERT 0 3" if three rows were applied,

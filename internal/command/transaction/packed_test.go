@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -62,11 +63,18 @@ func newIdleBank(t *testing.T) *bank {
 func randomInsertion(seed uint64) Statement {
 	random := rand.New(rand.NewPCG(seed, 1))
 	pick := func(all ...string) string { return all[random.IntN(len(all))] }
-	name := func() string { return pick("", fmt.Sprint("n", seed/2, "-", random.IntN(6))) }
 	tags := pick("", "", `{"k": "v", "a": "b"}`)
 	var rows [][]string
 	into, columns := "transfers", "source target amount currency memo reference payment_id tags"
-	returning := strings.Fields(pick("", "", "log_index", "status", "reference replayed"))
+	returning := strings.Fields(pick("", "", "log_index", "status", "reference",
+		"reference replayed"))
+	name := func() string {
+		given := fmt.Sprint("n", seed/2, "-", random.IntN(6))
+		if slices.Contains(returning, "replayed") { // Such a statement refuses a NULL.
+			return given
+		}
+		return pick("", given)
+	}
 	if random.IntN(2) == 0 {
 		returning = append(returning, strings.Fields(pick("", "payment_id"))...)
 		for range 2 + random.IntN(3) {

@@ -9,16 +9,17 @@ package written
 
 import "errors"
 
-// ErrNullKey refuses a row that has no value in the column that ON CONFLICT names. NULL conflicts
-// with nothing, so the row would be paid each time that the statement runs.
-var ErrNullKey = errors.New("ON CONFLICT cannot recognize a row without a value here, so a retry " +
-	"would pay again")
+// ErrNullKey refuses a row without the reference or id by which ON CONFLICT or RETURNING replayed
+// would recognize it. NULL conflicts with nothing, so the row would be paid each time that the
+// statement runs.
+var ErrNullKey = errors.New("a row without a value here cannot be recognized, so a retry would " +
+	"pay again")
 
 // StateNullKey is the SQLSTATE of ErrNullKey, not_null_violation, and NullKeyHint is its remedy.
 const (
 	StateNullKey = "23502"
-	NullKeyHint  = "give every row a value in the column that ON CONFLICT names; || gives NULL " +
-		"if one of its operands is NULL"
+	NullKeyHint  = "give every row a value in that column; || gives NULL if one of its operands " +
+		"is NULL"
 )
 
 // CellBytesMax limits one value of a written row. Parsing a value such as a list of tags takes many
