@@ -92,7 +92,13 @@ func (f *failedStatement) Unwrap() error { return f.err }
 func (s *session) problem(u unit, err error) {
 	if errors.Is(err, errInterrupted) || errors.Is(err, errTerminated) ||
 		errors.Is(err, context.Canceled) {
-		s.note("cancelled")
+		if errors.Is(err, juno.ErrUnknown) {
+			s.say(s.screen.errStyle.bad("error:"), s.where(u)+"outcome unknown: the wait was "+
+				"cancelled, but the command may still be applied; send it again only with the "+
+				"same reference")
+		} else {
+			s.note("cancelled")
+		}
 		return
 	}
 	style := s.screen.errStyle

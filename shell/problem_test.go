@@ -107,3 +107,13 @@ func TestCutFront(t *testing.T) {
 		}
 	}
 }
+
+// Whoever reads "cancelled" would type the payment again.
+func TestInterruptedWriteIsNotCalledCancelled(t *testing.T) {
+	var errs strings.Builder
+	s := newTestSession(t, newFakeLedger(), &errs, 80)
+	s.problem(unit{}, fmt.Errorf("%w (%w)", juno.ErrUnknown, context.Canceled))
+	if got := errs.String(); !strings.Contains(got, "outcome unknown") {
+		t.Errorf("got %q, want an unknown outcome", got)
+	}
+}

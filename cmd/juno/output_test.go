@@ -2,6 +2,7 @@ package main
 
 import (
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -18,6 +19,7 @@ func TestFullOutput(t *testing.T) {
 	t.Chdir(t.TempDir())
 	calls := [][]string{{"init", "books"}, {"shell", "books", "-c", "CreateAccount a"}}
 	for line := range strings.Lines(`status books
+		shell books -c \d
 		verify books
 		verify books --format json
 		log books
@@ -41,8 +43,12 @@ func TestFullOutput(t *testing.T) {
 		c := cli.Console{In: strings.NewReader(""), Out: full, Err: &says}
 		code := program().Run(t.Context(), c, args)
 		said := strings.Contains(says.String(), "cannot write standard output")
-		if code != cli.ExitFailed || !said {
-			t.Errorf("juno %q: exit code %d, want 1 and a message:\n%s", args, code, &says)
+		want := cli.ExitFailed
+		if slices.Contains(args, "CreateAccount a") {
+			want = cli.ExitUnknown // The account exists, and the caller cannot know that.
+		}
+		if code != want || !said {
+			t.Errorf("juno %q: exit code %d, want %d and a message:\n%s", args, code, want, &says)
 		}
 	}
 }

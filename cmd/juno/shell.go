@@ -74,10 +74,13 @@ type shellCall struct {
 
 func setupShell(set *flag.FlagSet) cli.Action {
 	var s shellCall
-	set.Var(&s.texts, "c", "run this `text` and exit; may be repeated")
+	set.Func("c", "run this `text` and exit; may be repeated", s.script(s.texts.Set))
 	set.Var(&s.args, "arg", "bind a SQL parameter, `name=value`; may be repeated")
-	set.StringVar(&s.options.File, "f", "",
-		"run the commands and queries in this `file` and exit; - is standard input")
+	set.Func("f", "run the commands and queries in this `file` and exit; - is standard input",
+		s.script(func(name string) error {
+			s.options.File = name
+			return nil
+		}))
 	set.StringVar(&s.options.Format, "format", "", "output format: table, csv, json, markdown "+
 		"or vertical")
 	set.StringVar(&s.name, "as", "", "sign as the client with this `name`")
@@ -95,6 +98,9 @@ func setupShell(set *flag.FlagSet) cli.Action {
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		path, _, err := place(words, *far, "")
 		if err != nil {
+			return err
+		}
+		if err := refuseEmpty(set, "as"); err != nil {
 			return err
 		}
 		how, known := backend.ParseConsistency(s.read)
@@ -117,6 +123,21 @@ func setupShell(set *flag.FlagSet) cli.Action {
 	}
 }
 
+// script returns the function that reads a flag -c or -f, and passes its value to keep. It refuses
+// what would not run as it is written: the file runs last, and an empty value most likely comes from
+// an unset variable.
+func (s *shellCall) script(keep func(string) error) func(string) error {
+	return func(value string) error {
+		switch {
+		case value == "":
+			return errors.New("it is empty")
+		case s.options.File != "":
+			return errors.New(`no -c or -f may follow -f; run a file earlier with -c '\i FILE'`)
+		}
+		return keep(value)
+	}
+}
+
 // run runs the shell in a session. With --sign-only or --read-deal, it only performs that action.
 func (s *shellCall) run(ctx context.Context, c cli.Console, session *backend.Session) error {
 	if s.terms.signOnly != "" {
@@ -136,6 +157,10 @@ func (s *shellCall) run(ctx context.Context, c cli.Console, session *backend.Ses
 	s.options.Stdin, s.options.Stdout, s.options.Stderr = c.In, c.Out, c.Err
 	defer s.terms.noteOpenDeal(c)
 	code := shell.Run(ctx, s.options)
+	// The exit code 1 would say that the write has failed.
+	if code <= shell.ExitFailed && session.HasSent() && cli.OutputLost(c.Out) {
+		return cli.ExitUnknown
+	}
 	if code == 0 && s.terms.withdraw != "" {
 		printWarnings(c, s.terms.WithdrawalWarnings(ctx, session, s.terms.ending))
 	}

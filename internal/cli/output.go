@@ -47,6 +47,18 @@ func File(stream io.Writer) *os.File {
 	return file
 }
 
+// OutputLost reports whether a write to a stream of a Console has failed, for another reason than
+// that its reader has gone.
+func OutputLost(stream io.Writer) bool {
+	o, ok := stream.(*checkedOutput)
+	if !ok {
+		return false
+	}
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return o.err != nil && !errors.Is(o.err, syscall.EPIPE)
+}
+
 // verdict returns the error that a subcommand ends with, given the one that it returned. path is
 // the subcommand's full name.
 //

@@ -26,7 +26,12 @@ type Session struct {
 	unsigned error  // if not nil, why no client signs
 	// request is the number of the next command. With 0 the signer chooses the numbers.
 	request juno.RequestID
+	// sent says that a command may have reached the ledger.
+	sent bool
 }
+
+// HasSent reports whether a command of the session may have reached the ledger.
+func (s *Session) HasSent() bool { return s.sent }
 
 var _ shell.Numbered = (*Session)(nil)
 
@@ -107,6 +112,7 @@ func (s *Session) SubmitEach(
 	if err != nil {
 		return nil, err
 	}
+	s.sent = s.sent || len(texts) > 0
 	first := s.request
 	if first != 0 {
 		s.request += juno.RequestID(len(texts))
