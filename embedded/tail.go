@@ -176,7 +176,7 @@ func (l *Ledger) warnOfUploads(w *tail.Writer) {
 		if err != nil && !failing {
 			l.warn(juno.Clean(l.unavailable(err).Error()))
 		} else if err == nil && failing && l.tail.ctx.Err() == nil {
-			l.warn("the upload to the archive has ended, and writes are accepted again")
+			l.warn("the archive works again, and writes are accepted")
 		}
 		failing = err != nil
 	}

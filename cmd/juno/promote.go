@@ -145,7 +145,7 @@ func (p *promotion) run(ctx context.Context) error {
 	// asked says that a gateway has promoted the directory, and is opening it again.
 	asked, waited := false, false
 	for began := time.Now(); ; {
-		var err error = datadir.ErrLocked
+		err := datadir.ErrLocked
 		if !asked && backend.HasStandby(p.path) {
 			err = p.askStandby(ctx)
 			if asked = err == nil; !asked && !errors.Is(err, backend.ErrNoStandby) {

@@ -22,6 +22,8 @@ const (
 	// ArchiveDown is reported by a single node that commits through its archive, while an upload
 	// fails or hangs.
 	ArchiveDown = "the archive does not take new entries, so writes stop until it does"
+	// MayBeReplaced is why the reads of such a node may be stale.
+	MayBeReplaced = "cannot reach its archive, so a standby may have replaced it"
 	// HaltedItself is reported by a node that accepts no commands because two different states
 	// at one checkpoint each have enough voters to overrule a node (docs/SPECIFICATION.md, Y4).
 	// Its report also has Halted set.
@@ -53,8 +55,11 @@ var (
 	// SQLSTATE 25006, as a standby of PostgreSQL does.
 	ErrCopy = unfit("this is a copy of the ledger, which accepts no writes until juno promote or "+
 		"juno resume makes it the primary", juno.ErrReadOnly)
-	// ErrReplaced refuses a read of a primary that has not become a standby yet.
+	// ErrReplaced refuses a request to a replaced primary that has not become a standby yet.
 	ErrReplaced = unfit("a standby has replaced this primary")
+	// ErrStandby refuses a quorum read of a standby.
+	ErrStandby = unfit("this is a standby, which may lack the newest entries: ask the primary",
+		juno.ErrReadOnly)
 	// ErrArchive refuses a write to a node that reports ArchiveDown.
 	ErrArchive = unfit(ArchiveDown, juno.ErrBusy)
 	// ErrStopped refuses requests to a node that has failed.

@@ -147,7 +147,7 @@ func staleness(r *juno.NodeReport, behind bool) string {
 	case r.Stalled == Removed:
 		return "was removed from the cluster"
 	case r.Stalled == ArchiveDown:
-		return "cannot reach its archive, so a standby may have replaced it"
+		return MayBeReplaced
 	case votesAlone(r):
 		// The only voter has acknowledged every write itself.
 		return ""

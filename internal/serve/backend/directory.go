@@ -29,6 +29,7 @@ type directory struct {
 	node     *nodeConn
 	writer   *nodeWriter
 	byQuorum bool // see ReadByQuorum
+	primary  primaryCheck
 	// released is the newest entry when the lock was last released.
 	released juno.Head
 	// overdueAt is the newest head at which pending entries were found to be past their deadlines,

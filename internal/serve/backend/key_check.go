@@ -2,6 +2,7 @@ package backend
 
 import (
 	"context"
+	"sync/atomic"
 
 	"juno"
 	"juno/internal/command/submit"
@@ -25,17 +26,21 @@ func NewKeyCheck(b Backend, client string) (KeyCheck, error) {
 		}, nil
 	case *Standby:
 		key, err := b.dir.ClientKey(client)
-		return func() (juno.PrivateKey, error) { return b.clientKey(client, key) }, err
+		var known atomic.Pointer[juno.PrivateKey]
+		known.Store(&key)
+		return func() (juno.PrivateKey, error) { return b.clientKey(client, &known) }, err
 	case *Remote:
 		return func() (juno.PrivateKey, error) { return b.SigningKey() }, nil
 	}
 	return nil, nil
 }
 
-// clientKey is the KeyCheck of a standby. While the standby is passive it returns first, the
-// key that was read at the start, with an error if the log has ended the key that is now in the
-// directory. After a takeover the node's ledger supplies the key.
-func (s *Standby) clientKey(client string, first juno.PrivateKey) (juno.PrivateKey, error) {
+// clientKey is the KeyCheck of a standby. While the standby is passive it returns the key
+// that is in the directory, with an error if the log has ended it. known is the key that was read
+// last, because decrypting a file is slow. After a takeover the node's ledger supplies the key.
+func (s *Standby) clientKey(
+	client string, known *atomic.Pointer[juno.PrivateKey],
+) (juno.PrivateKey, error) {
 	o := s.current.Load()
 	if o.prefix == nil {
 		return o.Internal().ClientKey(client)
@@ -44,7 +49,13 @@ func (s *Standby) clientKey(client string, first juno.PrivateKey) (juno.PrivateK
 	if r, _ := o.prefix.Keyring().Lookup(public.ID()); r.Until != 0 {
 		err = submit.EndedKeyError{ID: r.ID, Name: client}
 	}
-	return first, err
+	if err == nil && public != known.Load().Public() {
+		var key juno.PrivateKey
+		if key, err = s.dir.ClientKey(client); err == nil {
+			known.Store(&key)
+		}
+	}
+	return *known.Load(), err
 }
 
 // CheckKey implements optional.KeyChecker. If an SSH agent holds the key, it also asks that

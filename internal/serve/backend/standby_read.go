@@ -195,7 +195,7 @@ func (s *Standby) ConfirmsByDefault() bool { return s.current.Load().ConfirmsByD
 func (s *Standby) Confirm(ctx context.Context) (context.Context, error) {
 	if s.follows {
 		// The primary may have acknowledged entries since the last poll.
-		return ctx, health.ErrCopy
+		return ctx, health.ErrStandby
 	}
 	o, done := s.use()
 	defer done()

@@ -49,17 +49,21 @@ func (g guard) Verdict() health.Verdict { return g.backend.Verdict() }
 func PublicError(err error) error {
 	failed := errors.Is(err, db.ErrFailed) || errors.Is(err, wal.ErrFailed) ||
 		errors.Is(err, tail.ErrUnavailable)
+	stopped := health.ErrStopped
+	if errors.Is(err, tail.ErrTaken) {
+		stopped = health.ErrReplaced
+	}
 	switch {
 	case errors.Is(err, health.ErrRebuilding):
 		return health.ErrRebuilding
 	case !failed:
 		return err
 	case outcome.IsUnknown(err):
-		return fmt.Errorf("%w: %s", juno.ErrUnknown, health.ErrStopped)
+		return fmt.Errorf("%w: %s", juno.ErrUnknown, stopped)
 	case errors.Is(err, db.ErrDamaged):
 		return health.ErrRebuilding
 	}
-	return health.ErrStopped
+	return stopped
 }
 
 // WhileAdmitted returns a context for a write, which ends if the other voters turn out to

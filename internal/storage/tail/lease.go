@@ -17,10 +17,10 @@ import (
 // that agree. No write depends on it.
 
 const (
-	// leaseFor is how long a primary trusts a request that has shown it to be the primary.
-	leaseFor = 200 * time.Millisecond
+	// LeaseFor is how long a primary trusts a request that has shown it to be the primary.
+	LeaseFor = 200 * time.Millisecond
 	// leaseOver is how long a session waits after its claim. The margin is for the rates of clocks.
-	leaseOver = leaseFor * 5 / 4
+	leaseOver = LeaseFor * 5 / 4
 )
 
 // lease is what a Writer knows about whether it is still the primary.
@@ -42,7 +42,7 @@ func elapsed(from, to time.Time) time.Duration {
 // if one has claimed the tail. Concurrent calls share one request. If the archive does not answer,
 // CheckLease returns nil too, because reads go on then, and Problem reports the outage.
 func (w *Writer) CheckLease(ctx context.Context) error {
-	for called := time.Now(); elapsed(*w.lease.since.Load(), called) >= leaseFor; {
+	for called := time.Now(); elapsed(*w.lease.since.Load(), called) >= LeaseFor; {
 		if w.Problem() != nil {
 			return nil
 		}

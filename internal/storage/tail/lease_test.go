@@ -8,7 +8,7 @@ import (
 
 // Whenever the claim comes, the old primary must know of it once the new one has committed.
 func TestLeaseEndsBeforeTheSuccessorCommits(t *testing.T) {
-	for after := time.Duration(0); after < 2*leaseFor; after += 7 * time.Millisecond {
+	for after := time.Duration(0); after < 2*LeaseFor; after += 7 * time.Millisecond {
 		synctest.Test(t, func(t *testing.T) {
 			east, old := begin(t)
 			east.mustPay(t, old, 1)
@@ -29,7 +29,7 @@ func TestReadsGoOnWithoutALease(t *testing.T) {
 		d.link.edit(func() { d.link.down = true })
 		must(t, w.CheckLease(t.Context()))
 		must(t, w.Problem()) // The lease has spared the second call a request.
-		<-time.After(leaseFor)
+		<-time.After(LeaseFor)
 		must(t, w.CheckLease(t.Context()))
 		wantError(t, w.Problem(), errDown)
 		d.link.edit(func() { d.link.down = false })

@@ -49,16 +49,28 @@ func (g *Guard) Forget() error {
 		g.rememberTimeline(&archivefile.Timeline{}))
 }
 
-// Replacement returns a warning if the newest object of the tail shows that another directory has
+// IsReplaced reports whether the newest object of the tail shows that another directory has
 // replaced this one, which has not started since. It verifies no signature.
-func (g *Guard) Replacement(ctx context.Context) string {
-	store, err := archivefile.Open(g.Archive)
-	if err != nil || !IsBound(g.FS, g.Dir) || copymark.IsSet(g.FS, g.Dir) {
-		return ""
+func (g *Guard) IsReplaced(ctx context.Context) (bool, error) {
+	before := tail.ReadState(g.FS, g.Dir)
+	if !before.Binds() || copymark.IsSet(g.FS, g.Dir) {
+		return false, nil
 	}
-	// The state is read last, because a running primary stores its session before its claim.
+	store, err := archivefile.Open(g.Archive)
+	if err != nil {
+		return false, err
+	}
 	last, err := tail.In(store, g.Ledger).Last(ctx)
-	if err != nil || tail.ReadState(g.FS, g.Dir).Owns(last.Session) {
+	if err != nil {
+		return false, err
+	}
+	// The state is read twice, because a primary that starts meanwhile begins a new session.
+	return !before.Owns(last.Session) && !tail.ReadState(g.FS, g.Dir).Owns(last.Session), nil
+}
+
+// Replacement returns a warning if IsReplaced is true, and otherwise "".
+func (g *Guard) Replacement(ctx context.Context) string {
+	if replaced, _ := g.IsReplaced(ctx); !replaced {
 		return ""
 	}
 	return fmt.Sprintf("another copy has taken over, so %s becomes a standby at its next start",
