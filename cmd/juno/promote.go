@@ -144,15 +144,21 @@ func (p *promotion) useArchive(ctx context.Context, address string) error {
 func (p *promotion) run(ctx context.Context) error {
 	// asked says that a gateway has promoted the directory, and is opening it again.
 	asked, waited := false, false
+	// A standby may become the primary without a reply, so asked does not show every promotion.
+	wasPrimary := !backend.IsCopy(p.path)
 	for began := time.Now(); ; {
 		err := datadir.ErrLocked
+		if p.acceptLoss && backend.RunsNode(p.party.Dir) {
+			return runningError{p.path, "stop its gateway before --accept-loss"}
+		}
 		if !asked && backend.HasStandby(p.path) {
+			wasPrimary = false
 			err = p.askStandby(ctx)
 			if asked = err == nil; !asked && !errors.Is(err, backend.ErrNoStandby) {
 				return err
 			}
 		} else if last, errRunning := backend.RunningPrimary(ctx, p.party.Dir); errRunning == nil {
-			return p.concludeRunning(last)
+			return p.concludeRunning(last, wasPrimary)
 		} else if !asked {
 			if err = p.promoteHere(ctx); !errors.Is(err, datadir.ErrLocked) {
 				return err
@@ -183,14 +189,30 @@ func (p *promotion) askStandby(ctx context.Context) error {
 }
 
 // concludeRunning ends the promotion of a directory whose node runs, and has the entry last.
-func (p *promotion) concludeRunning(last juno.Index) error {
+// wasPrimary says that the directory was the primary before the command.
+func (p *promotion) concludeRunning(last juno.Index, wasPrimary bool) error {
 	if p.hold || !takeover.IsBound(vfs.OS{}, p.path) {
-		return fmt.Errorf("%s: %w; stop that process, and repeat the command", p.path,
-			datadir.ErrLocked)
+		return runningError{p.path, "stop that process, and repeat the command"}
 	}
-	p.printPromoted(last)
+	if wasPrimary {
+		fmt.Fprintf(p.c.Out, "%s is the primary already, and its last entry is %d\n", p.path, last)
+	} else {
+		p.printPromoted(last)
+	}
 	return nil
 }
+
+// runningError refuses the promotion of a directory whose node runs. It does not have the text of
+// its vfs.LockedError, which suggests another directory.
+type runningError struct{ path, remedy string }
+
+// Error implements error.
+func (e runningError) Error() string {
+	return fmt.Sprintf("%s: %v; %s", e.path, datadir.ErrLocked, e.remedy)
+}
+
+// Unwrap lets explainOpenBook say how to close only one book.
+func (e runningError) Unwrap() error { return &vfs.LockedError{Dir: e.path} }
 
 // giveUp ends the wait for a directory that is no copy, and whose node does not answer.
 func (p *promotion) giveUp(promoted bool, locked error) error {

@@ -128,7 +128,14 @@ func (p *promotion) claim(ctx context.Context, l *embedded.Ledger) (*embedded.St
 	if err != nil {
 		return nil, err
 	}
-	return standby, backend.Promote(ctx, standby)
+	err = backend.Promote(ctx, standby)
+	// Only files without a tail show that an archive is a backup. An empty location may be the
+	// wrong one, while a primary commits in the right one.
+	if guard := l.Internal().Guard(); errors.Is(err, tail.ErrNone) && !guard.Last().HasFiles() {
+		err = fmt.Errorf("the archive %s has no file of this ledger, so a primary may be "+
+			"committing in another one. %s", salvage.NameOf(guard.Archive), tail.LostRemedy(p.path))
+	}
+	return standby, err
 }
 
 // leaveArchive prepares the takeover of a directory that cannot claim a tail. The directory stays

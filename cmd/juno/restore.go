@@ -73,7 +73,9 @@ its tokens. A restored book that has not yet taken over gets the newer entries o
 
 A restored ledger of one node accepts no writes until juno promote makes it the primary, or juno
 resume if it has no archive. Both hold deadlines if it has pending entries, so that lost commands
-can be sent again first. --hold-deadlines makes them hold deadlines even if it has none.
+can be sent again first. --hold-deadlines makes them hold deadlines even if it has none. A source in
+which a primary commits its entries becomes the setting archive, unless the settings of --keys name
+an archive that is at least as new, as the original of a mirror is.
 
 A source with a gap, damage or conflicting histories is refused with exit code 3. --from takes
 missing, damaged and newer entries from another source, or the cluster of a clients' directory.
@@ -244,16 +246,13 @@ func restoreOnce(
 	o.Import.Open.Progress = progress.of("executing")
 	o.Inspect = func(l *embedded.Ledger) (err error) {
 		r.time, r.first = l.Head().Time, l.FirstEntry()
-		guard := l.Internal().Guard()
-		archive := guard.Archive
-		r.takeover = guard.TakeoverCommand()
-		if archive == "" && salvage.KindOf(o.Sources[0]) == salvage.Archive {
+		archive := ""
+		if salvage.KindOf(o.Sources[0]) == salvage.Archive {
 			archive = o.Sources[0]
-			r.takeover = fmt.Sprintf("juno promote %s --archive %s", shellWord(path),
-				shellWord(salvage.NameOf(o.Sources[0])))
 		}
-		if archive != "" && guard.LacksTail(ctx, archive) {
-			r.takeover += " --accept-loss"
+		// Only a copy with the key of the only voter can take over.
+		if _, err := l.Directory().NodePublic(); err == nil && len(l.Membership().Voters) == 1 {
+			r.takeover = l.Internal().Guard().TakeoverCommand(ctx, archive, shellWord)
 		}
 		// An update lists no overdue entries, because it is for the source ledger to end them.
 		if !o.Import.Update {

@@ -225,7 +225,8 @@ func (f *follower) isPrimary(ctx context.Context) (is bool) {
 	// The directory may have been promoted long ago, and replaced since. The comparison with the
 	// archive also records a new fence in the directory, which Outdated then finds.
 	withGuard(f.c, f.path, func(guard *takeover.Guard) {
-		is = promoted && guard.Check(ctx).Fork == 0 && guard.Replacement(ctx) == ""
+		is = promoted && guard.Check(ctx).Fork == 0 &&
+			!errors.Is(guard.CheckTail(ctx), tail.ErrTaken)
 	})
 	return is && takeover.Outdated(vfs.OS{}, f.path) == ""
 }

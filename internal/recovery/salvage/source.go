@@ -103,8 +103,7 @@ func Open(
 	s, err := Identify(ctx, path, ledger, ledger, warn)
 	switch {
 	case errors.Is(err, archive.ErrNone):
-		return nil, fmt.Errorf("source %s: %w: it has no file of ledger %s", s.Name, verify.ErrPin,
-			ledger.Short())
+		return nil, fmt.Errorf("source %s: %w", s.Name, absentLedger(ledger))
 	// The beginning of the export may be damaged. That is no error here, because other sources
 	// may suffice.
 	case s.Kind == Export && s.genesis == nil:
@@ -116,6 +115,19 @@ func Open(
 	}
 	return s, nil
 }
+
+// absentLedger is the verify.ErrPin of an archive that has no file of this ledger. Such an archive
+// need not have another ledger.
+type absentLedger juno.ClusterID
+
+// Error implements error.
+func (id absentLedger) Error() string {
+	return fmt.Sprintf("it has no file of ledger %s: it is empty or not mounted, or the address "+
+		"is wrong", juno.ClusterID(id).Short())
+}
+
+// Is serves errors.Is.
+func (absentLedger) Is(target error) bool { return target == verify.ErrPin }
 
 func otherLedger(got, want juno.ClusterID) error {
 	return fmt.Errorf("%w: it is of ledger %s, expected %s", verify.ErrPin, got, want)

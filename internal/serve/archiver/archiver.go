@@ -114,6 +114,9 @@ func (a *Archiver) readFrom(ledger *embedded.Ledger) {
 
 // Round adds the new entries to the archive. After an error it may be called again.
 func (a *Archiver) Round(ctx context.Context) error {
+	if err := a.checkAccepting(ctx); err != nil {
+		return err
+	}
 	o := a.o
 	// Start from the whole store, because the current timeline may have changed since the last
 	// round.

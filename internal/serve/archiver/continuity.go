@@ -9,6 +9,7 @@ import (
 	"juno/embedded"
 	"juno/internal/serve/backend"
 	"juno/internal/storage/archivefile"
+	"juno/internal/storage/tail"
 )
 
 // A standby reads the archive from another machine, and a switch-over relies on the exit code of
@@ -54,7 +55,7 @@ func (a *Archiver) checkContinuity(ctx context.Context, expected juno.Index) err
 	if accepted {
 		return a.tracker.NoteLacking(0)
 	}
-	return errors.Join(a.explainLacking(expected), a.tracker.NoteLacking(expected))
+	return errors.Join(a.explainLacking(ctx, expected), a.tracker.NoteLacking(expected))
 }
 
 func (a *Archiver) hasEntry(ctx context.Context, index juno.Index) (bool, error) {
@@ -63,7 +64,10 @@ func (a *Archiver) hasEntry(ctx context.Context, index juno.Index) (bool, error)
 }
 
 // explainLacking returns the error of a refused round, with the harmless remedy first.
-func (a *Archiver) explainLacking(expected juno.Index) error {
+func (a *Archiver) explainLacking(ctx context.Context, expected juno.Index) error {
+	if err := a.guard.CheckTail(ctx); errors.Is(err, tail.ErrLost) {
+		return err
+	}
 	return fmt.Errorf("%s lacks entry %d, which was archived before, so it may not be the archive "+
 		"that a standby reads. Nothing is archived. First mount the folder or correct the "+
 		"address; the next round then succeeds. If you accept this location instead, standbys "+
@@ -97,7 +101,7 @@ func Lacking(ctx context.Context, ledger *embedded.Ledger) error {
 	if has, err := a.hasEntry(ctx, expected); has || err != nil {
 		return nil
 	}
-	return a.explainLacking(expected)
+	return a.explainLacking(ctx, expected)
 }
 
 // confirmContinuity ends a round that has archived the entries up to last, and records last as the

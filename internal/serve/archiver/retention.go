@@ -10,6 +10,7 @@ import (
 	"juno/archive"
 	"juno/datadir"
 	"juno/internal/storage/coverage"
+	"juno/internal/storage/takeover"
 	"juno/vfs"
 )
 
@@ -29,6 +30,23 @@ func (a *Archiver) checkRegular() bool {
 		a.o.Track(a.tracker)
 	}
 	return objection == ""
+}
+
+// checkAccepting refuses Options.AcceptLoss for a directory that commits in its archive. A round
+// cannot bring back a lost tail, so it would end the warnings while writes stay refused.
+func (a *Archiver) checkAccepting(ctx context.Context) error {
+	path := a.to.dir.Path
+	if !a.accept || !takeover.IsBound(vfs.OS{}, path) {
+		return nil
+	}
+	refusal := fmt.Sprintf("nothing was given up, because %s commits its entries in its archive",
+		path)
+	if err := a.guard.CheckTail(ctx); err != nil {
+		return fmt.Errorf("%s: %w", refusal, err)
+	}
+	return fmt.Errorf("%s. That still works. To give up older files that are lost, stop the "+
+		"primary's gateway, and run beside it: %s", refusal,
+		a.ledger.Internal().Coverage().AcceptCommand())
 }
 
 // permitsAccepting reports whether the error of an update, which may be nil, leaves it known which

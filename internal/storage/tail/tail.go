@@ -52,6 +52,12 @@ var (
 const UnfitStore = "Choose a store that docs/FAILOVER.md lists as fit, or keep only a backup in " +
 	"this one, with juno archive --follow"
 
+// LostRemedy is the remedy for an ErrLost in the archive of a directory.
+func LostRemedy(dir string) string {
+	return "Correct the address, or put the files back. If they are lost, stop every gateway of " +
+		"this ledger, and run: juno promote " + dir + " --accept-loss"
+}
+
 // Tail is the tail of one ledger in one archive.
 type Tail struct {
 	Folder objects.Folder
@@ -87,9 +93,12 @@ func (t Tail) listAll(ctx context.Context) ([]uint64, error) {
 }
 
 // Last returns the newest object, whose signature is not verified, or ErrNone.
-func (t Tail) Last(ctx context.Context) (*Object, error) {
-	numbers, err := t.listAll(ctx)
-	if err != nil {
+func (t Tail) Last(ctx context.Context) (*Object, error) { return t.LastFrom(ctx, 1) }
+
+// LastFrom is Last that ignores the objects before a number, and so need not list them.
+func (t Tail) LastFrom(ctx context.Context, number uint64) (*Object, error) {
+	numbers, err := t.list(ctx, number)
+	if err != nil && !errors.Is(err, objects.ErrNoFolder) {
 		return nil, err
 	} else if len(numbers) == 0 {
 		return nil, ErrNone

@@ -68,24 +68,50 @@ func (g *Guard) IsReplaced(ctx context.Context) (bool, error) {
 	return !before.Owns(last.Session) && !tail.ReadState(g.FS, g.Dir).Owns(last.Session), nil
 }
 
-// Replacement returns a warning if IsReplaced is true, and otherwise "".
-func (g *Guard) Replacement(ctx context.Context) string {
-	if replaced, _ := g.IsReplaced(ctx); !replaced {
-		return ""
+// CheckTail looks at the newest object of a bound directory's tail, and verifies no signature. It
+// returns a tail.ErrLost if the archive lacks what the directory has seen there, and a
+// tail.ErrTaken if another directory has replaced this one, which has not started since. Any other
+// error means that the archive cannot be read. A bucket has only a few seconds to answer.
+func (g *Guard) CheckTail(ctx context.Context) error {
+	// A running primary stores a number, and logs an entry, only after the archive has it.
+	state := tail.ReadState(g.FS, g.Dir)
+	_, tip := g.Committed()
+	if g.Archive == "" || !state.Binds() || state.Beginning {
+		return nil
 	}
-	return fmt.Sprintf("another copy has taken over, so %s becomes a standby at its next start",
-		g.Dir)
+	store, err := archivefile.Open(g.Archive)
+	if err != nil {
+		return err
+	}
+	if archivefile.IsBucket(g.Archive) {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, archivefile.AnswerWithin)
+		defer cancel()
+	}
+	last, err := tail.In(store, g.Ledger).LastFrom(ctx, state.Number)
+	switch {
+	case errors.Is(err, tail.ErrNone), err == nil && !last.Ends() && last.End().Index < tip:
+		return fmt.Errorf("%w: %s lacks what %s has committed there, so writes are refused. %s",
+			tail.ErrLost, location(g.Archive), g.Dir, tail.LostRemedy(g.Dir))
+	case err != nil || copymark.IsSet(g.FS, g.Dir):
+		return err
+	// The state is read twice, because a primary that starts meanwhile begins a new session.
+	case !state.Owns(last.Session) && !tail.ReadState(g.FS, g.Dir).Owns(last.Session):
+		return replacedAtRest(g.Dir)
+	}
+	return nil
 }
 
-// LacksTail reports whether an archive has answered, and has never had a tail of the ledger.
-func (g *Guard) LacksTail(ctx context.Context, address string) bool {
-	store, err := archivefile.Open(address)
-	if err != nil {
-		return false
-	}
-	t, err := archivefile.Winner(ctx, store, g.Ledger, nil)
-	return err == nil && !t.HasTail()
+// replacedAtRest is the tail.ErrTaken of the directory with this path.
+type replacedAtRest string
+
+// Error implements error.
+func (dir replacedAtRest) Error() string {
+	return "another copy has taken over, so " + string(dir) + " becomes a standby at its next start"
 }
+
+// Is serves errors.Is.
+func (replacedAtRest) Is(target error) bool { return target == tail.ErrTaken }
 
 // IsOnlyBackup reports whether the archive of the settings has answered, and no primary commits its
 // entries there: it has never had a tail, or that has ended.
@@ -96,7 +122,8 @@ func (g *Guard) IsOnlyBackup(ctx context.Context) bool {
 	}
 	last, err := tail.In(store, g.Ledger).Last(ctx)
 	if errors.Is(err, tail.ErrNone) {
-		return !IsBound(g.FS, g.Dir) && g.LacksTail(ctx, g.Archive)
+		t, err := archivefile.Winner(ctx, store, g.Ledger, nil)
+		return err == nil && !t.HasTail() && !IsBound(g.FS, g.Dir)
 	}
 	return err == nil && last.Ends()
 }

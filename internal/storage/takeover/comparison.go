@@ -72,6 +72,9 @@ type Comparison struct {
 // Behind reports whether the archive is proven to go on after the log.
 func (c *Comparison) Behind() bool { return c.Proven > c.Tip }
 
+// Answered reports whether the archive could be listed, although it may be empty.
+func (c *Comparison) Answered() bool { return c.listed }
+
 // KnownEnd returns Claimed if the whole archive was listed, and otherwise 0.
 func (c *Comparison) KnownEnd() juno.Index {
 	if c.depth < exhaustive || !c.listed {
