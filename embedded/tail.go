@@ -191,7 +191,7 @@ func (l *Ledger) unavailable(err error) error {
 	case errors.Is(err, tail.ErrTaken), errors.Is(err, juno.ErrNewer):
 		remedy = ""
 	case errors.Is(err, tail.ErrLost):
-		remedy = ". Correct the address, or put the files back. If they are lost, " + leave
+		remedy = ". " + tail.LostRemedy(l.dir.Path)
 	case errors.Is(err, tail.ErrForked):
 		remedy = ". Restore a new standby from the archive. To keep this history instead, " + leave
 	case errors.Is(err, tail.ErrInvalid):

@@ -2,6 +2,7 @@ package backend
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -29,17 +30,15 @@ func (d *directory) checkPrimary(ctx context.Context) (warning string, _ error) 
 	if began.Before(d.primary.until) {
 		return d.primary.warning, nil
 	}
-	within, cancel := context.WithTimeout(ctx, StatusWithin)
-	defer cancel()
-	switch replaced, err := d.ledger.Internal().Guard().IsReplaced(within); {
+	switch err := d.ledger.Internal().Guard().CheckTail(ctx); {
 	case ctx.Err() != nil:
 		return "", context.Cause(ctx)
+	case errors.Is(err, tail.ErrTaken):
+		return "", fmt.Errorf("%w; --read local accepts a result that may be stale",
+			health.ErrReplaced)
 	case err != nil:
 		warning = nodeport.StaleBecause(d.ledger.NodeID(), health.MayBeReplaced)
 		d.primary = primaryCheck{time.Now().Add(archiveAgain), warning}
-	case replaced:
-		return "", fmt.Errorf("%w; --read local accepts a result that may be stale",
-			health.ErrReplaced)
 	default:
 		d.primary = primaryCheck{until: began.Add(tail.LeaseFor)}
 	}

@@ -4,10 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync"
 	"sync/atomic"
 	"time"
-
-	"golang.org/x/sync/singleflight"
 )
 
 // A primary that a standby has replaced must not answer a query with a balance that the new primary
@@ -29,11 +28,20 @@ type lease struct {
 	since atomic.Pointer[time.Time]
 	// failure is why the lease could not be renewed, or nil. The next upload clears it.
 	failure atomic.Pointer[error]
-	renewal singleflight.Group
+
+	mu sync.Mutex
+	// renewal is the request that is under way, or nil.
+	renewal *renewal
+}
+
+// renewal is one request that several callers share. err is set before done is closed.
+type renewal struct {
+	done chan struct{}
+	err  error
 }
 
 // elapsed returns the time from one reading of the clock to another. The monotonic clock stands
-// still while a machine is suspended, and the other one can be set, so the larger difference counts.
+// still while a machine is suspended, and the other one can be set, so the longer time counts.
 func elapsed(from, to time.Time) time.Duration {
 	return max(to.Sub(from), to.Round(0).Sub(from.Round(0)))
 }
@@ -47,9 +55,10 @@ func (w *Writer) CheckLease(ctx context.Context) error {
 			return nil
 		}
 		var err error
+		shared := w.renewLease()
 		select {
-		case renewed := <-w.lease.renewal.DoChan("", w.renewLease):
-			err = renewed.Err
+		case <-shared.done:
+			err = shared.err
 		// A read of a folder that hangs does not end with its context.
 		case <-time.After(slowAfter):
 			err = fmt.Errorf("a read has been pending for %d s", int(slowAfter.Seconds()))
@@ -66,14 +75,27 @@ func (w *Writer) CheckLease(ctx context.Context) error {
 	return nil
 }
 
-// renewLease has no caller's context, because several callers share it.
-func (w *Writer) renewLease() (any, error) {
+// renewLease returns the renewal that is under way, or else begins one.
+func (w *Writer) renewLease() *renewal {
+	w.lease.mu.Lock()
+	defer w.lease.mu.Unlock()
+	if w.lease.renewal == nil {
+		w.lease.renewal = &renewal{done: make(chan struct{})}
+		go w.renew(w.lease.renewal)
+	}
+	return w.lease.renewal
+}
+
+// renew has no caller's context, because several callers wait for it.
+func (w *Writer) renew(r *renewal) {
 	began := time.Now()
 	ctx, cancel := context.WithTimeout(context.Background(), slowAfter)
 	defer cancel()
-	err := w.Confirm(ctx)
-	if err == nil {
+	if r.err = w.Confirm(ctx); r.err == nil {
 		w.lease.since.Store(&began)
 	}
-	return nil, err
+	w.lease.mu.Lock()
+	defer w.lease.mu.Unlock()
+	w.lease.renewal = nil
+	close(r.done)
 }

@@ -49,25 +49,6 @@ func (g *Guard) Forget() error {
 		g.rememberTimeline(&archivefile.Timeline{}))
 }
 
-// IsReplaced reports whether the newest object of the tail shows that another directory has
-// replaced this one, which has not started since. It verifies no signature.
-func (g *Guard) IsReplaced(ctx context.Context) (bool, error) {
-	before := tail.ReadState(g.FS, g.Dir)
-	if !before.Binds() || copymark.IsSet(g.FS, g.Dir) {
-		return false, nil
-	}
-	store, err := archivefile.Open(g.Archive)
-	if err != nil {
-		return false, err
-	}
-	last, err := tail.In(store, g.Ledger).Last(ctx)
-	if err != nil {
-		return false, err
-	}
-	// The state is read twice, because a primary that starts meanwhile begins a new session.
-	return !before.Owns(last.Session) && !tail.ReadState(g.FS, g.Dir).Owns(last.Session), nil
-}
-
 // CheckTail looks at the newest object of a bound directory's tail, and verifies no signature. It
 // returns a tail.ErrLost if the archive lacks what the directory has seen there, and a
 // tail.ErrTaken if another directory has replaced this one, which has not started since. Any other
