@@ -60,7 +60,7 @@ func TestGatewayOnACopy(t *testing.T) {
 	want("off", http.StatusOK, "")
 	p.mustPay(t, "again")
 
-	for _, flag := range []string{"--hold-deadlines=false", "--hold-deadlines"} {
+	for _, flag := range []string{"--release-deadlines", "--hold-deadlines"} {
 		const held = "/v1/query?sql=SELECT+name+FROM+settings"
 		s.run("resume", "books", flag)
 		_, settings := p.call(http.MethodGet, held, "")

@@ -19,9 +19,10 @@ import (
 var resumeVerb = cli.Verb{
 	Name:    "resume",
 	Summary: "resume writes after a freeze or a restore, and hold or release deadlines",
-	Help: `  juno resume books --hold-deadlines    accept commands, and keep overdue entries pending
-  juno resume books                     accept commands, and end the overdue pending entries
-  juno resume --books tenants           the same for every book of a gateway
+	Help: `  juno resume books --hold-deadlines       accept commands; keep overdue entries pending
+  juno resume books                        accept commands; end the overdue pending entries
+  juno resume books --release-deadlines    the same if its takeover has begun the hold
+  juno resume --books tenants              every book of a gateway
 
 It lists the pending entries whose deadline has passed. While deadlines are held, those can still be
 voided or captured. DIR is the clients' directory of a cluster, or the directory of a single node,
@@ -30,7 +31,8 @@ node does.
 
 If DIR is a backup or a restored copy without an archive, the command makes it the primary. The copy
 may lack entries, so its deadlines are held if any entry is pending. Send the lost commands again,
-and then repeat the command to end the hold. The old primary is not fenced, so keep it stopped.
+and then end the hold with --release-deadlines. Without that flag, repeating the command keeps the
+hold. The old primary is not fenced, so keep it stopped.
 
 A copy with an archive is refused. It needs juno promote, which catches up and fences the old
 primary. See docs/FAILOVER.md, and docs/BACKUP.md for held deadlines.
@@ -71,7 +73,8 @@ type resumption struct {
 	signing *signing
 	// asked is the change that the command line asks for, without approvals.
 	asked *juno.ModeChange
-	yes   bool
+	// release is --release-deadlines.
+	release, yes bool
 }
 
 // resumeState is what a resume finds in a directory.
@@ -93,7 +96,10 @@ func (r *resumption) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	logs, err := r.plan(&found)
+	// keeps says that a hold after this command is one that a repetition must not end.
+	keeps := found.copied && !r.asked.HoldDeadlines ||
+		found.held && !r.release && hasResumeHold(path)
+	logs, err := r.plan(&found, keeps)
 	if err != nil {
 		return err
 	}
@@ -103,16 +109,28 @@ func (r *resumption) run(ctx context.Context) error {
 			return err
 		}
 	}
+	holds := r.asked.HoldDeadlines || found.held && !logs
+	// The mark is set before the takeover and removed after the release, so that a crash in between
+	// leaves no hold without it.
+	if keeps && holds {
+		if err := markResumeHold(path, true); err != nil {
+			return err
+		}
+	}
 	if err := r.apply(ctx, found.running, change); err != nil {
 		return err
 	}
-	holds := r.asked.HoldDeadlines || found.held && !logs
+	if !keeps {
+		if err := markResumeHold(path, false); err != nil {
+			return err
+		}
+	}
 	found.print(r.c.Out)
 	found.warnOfContracts(r.c.Err, holds)
 	switch {
 	case found.copied:
 		fmt.Fprintf(r.c.Out, "resumed; %s has taken over the ledger\n", path)
-	case !logs:
+	case !logs && !holds:
 		fmt.Fprintf(r.c.Out, "resumed; deadlines are not held in %s\n", path)
 	case !holds:
 		fmt.Fprintln(r.c.Out, "resumed; deadlines are no longer held")
@@ -128,6 +146,10 @@ func (r *resumption) run(ctx context.Context) error {
 func (r *resumption) inspect(ctx context.Context) (found resumeState, err error) {
 	path, o := r.party.Dir.Path, unlimitedOptions(r.c)
 	found.copied = backend.IsCopy(path)
+	if found.copied && r.release {
+		return found, fmt.Errorf("%s is a copy, and must take over first: leave out "+
+			"--release-deadlines", path)
+	}
 	ledger, err := backend.OpenFor(ctx, o, path, takeover.Prepare|takeover.Resume, nil)
 	found.running = errors.Is(err, datadir.ErrLocked)
 	if found.running && found.copied {
@@ -149,14 +171,18 @@ func (r *resumption) inspect(ctx context.Context) (found resumeState, err error)
 }
 
 // plan reports whether a mode change is to be logged. For a takeover, it adds a hold to that change
-// if one is needed.
-func (r *resumption) plan(found *resumeState) (logs bool, _ error) {
+// if one is needed. keeps says that an existing hold must stay.
+func (r *resumption) plan(found *resumeState, keeps bool) (logs bool, _ error) {
 	// approved is true if administrators are to sign the resume: the directory has one of their
 	// keys, or the flags ask for their signatures. They are not required, because a takeover needs
 	// only the node's key, and a standby seldom has an administrator's.
 	members, s := r.party.Members(), r.signing
 	admins, _ := r.party.Dir.AdminNames()
 	approved := members.AdminThreshold > 0 && (len(admins) > 0 || s.shared() || *s.by != "")
+	if !found.copied && keeps {
+		r.asked.HoldDeadlines = true
+		return found.halted, nil
+	}
 	if !found.copied || r.asked.HoldDeadlines {
 		return r.asked.HoldDeadlines || found.held || found.halted || approved, nil
 	}

@@ -27,7 +27,7 @@ func TestRestoreOfBackup(t *testing.T) {
 }
 
 // A release's backup stays passive under maintenance, and takes over when it is resumed. The
-// second resume ends the hold of its deadlines.
+// last resume ends the hold of its deadlines.
 func TestTakeoverOfBackup(t *testing.T) {
 	eachOf(t, withQuarters, func(t *testing.T, r release) {
 		now, vault := current(t), t.TempDir()
@@ -41,7 +41,7 @@ func TestTakeoverOfBackup(t *testing.T) {
 		now.refuses(t, "juno resume", "shell", backup, "-c", `Void "rent"`)
 		now.run(t, "resume", backup)
 		hasBalance(t, backup, "shop", "70001")
-		now.run(t, "resume", backup)
+		now.run(t, "resume", backup, "--release-deadlines")
 		now.run(t, "archive", backup, "--to", vault)
 		restored := filepath.Join(t.TempDir(), "restored")
 		now.run(t, "restore", vault, restored, "--keys", backup)

@@ -158,7 +158,7 @@ func restoreHeld(w *world, n *node) {
 		w.paused.Store(0)
 	})
 	w.checkHeld(n)
-	w.administer("resume", w.home)
+	w.administer("resume", w.home, "--release-deadlines")
 	w.passTime()
 }
 
