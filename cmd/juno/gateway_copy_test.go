@@ -42,6 +42,16 @@ func TestGatewayOnACopy(t *testing.T) {
 				t.Errorf("%s is %s, want %s", name, got, copied)
 			}
 		}
+		// pgx tells these two kinds of server apart by pg_is_in_recovery().
+		for kind, suits := range map[string]string{"standby": "on", "primary": "off"} {
+			chosen, err := pgconn.Connect(t.Context(),
+				address.FindString(s.output(p))+"?target_session_attrs="+kind)
+			if (err == nil) != (copied == suits) {
+				t.Errorf("with in_hot_standby %s, a connection to a %s: %v", copied, kind, err)
+			} else if err == nil {
+				s.must(chosen.Close(t.Context()))
+			}
+		}
 		for _, text := range []string{
 			`CALL Open "called"`, "BEGIN; INSERT INTO accounts (name) VALUES ('inserted'); COMMIT",
 		} {

@@ -33,6 +33,11 @@ func sessionFunctions() (l list) {
 		func(s *Session) value { return types.Int(s.Process) })
 	fact("txid_current() int8", "a number that grows with each statement",
 		func(s *Session) value { return types.Int(s.Transaction) })
+	fact("pg_is_in_recovery() bool", "whether the ledger is a standby or another copy",
+		func(s *Session) value {
+			standby, _ := s.Setting("in_hot_standby")
+			return types.Boolean(standby == "on")
+		})
 	fact("inet_client_addr() text", "the address of the client", func(s *Session) value {
 		if s.Client == "" {
 			return null
@@ -154,10 +159,9 @@ func constantFunctions() (l list) {
 		pg_current_wal_lsn() text, pg_last_wal_replay_lsn() text, pg_last_wal_receive_lsn() text,
 		pg_walfile_name(text) text, pg_export_snapshot() text, pg_current_snapshot() text,
 		pg_tablespace_databases(oid) oid`)
-	all(types.Boolean(false), "always false", `pg_is_in_recovery() bool,
-		pg_is_wal_replay_paused() bool, pg_is_other_temp_schema(oid) bool,
-		pg_relation_is_publishable(regclass) bool, row_security_active(oid) bool,
-		row_security_active(text) bool`)
+	all(types.Boolean(false), "always false", `pg_is_wal_replay_paused() bool,
+		pg_is_other_temp_schema(oid) bool, pg_relation_is_publishable(regclass) bool,
+		row_security_active(oid) bool, row_security_active(text) bool`)
 	all(types.Boolean(true), "always true", `pg_function_is_visible(oid) bool,
 		pg_collation_is_visible(oid) bool, pg_operator_is_visible(oid) bool,
 		pg_opclass_is_visible(oid) bool, pg_opfamily_is_visible(oid) bool,
