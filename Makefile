@@ -204,7 +204,7 @@ test-other-clients: setup-clients clients/typescript/node_modules clients/datase
 	.ci/test one ./dataset -test.run 'TestClients' -clients
 	.ci/test one ./internal/books/handover -test.run 'TestClients' -clients
 	.ci/test one ./internal/books/exporter -test.run 'Test(RandomBooks|ConvertedReports|AYearOfStatements)' -clients -seeds 20
-	.ci/test one ./cmd/juno -test.run 'Test(DemoShell|Clients(Wallet|Scratch|CardIssuer|Deal|WarnOfStaleNode))' -clients
+	.ci/test one ./cmd/juno -test.run 'Test(DemoShell|StandbyTakesOverByItself|Clients(Wallet|Scratch|CardIssuer|Deal|WarnOfStaleNode))' -clients
 	.ci/test one ./verify/forge -test.v -test.run 'TestOpinions' -opinions $(RECEIPTS)
 	.ci/test one ./cmd/juno -test.run 'TestScriptsLong/^(successor|restore|sandbox)$$' -clients
 

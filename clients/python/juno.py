@@ -2663,7 +2663,9 @@ def send_request(connection: http.client.HTTPConnection, request: Any) -> None:
 
 # What a connection that breaks gives, or a gateway that is away.
 LOST = (OSError, http.client.HTTPException, Unavailable)
-ATTEMPTS_DEFAULT = 8  # of a call without a deadline; the pauses between them take about 15 s
+# The attempts of a call without a deadline. Their pauses take about 25 s, so that the call outlasts
+# a failover with --promote-after 15s. Each pause is short, because an attempt tries one gateway.
+ATTEMPTS_DEFAULT = 18
 RETRY_AFTER_MAX = 60  # a call without a deadline gives up rather than wait more seconds
 
 
@@ -2693,7 +2695,7 @@ def back_off(err: Exception, attempts: int, tries: int | None = None) -> bool:
     unlimited = left == math.inf
     if attempts >= (tries or (ATTEMPTS_DEFAULT if unlimited else math.inf)):
         return False
-    seconds = max(2 ** min(attempts, 7 if unlimited else 5) / 20, requested_pause(err))
+    seconds = max(2 ** min(attempts, 5) / 20, requested_pause(err))
     if seconds > (RETRY_AFTER_MAX if unlimited else left):
         return False
     # Callers that were refused together must not all return together.

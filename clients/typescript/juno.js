@@ -944,7 +944,7 @@ urls.map(n=>[n,new Qo]))}health(e){return this.healths.get(e)}after(e){let n=thi
 delete(e),this.current===e&&(this.current=this.urls[(this.urls.indexOf(e)+1)%this.urls.length])}check(e,n,r){
 let o=n.get("Juno-Ledger")??"";if(this.ledger??=o,o!==this.ledger)throw new oe(`${e} serves another \
 ledger, ${o}`);if(!r)return;let s=n.get("Juno-Signer")??`the unnamed signer of ${e}`;if(this.signer??=
-s,s!==this.signer)throw new oe(`${e} could pay again: it signs as ${s}, not as ${this.signer}`)}};var cd=8,ud=864e5,es=6e4;function oa(t){if(t===null)return 0;let e=/^\d+$/.test(t)?Number(t)*1e3:Date.
+s,s!==this.signer)throw new oe(`${e} could pay again: it signs as ${s}, not as ${this.signer}`)}};var cd=18,ud=864e5,es=6e4;function oa(t){if(t===null)return 0;let e=/^\d+$/.test(t)?Number(t)*1e3:Date.
 parse(t)-Date.now();return e>0?e:0}a(oa,"retryAfterOf");var vt=a(t=>t instanceof F&&t.status===429,"\
 isOverload");function Mt(t){return vt(t)?t.retryAfter:t instanceof Error?Mt(t.cause):0}a(Mt,"request\
 edPause");var na=a(()=>new DOMException("the call has timed out","TimeoutError"),"timedOut"),ra=new WeakMap;
@@ -959,8 +959,8 @@ this.signal?.reason),"aborted"),c=Math.max(Math.min(n,this.left),0),u=c<1/0?setT
 void 0,d=this.signal&&dd(this.signal).add(i);this.signal?.aborted&&i();try{return await Promise.race(
 [s,e])}catch(f){throw r?.(),f}finally{clearTimeout(u),d?.delete(i)}}async pause(e){let n,r=new Promise(
 o=>n=setTimeout(o,e));await this.wait(r,1/0,()=>clearTimeout(n))}async backOff(e,n,r){let{left:o}=this,
-s=o===1/0;if(n>=(r??(s?cd:1/0)))return!1;let i=Math.max(50*2**Math.min(n,s?7:5),Mt(e));if(i>(s?es:o))
-return!1;let c=Math.min(i/4,(o-i)/2)*Math.random();return this.pause(i+c).then(()=>!0,()=>!1)}};var Rr=500,sa=2e3,fd=45e3,hd=3,aa=6e4,pn=class{constructor(e,n,r){this.url=e;this.patience=r.started().
+s=o===1/0;if(n>=(r??(s?cd:1/0)))return!1;let i=Math.max(50*2**Math.min(n,5),Mt(e));if(i>(s?es:o))return!1;
+let c=Math.min(i/4,(o-i)/2)*Math.random();return this.pause(i+c).then(()=>!0,()=>!1)}};var Rr=500,sa=2e3,fd=45e3,hd=3,aa=6e4,pn=class{constructor(e,n,r){this.url=e;this.patience=r.started().
 left/2;let[o,s]=[n(e,this.controller.signal),r.timeout];this.result=r.wait(o,s??aa,()=>this.controller.
 abort()),this.ended=this.result.then(()=>({attempt:this}),i=>({attempt:this,error:i}))}url;static{a(
 this,"Attempt")}began=performance.now();controller=new AbortController;patience;result;ended},kr=class{constructor(e,n,r){

@@ -6,12 +6,9 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
-	"time"
 
-	"github.com/jackc/pgx/v5"
 	"github.com/johannesboyne/gofakes3"
 	"github.com/johannesboyne/gofakes3/backend/s3mem"
 
@@ -132,39 +129,6 @@ func TestEmptiedArchiveStopsThePrimary(t *testing.T) {
 	s.serve("gateway", "east", "--archive", "new").mustPay(t, "again")
 	s.run("restore", "new", "check")
 	s.wantPayments("check", []string{"kept", "again"})
-}
-
-var postgresAt = regexp.MustCompile(`psql \S*?(127\.0\.0\.1:\d+)`)
-
-// TestStandbyTakesOverByItself kills the primary. A driver with both addresses must pay again.
-func TestStandbyTakesOverByItself(t *testing.T) {
-	testenv.Long(t)
-	s := newSite(t)
-	s.create("east")
-	east, west := s.servePair("--promote-after", "15s", "--pg", "127.0.0.1:0")
-	var hosts []string
-	for _, p := range []served{west, east} {
-		s.awaitMessage(p, "psql ")
-		hosts = append(hosts, postgresAt.FindStringSubmatch(s.output(p))[1])
-	}
-	pay := func(reference string) error {
-		conn, err := pgx.Connect(t.Context(), "postgres://bank@"+strings.Join(hosts, ",")+
-			"/juno?target_session_attrs=read-write&sslmode=disable")
-		if err != nil {
-			return err
-		}
-		_, err = conn.Exec(t.Context(), "INSERT INTO transfers (source, target, amount, currency, "+
-			"reference) VALUES ('cash', 'shop', 1, 'USD', $1)", reference)
-		return errors.Join(err, conn.Close(t.Context()))
-	}
-	s.must(pay("before"))
-	east.Kill()
-	killed := time.Now()
-	s.until("the takeover", func() bool { return pay("after") == nil })
-	if took := time.Since(killed); took < 14*time.Second || took > 25*time.Second {
-		t.Errorf("payments have paused for %s, want 15 to 25 seconds", took)
-	}
-	s.wantPayments("west", []string{"before", "after"})
 }
 
 // TestTailIsTrimmed commits over a thousand objects, and lets an early standby catch up afterwards.

@@ -10,6 +10,11 @@ import (
 	"juno/internal/test/testenv"
 )
 
+// librariesEnv returns an environment in which a program finds the Python package.
+func librariesEnv() []string {
+	return append(os.Environ(), "PYTHONPATH=../../clients/python/src", "PYTHONDONTWRITEBYTECODE=1")
+}
+
 // runWithLibraries runs a program that finds the Python package and the program juno, and wants
 // its output to contain a text.
 func runWithLibraries(t *testing.T, want string, words ...string) {
@@ -19,8 +24,7 @@ func runWithLibraries(t *testing.T, want string, words ...string) {
 		t.Fatal(err)
 	}
 	c := exec.CommandContext(t.Context(), words[0], words[1:]...)
-	c.Env = append(os.Environ(), "PYTHONPATH=../../clients/python/src", "PYTHONDONTWRITEBYTECODE=1",
-		"PATH="+bin+string(os.PathListSeparator)+os.Getenv("PATH"))
+	c.Env = append(librariesEnv(), "PATH="+bin+string(os.PathListSeparator)+os.Getenv("PATH"))
 	got, err := c.CombinedOutput()
 	t.Logf("%s prints\n%s", words, got)
 	if err != nil || !strings.Contains(string(got), want) {

@@ -2,7 +2,9 @@
 
 import { Problem } from "./errors.ts";
 
-const ATTEMPTS_DEFAULT = 8; // of a call without a deadline; the pauses take about 15 s
+// The attempts of a call without a deadline. Their pauses take about 25 s, so the call outlasts
+// a failover with --promote-after 15s. Each pause is short, because an attempt tries one gateway.
+const ATTEMPTS_DEFAULT = 18;
 const TIMEOUT_MAX = 86_400_000;
 /** A call without a deadline gives up rather than wait more milliseconds. */
 export const RETRY_AFTER_MAX = 60_000;
@@ -97,7 +99,7 @@ export class Limit {
     const { left } = this;
     const unlimited = left === Infinity;
     if (attempts >= (tries ?? (unlimited ? ATTEMPTS_DEFAULT : Infinity))) return false;
-    const millis = Math.max(50 * 2 ** Math.min(attempts, unlimited ? 7 : 5), requestedPause(err));
+    const millis = Math.max(50 * 2 ** Math.min(attempts, 5), requestedPause(err));
     if (millis > (unlimited ? RETRY_AFTER_MAX : left)) return false;
     // Callers that were refused together must not all return together.
     const jitter = Math.min(millis / 4, (left - millis) / 2) * Math.random();
