@@ -63,7 +63,11 @@ func restoreBooks(ctx context.Context, c cli.Console, root string, o restore.Opt
 	})
 	warnOfRevokedTokens(c, root, withTokens)
 	for _, other := range others {
-		warnOfBooksWithoutBackup(ctx, c, other, books)
+		for _, id := range furtherLedgers(ctx, c, other, books) {
+			warnTo(c)(fmt.Sprintf("the archive also has a ledger that the backup lacks, perhaps "+
+				"a newer book; to get a read-only copy: juno restore %s NEWDIR --ledger %s",
+				shellWord(salvage.NameOf(other)), id))
+		}
 	}
 	if err != nil {
 		return exitWithBooks(c, err)
@@ -149,8 +153,12 @@ func restoreBook(
 }
 
 // updateBook appends the entries that a restored book lacks, from the first archive of --from that
-// is ahead of it. It does not change a book that has taken over.
+// is ahead of it. It does not change a book that has taken over, or that a gateway updates.
 func updateBook(ctx context.Context, c cli.Console, path string, o restore.Options) error {
+	if backend.HasStandby(path) {
+		fmt.Fprintf(c.Out, "%s is a running standby, and is not restored again\n", path)
+		return nil
+	}
 	newer := slices.IndexFunc(o.Sources, func(source string) (isNewer bool) {
 		if backend.IsCopy(path) && salvage.KindOf(source) == salvage.Archive {
 			withGuard(c, path, func(guard *takeover.Guard) {
@@ -225,13 +233,13 @@ func restoreLedgerOfBook(
 	return err
 }
 
-// warnOfBooksWithoutBackup names the ledgers that an archive has and a backup lacks. Nothing else
-// would tell the operator of a tenant that was added after the backup.
-func warnOfBooksWithoutBackup(
+// furtherLedgers returns the ledgers that an archive has besides some books. Nothing else would
+// tell the operator of a tenant that was added after the backup from which those books come.
+func furtherLedgers(
 	ctx context.Context, c cli.Console, address string, books []bookroot.Book,
-) {
+) []juno.ClusterID {
 	if salvage.KindOf(address) != salvage.Archive {
-		return
+		return nil
 	}
 	var archived []juno.ClusterID
 	store, err := objects.Open(address, vfs.OS{})
@@ -249,11 +257,5 @@ func warnOfBooksWithoutBackup(
 			known[g.ID()] = true
 		}
 	}
-	for _, id := range archived {
-		if !known[id] {
-			warnTo(c)(fmt.Sprintf("the archive also has a ledger that the backup lacks, perhaps "+
-				"a newer book; to get a read-only copy: juno restore %s NEWDIR --ledger %s",
-				shellWord(salvage.NameOf(address)), id))
-		}
-	}
+	return slices.DeleteFunc(archived, func(id juno.ClusterID) bool { return known[id] })
 }

@@ -51,7 +51,7 @@ Exit code 4 means that the old primary may have been stopped, and DIR has not ta
 command. A promotion does not end a halt. See docs/FAILOVER.md.
 `,
 	Args:  "[DIR]",
-	Setup: forBooks(setupPromote),
+	Setup: setupPromoteBooks,
 }
 
 // lockPoll is the interval at which a promotion tries to lock a directory, or to reach its gateway.
