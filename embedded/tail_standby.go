@@ -32,6 +32,9 @@ const (
 // Only Juno's own programs use it, and it may change in any release. One goroutine calls its
 // methods.
 type Standby struct {
+	// SignAs is the client whose key the directory needs as the primary, or "".
+	SignAs string
+
 	l        *Ledger
 	follower *tail.Follower
 	log      *followedLog
@@ -40,6 +43,8 @@ type Standby struct {
 	synced            juno.Index
 	// snapshot is the entry of the newest snapshot that shorten has taken, or 0.
 	snapshot juno.Index
+	// signer is the last result of checkSigner.
+	signer error
 
 	mu sync.Mutex
 	// current is when the last poll began that has reached the end of the archive.
@@ -78,9 +83,10 @@ func (s *Standby) Poll(ctx context.Context) (silent bool, _ error) {
 		if err := errors.Join(s.refreshKeys(), s.shorten(ctx)); err != nil && ctx.Err() == nil {
 			s.l.warn(err.Error())
 		}
+		s.signer = s.checkSigner()
 	}
 	silent = problem == nil && !news
-	s.note(began, err, cmp.Or(problem, s.l.Internal().CheckVoterKey()))
+	s.note(began, err, cmp.Or(problem, s.l.Internal().CheckVoterKey(), s.signer))
 	return silent, err
 }
 
@@ -124,6 +130,25 @@ func (i internals) CheckVoterKey() error {
 			i.l.keysFolder())
 	}
 	return nil
+}
+
+var errNoSigner = errors.New("the key of --sign-as was rotated or revoked")
+
+// checkSigner returns errNoSigner if the log has ended the directory's key of the client SignAs.
+func (s *Standby) checkSigner() error {
+	if s.SignAs == "" {
+		return nil
+	}
+	public, errKey := s.l.dir.ClientPublic(s.SignAs)
+	prefix, err := s.l.Internal().Prefix()
+	if err = cmp.Or(errKey, err); err != nil {
+		return err
+	}
+	if key, _ := prefix.Keyring().Lookup(public.ID()); key.Until == 0 {
+		return nil
+	}
+	return fmt.Errorf("%w, so the gateway could not sign as %s: copy the primary's keys to the "+
+		"folder keys of %s", errNoSigner, s.SignAs, s.l.keysFolder())
 }
 
 // keysFolder returns the directory from which a standby takes its keys.
@@ -193,7 +218,8 @@ func (s *Standby) Reclaim(ctx context.Context) bool {
 }
 
 // TakeOver is Promote for a standby that has heard nothing of the primary for long. It gives up if
-// the primary has written anything since the last poll.
+// the primary has written anything since the last poll. It does not need the key of SignAs, because
+// a primary that takes only signed commands is better than none.
 func (s *Standby) TakeOver(ctx context.Context) error {
 	polled := s.follower.Number()
 	_, err := s.follower.Claim(ctx, func() error {
@@ -213,7 +239,8 @@ func (s *Standby) TakeOver(ctx context.Context) error {
 // primary may have been stopped.
 func (s *Standby) Promote(ctx context.Context) error {
 	tried := slices.Clone(s.follower.State.Sessions)
-	_, err := s.follower.Insist(ctx, s.prepareClaim)
+	_, err := s.follower.Insist(ctx,
+		func() error { return cmp.Or(s.prepareClaim(), s.checkSigner()) })
 	switch {
 	case err == nil:
 		return s.l.guard.Settle()
@@ -224,16 +251,27 @@ func (s *Standby) Promote(ctx context.Context) error {
 	case !slices.Equal(tried, s.follower.State.Sessions) && !errors.Is(err, tail.ErrTaken):
 		return fmt.Errorf("%w: the old primary may have been stopped: %w; repeat the command",
 			juno.ErrUnknown, err)
+	case errors.Is(err, errNoSigner):
+		return fmt.Errorf("%w. If that key is lost, stop the gateway of %s, and repeat the command",
+			err, s.l.dir.Path)
 	}
 	return s.l.unavailable(err)
 }
 
 func (s *Standby) prepareClaim() error {
-	if err := s.refreshKeys(); err != nil {
-		s.l.warn(err.Error())
-	}
+	s.takeNewKeys()
 	return cmp.Or(takeover.CheckRetired(s.l.fsys, s.l.dir.Path), s.l.guard.CheckVoter())
 }
 
 // CatchUp appends what the parts and the tail have, for a promotion that cannot claim the tail.
-func (s *Standby) CatchUp(ctx context.Context) error { return s.log.ReadParts(ctx) }
+func (s *Standby) CatchUp(ctx context.Context) error {
+	defer s.takeNewKeys()
+	return s.log.ReadParts(ctx)
+}
+
+// takeNewKeys runs after a promotion has appended entries, which may have replaced some keys.
+func (s *Standby) takeNewKeys() {
+	if err := s.refreshKeys(); err != nil {
+		s.l.warn(err.Error())
+	}
+}

@@ -115,6 +115,8 @@ func setupGateway(set *flag.FlagSet) cli.Action {
 func gatewayToDirectory(
 	ctx context.Context, c cli.Console, path string, o serve.Options, flags *archiver.Flags,
 ) error {
+	options := backendOptions(c)
+	options.SignAs = o.SignAs
 	for reopens := false; ; reopens = true {
 		archive, err := flags.Prepare(ctx, path)
 		if err != nil {
@@ -125,7 +127,7 @@ func gatewayToDirectory(
 		if !backend.IsPassive(path) {
 			backend.AskForLock(path)
 		}
-		ledger, closeLedger, err := openServed(ctx, path, backendOptions(c), o.Log, archive)
+		ledger, closeLedger, err := openServed(ctx, path, options, o.Log, archive)
 		if reopens && errors.Is(err, datadir.ErrLocked) && ctx.Err() == nil {
 			// juno promote has found the directory closed, and has opened it for a moment.
 			<-time.After(lockPoll)
@@ -156,13 +158,14 @@ func gatewayToBooks(
 	ctx context.Context, c cli.Console, root string, o serve.Options, archive *archiver.Flags,
 ) error {
 	open := func(
-		ctx context.Context, path string, o backend.Options, log *slog.Logger,
+		ctx context.Context, path string, options backend.Options, log *slog.Logger,
 	) (backend.Backend, func() error, error) {
 		own, err := archive.Prepare(ctx, path)
 		if err != nil {
 			return nil, nil, err
 		}
-		return openServed(ctx, path, o, log, own)
+		options.SignAs = o.SignAs
+		return openServed(ctx, path, options, log, own)
 	}
 	ports, err := serve.StartBooks(root, open, o)
 	if err != nil {

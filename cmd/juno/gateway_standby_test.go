@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -150,4 +151,59 @@ func TestTailIsTrimmed(t *testing.T) {
 	s.run("promote", "west")
 	s.wantPayments("west", paid)
 	s.run("verify", "vault")
+}
+
+// rotateKey replaces the key of the client bank in east. The function that it returns copies
+// the keys to the folder saved.
+func (s site) rotateKey() (save func()) {
+	s.run("key", "rotate", "east", "--as", "bank")
+	return func() { s.must(exec.Command("cp", "-Rf", s.path("east/keys"), s.path("saved")).Run()) }
+}
+
+// TestStandbyTakesRotatedKeys replaces the key with which the gateways sign. The standby must not
+// replace a working primary without that key, and must take it from the folder of --keys at once.
+func TestStandbyTakesRotatedKeys(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	s.create("east")
+	s.run("backup", "east", "saved")
+	flags := []string{"--archive", "vault", "--standby"}
+	east := s.serve("gateway", append(flags, "east")...)
+	s.run("restore", "vault", "west", "--keys", "saved")
+	s.run("restore", "vault", "stopped", "--keys", "saved")
+	west := s.serve("gateway", append(flags, "west")...)
+	if free := west.metric("juno_disk_free_bytes"); free == "" || free == "-1" {
+		t.Errorf("the standby reports %q free bytes", free)
+	}
+	save := s.rotateKey()
+	s.fails(1, `copy the primary's keys to the folder keys of \S*saved`, "promote", "west")
+	east.mustPay(t, "primary")
+	s.until("the alert", func() bool { return west.metric("juno_standby_unfit") == "1" })
+
+	save()
+	s.run("promote", "west")
+	s.awaitStatus(west, "/readyz", http.StatusOK)
+	west.mustPay(t, "running")
+	s.run("promote", "stopped", "--archive", "vault")
+	s.serve("gateway", append(flags, "stopped")...).mustPay(t, "stopped")
+
+	// If the key is lost with the primary, a standby without its gateway can still be promoted.
+	s.run("key", "rotate", "stopped", "--as", "bank")
+	s.fails(1, "stop the gateway of east, and repeat", "promote", "east")
+	s.must(east.Stop())
+	s.run("promote", "east")
+}
+
+// TestLossyPromotionTakesRotatedKeys catches up with a rotation from an archive without a tail.
+func TestLossyPromotionTakesRotatedKeys(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	s.create("east")
+	s.run("backup", "east", "saved")
+	s.run("archive", "east", "--to", "vault")
+	s.run("restore", "vault", "west", "--keys", "saved")
+	s.rotateKey()()
+	s.run("archive", "east", "--to", "vault")
+	s.run("promote", "west", "--archive", "vault", "--accept-loss")
+	s.serve("gateway", "west").mustPay(t, "signed")
 }

@@ -66,6 +66,7 @@ func OpenFollower(
 		Standby: s, log: log, promoteAfter: promoteAfter, requests: make(chan func(error)),
 	}
 	if f.standby, err = ledger.Internal().Standby(); err == nil {
+		f.standby.SignAs = o.SignAs
 		err = f.publish(NewLocal(ledger))
 	}
 	if err != nil {
