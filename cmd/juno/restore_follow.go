@@ -5,6 +5,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"os"
 	"path/filepath"
 	"slices"
 	"time"
@@ -142,6 +143,7 @@ func (f *follower) step(ctx context.Context) error {
 				"%s ago\n", f.path, r.Tip.Index, roundedAge(r.time.Time()))
 		}
 		f.current, f.last, f.failing = began, r.Tip.Index, false
+		f.warnOfLogKept()
 		// A new standby has only now received its settings, from the directory of --keys.
 		return f.checkSetting()
 	case ctx.Err() != nil, tookOver && f.isPrimary(ctx):
@@ -241,6 +243,20 @@ func (f *follower) checkSetting() error {
 	}
 	_, err = archiver.CheckSetting(dir, f.source)
 	return err
+}
+
+// warnOfLogKept warns if the standby's settings ask for a shortened log. That needs signed
+// snapshots, and an update does not read the node's key, so that it needs no passphrase.
+func (f *follower) warnOfLogKept() {
+	dir, err := datadir.Open(f.path)
+	if err != nil {
+		return // the next update reports it
+	}
+	if s, err := dir.Settings(os.LookupEnv); err == nil && s.LogKept != datadir.KeepAll {
+		f.warn(fmt.Sprintf("this command keeps the whole log, despite log_kept = %s. To shorten "+
+			"it, run instead: juno gateway %s --archive %s --standby", s.LogKept, shellWord(f.path),
+			shellWord(salvage.NameOf(f.source))))
+	}
 }
 
 // writeSetting stores the source as the standby's setting archive. It runs inside an update whose

@@ -158,3 +158,37 @@ func TestStandbySurvivesFailedDownloads(t *testing.T) {
 		s.wantPayments("west", []string{reference})
 	}
 }
+
+// TestPromotionEndsABusyFollower promotes standbys whose updates hardly pause, so that a promotion
+// falls into any step of an update.
+func TestPromotionEndsABusyFollower(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	s.create("east")
+	s.must(s.serve("gateway", "east", "--archive", "vault").Stop())
+	for _, name := range []string{"north", "south", "west"} {
+		standby := s.follow(name, "--keys", "east", "--every", "10ms")
+		s.awaitOutput(standby, "has the whole archive")
+		s.run("promote", name)
+		s.must(standby.Wait())
+	}
+}
+
+// TestFollowerWarnsOfLogKept follows with a setting that only a gateway can honor.
+func TestFollowerWarnsOfLogKept(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	s.create("east")
+	s.run("archive", "east", "--to", "vault")
+	west := s
+	west.env = append(os.Environ(), "JUNO_LOG_KEPT=archived")
+	standby := west.follow("west", "--keys", "east", "--every", "20ms")
+	s.awaitOutput(standby, "has the whole archive")
+	s.run("shell", "east", "-c", `Open "later"`)
+	s.archiveAndAwait("east", standby)
+	s.must(standby.Stop())
+	if strings.Count(standby.Tail(), "juno gateway west --archive vault --standby") != 1 {
+		t.Errorf("want one warning of log_kept, got:\n%s", standby.Tail())
+	}
+	s.must(west.serve("gateway", "west", "--archive", "vault", "--standby").Stop())
+}
