@@ -3,12 +3,14 @@ package metamorphic
 import (
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"juno"
 	"juno/internal/health"
+	"juno/internal/sys/launch"
 	"juno/internal/test/testenv"
 )
 
@@ -18,6 +20,7 @@ func TestPromotions(t *testing.T) {
 	for name, f := range map[string]func(*world){
 		"switch over and back": (*world).switchOverAndBack,
 		"tail":                 (*world).switchOverThroughTail,
+		"gateways":             (*world).switchOverGateways,
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -98,6 +101,35 @@ func (w *world) switchOverThroughTail() {
 	}
 	w.stop(w.nodes[0])
 	w.wantWholeLog(west)
+}
+
+// switchOverGateways hands the ledger to two gateways, and promotes the standby while both run.
+func (w *world) switchOverGateways() {
+	serve := func(path string) *launch.Process {
+		p := must(launch.Start(exec.Command(w.program, "gateway", path, "--listen", "127.0.0.1:0",
+			"--archive", w.archivePath(), "--standby"), ""))
+		if err := p.Ready(); err != nil {
+			p.Kill()
+			check(err)
+		}
+		return p
+	}
+	east, west := w.nodes[0].path, w.newStandby()
+	w.stop(w.nodes[0])
+	primary := serve(east)
+	defer primary.Kill()
+	standby := serve(west)
+	defer standby.Kill()
+	w.juno("shell", east, "--as", operator, "-c", `Open "before"`)
+	w.juno("promote", west)
+	w.juno("shell", west, "--as", operator, "-c", `Open "after"`)
+	primary.Kill()
+	standby.Kill()
+	w.serveFrom(west)
+	w.wantOnePrimary(east)
+	if !w.hasAccount(west, "before") || !w.hasAccount(west, "after") {
+		onePrimary.failf("a promotion of a gateway has lost an account")
+	}
 }
 
 // wantWholeLog requires that a directory, and a restore of it, have the entries that it has
