@@ -19,9 +19,12 @@ const providerFile = `WITH f (payment_id, amount, name, available, date) AS (VAL
 
 // TestMeanings holds the rows and the warnings of queries that are easy to get wrong, and of the
 // queries that those warnings advise.
-func TestMeanings(t *testing.T) {
-	ledger := openWith(t, collidingBooks)
-	text, err := os.ReadFile("testdata/meanings.txt")
+func TestMeanings(t *testing.T) { checkMeanings(t, collidingBooks, "testdata/meanings.txt") }
+
+// checkMeanings runs the queries of a file on a ledger that has executed the given commands.
+func checkMeanings(t *testing.T, books []string, path string) {
+	ledger := openWith(t, books)
+	text, err := os.ReadFile(path)
 	check(t, err)
 	lines := strings.Split(string(text), "\n")
 	for i, line := range lines {

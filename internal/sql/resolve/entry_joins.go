@@ -86,16 +86,20 @@ func (r *resolver) findEntryJoins(all *parts) entryJoins {
 
 // watchEntryJoins warns if two tables are joined by a log index, and the statement compares nothing
 // that tells their entries apart. A join of pending entries with journal entries is exempt, and
-// meansCommands exempts some others.
-func (r *resolver) watchEntryJoins(all *parts) {
-	j := r.findEntryJoins(all)
+// meansCommands exempts some others. It returns the tables that it has warned of.
+func (r *resolver) watchEntryJoins(all *parts) map[*tree.Source]bool {
+	j, mixed := r.findEntryJoins(all), map[*tree.Source]bool{}
 	for _, pair := range j.byIndex {
 		a, b := pair[0].entry(), pair[1].entry()
 		toldApart := (j.keyed[a] && j.keyed[b]) || j.pinned[a] || j.pinned[b]
 		if !toldApart && !meansCommands(pair) && isPending(a.table) == isPending(b.table) {
 			r.warnOfEntryJoin(pair)
+			for _, c := range pair {
+				mixed[c.table], mixed[c.via] = true, true
+			}
 		}
 	}
+	return mixed
 }
 
 // meansCommands reports whether a join is evidently about whole commands, so that it needs no
@@ -120,10 +124,7 @@ func (r *resolver) warnOfEntryJoin(pair [2]entryColumn) {
 	}
 	var tables, columns []string
 	for _, c := range pair {
-		table, column := c.table.Table.Name, key
-		if c.table.Alias != table {
-			table += " " + clip(c.table.Alias)
-		}
+		table, column := describeSource(c.table), key
 		if c.entry().reversed {
 			index, column = "reverses", "reverses_entry"
 		}

@@ -1,0 +1,57 @@
+package oracle
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"juno"
+	"juno/db/sql"
+	"juno/internal/sql/schema"
+)
+
+// taggedBooks has two payments of 30 USD to ev, with two tags each, and a payment of 5 EUR.
+var taggedBooks = []string{
+	"CreateCurrency USD 2", "CreateCurrency EUR 2", `Open "cash" kind asset floor none`,
+	`Open "ev" kind liability`, `Open "fx" kind liability`, `Price 2025-03-01 USD 0.5 EUR`,
+	`Price 2025-03-02 USD 2 EUR`,
+	`Post id "p1" ref "s1" date 2025-03-03 tag "event" "rock" tag "seat" "1" ` +
+		`debit "cash" 30 USD, credit "ev" 30 USD`,
+	`Post id "p2" ref "s2" date 2025-03-03 tag "event" "rock" tag "seat" "2" ` +
+		`debit "cash" 30 USD, credit "ev" 30 USD`,
+	`Post ref "s3" date 2025-03-03 debit "cash" 5 EUR, credit "fx" 5 EUR`,
+}
+
+// TestRepeatedRows holds joins that repeat rows, their remedies, and right queries that come close.
+func TestRepeatedRows(t *testing.T) { checkMeanings(t, taggedBooks, "testdata/repeats.txt") }
+
+// TestJoinKeys checks the keys by which the resolver decides that a join repeats no row. They must
+// include the keys that the tables declare, and must tell the rows of a ledger apart.
+func TestJoinKeys(t *testing.T) {
+	ledger := openWith(t, append(slices.Clone(collidingBooks),
+		`Post ref "split" debit "cash" 7 USD, debit "cash" 3 USD, credit "shop" 6 USD, `+
+			`credit "shop" 4 USD`))
+	for _, table := range sql.Tables() {
+		keys := schema.KeysOf(table.Name)
+		declared := slices.Sorted(slices.Values(slices.Concat(table.Key, table.Unique)))
+		isDeclared := func(key []string) bool {
+			return slices.Equal(slices.Sorted(slices.Values(key)), declared)
+		}
+		if table.Function {
+			continue
+		}
+		if declared != nil && !slices.ContainsFunc(keys, isDeclared) {
+			t.Errorf("%s: the keys %v lack %v", table.Name, keys, declared)
+		}
+		for _, key := range keys {
+			text := fmt.Sprintf(`SELECT 1 FROM %s WHERE "%s" IS NOT NULL GROUP BY "%s" `+
+				"HAVING count(*) > 1", table.Name, strings.Join(key, `" IS NOT NULL AND "`),
+				strings.Join(key, `", "`))
+			o, _ := cellsAndWarnings(t, ledger, juno.Query{Text: text})
+			if o.message != "" || len(o.rows) > 0 {
+				t.Errorf("%s: %v %s; want no row", text, o.rows, o.message)
+			}
+		}
+	}
+}
