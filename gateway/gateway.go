@@ -16,6 +16,7 @@ import (
 	"juno/internal/access/activity"
 	"juno/internal/access/caller"
 	"juno/internal/access/proxy"
+	"juno/internal/command/transaction"
 	"juno/internal/command/typed"
 	"juno/internal/sys/budget"
 	methods "juno/internal/sys/optional"
@@ -263,7 +264,7 @@ func (g *Gateway) route(r route) http.Handler {
 		switch {
 		case err != nil:
 		case r.role == RoleSubmit:
-			err = g.serveWrite(out, request, &r)
+			err = transaction.OfWrite(g.serveWrite(out, request, &r))
 		case request.Proto == "HTTP/1.0":
 			// HTTP/1.0 cannot show that a response was cut off, so the response is held back until
 			// it is complete (spool.go).

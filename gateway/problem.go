@@ -13,6 +13,7 @@ import (
 	"juno/internal/access/caller"
 	"juno/internal/access/scope"
 	writeoutcome "juno/internal/command/outcome"
+	"juno/internal/command/transaction"
 	"juno/internal/health"
 	"juno/internal/query"
 	"juno/internal/sys/budget"
@@ -113,6 +114,10 @@ var problems = []struct {
 	{
 		juno.ErrReadOnly, http.StatusForbidden,
 		"Send commands to a gateway of the cluster, or of a directory with its node key.", 0,
+	},
+	{
+		transaction.ErrNoWriteQuorum, http.StatusServiceUnavailable,
+		"Writes need a quorum. GET /readyz says more.", time.Second,
 	},
 	{
 		juno.ErrNoQuorum, http.StatusServiceUnavailable,

@@ -23,11 +23,15 @@ func (g *Gateway) replica() methods.Replica {
 }
 
 // prepareReplica prepares a request to a gateway that serves a single node. A read waits until the
-// node is up to date, once for all queries of the request, unless it is local.
+// node is up to date, once for all queries of the request, unless it is local. The gateway of a
+// cluster only warns local readers here.
 func (g *Gateway) prepareReplica(
 	w http.ResponseWriter, r *http.Request, to *route,
 ) (*http.Request, error) {
 	if g.replica() == nil {
+		if to.role == RoleRead && readingOf(r) == ReadLocal {
+			g.warnIfStale(w, r)
+		}
 		return r, nil
 	}
 	if to.role != RoleRead {
@@ -84,13 +88,18 @@ func (g *Gateway) confirm(w http.ResponseWriter, r *http.Request) (*http.Request
 	return r.WithContext(ctx), err
 }
 
-// warnIfStale warns a local reader if the node is stale. The warning is a header, so that an error
-// response such as a 404 has it too.
+// warnIfStale warns a local reader if the server is stale. The warning is a header, so that an
+// error response such as a 404 has it too.
 func (g *Gateway) warnIfStale(w http.ResponseWriter, r *http.Request) {
-	if warning := g.replica().Stale(r.Context()); warning != "" {
+	verdict := health.Of(g.ledger)
+	warning := health.GatewayWarning(verdict)
+	if replica := g.replica(); replica != nil {
+		warning = replica.Stale(r.Context())
+	}
+	if warning != "" {
 		w.Header().Set(warningHeader, warning)
 	}
-	if health.Of(g.ledger).Unfit != nil {
+	if verdict.Unfit != nil {
 		w.Header().Set(unfitHeader, "1")
 	}
 }

@@ -25,8 +25,8 @@ type Verdict struct {
 	// Copy says that the ledger is a copy, such as a standby, which serves reads and accepts no
 	// writes. Writes is nil all the same, because a copy answers commands that only observe.
 	Copy bool
-	// Stale completes the sentence "the node …" if its reads may lack acknowledged writes. It is
-	// empty otherwise.
+	// Stale completes the sentence "the node …", or "the gateway …", if its local reads may lack
+	// acknowledged writes. It is empty otherwise.
 	Stale string
 	// Generation changes when the comparison of state hashes (package statecheck) begins or ends a
 	// quarantine, which is the time in which the other voters contradict the node. A quarantine by
@@ -108,6 +108,14 @@ func OfGateway(outage time.Duration) Verdict {
 		return Verdict{Unfit: ErrNotReady}
 	}
 	return Verdict{}
+}
+
+// GatewayWarning returns the warning for a local read at the gateway of a cluster, or "".
+func GatewayWarning(v Verdict) string {
+	if v.Stale == "" {
+		return ""
+	}
+	return "the answer may be stale: the gateway " + v.Stale
 }
 
 // Votes reports whether a node that the membership lists as a voter signs votes. On Juno's own

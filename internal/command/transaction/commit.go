@@ -22,6 +22,7 @@ const expectationsAtOnce = 150
 // them, unless the error is a juno.ErrUnknown. A block that has failed is rolled back.
 func (s *Session) Commit(ctx context.Context) (o juno.Outcome, err error) {
 	defer s.end()
+	defer func() { err = OfWrite(err) }()
 	if s.state == Failed {
 		return o, nil
 	}

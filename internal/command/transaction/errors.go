@@ -2,10 +2,12 @@ package transaction
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 
 	"juno"
 	"juno/internal/command/journal"
+	"juno/internal/command/outcome"
 	"juno/internal/query"
 )
 
@@ -42,6 +44,21 @@ var ErrAborted = fail("25P02",
 // ErrNoWriteQuorum is the juno.ErrNoQuorum of a write. Unlike a query, a write cannot avoid it by
 // asking for a weaker read consistency.
 var ErrNoWriteQuorum = fmt.Errorf("nothing was sent: %w", juno.ErrNoQuorum)
+
+// OfWrite makes the juno.ErrNoQuorum of a query that a write has run an ErrNoWriteQuorum, so that
+// no front end advises a local read. It returns any other error, and nil, unchanged.
+func OfWrite(err error) error {
+	if !errors.Is(err, juno.ErrNoQuorum) || outcome.IsUnknown(err) {
+		return err
+	}
+	return noWriteQuorum{err}
+}
+
+// noWriteQuorum is an ErrNoWriteQuorum with the message of another error.
+type noWriteQuorum struct{ error }
+
+// Unwrap returns both errors.
+func (e noWriteQuorum) Unwrap() []error { return []error{e.error, ErrNoWriteQuorum} }
 
 // UnknownError is a submission that may or may not be in the log. It is a juno.ErrUnknown.
 type UnknownError struct {

@@ -57,6 +57,7 @@ func (s *Session) Write(ctx context.Context, st Statement) (r *Result, err error
 	if err := s.CheckWrite("a write"); err != nil {
 		return nil, err
 	}
+	defer func() { err = OfWrite(err) }()
 	ctx = nearby.Writing(ctx, st.Rows != nil)
 	s.NoteQuery()
 	s.begun = s.state == Open

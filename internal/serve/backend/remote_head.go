@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"juno"
@@ -47,6 +48,8 @@ type tracker struct {
 	stop   context.CancelFunc
 	wanted chan struct{} // signals that a caller waits for a look; capacity 1
 	outage health.Outage // how long the nodes may have been committing without this gateway
+	// stalled says that the latest reports show no quorum that commits. The head may then be old.
+	stalled atomic.Bool
 
 	mu      sync.Mutex
 	head    juno.Head           // newest entry that f+1 voters have executed
@@ -226,6 +229,7 @@ func (t *tracker) ask(ctx context.Context) {
 		t.nodes = nodes
 		t.mu.Unlock()
 		cluster := diagnosis.Health(t.client.Members(), nodes)
+		t.stalled.Store(cluster.Stalled != "")
 		// A stall counts as an outage of this gateway, unless the voters themselves report that
 		// they have no quorum. In that case no other gateway can do better.
 		t.outage.Observe(cluster.Stalled == "" || cluster.Down)

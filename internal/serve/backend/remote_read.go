@@ -7,7 +7,9 @@ import (
 	"juno/client"
 	"juno/db/sql"
 	"juno/internal/access/scope"
+	"juno/internal/health"
 	"juno/internal/query"
+	"juno/internal/serve/nodeport"
 )
 
 // Reading returns the same connection with another read consistency. The default is quorum.
@@ -17,8 +19,22 @@ func (k *Remote) Reading(how client.Consistency) *Remote {
 	return &view
 }
 
-// Query implements Backend.
+// Query implements Backend. The rows of a local read have a warning if they may be stale.
 func (k *Remote) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	// A gateway names the entry to read at, so the node gives no such warning itself.
+	stale := ""
+	if k.how == client.Local {
+		stale = health.GatewayWarning(k.Verdict())
+	}
+	rows, err := k.query(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	return nodeport.Warn(rows, stale), nil
+}
+
+// query does the work of Query.
+func (k *Remote) query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	t := k.tracker
 	// A local read is served by one node, which may be behind. So the query is pinned to an entry
 	// that the tracker chooses, and then sees the acknowledged writes.

@@ -25,7 +25,11 @@ func (k *Remote) Verdict() health.Verdict {
 	if k.tracker == nil {
 		return health.Verdict{}
 	}
-	return health.OfGateway(k.tracker.outage.Duration())
+	verdict := health.OfGateway(k.tracker.outage.Duration())
+	if k.tracker.stalled.Load() {
+		verdict.Stale = "finds no working quorum of voters"
+	}
+	return verdict
 }
 
 // Verdict implements Backend.
