@@ -342,7 +342,7 @@ func (r *writtenRow) set(column string, v *Value) (err error) {
 		err = fmt.Errorf("want a text, not %s: CAST(x AS TEXT)", v.Kind)
 	// Only a memo, and the currency of an account, may be NULL here.
 	case column != "memo" && (column != "currency" || r.into != "accounts"):
-		err = errors.New("NULL where a value is wanted")
+		err = written.ErrNull
 	}
 	if err != nil {
 		return &CellError{column, err}
@@ -404,7 +404,7 @@ func (v *Value) amount() (Amount, error) {
 		}
 		return ParseAmount(v.Text)
 	case Null:
-		return Amount{}, errors.New("NULL where a value is wanted")
+		return Amount{}, written.ErrNull
 	}
 	return Amount{}, fmt.Errorf("want an exact amount, not %s", v.Kind)
 }

@@ -163,6 +163,7 @@ func (g *Gateway) answerAll(
 	if s.batch != nil && a.Status == statusRefused && !ofAll {
 		s.batch.name(a, at)
 	}
+	s.skipConflict(a)
 	return g.answerCommand(w, r, a, s.notes)
 }
 

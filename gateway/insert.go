@@ -15,6 +15,7 @@ import (
 	"juno/internal/command"
 	"juno/internal/command/submit"
 	"juno/internal/command/transaction"
+	"juno/internal/command/written"
 	"juno/internal/query"
 	"juno/internal/query/nearby"
 )
@@ -39,6 +40,10 @@ func (g *Gateway) translate(ctx context.Context, s *submission) error {
 	if err != nil {
 		return q.Locate(err)
 	}
+	if err := checkReturning(write); err != nil {
+		return err
+	}
+	s.skips, s.conflict = write.SkipConflicts, *written.Conflict(write)
 	// A CALL is a plain command text, which every ledger takes.
 	if write.Into != "" {
 		if err := g.requireRules(ctx); err != nil {

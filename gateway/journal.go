@@ -100,6 +100,10 @@ type reversalJSON struct {
 func (j *reversalJSON) write() (typed.Write, error) {
 	e, err := j.entry()
 	e.Force = j.Force
+	if err == nil && j.Reverses == "" && !j.PaymentID.given {
+		err = bad("reverses: want the reference of the entry to reverse",
+			"To name the entry by one of its payments, give payment_id instead.")
+	}
 	// typed.Reverse takes only a reference. The other ways to name the entry need RefundAll.
 	if err != nil || !j.Of.given && !j.PaymentID.given && j.Index == 0 {
 		return typed.Reverse(j.Reverses, e), err

@@ -113,6 +113,14 @@ func (j *amendmentJSON) amendment() (juno.Amendment, error) {
 	return a, nil
 }
 
+// checkEntry refuses a request that lacks the reference of the earlier entry.
+func (j *amendmentJSON) checkEntry() error {
+	if j.Entry == "" {
+		return bad("entry: want the reference of the earlier entry", "")
+	}
+	return nil
+}
+
 // settlementJSON is a capture, an adjustment or a void. verb is the function that makes its
 // command, such as typed.Capture.
 type settlementJSON struct {
@@ -122,7 +130,7 @@ type settlementJSON struct {
 
 func (j *settlementJSON) write() (typed.Write, error) {
 	a, err := j.amendment()
-	return j.verb(j.Entry, a), err
+	return j.verb(j.Entry, a), cmp.Or(err, j.checkEntry())
 }
 
 // refundJSON is the body of POST /v1/journal/refunds.
@@ -133,6 +141,9 @@ type refundJSON struct {
 
 func (j *refundJSON) write() (typed.Write, error) {
 	a, err := j.amendment()
+	if err == nil && !j.PaymentID.given {
+		err = j.checkEntry()
+	}
 	if err != nil {
 		return typed.Write{}, err
 	}
@@ -150,7 +161,7 @@ type tagJSON struct {
 
 func (j *tagJSON) write() (typed.Write, error) {
 	a, err := j.amendment()
-	if err == nil && !j.Value.given {
+	if err = cmp.Or(err, j.checkEntry()); err == nil && !j.Value.given {
 		err = bad("value: want a string", "An empty value removes a tag.")
 	}
 	return typed.Tag(j.Entry, j.Key, j.Value.text, a), err

@@ -140,7 +140,7 @@ func TestRetryGeneratesNothingNew(t *testing.T) {
 		{"PATCH /v1/accounts/bob", `{"kind":"liability"}`},
 		{"POST /v1/commands", transfers + `('alice','bob',1,'USD'), ('alice','d',1,'USD')"}`},
 		{"POST /v1/commands", `{"sql":"INSERT INTO postings (account, side, amount, currency) ` +
-			`VALUES ('alice','D',1,'USD'), ('bob','C',1,'USD') RETURNING reference"}`},
+			`VALUES ('alice','D',1,'USD'), ('bob','C',1,'USD') RETURNING replayed"}`},
 	} {
 		key := "Idempotency-Key: " + write[1]
 		s.expect(write[0], write[1], 200, isApplied, key)

@@ -54,7 +54,9 @@ func (g *Gateway) sign(w http.ResponseWriter, r *http.Request, s *submission) er
 	if err != nil {
 		return unanswered(err, signer.Name(), o.Request, againByNumber(o.Request))
 	}
-	return g.answerCommand(w, r, g.outcomeOf(r, signer.Name(), &o), s.notes)
+	a := g.outcomeOf(r, signer.Name(), &o)
+	s.skipConflict(a)
+	return g.answerCommand(w, r, a, s.notes)
 }
 
 // requireRules refuses a write that the gateway would have to build for a ledger whose rules are

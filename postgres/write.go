@@ -155,10 +155,10 @@ func (s *session) submit(
 		return err
 	})
 	// The write has used up juno.request, even if it failed. The exceptions are a statement without
-	// rows, an invalid one (SQLSTATE 22023) and one that a warning has stopped: their number lasts
-	// until the transaction ends.
+	// rows, an invalid one (SQLSTATE 22023 or 23502) and one that a warning has stopped: their
+	// number lasts until the transaction ends.
 	if e, ok := errors.AsType[*transaction.Error](err); st.Request != 0 && len(w.Texts) > 0 &&
-		(!ok || e.State != "22023" && e.State != transaction.StateDoubtful) {
+		(!ok || e.State != "22023" && e.State != "23502" && e.State != transaction.StateDoubtful) {
 		s.settings = s.settings.with(settingRequest, "")
 	}
 	if err != nil {

@@ -18,9 +18,9 @@ import (
 func Fill(w *juno.Write, rows juno.Rows, added func() error) ([]query.Note, error) {
 	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
 		if err := w.Add(row); err != nil {
-			state, hint := "22023", "Nothing of the statement was written."
+			state, hint := written.StateOf(err), "Nothing of the statement was written."
 			if errors.Is(err, written.ErrNullKey) {
-				state, hint = written.StateNullKey, "Nothing was written: "+written.NullKeyHint+"."
+				hint = "Nothing was written: " + written.NullKeyHint + "."
 			}
 			return nil, fail(state, "row %d: column %v", len(w.Texts)+1, err).advise(hint)
 		}

@@ -14,16 +14,22 @@ const idColumn = "payment_id"
 // another column than the one that the statement names stays an error, because the row would go
 // unpaid.
 func (it *item) skips(o juno.Outcome, repeats bool) bool {
-	switch {
-	case it == nil || !it.optional || !isDuplicate(o):
+	if it == nil || !it.optional {
 		return false
-	case o.Result.Code == juno.CodeID:
-		return it.conflict != "reference"
 	}
-	// The reference or the name is taken. ON CONFLICT (payment_id) covers that only for an exact
-	// repetition of a payment with an id: the ledger reports the repeated reference before it looks
-	// at the id.
-	return it.conflict != idColumn || repeats && it.id != ""
+	// ON CONFLICT (payment_id) covers a used reference only for an exact repetition of a payment
+	// with an id: the ledger reports the repeated reference before it looks at the id.
+	return IsConflict(o.Result.Code, it.conflict) ||
+		isDuplicate(o) && it.conflict == idColumn && repeats && it.id != ""
+}
+
+// IsConflict reports whether the code of a refusal means a conflict in the column that ON CONFLICT
+// names. The column "" stands for any.
+func IsConflict(code juno.Code, column string) bool {
+	if code == juno.CodeID {
+		return column != "reference"
+	}
+	return (code == juno.CodeReference || code == juno.CodeExists) && column != idColumn
 }
 
 // repeatsEarlier reports whether an item has the reference and the content of an earlier one.

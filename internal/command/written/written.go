@@ -22,6 +22,18 @@ const (
 		"is NULL"
 )
 
+// ErrNull refuses a NULL in a column that needs a value.
+var ErrNull = errors.New("NULL where a value is wanted")
+
+// StateOf returns the SQLSTATE for a row that cannot become a command: not_null_violation, or else
+// invalid_parameter_value.
+func StateOf(err error) string {
+	if errors.Is(err, ErrNull) || errors.Is(err, ErrNullKey) {
+		return StateNullKey
+	}
+	return "22023"
+}
+
 // CellBytesMax limits one value of a written row. Parsing a value such as a list of tags takes many
 // times its length in memory, so a value that cannot fit into a command is refused unparsed. The
 // limit is eight times the text of a command, which leaves space for escapes and blanks.

@@ -79,8 +79,8 @@ const createHint = `Open "NAME" creates an account; name a query with WITH; ` +
 // CurrencyHint is for attempts to create a currency in SQL.
 const CurrencyHint = "CALL CreateCurrency USD 2 creates a currency with 2 decimal places"
 
-const signHint = "a write is signed: use a write method of the client library, " +
-	"POST /v1/commands, or juno shell --as NAME"
+const signHint = "a write is signed: send it as sql to POST /v1/commands, or use juno shell " +
+	"--as NAME; the client libraries write with methods such as post, and not with SQL"
 
 // stays lists the first words of statements that would change or remove existing rows.
 var stays = wordSet("update delete replace truncate merge")

@@ -122,6 +122,9 @@ func (p *parser) columnList() {
 // returning reads the columns of the answer, after RETURNING.
 func (p *parser) returning() {
 	for {
+		if !p.IsOperator(0, "*") {
+			p.refuseExpression()
+		}
 		switch {
 		case p.Operator("*"):
 			p.returnColumns(p.returned())
@@ -264,9 +267,9 @@ func add(w *juno.Write, row []*parse.Expr, cells []juno.Value) {
 		}
 	}
 	if errors.Is(err, written.ErrNullKey) {
-		parse.Fail(written.StateNullKey, at, written.NullKeyHint, "%v", err)
+		hint = written.NullKeyHint
 	}
-	fail(at, hint, "%v", err)
+	parse.Fail(written.StateOf(err), at, hint, "%v", err)
 }
 
 // values returns the rows of a VALUES that has nothing but rows, and nil for all other queries.

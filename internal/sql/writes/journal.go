@@ -134,7 +134,7 @@ func (b boundValues) Text(offset int, as journal.Use) string {
 	v := b.value(offset)
 	switch {
 	case v.Kind == juno.Null:
-		fail(offset, "", "NULL where a value is wanted")
+		parse.Fail("22004", offset, "", "NULL where a value is wanted")
 	case as == journal.AsDate:
 		return dateText(&v, offset)
 	// A text can serve for any of the remaining uses, and an exact number for any of them but

@@ -1,6 +1,8 @@
 package writes
 
 import (
+	"cmp"
+	"errors"
 	"strings"
 	"testing"
 
@@ -112,6 +114,39 @@ func TestCastModifiers(t *testing.T) {
 		w, err := Parse(c.text, c.args)
 		if err != nil || strings.Join(w.Texts, ";") != c.want {
 			t.Errorf("%s: %+v, %v", c.text, w, err)
+		}
+	}
+}
+
+// TestStatesOfInvalidWrites: only a statement that is no valid SQL has the state of a syntax error.
+func TestStatesOfInvalidWrites(t *testing.T) {
+	const (
+		insert = "INSERT INTO transfers (source, target, amount, currency) VALUES "
+		valid  = insert + "('a', 'b', 1, 'USD') RETURNING "
+	)
+	for text, want := range map[string]string{
+		valid + "amount::text":             "0A000",
+		valid + "amount + 1":               "0A000",
+		valid + "1 + amount":               "0A000",
+		valid + "-amount":                  "0A000",
+		valid + "'1'::int":                 "0A000",
+		valid + "upper(source)":            "0A000",
+		valid + "(amount)":                 "0A000",
+		valid + "CAST(amount AS text)":     "0A000",
+		valid + "amount IS NULL AS absent": "0A000",
+		valid + "amount +":                 "42601",
+		valid + "amount a b":               "42601",
+		valid + "unknown_name":             "42703",
+
+		insert + "('a', 'b', NULL, 'USD')": "23502",
+		insert + "('a', NULL, 1, 'USD')":   "23502",
+		insert + "('a', 'b', -1, 'USD')":   "22023",
+		insert + "('a', 'b', 'x', 'USD')":  "22023",
+		insert + "('a', 'b', 1)":           "42601",
+	} {
+		_, err := Parse(text, nil)
+		if e, ok := errors.AsType[*juno.QueryError](err); !ok || cmp.Or(e.Code, "42601") != want {
+			t.Errorf("%s: %#v, want SQLSTATE %s", text, err, want)
 		}
 	}
 }
