@@ -227,7 +227,7 @@ groups:
         for: 5m
         labels: { severity: page }
         annotations:
-          summary: "{{ $labels.instance }} cannot read a token file, so no token is added or revoked."
+          summary: "{{ $labels.instance }} cannot read a token file or one of its lines, and refuses those tokens."
       - alert: JunoBookUnavailable
         expr: juno_book_open == 0
         for: 5m

@@ -6,8 +6,8 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 )
 
-// NoteInvalid records whether the last change of the token file was refused, for the metric
-// juno_token_file_invalid.
+// NoteInvalid records whether the token file is missing, unreadable or has an invalid line, for the
+// metric juno_token_file_invalid.
 func (t *Tokens) NoteInvalid(invalid bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -21,7 +21,7 @@ var (
 	tokenExpiry = prometheus.NewDesc("juno_token_expiry_seconds",
 		"Time until the next token expires; absent if none will.", nil, nil)
 	tokensInvalid = prometheus.NewDesc("juno_token_file_invalid",
-		"1 if the token file cannot be read, so that its changes have no effect.", nil, nil)
+		"1 if the token file is missing, unreadable or has an invalid line.", nil, nil)
 )
 
 // Describe implements prometheus.Collector.

@@ -41,7 +41,7 @@ type Tokens struct {
 	all []token // never changed in place
 	// running has the requests that Replace may have to end.
 	running map[*running]struct{}
-	invalid bool // their file could not be read, so they may be outdated
+	invalid bool // their file is missing, unreadable or has an invalid line
 }
 
 // token is a line of the token file; see ReadTokens. A monitor may see and end the sessions of all
@@ -68,38 +68,58 @@ func (t token) sameRights(other token) bool {
 // token against. Empty lines and lines that begin with # are skipped.
 //
 // A token is refused from its time of expiry on. The next Replace ends its running reads.
-func ReadTokens(r io.Reader) (*Tokens, error) {
+//
+// The result is never nil. If lines are invalid, the error names the first of them, and the result
+// has the tokens of the other lines. A file that cannot be read to its end has no tokens.
+func ReadTokens(r io.Reader) (_ *Tokens, invalid error) {
 	t := &Tokens{}
 	lines := textfile.NewScanner(r, tokenLineBytesMax)
 	seen := make(map[[sha256.Size]byte]token)
 	for n := 1; ; n++ {
 		line, err := lines.Next()
 		if errors.Is(err, io.EOF) {
-			return t, nil
+			return t, invalid
 		}
 		if err != nil {
-			return nil, fmt.Errorf("tokens, line %d: %w", n, err)
+			return &Tokens{}, fmt.Errorf("tokens, line %d: %w", n, err)
 		}
 		fields := strings.Fields(strings.TrimPrefix(line, "\ufeff"))
 		if len(fields) == 0 || strings.HasPrefix(fields[0], "#") {
 			continue
 		}
 		one, err := parseToken(fields)
-		if err != nil {
-			return nil, fmt.Errorf("tokens, line %d: %w", n, err)
+		if err == nil {
+			if first, twice := seen[one.hash]; !twice {
+				seen[one.hash] = one
+				t.all = append(t.all, one)
+			} else if err = first.checkAgreement(one); err != nil {
+				// It is unknown which of the lines is meant, so none of them counts.
+				t = t.Without(one.hash)
+			} else if find(t.all, one.hash).role != RoleNone {
+				t.all = append(t.all, one)
+			}
 		}
-		before, twice := seen[one.hash]
-		if twice && !before.sameRights(one) {
-			return nil, fmt.Errorf("tokens, line %d: the token has another role or "+
-				"limit on an earlier line: keep one line", n)
+		if err != nil && invalid == nil {
+			invalid = fmt.Errorf("tokens, line %d: %w", n, err)
 		}
-		if twice && !before.until.Equal(one.until) {
-			return nil, fmt.Errorf("tokens, line %d: the token has another expiry on an earlier "+
-				"line: keep one line", n)
-		}
-		seen[one.hash] = one
-		t.all = append(t.all, one)
 	}
+}
+
+// checkAgreement fails if a later line of the same token says something else.
+func (t token) checkAgreement(later token) error {
+	switch {
+	case !t.sameRights(later):
+		return errors.New("the token has another role or limit on an earlier line: keep one line")
+	case !t.until.Equal(later.until):
+		return errors.New("the token has another expiry on an earlier line: keep one line")
+	}
+	return nil
+}
+
+// Without returns the tokens of t, except for the one with a hash.
+func (t *Tokens) Without(hash [sha256.Size]byte) *Tokens {
+	hasHash := func(one token) bool { return one.hash == hash }
+	return &Tokens{all: slices.DeleteFunc(slices.Clone(t.current()), hasHash)}
 }
 
 // parseToken reads the words of a line. The limit, which is the words accounts=… and client=…,

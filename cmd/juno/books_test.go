@@ -117,6 +117,9 @@ func TestTokensOpenOnlyTheirLedger(t *testing.T) {
 	if got := gateway.book("east", south).headStatus(); got != http.StatusUnauthorized {
 		t.Errorf("south's token gets status %d from east's ledger", got)
 	}
+	if got := gateway.book("east", east).headStatus(); got != http.StatusUnauthorized {
+		t.Errorf("east's token gets status %d without its line", got)
+	}
 
 	// The refusal has not given south's ledger the name north.
 	s.must(os.Rename(s.path("tenants/north"), s.path(".south")))

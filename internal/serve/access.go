@@ -39,8 +39,10 @@ func newAccess(o Options) (*access, error) {
 		a.files = append(a.files, &a.tokens.watched)
 	}
 	if o.Cert != "" {
-		a.files = append(a.files,
-			&watched{what: "certificate", paths: []string{o.Cert, o.Key}, apply: a.setCertificate})
+		a.files = append(a.files, &watched{
+			what: "certificate", paths: []string{o.Cert, o.Key}, apply: a.setCertificate,
+			afterFailure: "the previous one stays in effect",
+		})
 	}
 	for _, w := range a.files {
 		if err := w.load(); err != nil {

@@ -9,7 +9,9 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"os"
 	"strings"
+	"syscall"
 	"testing"
 
 	"github.com/jackc/pgx/v5/pgconn"
@@ -143,24 +145,44 @@ func (s interruptedSigner) SubmitEach(
 	return s.Signer.SubmitEach(ctx, texts, mode, progress)
 }
 
-func TestBadTokensKeepThePrevious(t *testing.T) {
-	w := newWorld(t, false, "shop submit")
-	open := w.session("shop")
-	other := tokenLines(t, "other submit")
-	for _, text := range []string{
-		other + "shop 12", other[:len(other)-20], secret("pasted") + "\n",
+func TestTokenIsValidOnlyWhileItsLineIsInTheFile(t *testing.T) {
+	shop, other := tokenLines(t, "shop submit"), tokenLines(t, "other submit")
+	w := newWorld(t, false, "shop submit", "other submit")
+	wantRevoked := func(open *pgconn.PgConn) {
+		t.Helper()
+		w.wantHTTP("shop", "", http.StatusUnauthorized)
+		w.wantSQL(open, "SELECT 1", "57P01")
+		if _, err := w.login("shop", ""); stateOf(err) != "28P01" {
+			t.Errorf("the token logs in: %v", err)
+		}
+	}
+	bystander := w.session("other")
+	for _, line := range []string{
+		"revoked: " + shop, "shop 12\n", shop[:len(shop)-20] + "\n", secret("shop") + "\n",
+		shop + tokenLines(t, "shop read") + shop,
 	} {
-		w.reload("tokens", text, "reload_failed")
-		w.wantHTTP("shop", "", http.StatusOK)
-		w.wantHTTP("other", "", http.StatusUnauthorized)
-		w.wantSQL(open, "SELECT 1", "")
+		open := w.session("shop")
+		w.reload("tokens", line+other, "reload_failed")
+		wantRevoked(open)
+		w.wantHTTP("other", "", http.StatusOK)
+		w.wantSQL(bystander, "SELECT 1", "")
+		w.reload("tokens", shop+other, "reloaded")
 	}
-	w.reload("tokens", "", "reloaded")
-	w.wantHTTP("shop", "", http.StatusUnauthorized)
-	w.wantSQL(open, "SELECT 1", "57P01")
-	if _, err := w.login("shop", ""); stateOf(err) != "28P01" {
-		t.Errorf("an empty file admits a login: %v", err)
+	for _, lose := range []func(){
+		func() { w.reload("tokens", "", "reloaded") },
+		func() { w.reload("tokens", shop+"\x00", "reload_failed") },
+		func() {
+			w.must(os.Remove(w.path("tokens")))
+			w.reloads <- syscall.SIGHUP
+			w.event("tokens", "reload_failed")
+		},
+	} {
+		open := w.session("shop")
+		lose()
+		wantRevoked(open)
+		w.reload("tokens", shop, "reloaded")
 	}
+	w.wantHTTP("shop", "", http.StatusOK)
 }
 
 func TestCertificateIsReloaded(t *testing.T) {

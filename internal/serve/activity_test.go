@@ -78,11 +78,11 @@ func TestMonitorEndsABlocker(t *testing.T) {
 	w.want(<-paid, "INSERT 0 1")
 	w.wantSQL(holder, "COMMIT", "57P01")
 
-	w.reload("tokens", limitLines(map[string]string{"ops": "monitor accounts=a read"}),
-		"reload_failed")
 	w.want(w.exec(ops, "SELECT count(*) FROM pg_locks"), "[[0]]")
 	w.reload("tokens", limitLines(map[string]string{"ops": "read"}), "reloaded")
 	w.wantSQL(ops, "SELECT 1", "57P01")
+	w.reload("tokens", limitLines(map[string]string{"ops": "monitor accounts=a read"}),
+		"reload_failed")
 }
 
 func TestMonitorCancelsQueriesOfBothPorts(t *testing.T) {

@@ -2,6 +2,7 @@ package serve
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"log/slog"
 	"time"
@@ -32,40 +33,63 @@ func newTokenFile(o Options) *tokenFile {
 	f := &tokenFile{options: o, tokens: &gateway.Tokens{}}
 	f.watched = watched{
 		what: "tokens", paths: []string{o.Tokens}, apply: f.setTokens, onCheck: f.poll,
+		onUnreadable: f.admitNobody, afterFailure: "only the tokens of valid lines are admitted",
 	}
 	return f
 }
 
-// setTokens gives both ports the tokens of a file, whose text is contents[0]. If it fails, both
-// keep their previous tokens.
+// setTokens gives both ports the tokens of a file, whose text is contents[0]. A token is valid only
+// while its line is in the file, so no previous token survives an error. An invalid line admits
+// nobody, and the other lines still count. A file of another ledger admits nobody.
 func (f *tokenFile) setTokens(contents [][]byte) error {
-	tokens, err := gateway.ReadTokens(bytes.NewReader(contents[0]))
-	if err != nil {
-		return fmt.Errorf("%s: %w", f.paths[0], err)
-	}
 	binding := bookroot.ReadBinding(contents[0])
 	if f.ledger != nil {
 		if err := binding.Check(f.ledger, f.paths[0]); err != nil {
+			f.admitNobody()
 			return err
 		}
 	}
-	// Several tokens may have the same name, and are then passwords of one PostgreSQL user. A SCRAM
-	// exchange uses only one salt, so some of them may be unusable on that port.
+	tokens, err := gateway.ReadTokens(bytes.NewReader(contents[0]))
+	if f.options.Postgres != "" {
+		var errVerifiers error
+		tokens, errVerifiers = withValidVerifiers(tokens)
+		err = cmp.Or(err, errVerifiers)
+		f.warnOfSalts(tokens)
+	}
+	f.binding = binding
+	f.admit(tokens)
+	if err != nil {
+		return fmt.Errorf("%s: %w", f.paths[0], err)
+	}
+	return nil
+}
+
+func (f *tokenFile) admitNobody() { f.admit(&gateway.Tokens{}) }
+
+// withValidVerifiers removes the tokens whose verifiers the PostgreSQL port cannot read. The error
+// names the first of them.
+func withValidVerifiers(tokens *gateway.Tokens) (_ *gateway.Tokens, invalid error) {
+	valid, _ := tokens.ValidLogins()
+	for _, l := range valid {
+		if err := postgres.CheckVerifier(l.Verifier); err != nil && l.Verifier != "" {
+			tokens = tokens.Without(l.Hash)
+			invalid = cmp.Or(invalid, fmt.Errorf("tokens: %s: %w", l.Name, err))
+		}
+	}
+	return tokens, invalid
+}
+
+// warnOfSalts warns of tokens that the PostgreSQL port cannot use. Several tokens may have the same
+// name, and are then passwords of one user, but a SCRAM exchange uses only one salt.
+func (f *tokenFile) warnOfSalts(tokens *gateway.Tokens) {
 	users, _ := logins(tokens)
 	for name, own := range users {
-		usable, err := postgres.UsableLogins(own)
-		if err != nil && f.options.Postgres != "" {
-			return fmt.Errorf("tokens: %s: %w", name, err)
-		}
-		if len(usable) < len(own) && f.options.Postgres != "" {
+		if usable, _ := postgres.UsableLogins(own); len(usable) < len(own) {
 			fmt.Fprintf(f.options.Err, "warning: %s: a later secret of %s has another salt, so "+
 				"the PostgreSQL port refuses it while the first is valid: create it with juno "+
 				"token --tokens FILE\n", f.paths[0], name)
 		}
 	}
-	f.binding = binding
-	f.admit(tokens)
-	return nil
 }
 
 // bind fails if the tokens in effect are for another ledger. Otherwise it makes every reload refuse

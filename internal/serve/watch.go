@@ -17,13 +17,21 @@ import (
 // agree, so that a half-written file is not applied.
 const pollEvery = 500 * time.Millisecond
 
+// unsettledMax is after how many differing reads in a row a change takes effect anyway. Otherwise a
+// script that keeps adding tokens would delay a revocation for as long as it runs.
+const unsettledMax = 4
+
 // watched is the files of one setting. They are compared by content, and opened by name each time,
 // so it does not matter whether they are rewritten, renamed or behind a symbolic link that changes.
 type watched struct {
 	what  string // names the setting in the log, such as "tokens"
 	paths []string
-	// apply parses the contents, and puts them into effect only if they are valid.
+	// apply parses the contents, and puts what is valid into effect.
 	apply func(contents [][]byte) error
+	// onUnreadable, unless nil, is called in place of apply if a file cannot be read.
+	onUnreadable func()
+	// afterFailure tells the log what is in effect after a failed reload.
+	afterFailure string
 	// onCheck, unless nil, is called after every check.
 	onCheck func(*slog.Logger)
 
@@ -33,7 +41,9 @@ type watched struct {
 	handled reading
 	// previous is the reading of the last check.
 	previous reading
-	failed   bool // the reading in handled was invalid, and was not applied
+	// unsettled counts the checks in a row that have found a change, and have not handled it.
+	unsettled int
+	failed    bool // the reading in handled was invalid
 }
 
 // reading is the contents of files at one time, or why they could not be read.
@@ -98,16 +108,24 @@ func (w *watched) check(log *slog.Logger, forced bool) {
 	}
 	now := w.read()
 	settled := now.equal(w.previous)
-	if w.previous = now; !forced && (!settled || now.equal(w.handled)) {
+	w.previous = now
+	if !forced && now.equal(w.handled) {
+		w.unsettled = 0
 		return
 	}
-	w.handled = now
+	w.unsettled++
+	if !forced && !settled && w.unsettled < unsettledMax {
+		return
+	}
+	w.handled, w.unsettled = now, 0
 	err := now.err
 	if err == nil {
 		err = w.apply(now.contents)
+	} else if w.onUnreadable != nil {
+		w.onUnreadable()
 	}
 	if w.failed = err != nil; w.failed {
-		log.Error("cannot reload the "+w.what+"; the previous settings stay in effect",
+		log.Error("cannot reload the "+w.what+"; "+w.afterFailure,
 			"event", "reload_failed", "file", w.paths[0], "why", err.Error())
 		return
 	}

@@ -62,6 +62,15 @@ func TestChangesAreNoticed(t *testing.T) {
 		after(time.Minute, "v2", 5) // one error, not one for each read
 		w.must(syscall.Mkfifo(w.path("file"), 0o600))
 		after(time.Second, "v2", 6)
+
+		// A file that changes before every read must not delay a revocation for ever.
+		w.must(os.Remove(w.path("file")))
+		for i := range 3 {
+			w.write("file", fmt.Sprint("busy", i))
+			after(pollEvery, "v2", 6)
+		}
+		w.write("file", "still busy")
+		after(pollEvery, "still busy", 7)
 	})
 }
 
