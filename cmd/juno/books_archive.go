@@ -83,7 +83,7 @@ func (a *booksArchiver) archiverOf(
 		return nil, err
 	}
 	o := a.o
-	o.Output = archiverOutput(c)
+	o.Output, o.Book = archiverOutput(c), true
 	book := &bookArchiver{log: log}
 	if book.Archiver, err = newArchiver(ctx, c, log, o); err != nil {
 		return nil, errors.Join(err, log.Close())

@@ -49,8 +49,8 @@ func backupBooks(ctx context.Context, c cli.Console, root, to string) error {
 	if err != nil {
 		return exitWithBooks(c, err)
 	}
-	fmt.Fprintf(c.Out, "%s has every book; restore them with: juno restore --books %s NEWROOT\n",
-		to, shellWord(to))
+	fmt.Fprintf(c.Out, "%s has every book; restore them with: juno restore --books %s NEWROOT "+
+		"--from ARCHIVE\n", to, shellWord(to))
 	return nil
 }
 

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -30,8 +29,11 @@ var singleRestoreFlags = []string{
 }
 
 // restoreBooks restores every book of a backup that a root lacks, and may update the others.
-// o.Sources[0] is the root of the backup, and the other sources come from --from.
-func restoreBooks(ctx context.Context, c cli.Console, root string, o restore.Options) error {
+// o.Sources[0] is the root of the backup, and the other sources come from --from. oldTokens is
+// --accept-old-tokens.
+func restoreBooks(
+	ctx context.Context, c cli.Console, root string, o restore.Options, oldTokens bool,
+) error {
 	source, others := o.Sources[0], o.Sources[1:]
 	if salvage.KindOf(source) == salvage.Archive {
 		return fmt.Errorf("%s is an archive, which has no keys, tokens or names: give a backup "+
@@ -47,21 +49,13 @@ func restoreBooks(ctx context.Context, c cli.Console, root string, o restore.Opt
 	names := bookroot.NewNames(root)
 	// If this command is repeated, restoreBook updates the books that were already restored.
 	o.Repeatable = true
-	// withTokens lists the books whose tokens this command has put into the root.
-	var withTokens []bookroot.Book
 	err = eachBook(ctx, c, books, func(named cli.Console, b bookroot.Book) error {
 		if b.Problem != nil {
 			return b.Problem
 		}
 		o.Sources = slices.Concat([]string{b.Path}, others)
-		hadTokens := hasTokens(filepath.Join(root, b.Name))
-		err := restoreBook(ctx, withTerminal(named, c, b.Name), b, root, names, o)
-		if !hadTokens && hasTokens(filepath.Join(root, b.Name)) {
-			withTokens = append(withTokens, b)
-		}
-		return err
+		return restoreBook(ctx, withTerminal(named, c, b.Name), b, root, names, o, oldTokens)
 	})
-	warnOfRevokedTokens(c, root, withTokens)
 	for _, other := range others {
 		for _, id := range furtherLedgers(ctx, c, other, books) {
 			warnTo(c)(fmt.Sprintf("the archive also has a ledger that the backup lacks, perhaps "+
@@ -74,30 +68,6 @@ func restoreBooks(ctx context.Context, c cli.Console, root string, o restore.Opt
 	}
 	fmt.Fprintf(c.Out, "%s has every book of %s\n", root, source)
 	return nil
-}
-
-func hasTokens(book string) bool {
-	_, err := os.Lstat(filepath.Join(book, bookroot.TokensName))
-	return err == nil
-}
-
-// warnOfRevokedTokens says how old the restored tokens of these books of a backup are. Only the
-// operator knows which of them were revoked since, because the archive has no tokens.
-func warnOfRevokedTokens(c cli.Console, root string, books []bookroot.Book) {
-	if len(books) == 0 {
-		return
-	}
-	var times []juno.Millis
-	for _, b := range books {
-		times = append(times, backupRecord.Last(vfs.OS{}, b.Path).Time)
-	}
-	backup := "the backup"
-	if oldest := slices.Min(times); oldest > 0 {
-		backup += " of " + oldest.String()
-	}
-	warnTo(c)(fmt.Sprintf("the tokens are those of %s, so a token that was revoked since works "+
-		"again. Before you serve the books, delete its line from %s", backup,
-		filepath.Join(root, "NAME", bookroot.TokensName)))
 }
 
 // checkRestoreRoot creates the root into which a backup is restored, unless it exists.
@@ -117,39 +87,46 @@ func checkRestoreRoot(source, root string) error {
 }
 
 // restoreBook restores one book, or updates it if the root has it already.
-//
-// The tokens are kept in a hidden file of the root until the ledger is complete, because a gateway
-// opens a book as soon as it has tokens. That file also tells a repeated command that the restore
-// was interrupted. A book that the operator has closed has no such file, and stays closed.
 func restoreBook(
 	ctx context.Context, c cli.Console, b bookroot.Book, root string, names *bookroot.Names,
-	o restore.Options,
+	o restore.Options, oldTokens bool,
 ) error {
 	id, path := b.Genesis.ID(), filepath.Join(root, b.Name)
-	waiting := filepath.Join(root, fmt.Sprintf(".%s.tokens", id))
-	present, errOpen := datadir.Open(path)
-	if errOpen == nil && present.Genesis.ID() != id {
+	tokens := &restoredTokens{
+		c: c, backup: b, path: path, waiting: filepath.Join(root, fmt.Sprintf(".%s.tokens", id)),
+	}
+	dir, errOpen := datadir.Open(path)
+	if errOpen == nil && dir.Genesis.ID() != id {
 		return fmt.Errorf("%s has another ledger, %s, and is left as it is", path,
-			present.Genesis.ID().Short())
+			dir.Genesis.ID().Short())
 	}
 	// A root records one permanent name for each ledger, so that two copies of it cannot both be
 	// served.
 	if err := bookroot.CheckName(root, b); err != nil {
 		return err
 	}
+	present, unchecked := errOpen == nil, tokens.findRevoked(ctx, o.Sources[1:])
+	if !present && unchecked != nil && !oldTokens {
+		return tokens.refuseUnchecked(unchecked)
+	}
 	if err := names.Claim(id, b.Name, warnTo(c)); err != nil {
 		return err
 	}
 	var err error
-	if errOpen == nil {
+	if present {
 		err = updateBook(ctx, c, path, o)
 	} else {
-		err = restoreLedgerOfBook(ctx, c, b, path, waiting, o)
+		err = restoreLedgerOfBook(ctx, c, tokens, o)
 	}
 	if err != nil {
 		return err
 	}
-	return installTokens(c, waiting, path)
+	if !present && unchecked != nil {
+		tokens.warnOfUnchecked()
+	} else if unchecked != nil && !errors.Is(unchecked, errNoTokenList) {
+		warnTo(c)("cannot look for tokens that were revoked: " + unchecked.Error())
+	}
+	return tokens.install()
 }
 
 // updateBook appends the entries that a restored book lacks, from the first archive of --from that
@@ -194,41 +171,16 @@ func runBookRestore(ctx context.Context, c cli.Console, path string, o restore.O
 	return nil
 }
 
-// installTokens moves the token file at the path waiting into the book at path, unless the book has
-// tokens already. It copies the file, because the book may be on another volume.
-func installTokens(c cli.Console, waiting, path string) error {
-	if hasTokens(path) {
-		return os.RemoveAll(waiting)
-	}
-	tokens, err := os.ReadFile(waiting)
-	if errors.Is(err, fs.ErrNotExist) {
-		fmt.Fprintf(c.Err, "note: %s has no tokens, and is not served\n", path)
-		return nil
-	}
-	if err == nil {
-		err = vfs.WriteFile(vfs.OS{}, filepath.Join(path, bookroot.TokensName), tokens)
-	}
-	if err != nil {
-		return err
-	}
-	return os.Remove(waiting)
-}
-
-// restoreLedgerOfBook writes a book's tokens to the path waiting, unless the book is closed, and
-// then restores its ledger.
+// restoreLedgerOfBook stages a book's tokens, and then restores its ledger.
 func restoreLedgerOfBook(
-	ctx context.Context, c cli.Console, b bookroot.Book, path, waiting string, o restore.Options,
+	ctx context.Context, c cli.Console, tokens *restoredTokens, o restore.Options,
 ) error {
-	err := os.RemoveAll(waiting) // an earlier attempt may have had another backup
-	if err == nil && !b.Closed {
-		err = vfs.WriteFile(vfs.OS{}, waiting, bookroot.Bind(b.Tokens, b.Genesis.ID()))
-	}
-	if err != nil {
+	if err := tokens.stage(); err != nil {
 		return err
 	}
-	err = runBookRestore(ctx, c, path, o)
+	err := runBookRestore(ctx, c, tokens.path, o)
 	if errors.Is(err, snapshot.ErrCorrupt) {
-		return refuseSource(c, b.Path, err)
+		return refuseSource(c, tokens.backup.Path, err)
 	}
 	return err
 }

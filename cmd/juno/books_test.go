@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -91,6 +92,33 @@ func TestBooksReturnToTheirTenants(t *testing.T) {
 	s.must(restored.Stop())
 }
 
+// TestRestoreRevivesNoRevokedToken kills the gateway long before its next regular round.
+func TestRestoreRevivesNoRevokedToken(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	north, south := s.addBook("north"), s.addBook("south")
+	flags := []string{"--books", "tenants", "--archive", "vault", "--archive-every", "1h"}
+	old := s.serve("gateway", flags...)
+	s.awaitBook(old.book("north", north), http.StatusOK)
+	s.awaitBook(old.book("south", south), http.StatusOK)
+	s.run("backup", "--books", "tenants", "monday")
+	s.must(os.WriteFile(s.path("tenants/north/tokens"), nil, 0o600))
+	s.until("the revocation to be archived", func() bool {
+		lists, _ := filepath.Glob(s.path("vault/*/tokens-000000000002"))
+		return len(lists) > 0
+	})
+	old.Kill()
+	s.must(os.RemoveAll(s.path("tenants")))
+
+	s.run("restore", "--books", "monday", "tenants", "--from", "vault")
+	s.run("promote", "--books", "tenants", "--archive", "vault")
+	restored := s.serve("gateway", flags...)
+	s.awaitBook(restored.book("south", south), http.StatusOK)
+	if got := restored.book("north", north).headStatus(); got != http.StatusUnauthorized {
+		t.Errorf("the revoked token gets status %d", got)
+	}
+}
+
 // TestTokensOpenOnlyTheirLedger mixes up two books by hand, in a root that has no record of names.
 func TestTokensOpenOnlyTheirLedger(t *testing.T) {
 	testenv.Slow(t)
@@ -168,7 +196,7 @@ func TestArchiverFollowsAllBooks(t *testing.T) {
 
 	s.run("backup", "--books", "tenants", "monday")
 	s.must(os.Rename(s.path("tenants/north"), s.path("north-damaged")))
-	s.run("restore", "--books", "monday", "tenants")
+	s.run("restore", "--books", "monday", "tenants", "--accept-old-tokens")
 	s.fails(1, "tenants/north is a copy", "shell", "tenants/north", "-c", `Open "early"`)
 	s.run("resume", "tenants/north")
 	for _, name := range []string{"north", "south"} {

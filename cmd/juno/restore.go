@@ -68,8 +68,9 @@ new keys for all clients and administrators. Nothing that is done in the sandbox
 original ledger.
 
 --books restores a backup of juno backup --books: every book that DIR lacks, under its name and with
-its tokens. A restored book that has not yet taken over gets the newer entries of an archive that
---from names. A book that fails does not stop the others. See docs/TENANTS.md.
+its tokens. The archive that --from names supplies the newer entries, and says which tokens were
+revoked since, also for a restored book that has not yet taken over. Without such an archive, a book
+with tokens needs --accept-old-tokens. A book that fails stops no other. See docs/TENANTS.md.
 
 A restored ledger of one node accepts no writes until juno promote makes it the primary, or juno
 resume if it has no archive. Both hold deadlines if it has pending entries, so that lost commands
@@ -109,11 +110,13 @@ func setupRestore(set *flag.FlagSet) cli.Action {
 	follow := set.Bool("follow", false, "repeat --update from an archive until DIR is promoted")
 	every := set.Duration("every", time.Minute, "pause between the updates of --follow")
 	books := set.Bool("books", false, "restore every book of a backup of juno backup --books")
+	oldTokens := set.Bool("accept-old-tokens", false,
+		"with --books, restore tokens even if no archive says which were revoked")
 	metrics := set.String("metrics", "", "with --follow, serve /metrics at this `host:port`")
 	run := restoreAction(set, &o,
 		func(ctx context.Context, c cli.Console, path string, o restore.Options) error {
 			if *books {
-				return restoreBooks(ctx, c, path, o)
+				return restoreBooks(ctx, c, path, o, *oldTokens)
 			}
 			if *follow {
 				return followArchive(ctx, c, path, o, *every, *metrics)
@@ -123,6 +126,9 @@ func setupRestore(set *flag.FlagSet) cli.Action {
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		if err := refuseWithBooks(set, singleRestoreFlags...); *books && err != nil {
 			return err
+		}
+		if *oldTokens && !*books {
+			return cli.Usagef("--accept-old-tokens applies only with --books")
 		}
 		words, err := restoreWords(set, words, o.Sandbox)
 		if err == nil && *follow {

@@ -48,7 +48,9 @@ type Options struct {
 	// AcceptLoss accepts the regular archive as it is, even if it lacks entries of earlier rounds
 	// or was begun again. It gives up the entries that neither the log nor the archive has.
 	AcceptLoss bool
-	Output     Output
+	// Book says that the ledger is a book of a root, even if it has no token file now.
+	Book   bool
+	Output Output
 
 	// inService says that the rounds run in the process of a gateway or a node.
 	inService bool
@@ -76,7 +78,8 @@ type Archiver struct {
 	// warned says that the warning about an archive that is not the regular one has been printed.
 	warned bool
 
-	inService bool // Options.inService
+	inService bool        // Options.inService
+	tokens    *bookTokens // nil unless the ledger is a book
 
 	tracker *coverage.Tracker // nil until a round finds the regular archive, or Lacking sets it
 	accept  bool              // Options.AcceptLoss
@@ -101,6 +104,7 @@ func New(ledger *embedded.Ledger, o Options) (*Archiver, error) {
 		store:  o.Store,
 		o:      &archive.Options{To: o.Store, ID: dir.Genesis.ID()},
 		record: roundRecorder(dir.Path, o.Output.Warn),
+		tokens: newBookTokens(dir.Path, o.Book),
 	}
 	a.to = destination{address: archivefile.Absolute(o.Address), dir: dir, settings: &settings}
 	a.readFrom(ledger)
@@ -141,6 +145,12 @@ func (a *Archiver) Round(ctx context.Context) error {
 	if err == nil {
 		err = a.confirmContinuity(ctx, expected, last)
 	}
+	// The update has shown that this directory may write to the archive. This error does not keep
+	// the node from dropping entries, but fails the round.
+	var unlisted error
+	if err == nil {
+		unlisted = a.archiveTokens(ctx)
+	}
 	// The first round says where the entries are that the log has dropped.
 	if err == nil && a.shown == 0 && o.Ledger.Dropped() > 0 {
 		a.noteSnapshotStart(ctx)
@@ -158,7 +168,7 @@ func (a *Archiver) Round(ctx context.Context) error {
 	}
 	// conclude may clear the error of the update, but such a round is not recorded as successful.
 	updated := err == nil
-	err = errors.Join(a.conclude(ctx, regular, err), uncertified)
+	err = errors.Join(a.conclude(ctx, regular, err), uncertified, unlisted)
 	// The record of a round feeds the monitoring. A one-off copy to another destination must not
 	// refresh it, or it would hide a dead archiver. If the node drops entries, neither must a round
 	// that has begun again in an empty location, which may be the archive's mount point.

@@ -34,7 +34,7 @@ func (f *Flags) Start(
 		return closeLedger, nil
 	}
 	a, err := New(ledger, Options{
-		Address: f.address, Store: f.store, Repeats: true, inService: true,
+		Address: f.address, Store: f.store, Repeats: true, inService: true, Book: o.Book,
 		Output: Output{
 			Results: io.Discard, Progress: io.Discard,
 			Warn: func(text string) { log.Warn(text, "event", "warning") },
@@ -75,7 +75,8 @@ func (a *Archiver) repeat(ctx context.Context, every time.Duration) {
 	}
 }
 
-// pause waits for the next round.
+// pause waits for the next round. A change of a book's tokens ends it early, so that a revocation
+// reaches the archive within about a second.
 func (a *Archiver) pause(ctx context.Context, every time.Duration) {
 	for due, poll := time.After(every), time.Tick(time.Second); ; {
 		select {
@@ -84,7 +85,7 @@ func (a *Archiver) pause(ctx context.Context, every time.Duration) {
 		case <-due:
 			return
 		case <-poll:
-			if a.ledger.Internal().LacksTail() {
+			if a.ledger.Internal().LacksTail() || a.tokensChanged() {
 				return
 			}
 		}

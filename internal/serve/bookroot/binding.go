@@ -23,10 +23,8 @@ func BindingLine(id juno.ClusterID) string { return fmt.Sprintf("%s %s\n", bindi
 
 // ReadBinding returns the binding of a token file.
 func ReadBinding(tokens []byte) (b Binding) {
-	text, _ := textfile.Decode(tokens) // a file that cannot be decoded admits nobody
-	for line := range strings.Lines(strings.ReplaceAll(text, "\r", "\n")) {
-		// Files that were joined by cat have a byte order mark in the middle.
-		words := strings.Fields(strings.ToLower(strings.TrimPrefix(line, "\ufeff")))
+	for _, line := range linesOf(tokens) {
+		words := strings.Fields(strings.ToLower(line))
 		if hash, found := strings.CutPrefix(strings.Join(words, " "), bindingMark); found {
 			b = append(b, strings.TrimSpace(hash))
 		}

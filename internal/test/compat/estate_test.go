@@ -26,7 +26,9 @@ func TestStoredBackupOfBooks(t *testing.T) {
 		if got, want := fmt.Sprint(backedUp), "[5 5]"; got != want {
 			t.Errorf("the backups end at the entries %s, want %s", got, want)
 		}
-		now.run(t, "restore", "--books", at("backup"), at("new"), "--from", at("vault"))
+		// The archives of these releases have no list of tokens.
+		now.run(t, "restore", "--books", at("backup"), at("new"), "--from", at("vault"),
+			"--accept-old-tokens")
 		now.run(t, "promote", "--books", at("new"), "--archive", at("vault"), "--accept-loss")
 		hasBalance(t, at("new/north"), "shop", "7")
 		hasBalance(t, at("new/south"), "shop", "5")
