@@ -8,7 +8,6 @@ import (
 	"strconv"
 
 	"juno"
-	"juno/internal/access/caller"
 	"juno/internal/command/journal"
 	"juno/internal/command/submit"
 	"juno/internal/command/typed"
@@ -46,11 +45,11 @@ func (g *Gateway) applyEach(w http.ResponseWriter, r *http.Request) error {
 func (g *Gateway) signEach(
 	w http.ResponseWriter, r *http.Request, s *submission, body entryReader,
 ) error {
-	all, key, err := s.readEach(r, body)
-	if err != nil {
+	if err := g.requireRules(r.Context()); err != nil {
 		return err
 	}
-	if err := g.requireRules(r.Context()); err != nil {
+	all, key, err := g.readEach(r, s, body)
+	if err != nil {
 		return err
 	}
 	if err := g.claimKey(r, key); err != nil {
@@ -74,14 +73,17 @@ func (g *Gateway) signEach(
 // readEach reads independent commands. Any of them may be missing from the log after a failure, so
 // with an Idempotency-Key each gets a key of its own. That key is the Idempotency-Key and the
 // command's position, separated by a newline, which no header can contain.
-func (s *submission) readEach(
-	r *http.Request, body entryReader,
+func (g *Gateway) readEach(
+	r *http.Request, s *submission, body entryReader,
 ) (all *typed.Batch, key scopedKey, err error) {
 	header, err := keyHeader(r)
 	if err != nil {
 		return nil, key, err
 	}
-	token := caller.From(r.Context()).Token
+	token, err := g.keyOwner(r, header, claimOf)
+	if err != nil {
+		return nil, key, err
+	}
 	if key, err = scopeKey(token, header); err != nil {
 		return nil, key, err
 	}
@@ -105,12 +107,14 @@ func (g *Gateway) claimKey(r *http.Request, key scopedKey) error {
 	if key.given == "" {
 		return nil
 	}
-	o, err := g.submitKeyed(r, keyed("(now)", key))
+	o, err := g.submitKeyed(r, claimOf(key))
 	if err == nil && o.Result.Code == journal.CodeKeyReused {
 		return keyReused(key)
 	}
 	return err
 }
+
+func claimOf(key scopedKey) string { return keyed("(now)", key) }
 
 // answerEach responds with the outcome of every command of a batch.
 func (g *Gateway) answerEach(

@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/access/caller"
 	"juno/internal/command"
 	"juno/internal/command/journal"
 	"juno/internal/command/submit"
@@ -51,8 +50,7 @@ func keyHeader(r *http.Request) (string, error) {
 	return r.Header.Get("Idempotency-Key"), nil
 }
 
-// scopeKey returns the first key of a header, combined with the name of the caller's token. That
-// name is empty if the gateway has no tokens.
+// scopeKey returns the first key of a header, combined with the name of a token; see keyOwner.
 func scopeKey(token, header string) (scopedKey, error) {
 	key := keysOf(header)[0]
 	if len(key) > idempotencyKeyBytesMax {
@@ -139,14 +137,10 @@ func cutString(s string) (content, rest string, ok bool) {
 
 // signOnce executes a submission at most once for its Idempotency-Key, which the ledger stores.
 func (g *Gateway) signOnce(w http.ResponseWriter, r *http.Request, s *submission) error {
-	key, err := scopeKey(caller.From(r.Context()).Token, s.key)
-	if err == nil {
-		err = g.requireRules(r.Context())
-	}
-	if err != nil {
+	if err := g.requireRules(r.Context()); err != nil {
 		return err
 	}
-	key, err = g.storedKey(r, key, s.key)
+	key, err := g.storedKey(r, s.key, s.withKey)
 	if err != nil {
 		return err
 	}
@@ -176,20 +170,31 @@ func keyed(text string, key scopedKey) string {
 //     header is now used up, so a gateway of an earlier release cannot pay under it later.
 //   - If it has another command, the whole key is returned. The bare key is used up in the same
 //     way, so that no other spelling of the header pays again.
-func (g *Gateway) storedKey(r *http.Request, key scopedKey, header string) (scopedKey, error) {
-	// A header without parameters or a list has only one reading, and a header that is too long was
-	// never stored whole.
-	if _, rest, quoted := cutString(header); key.given == header || quoted && rest == "" ||
-		len(header) > idempotencyKeyBytesMax {
-		return key, nil
+func (g *Gateway) storedKey(r *http.Request, header string, text keyedText) (scopedKey, error) {
+	owner, err := g.keyOwner(r, header, text)
+	if err != nil {
+		return scopedKey{}, err
 	}
-	whole := newScopedKey(caller.From(r.Context()).Token, header)
+	key, err := scopeKey(owner, header)
+	if err != nil || !mayBeStoredWhole(key, header) {
+		return key, err
+	}
+	whole := newScopedKey(owner, header)
 	o, err := g.submitKeyed(r, keyed(textOfUnusedKey, whole))
 	if o.Result.Code != journal.CodeKeyReused {
 		return key, err
 	}
 	_, err = g.submitKeyed(r, keyed(textOfWholeKey, key))
 	return whole, err
+}
+
+// mayBeStoredWhole reports whether an earlier release has stored a header differently from its key.
+// A header without parameters or a list has only one reading, and a header that is too long was
+// never stored whole.
+func mayBeStoredWhole(key scopedKey, header string) bool {
+	_, rest, quoted := cutString(header)
+	isBare := key.given == header || quoted && rest == ""
+	return !isBare && len(header) <= idempotencyKeyBytesMax
 }
 
 // refuseUsedKey returns the problem for a key that the ledger has stored with another text. That
@@ -219,9 +224,17 @@ func (g *Gateway) refuseUsedKey(r *http.Request, key scopedKey) error {
 
 // try returns the code with which the ledger would refuse a text now, or "" if it would apply it.
 // It is a dry run through the table trial, and logs nothing.
-func (g *Gateway) try(ctx context.Context, text string) (_ juno.Code, err error) {
+func (g *Gateway) try(ctx context.Context, text string) (juno.Code, error) {
+	return g.tryBy(ctx, g.query, text)
+}
+
+// tryBy is try with another function that starts the query.
+func (g *Gateway) tryBy(
+	ctx context.Context, query func(context.Context, Ledger, juno.Query) (juno.Rows, error),
+	text string,
+) (_ juno.Code, err error) {
 	defer func() { err = submit.ExplainByKey(ctx, err, g.checkSigner) }()
-	rows, err := g.query(nearby.Deciding(ctx), g.byQuorum(), juno.Query{
+	rows, err := query(nearby.Deciding(ctx), g.byQuorum(), juno.Query{
 		Text: "SELECT item FROM trial WHERE command = ? AND signers = ? AND what = 'code'",
 		Args: juno.Args(juno.TextValue(text), juno.TextValue(g.options.Sign.Name())),
 	})
@@ -235,12 +248,17 @@ func (g *Gateway) try(ctx context.Context, text string) (_ juno.Code, err error)
 	return "", rows.Err()
 }
 
+// withKey returns the submission's command, or the first one of its batch, as a group with a key.
+func (s *submission) withKey(key scopedKey) string {
+	return s.parsed.Fields().WithKey(key.String(), s.digest).String()
+}
+
 // signKeyed submits a text as a group with the key, so that the ledger decides which attempt is the
 // first.
 func (g *Gateway) signKeyed(
 	w http.ResponseWriter, r *http.Request, key scopedKey, s *submission,
 ) error {
-	text := s.parsed.Fields().WithKey(key.String(), s.digest).String()
+	text := s.withKey(key)
 	if len(text) > juno.CommandTextBytesMax {
 		return &problem{
 			Status: http.StatusRequestEntityTooLarge,

@@ -209,12 +209,11 @@ const bearer = "Authorization: Bearer "
 
 func TestKeysAreScopedByToken(t *testing.T) {
 	s := newSite(t, Options{Sign: forgetful{}})
-	s.keyed("17", payOne)
 	s.withTokens()
 	s.wantReplay(s.keyed("17", payOne, bearer+"1"), "17", payOne, bearer+"2")
 	s.keyed("17", payOne, bearer+"3")
 	s.keyed("7", payOne, bearer+"3") // shop1 and 7 is not shop and 17
-	s.wantCell("16.5", bobBalance)
+	s.wantCell("15.5", bobBalance)
 
 	key, _ := scopeKey("shop", "18")
 	forged := keyed("ObserveAccount bob", key)

@@ -162,7 +162,7 @@ func (s *submission) fitsCommand() bool {
 	text := s.parsed.Text
 	// All stored keys have the same length, so the zero key stands in for the real one.
 	if s.key != "" {
-		text = s.parsed.Fields().WithKey(scopedKey{}.String(), s.digest).String()
+		text = s.withKey(scopedKey{})
 	}
 	return len(text) <= juno.CommandTextBytesMax
 }
