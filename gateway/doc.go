@@ -58,10 +58,10 @@
 // of a client (Options.Sign), and then it reports that client in its status. An ordered read of a
 // cluster also logs a command, which is signed with the key that the gateway connects with.
 //
-// Without Options.Tokens every caller may read and submit commands. With tokens, a caller's role
-// and scope decide. In both cases a page of another site can only link to some routes, and request
-// the routes that need no token (site.go). For a GET, that check relies on the browser's header
-// Sec-Fetch-Site.
+// Without Options.Tokens, the programs of the gateway's own user and of root may read and submit
+// commands (sender.go). With tokens, a caller's role and scope decide. In both cases a page of
+// another site can only link to some routes, and request the routes that need no token (site.go).
+// For a GET, that check relies on the browser's header Sec-Fetch-Site.
 //
 // # Responses
 //

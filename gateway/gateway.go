@@ -26,8 +26,8 @@ import (
 type Options struct {
 	// Version is the program's version.
 	Version string
-	// Tokens say who may do what. If it is nil, everybody may read, relay signed commands and, with
-	// Sign, have commands signed.
+	// Tokens say who may do what. If it is nil, every caller on this machine whose connection
+	// passes caller.CheckUser may read, relay signed commands and, with Sign, have commands signed.
 	Tokens *Tokens
 	// Sign, if not nil, signs the commands that callers send as text. Every caller who may submit
 	// them acts as this client.
@@ -38,9 +38,8 @@ type Options struct {
 	Parquet func(ctx context.Context, w io.Writer, rows juno.Rows) error
 	// QueryReceipt proves the result of a statement. If it is nil, such receipts are not offered.
 	QueryReceipt func(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error)
-	// Hosts are the gateway's host names, besides IP addresses and localhost. If Tokens is nil,
-	// other names are refused, to protect against DNS rebinding, in which a page makes its own name
-	// point to the gateway.
+	// Hosts are the gateway's host names, besides IP addresses and localhost. If it is empty, a
+	// gateway with tokens accepts every name. One without tokens accepts only loopback names.
 	Hosts []string
 	// NumbersSpread bounds a random offset that is added to the next free request number in GET
 	// /v1/keys/{key}, so that two programs of one client are unlikely to use the same numbers. Zero

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"regexp"
 	"slices"
@@ -220,13 +219,16 @@ func find(all []token, hash [sha256.Size]byte) (found token) {
 }
 
 // admit returns a problem unless the request's token has at least the role needs. Without a token
-// file it checks only the Host header.
+// file it checks where the request comes from.
 func (g *Gateway) admit(r *http.Request, needs Role) error {
 	if needs == RoleNone {
 		return nil
 	}
 	if g.options.Tokens == nil {
-		return g.checkHost(r)
+		return admitWithoutTokens(r)
+	}
+	if err := g.checkHost(r); err != nil {
+		return err
 	}
 	given := g.credentialOf(r)
 	found := given.lookup(g.options.Tokens.current())
@@ -248,9 +250,10 @@ func (g *Gateway) admit(r *http.Request, needs Role) error {
 // refused, and so logs no failed login.
 func (g *Gateway) mayRead(r *http.Request) bool {
 	if g.options.Tokens == nil {
-		return g.checkHost(r) == nil
+		return admitWithoutTokens(r) == nil
 	}
-	return g.credentialOf(r).lookup(g.options.Tokens.current()).role >= RoleRead
+	return g.checkHost(r) == nil &&
+		g.credentialOf(r).lookup(g.options.Tokens.current()).role >= RoleRead
 }
 
 // admitReading returns a problem unless the request may use a level of read consistency. An ordered
@@ -267,24 +270,4 @@ func (g *Gateway) admitReading(r *http.Request, how Reading) error {
 		}
 	}
 	return g.admit(r, RoleSubmit)
-}
-
-// checkHost prevents DNS rebinding. A page that has made its own name point to this machine counts,
-// to a browser, as the same site as the gateway, and could read everything.
-func (g *Gateway) checkHost(r *http.Request) error {
-	host, _, err := net.SplitHostPort(r.Host)
-	if err != nil {
-		host = r.Host
-	}
-	host = strings.Trim(host, "[]")
-	if net.ParseIP(host) != nil || strings.EqualFold(host, "localhost") ||
-		slices.ContainsFunc(g.options.Hosts, func(h string) bool {
-			return strings.EqualFold(h, host)
-		}) {
-		return nil
-	}
-	return &problem{
-		Status: http.StatusMisdirectedRequest, Title: "This gateway is not called " + clip(host),
-		Hint: "Use its address, or start it with --host " + host + ".",
-	}
 }

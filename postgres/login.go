@@ -140,10 +140,14 @@ func (s *session) authenticate() (err error) {
 	if len(own) > 0 { // an unknown name may be a token in the wrong field, and is not logged
 		s.caller.Token = user
 	}
-	// Without logins no password is required. SCRAM needs a verifier for each of the user's
-	// passwords, so otherwise the password itself is requested. An unknown user gets SCRAM.
+	// Without logins the system user counts, and no password. SCRAM needs a verifier for each of
+	// the user's passwords, so otherwise the password itself is requested. An unknown user gets
+	// SCRAM.
 	switch {
 	case logins == nil:
+		if err := caller.CheckUser(s.raw); err != nil {
+			return fail("28000", "%v", err).advise(caller.TokensHint)
+		}
 	case slices.ContainsFunc(own, func(l Login) bool { return l.Verifier == "" }):
 		s.login, err = s.askPassword(user, own)
 	default:

@@ -161,13 +161,13 @@ func makeShop(t *testing.T, program string) string {
 }
 
 // startShop serves a copy of a ledger.
-func startShop(t *testing.T, program, ledger string) *server {
+func startShop(t *testing.T, program, ledger string, flags ...string) *server {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "shop")
 	if err := os.CopyFS(dir, os.DirFS(ledger)); err != nil {
 		t.Fatal(err)
 	}
-	return startJuno(t, program, dir, "--sign-as", "alice")
+	return startJuno(t, program, dir, append(flags, "--sign-as", "alice")...)
 }
 
 // outcomes runs the scenarios of a program. Another connection reads the balances after each, and

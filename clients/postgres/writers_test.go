@@ -3,8 +3,11 @@
 package postgres
 
 import (
+	"crypto/sha256"
 	"fmt"
+	"os"
 	"os/exec"
+	"path/filepath"
 	"testing"
 
 	"juno/internal/test/testenv"
@@ -27,7 +30,13 @@ func TestClientsNamingAllColumns(t *testing.T) {
 		}
 	})
 	t.Run("postgres_fdw", func(t *testing.T) {
-		shop := startShop(t, program, ledger)
+		// PostgreSQL's server may run as another system user, and so needs a token.
+		tokens := filepath.Join(t.TempDir(), "tokens")
+		line := fmt.Appendf(nil, "shop %x submit\n", sha256.Sum256([]byte("TOKEN")))
+		if err := os.WriteFile(tokens, line, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		shop := startShop(t, program, ledger, "--tokens", tokens)
 		script := fmt.Sprintf(foreignScript, shop.host, shop.port)
 		if got := postgres.output(t, "owner", script, "psql", "-XAtq"); got != foreignWant {
 			t.Errorf("got\n%s\nwant\n%s", got, foreignWant)
@@ -52,7 +61,7 @@ interval: 3 days
 const foreignScript = `\set ON_ERROR_STOP on
 CREATE EXTENSION postgres_fdw;
 CREATE SERVER juno FOREIGN DATA WRAPPER postgres_fdw OPTIONS (host '%s', port '%s');
-CREATE USER MAPPING FOR CURRENT_USER SERVER juno;
+CREATE USER MAPPING FOR CURRENT_USER SERVER juno OPTIONS (user 'shop', password 'TOKEN');
 IMPORT FOREIGN SCHEMA public FROM SERVER juno INTO public;
 CREATE VIEW bob AS SELECT balance::float8 FROM accounts WHERE name = 'bob';
 PREPARE pay AS INSERT INTO transfers (source, target, amount, currency, reference)

@@ -1204,6 +1204,8 @@ export declare class Scratch {
 		program?: string;
 	}): Promise<Scratch>;
 	get url(): string;
+	/** The token that callers need outside Linux, where the gateway cannot tell who has connected. */
+	get token(): string | undefined;
 	get now(): Date;
 	key(client: string): Key;
 	/** Connects with the key of a client. */

@@ -32,8 +32,8 @@ var gatewayVerb = cli.Verb{
 The same address serves the web UI. While it runs, juno shell and juno import on DIR write through
 the gateway. A cluster node can serve its own copy with juno server --gateway.
 
-On a loopback address, any local process may read and submit signed commands. On other addresses,
-callers must authenticate with a token. juno token creates one, and its line for the --tokens file.
+Without --tokens, it serves only its own system user and root, on loopback, and only on Linux. All
+other callers need a token. juno token creates one, and its line for the --tokens file.
 
 Tokens and certificates are reloaded when their files change, and on SIGHUP. Every write is logged
 to standard error with the name of its token; --access-log adds reads and logins.

@@ -32,11 +32,15 @@ func gatewayToScratch(
 	defer service.Share(o.Log, ledger.Ledger)()
 	node := backend.NewNode(backendOptions(c), ledger.Ledger, ledger.Report)
 	defer node.Disconnect()
+	o.GenerateToken = true
 	ports, err := serve.Start(node, o)
 	if err != nil {
 		return err
 	}
 	reply := map[string]string{"url": ports.URL(), "directory": ledger.Directory().Path}
+	if token := ports.Token(); token != "" {
+		reply["token"] = token
+	}
 	if o.Postgres != "" {
 		reply["postgres"] = ports.PostgresURL()
 	}

@@ -164,11 +164,15 @@ func (s *stage) open(ctx context.Context, ledger shell.Ledger, served backend.Ba
 	ports, err := serve.Start(served, serve.Options{
 		Flags: serve.Flags{Postgres: serve.PostgresAddress},
 		HTTP:  serve.HTTPAddress, AnyPort: true, Version: s.tools.Version, Err: s.Err,
+		GenerateToken: true,
 	})
 	if err != nil {
 		return err
 	}
 	fmt.Fprintf(s.Out, "\nThe ledger in your browser: %s\n", ports.URL())
+	if token := ports.Token(); token != "" {
+		fmt.Fprintf(s.Out, "Sign in with the token:     %s\n", token)
+	}
 	fmt.Fprintf(s.Out, "The same for SQL clients:   psql %s\n", ports.PostgresURL())
 	fmt.Fprintf(s.Out, "The shell is yours; \\? helps, \\q ends.\n")
 	code := shell.Run(ctx, shell.Options{

@@ -17,9 +17,11 @@ type access struct {
 	options Options
 	files   []*watched // the token file and the certificate, if they are configured
 
-	tokens   *tokenFile                      // nil without --tokens
+	tokens   *tokenFile                      // nil if the ports have no tokens
 	pair     atomic.Pointer[tls.Certificate] // nil without TLS
 	postgres *postgres.Server                // nil until the PostgreSQL port is open
+
+	generated string // the secret of the token that Options.GenerateToken allows, or empty
 }
 
 // newAccess checks the flags for tokens and TLS, and loads the files that they name.

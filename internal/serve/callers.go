@@ -41,6 +41,8 @@ type Callers struct {
 	// own counts the evictions of unauthenticated connections, and the memory of unfinished
 	// headers. It may be nil.
 	own *budget.Book
+	// ownUserOnly says that the port has no tokens; see own_user.go.
+	ownUserOnly bool
 
 	// mu guards the fields below, and the mutable fields of each connection that are not atomic.
 	mu       sync.Mutex
@@ -82,6 +84,7 @@ type connection struct {
 
 	protected  atomic.Bool // see Protect in caller.Slot
 	unfinished atomic.Bool // an HTTP/1.0 response is under way
+	ownUser    atomic.Bool // CheckUser has admitted the connection
 
 	header headerMemory // has a mutex of its own
 }

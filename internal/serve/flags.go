@@ -12,13 +12,13 @@ import (
 type Flags struct {
 	// Postgres is the address of the PostgreSQL port. If it is empty, that port is not served.
 	Postgres string
-	// Tokens is the path of the token file. If it is empty, Start lets callers in without a token,
-	// and accepts only loopback addresses. With StartBooks each book has its own file.
+	// Tokens is the path of the token file. If it is empty, Start serves only its own system user
+	// and root, and only on loopback addresses. With StartBooks each book has its own file.
 	Tokens string
 	// Cert and Key are the paths of the TLS certificate and its key. Both are empty without TLS.
 	Cert, Key string
 	// Hosts lists the host names that the HTTP port accepts besides IP addresses and localhost,
-	// separated by commas. With tokens, the port accepts every host name.
+	// separated by commas. It needs tokens. If it is empty, a port with tokens accepts every name.
 	Hosts string
 	// SignAs is the client whose key signs the unsigned commands of callers. It may be empty.
 	SignAs string
@@ -47,7 +47,7 @@ func (f *Flags) Add(set *flag.FlagSet) {
 	set.StringVar(&f.Key, "tls-key", "", "TLS private key `file`")
 	set.BoolVar(&f.RequireTLS, "require-tls", false,
 		"refuse PostgreSQL clients that do not use TLS")
-	set.StringVar(&f.Hosts, "host", "", "host `names` that the gateway accepts, such as "+
+	set.StringVar(&f.Hosts, "host", "", "with tokens, accept only these host `names`, such as "+
 		"a.example,b.example")
 	set.StringVar(&f.SignAs, "sign-as", "",
 		"sign unsigned commands as this `client`; any caller with write access can spend its funds")

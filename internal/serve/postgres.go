@@ -15,7 +15,7 @@ func (s *Server) startPostgres() (*port, error) {
 		return nil, err
 	}
 	listener := Limit(rawconn.Listener(socket))
-	listener.own = s.budget
+	listener.own, listener.ownUserOnly = s.budget, s.checksUsers(socket)
 	s.access.postgres = s.sessions
 	go func() {
 		err := s.sessions.Serve(listener)
@@ -24,6 +24,9 @@ func (s *Server) startPostgres() (*port, error) {
 		}
 	}()
 	url := "postgresql://" + listener.Addr().String() + "/juno"
+	if token := s.Token(); token != "" {
+		url = fmt.Sprintf("postgresql://%s:%s@%s/juno", generatedName, token, listener.Addr())
+	}
 	if s.books != nil {
 		url = "postgresql://" + listener.Addr().String() + "/NAME"
 	}

@@ -21,6 +21,7 @@ import (
 	"juno/internal/serve/backend"
 	"juno/internal/sys/budget"
 	"juno/internal/sys/network"
+	"juno/internal/sys/peer"
 )
 
 // The default addresses. PostgreSQL's own port is 5432.
@@ -36,6 +37,9 @@ type Options struct {
 	HTTP string
 	// AnyPort falls back to a free port of 127.0.0.1 if an address cannot be listened on.
 	AnyPort bool
+	// GenerateToken lets a temporary ledger be served without a token file on a system that cannot
+	// tell who has connected. Callers then need the token of Server.Token.
+	GenerateToken bool
 	// Version is the program's version.
 	Version string
 	// Err receives warnings. If it is nil, they are dropped.
@@ -51,6 +55,8 @@ type Options struct {
 	books bool
 	// buffers is the memory for the writes of all books. Tests set a smaller one.
 	buffers *budget.Buffers
+	// checkSystem is peer.Check. Tests set one that fails.
+	checkSystem func() error
 }
 
 // authenticates reports whether every caller needs a token.
@@ -93,6 +99,11 @@ func Start(b backend.Backend, o Options) (*Server, error) {
 	if s.access, err = newAccess(s.options); err != nil {
 		return nil, err
 	}
+	if !o.authenticates() {
+		if err := s.access.prepareWithoutTokens(); err != nil {
+			return nil, err
+		}
+	}
 	if err := s.prepare(s.access.tokens, s.access.postgresTLS()); err != nil {
 		return nil, err
 	}
@@ -117,6 +128,9 @@ func newServer(b backend.Backend, o Options) (*Server, error) {
 	}
 	if o.WriteTimeout < 0 && (o.HTTP != "" || o.Postgres != "") {
 		return nil, cli.Usagef("--write-timeout %s: want a positive duration, or 0", o.WriteTimeout)
+	}
+	if o.checkSystem == nil {
+		o.checkSystem = peer.Check
 	}
 	if o.buffers == nil {
 		o.buffers = budget.NewBuffers(budget.BufferBytesMax)

@@ -10,6 +10,7 @@ interface Reply {
   url: string;
   directory: string;
   time: string;
+  token?: string;
 }
 
 /** Starts a process. Its modules are not imported, so that browsers can load this file. */
@@ -65,6 +66,11 @@ export class Scratch {
     return this.newest.url;
   }
 
+  /** The token that callers need outside Linux, where the gateway cannot tell who has connected. */
+  get token(): string | undefined {
+    return this.newest.token;
+  }
+
   get now(): Date {
     return new Date(this.newest.time);
   }
@@ -79,7 +85,8 @@ export class Scratch {
 
   /** Connects with the key of a client. */
   async ledger(client: string, options: Options = {}): Promise<Ledger> {
-    return Ledger.open(this.url, { ...options, key: this.key(client) });
+    const token = this.token === undefined ? {} : { token: this.token };
+    return Ledger.open(this.url, { ...token, ...options, key: this.key(client) });
   }
 
   /** Moves the clock by a duration such as "7 days", and waits until the pending entries that are

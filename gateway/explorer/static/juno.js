@@ -1606,11 +1606,12 @@ ateway");var Os=class t{constructor(e,n,r){this.gateway=e;this.clients=n;this.ne
 a(this,"Scratch")}static async start(e=["operator"],n={}){de(n,["program"]);let{program:r="juno"}=n;
 if(!Array.isArray(e)||!e.length)throw new TypeError("want a list of clients");let o=["gateway","--sc\
 ratch",e.join(","),"--sign-as",e[0]],s=Ef(r,o);return new t(s,e,await s.reply())}get url(){return this.
-newest.url}get now(){return new Date(this.newest.time)}key(e){if(!this.clients.includes(e))throw new RangeError(
-`there is no client ${e}: want one of ${this.clients.join(", ")}`);let{readFileSync:n}=process.getBuiltinModule(
-"node:fs");return Lo(n(`${this.newest.directory}/keys/${e}.key`,"utf8"))}async ledger(e,n={}){return $n.
-open(this.url,{...n,key:this.key(e)})}async advance(e){this.gateway.send(`advance ${Mn(e)}`),this.newest=
-await this.gateway.reply()}close(){return this.gateway.stop()}};export{Zn as Batch,$t as Declined,$n as Ledger,Le as Newer,_e as NumberTooOld,qe as NumberUsed,Ft as PendingReference,
+newest.url}get token(){return this.newest.token}get now(){return new Date(this.newest.time)}key(e){if(!this.
+clients.includes(e))throw new RangeError(`there is no client ${e}: want one of ${this.clients.join("\
+, ")}`);let{readFileSync:n}=process.getBuiltinModule("node:fs");return Lo(n(`${this.newest.directory}\
+/keys/${e}.key`,"utf8"))}async ledger(e,n={}){let r=this.token===void 0?{}:{token:this.token};return $n.
+open(this.url,{...r,...n,key:this.key(e)})}async advance(e){this.gateway.send(`advance ${Mn(e)}`),this.
+newest=await this.gateway.reply()}close(){return this.gateway.stop()}};export{Zn as Batch,$t as Declined,$n as Ledger,Le as Newer,_e as NumberTooOld,qe as NumberUsed,Ft as PendingReference,
 F as Problem,Z as Refused,Os as Scratch,oe as Unavailable,Fe as Unknown,rt as UnprovenResult,ad as credit,
 id as debit,mr as formats,Ct as goodSignature,is as isQueryReceipt,Be as languageOf,Lo as readKey,ot as verify,
 ed as verifyExport,xn as verifyQuery,$e as visible,$ as whole};

@@ -9,3 +9,6 @@ func Wrap(conn net.Conn) net.Conn { return conn }
 
 // Listener returns l.
 func Listener(l net.Listener) net.Listener { return l }
+
+// Unwrap returns conn.
+func Unwrap(conn net.Conn) net.Conn { return conn }

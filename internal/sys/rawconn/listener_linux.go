@@ -27,7 +27,15 @@ func (l *listener) Accept() (net.Conn, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &monitored{Wrap(conn), l}, nil
+	return &monitored{Wrap(conn), conn, l}, nil
+}
+
+// Unwrap returns the connection that lies under one of a Listener, or else conn itself.
+func Unwrap(conn net.Conn) net.Conn {
+	if m, ok := conn.(*monitored); ok {
+		return m.accepted
+	}
+	return conn
 }
 
 // limitSleep makes sure that the monitor wakes within monitorSleep, to check for goroutines that
@@ -46,7 +54,8 @@ func (l *listener) limitSleep() {
 // monitored is a connection of a listener. The process may have been idle during either call.
 type monitored struct {
 	net.Conn
-	of *listener
+	accepted net.Conn
+	of       *listener
 }
 
 // Read implements net.Conn.

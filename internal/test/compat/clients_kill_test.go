@@ -48,7 +48,10 @@ func TestLibrariesPayOnceUnderKills(t *testing.T) {
 		`Group { Do "CreateCurrency USD 2"; Open "a" floor none; Open "b" }`)
 	address, kill, done := testcluster.Address(t, 1), make(chan bool, 1), make(chan bool)
 	var commands atomic.Int32
-	proxy := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: address})
+	// With Rewrite, the proxy adds no X-Forwarded-For, which a gateway without tokens refuses.
+	proxy := &httputil.ReverseProxy{Rewrite: func(r *httputil.ProxyRequest) {
+		r.SetURL(&url.URL{Scheme: "http", Host: address})
+	}}
 	proxy.ErrorHandler = func(w http.ResponseWriter, _ *http.Request, _ error) {
 		w.WriteHeader(http.StatusBadGateway)
 	}

@@ -34,6 +34,8 @@ class Scratch:
             self.close()
             raise
         self.url: str = started["url"]
+        # Outside Linux, the gateway cannot tell who has connected, and so generates a token.
+        self.token: str | None = started.get("token")
         self.now = datetime.datetime.fromisoformat(started["time"])
         self._directory: str = started["directory"]
 
@@ -45,7 +47,8 @@ class Scratch:
 
     def ledger(self, client: str, *, raise_on_refusal: Literal[True] = True) -> Ledger:
         """Connects with the key of a client."""
-        return Ledger(self.url, key=self.key(client), raise_on_refusal=raise_on_refusal)
+        key = self.key(client)
+        return Ledger(self.url, key=key, token=self.token, raise_on_refusal=raise_on_refusal)
 
     def advance(self, duration: datetime.timedelta | str) -> None:
         """Moves the clock, and waits until the pending entries that are due by then have ended."""
