@@ -33,7 +33,7 @@ type occurrence struct {
 	// keys are the sets of facts that identify a row, if the occurrence has no parts.
 	keys [][]fact
 	// checked is set if all the keys are known, so that a join without one can repeat rows. It is
-	// false for the user's own rows, such as those of VALUES or a file.
+	// false for the user's own rows, which come from VALUES or a file.
 	checked bool
 	// amounts lists for each column the occurrences whose amounts it is computed from.
 	amounts [][]*occurrence
@@ -217,7 +217,8 @@ func (d *dependencies) reads(list ...*tree.Expr) (facts []fact, read []*occurren
 	w := tree.Walker{Once: true, OnSource: func(s *tree.Source) { inner[s] = true }}
 	w.OnExpr = func(e *tree.Expr) bool {
 		if o := d.current[e.Source]; e.Op == tree.OpColumn && o != nil && !inner[e.Source] {
-			if facts = append(facts, o.column(e.Index)); !slices.Contains(read, o) {
+			facts = append(facts, o.column(e.Index))
+			if !slices.Contains(read, o) {
 				read = append(read, o)
 			}
 		}
@@ -429,7 +430,8 @@ func (d *dependencies) result(column fact, e *tree.Expr, row fact) {
 			part.Op == tree.OpGroupKey
 		return d.spend(1)
 	}
-	if w.Exprs(e); !readsOtherRows {
+	w.Exprs(e)
+	if !readsOtherRows {
 		needs, _ := d.reads(e)
 		d.add(needs, column)
 	}

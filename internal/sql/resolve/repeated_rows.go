@@ -123,7 +123,7 @@ func (d *dependencies) watchCall(
 }
 
 // assumeFilters adds the conditions under which a row counts for an aggregate: its FILTER, and
-// those of a CASE that otherwise gives no amount.
+// the conditions of a CASE that otherwise gives no amount.
 func (d *dependencies) assumeFilters(call *tree.Expr) {
 	d.condition(call.Aggregate.Filter, nil)
 	w := tree.Walker{Once: true, OnQuery: func(*tree.Query) bool { return false }}
@@ -163,9 +163,9 @@ func (d *dependencies) groupOf(call *tree.Expr, s *tree.Select) (given []fact) {
 // findRepetition returns a table that repeats the rows of the owners, whose amounts an aggregate
 // reads, or nil.
 //
-// An aggregate without owners, such as count(*), may mean the rows of any table. It is doubted only
-// if the join repeats the rows of each table, by a key that is compared in part. A join that
-// compares no key evidently asks for pairs.
+// An aggregate without owners, such as count(*), may mean the rows of any table. It gets a warning
+// only if the join repeats the rows of each table, by a key that is compared in part. A join
+// that compares no key evidently asks for pairs.
 func (d *dependencies) findRepetition(owners, from []*occurrence, given []fact) *repetition {
 	tables := flatten(from, false)
 	if owners != nil {
