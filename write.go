@@ -158,8 +158,8 @@ func (w *Write) Add(row []Value) error {
 }
 
 // nullKey returns the column by which the statement would recognize a repetition of a row, if the
-// row has no value there. Without ON CONFLICT or RETURNING replayed, a NULL is no mistake: ORMs send
-// it for every field that is not set.
+// row has no value there. Without ON CONFLICT or RETURNING replayed, a NULL is no mistake: ORMs
+// send it for every field that is not set.
 func (w *Write) nullKey(row []Value) (key string) {
 	returns := func(column string) bool {
 		return slices.ContainsFunc(w.Returning, func(c Returned) bool { return c.Of == column })

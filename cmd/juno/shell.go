@@ -124,8 +124,8 @@ func setupShell(set *flag.FlagSet) cli.Action {
 }
 
 // script returns the function that reads a flag -c or -f, and passes its value to keep. It refuses
-// what would not run as it is written: the file runs last, and an empty value most likely comes from
-// an unset variable.
+// what would not run as it is written: the file runs last, and an empty value most likely comes
+// from an unset variable.
 func (s *shellCall) script(keep func(string) error) func(string) error {
 	return func(value string) error {
 		switch {
