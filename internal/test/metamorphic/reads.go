@@ -64,7 +64,11 @@ func (w *world) read(path string, marked bool) {
 	log := logDigests(path)
 	want, got := m.observe(), observation{}
 	queries := slices.Sorted(maps.Keys(want))
-	for i, rows := range must(w.shellProcess(queries, path)) {
+	args := []string{path}
+	if w.isCluster() && !marked { // A stopped node cannot confirm a read.
+		args = append(args, "--read", "local")
+	}
+	for i, rows := range must(w.shellProcess(queries, args...)) {
 		got[queries[i]] = rows
 	}
 	readOnly.compare("the log before", log, "the log after a query", logDigests(path))
