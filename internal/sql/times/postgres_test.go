@@ -211,7 +211,7 @@ func dateOrders(c *oracle.Checker) {
 	for _, c.Env.DateOrder = range []string{times.DMY, times.YMD, times.MDY} {
 		c.Exec("SET DateStyle = " + c.Env.DateOrder)
 		for _, text := range slices.Concat(instantForms, split(`01/03/26|1.3.2026|31-12-25|25-12-31
-13 Mar 12|Mar 13 12|13-Mar-12|Mar-13-12|45 Mar 12|12 Mar 45|01 02 03|120304|01/03/26 10:15`)) {
+13 Mar 12|Mar 13 12|13-Mar-12|Mar-13-12|45-Mar-12|12 Mar 45|01 02 03|120304|01/03/26 10:15`)) {
 			c.Compare("timestamp '"+text+"'", input, []types.Type{types.Timestamp},
 				types.Timestamp, []string{text})
 		}
