@@ -92,7 +92,7 @@ func TestPendingMistakes(t *testing.T) {
 		{placeRoute, hold + `,"holder":""}`, "holder: it is empty"},
 		{placeRoute, hold + `,"scheduled":true}`, "E-SYNTAX"},
 		{"POST /v1/journal", hold + `,"for":"1 day"}`, "unknown field"},
-		{captureRoute, `{}`, "entry: name"},
+		{captureRoute, `{}`, "entry: want the reference"},
 		{captureRoute, `{"entry":"h","amount":"1"}`, "both amount and currency"},
 		{captureRoute, `{"entry":"h","amount":"","currency":""}`, "it is empty"},
 		{captureRoute, `{"entry":"h","amount":null}`, "cannot be null"},

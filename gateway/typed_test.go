@@ -204,7 +204,7 @@ func TestTypedMistakes(t *testing.T) {
 		{post, posting(`"currency":"USD"`), "either debit or credit"},
 		{post, posting(`"debit":"0"`), "postings[0].currency"},
 		{post, posting(`"debit":"0","currency":"USD, debit \"bob\" 0 USD"`), "currency code"},
-		{"POST /v1/journal/reversals", `{}`, "reverses: name"},
+		{"POST /v1/journal/reversals", `{}`, "reverses: want the reference"},
 		{"POST /v1/journal/reversals", `{"reverses":"r",` + oneDollar + `}`, "unknown field"},
 		{open, `{}`, "name: name"},
 		{open, `{"name":"a\nb"}`, "control character"},
