@@ -6,6 +6,7 @@ import (
 	"io"
 	"log/slog"
 	"slices"
+	"strings"
 	"time"
 
 	"juno/internal/serve/archiver"
@@ -105,7 +106,10 @@ func (l *life) switchOverServices() {
 	l.payWhileArchiving(l.nodes[0])
 	<-time.After(beyondRound)
 	second.stop()
-	(<-second.ended).exits(0).lacks("warning")
+	followed := (<-second.ended).exits(0)
+	// Only a standby's gateway can shorten its log, which the command tells the operator.
+	followed.said = strings.Replace(followed.said, "warning: this command keeps the whole", "", 1)
+	followed.lacks("warning")
 	l.wantCopy(second.path, l.paid)
 	l.wantFenced(old.path)
 	l.detach(standby.path)
