@@ -76,7 +76,7 @@ A restored ledger of one node accepts no writes until juno promote makes it the 
 resume if it has no archive. Both hold deadlines if it has pending entries, so that lost commands
 can be sent again first. --hold-deadlines makes them hold deadlines even if it has none. A source in
 which a primary commits its entries becomes the setting archive, unless the settings of --keys name
-an archive that is at least as new, as the original of a mirror is.
+an archive that is at least as new or out of reach, as the original of a mirror may be.
 
 A source with a gap, damage or conflicting histories is refused with exit code 3. --from takes
 missing, damaged and newer entries from another source, or the cluster of a clients' directory.

@@ -21,7 +21,7 @@ import (
 // chooses between the two.
 
 // chooseArchive makes a source with a tail the "archive" setting of a copy that can take over,
-// unless the settings name an archive that is at least as new.
+// unless the settings name an archive that may be at least as new.
 func (r *run) chooseArchive(ctx context.Context, l *embedded.Ledger) error {
 	dir, guard := l.Directory(), l.Internal().Guard()
 	_, errKey := dir.NodePublic()
@@ -35,21 +35,15 @@ func (r *run) chooseArchive(ctx context.Context, l *embedded.Ledger) error {
 	if last == nil {
 		return nil
 	}
-	// A relative setting names one folder beside the keys, and another beside the copy.
-	for _, named := range slices.Compact([]string{guard.Archive, archiveOf(r.keys)}) {
-		if named == "" || archivefile.Same(named, source) || r.isOlder(ctx, guard, named, last) {
-			continue
-		}
-		r.Warn(fmt.Sprintf("%s is taken for a mirror or an earlier archive, because the settings "+
-			"name the archive %s, which is not older. If the primary commits in %[1]s, set "+
-			"archive = %[3]s in %[4]s", salvage.NameOf(source), salvage.NameOf(named),
+	if named, why := r.possibleOriginal(ctx, guard, source, last); named != "" {
+		r.Warn(fmt.Sprintf("%s is taken for a mirror, because the settings name the archive %s, "+
+			"which is %s. If the primary commits in %[1]s, set archive = %[4]s in %[5]s",
+			salvage.NameOf(source), salvage.NameOf(named), why,
 			salvage.NameOf(archivefile.Absolute(source)), filepath.Join(r.path, "juno.conf")))
 		return nil
 	}
 	if guard.Archive != "" {
-		r.Warn(fmt.Sprintf("%s gets the archive %s, because the settings name %s, which is older "+
-			"or out of reach. If %[2]s is only a mirror, stop the primary before you promote "+
-			"%[1]s, because a promotion in a mirror stops nobody", r.path, salvage.NameOf(source),
+		r.Warn(fmt.Sprintf("%s gets the archive %s in place of %s", r.path, salvage.NameOf(source),
 			salvage.NameOf(guard.Archive)))
 	}
 	r.archive = archivefile.Absolute(source)
@@ -88,17 +82,41 @@ func (r *run) lastObject(ctx context.Context, address string) *tail.Object {
 	return last
 }
 
-// isOlder reports whether an archive has nothing but a beginning of the source's history, whose
-// tail ends with the object last. The original of a mirror is never older, because it is read
-// second.
-func (r *run) isOlder(
+// possibleOriginal returns the archive of the settings, if the source may be a mirror of it, and
+// the reason. A promotion in a mirror would stop nobody, and would lack the last entries.
+func (r *run) possibleOriginal(
+	ctx context.Context, guard *takeover.Guard, source string, last *tail.Object,
+) (address, reason string) {
+	// A relative setting names one folder beside the keys, and another beside the copy.
+	names := slices.Compact([]string{guard.Archive, archiveOf(r.keys)})
+	reached := false
+	for _, named := range slices.DeleteFunc(names, func(name string) bool { return name == "" }) {
+		if archivefile.Same(named, source) {
+			reached = true
+			continue
+		}
+		// The comparison comes first, because it does not wait long for a bucket that hangs.
+		c := guard.CompareEnd(ctx, named)
+		if !c.HasFiles() {
+			continue
+		}
+		if c.Fork > 0 || c.Behind() || !r.endsEarlier(ctx, guard, named, last) {
+			return named, "not older"
+		}
+		reached = true
+	}
+	if reached {
+		return "", ""
+	}
+	return guard.Archive, "out of reach or empty"
+}
+
+// endsEarlier reports whether the tail of an archive has nothing but a beginning of the source's
+// history, whose tail ends with the object last. The original of a mirror never ends earlier,
+// because it is read second.
+func (r *run) endsEarlier(
 	ctx context.Context, guard *takeover.Guard, address string, last *tail.Object,
 ) bool {
-	// The comparison comes first, because it does not wait long for a bucket that hangs.
-	c := guard.CompareEnd(ctx, address)
-	if !c.HasFiles() || c.Fork > 0 || c.Behind() {
-		return !c.HasFiles()
-	}
 	own := r.lastObject(ctx, address)
 	if own == nil {
 		return true
