@@ -9,6 +9,7 @@ import (
 
 	"juno/gateway/explorer"
 	"juno/internal/access/scope"
+	"juno/internal/health"
 	"juno/internal/sys/budget"
 )
 
@@ -34,8 +35,16 @@ func NewOverview(operators *Tokens, own *budget.Book, books func() []*Gateway) h
 		return nil
 	}
 	// A book that has failed must not take the others out of a load balancer.
-	ready := func(w http.ResponseWriter, _ *http.Request) error {
-		return answerReadiness(w, []string{})
+	ready := func(w http.ResponseWriter, r *http.Request) error {
+		want, err := parseReadiness(r.URL.Query())
+		if err != nil {
+			return err
+		}
+		reasons := []string{}
+		if want.writes && onlyCopies(books()) {
+			reasons = append(reasons, "every open book is a copy, and accepts no writes")
+		}
+		return answerReadiness(w, reasons)
 	}
 	noBook := func(http.ResponseWriter, *http.Request) error {
 		return &problem{
@@ -52,6 +61,20 @@ func NewOverview(operators *Tokens, own *budget.Book, books func() []*Gateway) h
 		{"/", RoleNone, noBook, g.pageRefusal(new(explorer.Explorer)), true},
 	})
 	return g
+}
+
+// onlyCopies reports whether a book is open, and all open books are copies, as on a standby.
+func onlyCopies(books []*Gateway) (found bool) {
+	for _, b := range books {
+		if b.ledger == nil {
+			continue
+		}
+		if !health.Of(b.ledger).Copy {
+			return false
+		}
+		found = true
+	}
+	return found
 }
 
 // gatherBooks starts to read the metrics of all open books in parallel, since each may take

@@ -27,6 +27,7 @@ func TestBooksSwitchOverAndBack(t *testing.T) {
 			s.awaitStatus(primary.book(name, secret), "/readyz", http.StatusOK)
 			primary.book(name, secret).mustPay(t, reference)
 			paid[name] = append(paid[name], reference)
+			s.awaitStatus(primary, "/readyz", http.StatusOK)
 			if standby.url == "" {
 				continue
 			}
@@ -34,6 +35,10 @@ func TestBooksSwitchOverAndBack(t *testing.T) {
 				t.Fatalf("both gateways accept payments for %s", name)
 			}
 			s.awaitStatus(standby.book(name, secret), "/readyz?check=reads", http.StatusOK)
+		}
+		if standby.url != "" {
+			s.awaitStatus(standby, "/readyz", http.StatusServiceUnavailable)
+			s.awaitStatus(standby, "/readyz?check=reads", http.StatusOK)
 		}
 	}
 	east := serve("tenants")
@@ -55,9 +60,10 @@ func TestBooksSwitchOverAndBack(t *testing.T) {
 	s.awaitStatus(east.book("young", young), "/readyz", http.StatusOK)
 	east.book("young", young).mustPay(t, "early")
 	said, err := s.command("promote", "--books", "west").CombinedOutput()
-	if err != nil || strings.Count(string(said), "the archive also has a ledger") != 1 {
+	if err == nil || strings.Count(string(said), "the archive also has a ledger") != 1 {
 		t.Errorf("a promotion without the new book: %v\n%s", err, said)
 	}
+	s.run("promote", "--books", "west", "--yes")
 	east.book("young", young).mustPay(t, "left")
 	paid["young"] = []string{"early", "left"}
 	s.run("promote", "--books", "tenants")
