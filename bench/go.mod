@@ -1,6 +1,6 @@
 module juno/bench
 
-go 1.26.0
+go 1.27.0
 
 require github.com/codenotary/immudb v1.10.0
 

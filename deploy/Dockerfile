@@ -1,6 +1,6 @@
 # A node, a gateway, or any other verb: docker build -f deploy/Dockerfile -t juno .
 # The directories of ledgers belong in /var/lib/juno, which is to be a volume.
-FROM docker.io/library/golang:1.26-bookworm AS build
+FROM docker.io/library/golang:1.27-bookworm AS build
 WORKDIR /src
 COPY go.mod go.sum ./
 RUN go mod download

@@ -3,10 +3,9 @@ package gateway
 import (
 	"bytes"
 	"encoding/json"
+	"encoding/json/jsontext"
 	"io"
 	"strings"
-
-	"github.com/go-json-experiment/json/jsontext"
 )
 
 // entrySplitter finds where each entry of a batch ends, several times as fast as package json. It

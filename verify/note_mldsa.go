@@ -1,10 +1,9 @@
 package verify
 
 import (
+	"crypto/mldsa"
 	"encoding/binary"
 	"fmt"
-
-	"filippo.io/mldsa"
 )
 
 // NewMLDSANoteKey returns a witness's key of the kind NoteByWitnessMLDSA. public is its encoding of

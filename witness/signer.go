@@ -1,9 +1,8 @@
 package witness
 
 import (
+	"crypto/mldsa"
 	"fmt"
-
-	"filippo.io/mldsa"
 
 	"juno"
 	"juno/verify"

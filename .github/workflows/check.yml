@@ -27,13 +27,16 @@ jobs:
       matrix:
         job: ${{ fromJSON(needs.list.outputs.matrix) }}
     # The machine that README names: Debian with Go, git and make.
-    container: docker.io/library/golang:1.26-bookworm
+    container: docker.io/library/golang:1.27-bookworm
     steps:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0 # make compat builds the releases from the history
       # The checkout belongs to another user than the container's.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v2 # .ci/setup installs MinIO, Helm and Ruff with it
         with:
           micromamba-binary-path: /usr/local/bin/micromamba

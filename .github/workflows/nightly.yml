@@ -30,7 +30,7 @@ jobs:
     timeout-minutes: 240
     # The machine of check.yml.
     container:
-      image: docker.io/library/golang:1.26-bookworm
+      image: docker.io/library/golang:1.27-bookworm
       # Mounts, loop devices and network namespaces need privileges.
       options: ${{ matrix.root && '--init --privileged --volume /dev:/dev' || '--init' }}
     steps:
@@ -39,6 +39,9 @@ jobs:
           fetch-depth: 0 # make compat builds the releases from the history
       # The checkout belongs to another user than the container's.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v2 # .ci/setup installs MinIO, Helm and Ruff with it
         with:
           micromamba-binary-path: /usr/local/bin/micromamba

@@ -13,7 +13,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 105
     # The machine of check.yml.
-    container: docker.io/library/golang:1.26-bookworm
+    container: docker.io/library/golang:1.27-bookworm
     steps:
       - uses: actions/checkout@v4
         with:
@@ -22,6 +22,9 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - name: The tag names the release number
         run: test "$GITHUB_REF_NAME" = "v$(cat internal/cli/release/VERSION)"
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v2 # .ci/setup installs MinIO, Helm and Ruff with it
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
