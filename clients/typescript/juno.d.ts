@@ -380,6 +380,7 @@ declare class Reader {
 export declare function whole<T>(data: Uint8Array, read: (r: Reader) => T): T;
 declare const TYPES: string[];
 declare const CONFIG = 4;
+/** What the chain needs of an entry. */
 interface Header {
 	term: bigint;
 	time: bigint;
@@ -396,7 +397,9 @@ declare function readEntry(r: Reader): {
 	payload: Uint8Array;
 	payloadHash: string;
 };
+/** Returns the hash at an index, from the one before it and the entry there or its header. */
 declare function chainHash(before: Hex, index: bigint, e: Header): Hex;
+/** Who votes in an epoch, and who may change that. */
 type Membership = ReturnType<typeof readMembership>;
 declare function readMembership(r: Reader): {
 	epoch: number;
@@ -409,6 +412,7 @@ declare function readMembership(r: Reader): {
 	quorum: number;
 	hash: string;
 };
+/** What a ledger begins with. Its hash is the name of the ledger, unless that was recovered. */
 type Genesis = ReturnType<typeof readGenesis>;
 declare function readGenesis(r: Reader): {
 	ledger: string;
@@ -553,6 +557,7 @@ declare function readGenesis(r: Reader): {
 		}[];
 	}[];
 };
+/** One entry after a certified head. Its chain hash is the name of the recovered ledger. */
 type Recovery = ReturnType<typeof readRecovery>;
 declare function readRecovery(r: Reader): {
 	at: {
@@ -673,6 +678,7 @@ declare function readRecovery(r: Reader): {
 		signature: Uint8Array;
 	}[];
 };
+/** Votes that make an entry final, and the headers of the entries that they speak of. */
 type Certificate = ReturnType<typeof readCertificate>;
 declare function readCertificate(r: Reader): {
 	before: string;
@@ -693,6 +699,7 @@ declare function readCertificate(r: Reader): {
 	prepare: boolean;
 	bytes: Uint8Array;
 };
+/** Reads a certificate as a log has them, which may leave the headers to the log. */
 declare function readProof(r: Reader): {
 	term: bigint;
 	at: Position;
@@ -730,6 +737,7 @@ declare function readProof(r: Reader): {
 	prepare: boolean;
 	bytes: Uint8Array;
 };
+/** The payload of the entry that ends an epoch: the next membership, and who agrees. */
 type Change = ReturnType<typeof readChange>;
 declare function readChange(r: Reader): {
 	previous: string;
@@ -754,6 +762,8 @@ declare function readChange(r: Reader): {
 		signature: Uint8Array;
 	}[];
 };
+/** Reads what halts the ledger, lets it go on, upgrades its rules, which ends a halt too, or sets
+ * client protection. */
 declare function readModeChange(r: Reader): {
 	upgrade: boolean;
 	rules: number;
@@ -785,6 +795,7 @@ declare function readCommand(r: Reader): {
 	cosigners: string[];
 	kind: 1;
 };
+/** One signature over many commands, by the root of a Merkle tree. */
 type BatchHead = ReturnType<typeof readBatchHead>;
 declare function readBatchHead(r: Reader): {
 	kind: 2;
@@ -796,6 +807,7 @@ declare function readBatchHead(r: Reader): {
 	body: Uint8Array;
 	signature: Uint8Array;
 };
+/** A client's key is registered (1), rotated (2), revoked (3) or replaced (4). */
 type KeyChange = ReturnType<typeof readKeyChange>;
 declare function readKeyChange(r: Reader): {
 	body: Uint8Array;
@@ -818,6 +830,7 @@ declare function readKeyChange(r: Reader): {
 	key: string;
 	request: bigint;
 };
+/** What a command gave. The message is for people, and nodes need not agree on it. */
 type Result = ReturnType<typeof readResult>;
 declare function readResult(r: Reader): {
 	code: string;
@@ -825,6 +838,7 @@ declare function readResult(r: Reader): {
 	message: string;
 	hash: string;
 };
+/** What a node says that a command gave, signed. */
 declare function readAnswer(r: Reader): {
 	body: Uint8Array;
 	key: string;

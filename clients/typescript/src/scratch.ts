@@ -15,7 +15,7 @@ interface Reply {
 
 /** Starts a process. Its modules are not imported, so that browsers can load this file. */
 function spawnGateway(program: string, words: string[]) {
-  if (!globalThis.process?.getBuiltinModule) throw new Error("Scratch needs Node 20.16 or later");
+  if (!globalThis.process?.getBuiltinModule) throw new Error("Scratch needs Node.js");
   const child = process.getBuiltinModule("node:child_process").spawn(program, words);
   const { createInterface } = process.getBuiltinModule("node:readline");
   const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();

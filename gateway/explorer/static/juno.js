@@ -101,9 +101,9 @@ return(e||=new this.constructor).S.set(this.S),this._cloneIntoMeta(e)}process(e,
 n+=8)In[r]=e.getUint32(n),Cn[r]=e.getUint32(n+4);Us(this.S,In,Cn)}roundClean(){Nn(In,Cn)}destroy(){this.
 destroyed=!0,Nn(this.buffer,this.S)}},oo=class extends ro{static{a(this,"_SHA512")}constructor(){super(
 64,Jr)}};var Lt=Ec(Vr(()=>new no,Yr(1)),Xr);var so=Rc(Vr(()=>new oo,Yr(3)),Jr);var Z=class extends Error{static{a(this,"Refused")}constructor(e,n){super(e&&$e(e),n)}},Le=class extends Z{static{
-a(this,"Newer")}constructor(e){super(`${e} is newer than this program: upgrade it`)}};function Rt(t,e,n){
+a(this,"Newer")}constructor(e){super(`${e} is newer than this program: upgrade it`)}};function Tt(t,e,n){
 let r=typeof t=="string"&&new RegExp(`^${e} ([1-9]\\d{0,8})$`).exec(t);if(r&&Number(r[1])>n)throw new Le(
-`the format "${t}"`)}a(Rt,"refuseNewerFormat");var kc=" -~\xA3\xA5\xA7\xB0\u20AC\xC0-\xD6\xD8-\xF6\xF8-\u0130\u0134-\u0137\u0139-\u013E\u0141-\u0148\u014A-\u017E\u0218-\u021B\u3041-\u3096\u30A1-\u30FA\u4E00-\u9FFF\uAC00-\uD7A3",
+`the format "${t}"`)}a(Tt,"refuseNewerFormat");var kc=" -~\xA3\xA5\xA7\xB0\u20AC\xC0-\xD6\xD8-\xF6\xF8-\u0130\u0134-\u0137\u0139-\u013E\u0141-\u0148\u014A-\u017E\u0218-\u021B\u3041-\u3096\u30A1-\u30FA\u4E00-\u9FFF\uAC00-\uD7A3",
 Ms="\u0386\u0388-\u038A\u038C\u038E-\u03A1\u03A3-\u03CE\u0400-\u045F\u0490\u0491",Sc=/[ΔΘΛΞΣΨΩάέήίδζθλξπςφψωόύώБГДЖИЙЛПФЦЧШЩЪЫЭЮЯбвджзийлмнтфцчшщъыэюя]/,
 $c=new RegExp(`[A-Za-z${Ms}]+|[^${kc}]`,"g"),Bc=new RegExp(`^[${Ms}]+$`);function $e(t){let e=a(n=>"\
 \\u"+n.charCodeAt(0).toString(16).padStart(4,"0"),"escape");return t.replace($c,n=>Bc.test(n)&&Sc.test(
@@ -139,10 +139,10 @@ i*l/c).padStart(f+1,"0");return u+(f?`${p.slice(0,-f)}.${p.slice(-f)}`:p)}return
 "amountText");var Pc=/^(\d{4}-\d\d-\d\d)[T ]((?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d)(?:\.(\d{1,9}))?(?:Z|([+-](?:[01]\d|2[0-3]))(?::?([0-5]\d))?)$/;var ao={day:86400,hour:3600,minute:60,second:1};function Ic(t){let[,e,n,r="",o="+00",s="00"]=Pc.exec(
 t)??[];if(!e||!new Date(e).toJSON()?.startsWith(e))throw new RangeError(`"${t.slice(0,80)}" is no ti\
 me with its zone: want 2027-01-08T12:00:00Z`);let i=Number(r.padEnd(9,"0"));return Date.parse(`${e}T${n}${o}\
-:${s}`)+Math.ceil(i/1e6)}a(Ic,"parseTime");function kt(t){if(typeof t!="string"&&!(t instanceof Date))
+:${s}`)+Math.ceil(i/1e6)}a(Ic,"parseTime");function Rt(t){if(typeof t!="string"&&!(t instanceof Date))
 throw new TypeError(`a deadline is a Date or a string, not ${t}`);let e=typeof t=="string"?Ic(t):t.getTime();
 if(e>0&&e<=0xe677d21fdbff)return new Date(e).toISOString().replace(/\.?0*Z/,"Z");throw new RangeError(
-`${t} is not in the years 1970 to 9999`)}a(kt,"untilText");function Mn(t){let e=typeof t=="string"&&
+`${t} is not in the years 1970 to 9999`)}a(Rt,"untilText");function Mn(t){let e=typeof t=="string"&&
 /^(\d+) +(day|hour|minute|second)s?$/.exec(t);if(!e)throw new RangeError(`"${String(t).slice(0,80)}"\
  is not a duration such as "7 days"`);let n=Number(e[1])*ao[e[2]];if(n===0||n>36500*ao.day)throw new RangeError(
 `${t}: want a duration from 1 second to 36500 days`);let[r,o]=Object.entries(ao).find(([,s])=>n%s===
@@ -167,7 +167,7 @@ penAtEnd");function js(t,e){let[n,r,o]=[0,!1,!1];for(let s=0;s<t.length;s++){let
 `;else if(r&&i==="\\")s++;else if(i==='"')r=!r;else{if(r)continue;if(i===";")o=e||n>0;else if(i==="(")
 n++;else if(i===")")n--;else if(i==="\\"||t.startsWith(at,s))return!1}}return!r&&n===0}a(js,"marksAr\
 eText");var Lc=/^[ \t\r\n]*(Group( +expect +"([^"\\]|\\.)*" +[0-9A-Z]+ +version +[0-9]+)* +\{ +)?(Post|Group|(Reverse( +id)?|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2}( +cleared)? +on +[0-9-]+( +cleared)?)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/,
-St=a(t=>Lc.test(t)&&Be(t)===3,"isIdempotent");var F=class extends Error{static{a(this,"Problem")}status=0;details={};retryAfter=0},$t=class extends F{constructor(n){
+kt=a(t=>Lc.test(t)&&Be(t)===3,"isIdempotent");var F=class extends Error{static{a(this,"Problem")}status=0;details={};retryAfter=0},St=class extends F{constructor(n){
 super(`${n.code} ${n.message??n.title??""}`);this.details=n;this.code=String(n.code)}details;static{
 a(this,"Declined")}status=422;code},oe=class extends F{static{a(this,"Unavailable")}},qe=class extends F{static{
 a(this,"NumberUsed")}status=409},_e=class extends F{static{a(this,"NumberTooOld")}status=409},Ft=class extends F{static{
@@ -179,7 +179,7 @@ payload=n;this.idempotencyKey=o}payload;idempotencyKey;static{a(this,"Unknown")}
 return r}a(Ds,"problemOf");var jn=a(t=>t instanceof F&&t.status===422&&"index"in t.details,"isLogged\
 Refusal");function Gt(t,e,n){return Object.assign(new F(`${t}: ${n}`),{status:t,details:{title:n,code:e}})}
 a(Gt,"codedProblem");function Ne(t){return t instanceof DOMException&&t.name==="TimeoutError"||t instanceof
-TypeError||t instanceof oe}a(Ne,"isLost");var Ls=3,qs=4,Bt=5,Ze=6,qc=Ze;async function Fs(t){let e="SELECT value FROM settings WHERE name = 'r\
+TypeError||t instanceof oe}a(Ne,"isLost");var Ls=3,qs=4,$t=5,Ze=6,qc=Ze;async function Fs(t){let e="SELECT value FROM settings WHERE name = 'r\
 ules_version'";try{let[n]=(await t.run(e,[])).rows;return n&&Number(n[0])}catch{return}}a(Fs,"rulesO\
 f");async function Gs(t,e){let n=await Fs(t);if(n&&n>qc)throw new Le(`entry ${e} cannot be checked: \
 rules version ${n}`)}a(Gs,"refuseNewerRules");async function Ks(t,e,n){let r=await Fs(t);if(r===void 0||
@@ -211,12 +211,12 @@ want a plain object, not ${t}`);return Object.entries(t).sort(([e],[n])=>M(N(e))
 [e],ut(n,r)}write(e,n){let{words:r,body:o,needs:s,rules:i}=this;return{text:r.join(" "),method:e,path:n,
 body:o,needs:s,rules:i}}payment(e,n){let r=n.reference===void 0&&n.id===void 0,o=r?["reference","id"].
 find(s=>s in n):void 0;return{...this.write("POST",e),paysAgain:r,unset:o}}laterFlag(e,n,r,o){this.flag(
-e,n,r),r&&([this.needs,this.rules]=[e,o])}force(e,n=Bt){this.laterFlag("force","force",e,n)}index(e){
+e,n,r),r&&([this.needs,this.rules]=[e,o])}force(e,n=$t){this.laterFlag("force","force",e,n)}index(e){
 if(typeof e!="number"||"payment_id"in this.body)throw new TypeError("index is a number, and goes wit\
 h the entry's reference");this.words.push("index",ue(String(e),"[1-9]\\d{0,14}","a log index")),this.
 body.index=e,[this.needs,this.rules]=["naming an entry by its index",Ze]}reversal(e,n,r){let[o,s]=[typeof n==
 "object",r.of!==void 0];if(o&&s)throw new TypeError("a payment id names an entry without of");(o||s)&&
-([this.needs,this.rules]=["Reverse with of or a payment id",Bt]),typeof n=="object"?(de(n,["paymentI\
+([this.needs,this.rules]=["Reverse with of or a payment id",$t]),typeof n=="object"?(de(n,["paymentI\
 d"]),this.name("id","payment_id",n.paymentId)):this.name("",e,n),this.amendment(r)}name(e,n,r){this.
 words.push(`${e} ${Pe(r,n)}`.trimStart()),this.body[n]=r}choice(e,n,r){n!==void 0&&(this.words.push(
 e,ue(n,r,`one of ${r}`)),this.body[e]=n)}money(e,n){let r=Oe(e);return this.words.push(r,ue(n,ct,"a \
@@ -232,7 +232,7 @@ t"));let c=this.money(o,s);if(c[0]!=="-")return{account:n,[r]:c,currency:s};thro
 : a posting has no sign; swap debit and credit instead`)})}word(e){this.words.push(e)}flag(e,n,r=!1){
 if(typeof r!="boolean")throw new TypeError(`${n} is true or false, not ${r}`);r&&(this.words.push(e),
 this.body[n]=!0)}deadline({until:e,duration:n}){if(e!==void 0&&n!==void 0)throw new RangeError("want\
- until or duration, not both");return e!==void 0&&this.name("until","until",kt(e)),n!==void 0&&this.
+ until or duration, not both");return e!==void 0&&this.name("until","until",Rt(e)),n!==void 0&&this.
 words.push("for",this.body.for=Mn(n)),e!==void 0||n!==void 0}amendment(e){e.of!==void 0&&this.name("\
 of","of",e.of),e.index!==void 0&&this.index(e.index),this.header(e)}part({amount:e,currency:n,postings:r}){
 if(e===void 0&&n===void 0)return r!==void 0&&this.postings(r),r!==void 0;if(e===void 0||n===void 0||
@@ -247,7 +247,7 @@ choice("kind",e,Ln),this.limit("floor",n,"none|0"),this.limit("ceiling",r,"none"
 this.tags(s)}},Gn=["id","reference","date","memo","tags"],Vs=["kind","floor","ceiling","currencies",
 "tags"],go=["of","reference","memo"],Dn=["amount","currency","postings"],fo=["until","duration"];function Kn(t,e){
 let n=new Ke("Post",e,[...Gn,"force","expect"]);return n.header(e),n.force(e.force),n.postings(t),n.
-payment("/v1/journal",e)}a(Kn,"post");function Wn(t){let e=!St(t);return{text:t,method:"POST",path:"\
+payment("/v1/journal",e)}a(Kn,"post");function Wn(t){let e=!kt(t);return{text:t,method:"POST",path:"\
 /v1/commands",body:{text:t},paysAgain:e}}a(Wn,"command");function Ys(t,e){let n=new Ke("Reverse",e,[
 ...Gn,"of","index","force","expect"]);return n.reversal("reverses",t,e),n.force(e.force,Ze),n.write(
 "POST","/v1/journal/reversals")}a(Ys,"reverse");function zn(t,e,n,r){let o=new Ke(t,n,r);return o.name(
@@ -307,7 +307,7 @@ rguments than parameters; none is inside (\u2026) or quotes");return{...Wn(r),un
 indCommand");function wo(t){if(Number.isSafeInteger(t))return String(t);let e=typeof t=="object"&&t&&
 "type"in t&&t.type==="amount";return Oe(e?t.value:t)}a(wo,"numberText");function Vc(t,e){let n=a(o=>new RegExp(
 `(^| )(${o.source})$`).test(t),"follows"),r=e;return n(/date|CloseBooks|Price|on/)?Wt(r):n(/until/)?
-K(kt(r)):n(/kind/)?ue(r,Ln,`one of ${Ln}`):n(/status/)?ue(r,qn,`one of ${qn}`):n(/floor|ceiling|batch|SetQuota \?/)&&
+K(Rt(r)):n(/kind/)?ue(r,Ln,`one of ${Ln}`):n(/status/)?ue(r,qn,`one of ${qn}`):n(/floor|ceiling|batch|SetQuota \?/)&&
 e==="none"?e:n(/Price [^ ]+ [^ ]+|Assert \?/)?wo(e):n(/Price [^ ]+( [^ ]+ [^ ]+)?|Assert \? [^ ]+/)?
 ue(r,ct,"a currency such as USD"):n(/floor|ceiling|batch|version|since|index|amount|for|(SetQuota|debit|credit) \?/)?
 wo(e):n(/(floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,/)?ue(r,ct,"a curre\
@@ -330,7 +330,7 @@ expect","for a write without conditions");let{expect:n=[]}=e;if(!Array.isArray(n
 throw p instanceof Error&&(p.message=`expect[${l}]: ${p.message}`),p}});if(!r.length)return t;let o=r.
 flatMap(f=>f.forms),s=o.length?`; Do ${K(o.join(`
 `))}`:"",i=r.map(f=>f.precondition).join("");i&&"id"in t.body&&(i=Xc(String(t.body.id))+i,(t.rules??
-0)<Bt&&(t={...t,needs:"an id beside a version",rules:Bt}));let c=`Group${i} { ${t.text}${s} }`,u=r.some(
+0)<$t&&(t={...t,needs:"an id beside a version",rules:$t}));let c=`Group${i} { ${t.text}${s} }`,u=r.some(
 f=>"available_min"in f.json)?"available_min":void 0,d={...t.body,expect:r.map(f=>f.json)};return{...t,
 text:c,body:d,needs:t.needs??u}}a(Ie,"withConditions");var dt=class{static{a(this,"Commands")}post(e,n={}){return this.write(n,()=>Ie(Kn(e,n),n))}call(e,...n){
 let r=typeof e=="string"?{text:e}:e;return this.write(r,()=>(ut(r,["text"]),si(r.text,n)))}command(e,n={}){
@@ -414,10 +414,10 @@ n[H];R=(P-=ye)>>3;var st=1<<ye,we=st+((t[R]|t[R+1]<<8|t[R+2]<<16|t[R+3]<<24)>>>(
 3;var ze=hu[le]+((t[R]|t[R+1]<<8|t[R+2]<<16)>>(P&7)&(1<<Oo[le])-1);R=(P-=Eo[re])>>3;var it=fu[re]+((t[R]|
 t[R+1]<<8|t[R+2]<<16)>>(P&7)&(1<<Eo[re])-1);if(R=(P-=ce)>>3,_=G.t[_]+((t[R]|t[R+1]<<8)>>(P&7)&(1<<ce)-
 1),R=(P-=me)>>3,D=I.t[D]+((t[R]|t[R+1]<<8)>>(P&7)&(1<<me)-1),R=(P-=je)>>3,H=C.t[H]+((t[R]|t[R+1]<<8)>>
-(P&7)&(1<<je)-1),we>3)e.o[2]=e.o[1],e.o[1]=e.o[0],e.o[0]=we-=3;else{var Ot=we-(it!=0);Ot?(we=Ot==3?e.
-o[0]-1:e.o[Ot],Ot>1&&(e.o[2]=e.o[1]),e.o[1]=e.o[0],e.o[0]=we):we=e.o[0]}for(var b=0;b<it;++b)g[A+b]=
-g[x+b];A+=it,x+=it;var At=A-we;if(At<0){var Tt=-At,lc=e.e+At;Tt>ze&&(Tt=ze);for(var b=0;b<Tt;++b)g[A+
-b]=e.w[lc+b];A+=Tt,ze-=Tt,At=0}for(var b=0;b<ze;++b)g[A+b]=g[At+b];A+=ze}if(A!=x)for(;x<g.length;)g[A++]=
+(P&7)&(1<<je)-1),we>3)e.o[2]=e.o[1],e.o[1]=e.o[0],e.o[0]=we-=3;else{var Et=we-(it!=0);Et?(we=Et==3?e.
+o[0]-1:e.o[Et],Et>1&&(e.o[2]=e.o[1]),e.o[1]=e.o[0],e.o[0]=we):we=e.o[0]}for(var b=0;b<it;++b)g[A+b]=
+g[x+b];A+=it,x+=it;var Ot=A-we;if(Ot<0){var At=-Ot,lc=e.e+Ot;At>ze&&(At=ze);for(var b=0;b<At;++b)g[A+
+b]=e.w[lc+b];A+=At,ze-=At,Ot=0}for(var b=0;b<ze;++b)g[A+b]=g[Ot+b];A+=ze}if(A!=x)for(;x<g.length;)g[A++]=
 g[x++];else A=g.length;n?e.y+=A:g=vo(g,0,A)}else if(n){if(e.y+=p,x)for(var b=0;b<p;++b)g[b]=g[x+b]}else
 x&&(g=vo(g,x));return e.b=u,g}X(2)}},"rzb"),hi=a(function(t,e){if(t.length==1)return t[0];for(var n=new Q(
 e),r=0,o=0;r<t.length;++r){var s=t[r];n.set(s,o),o+=s.length}return n},"cct");var pi=(function(){function t(e){this.ondata=e,this.c=[],this.l=0,this.z=0}return a(t,"Decompress"),
@@ -431,11 +431,11 @@ l=0),!this.z&&s<(this.z=e[this.s.b]&2?4:3+(e[this.s.b]>>3|e[this.s.b+1]<<5|e[thi
 this.s.w,0,i.length),this.s.w.set(i,this.s.w.length-i.length);else{n&&X(5);var c=e.subarray(this.s.b);
 this.s.b=0,this.c.push(c),this.l+=c.length;return}if(this.s.l){var u=e.subarray(this.s.b);this.s=this.
 s.c*4,this.push(u,n);return}}}else n&&X(5)},t})();var mr={};pc(mr,{CONFIG:()=>Re,TYPES:()=>Te,chainHash:()=>ee,readAnswer:()=>Go,readBatchHead:()=>et,
-readCertificate:()=>We,readChange:()=>un,readCommand:()=>he,readEntry:()=>Ue,readGenesis:()=>ke,readHeader:()=>yt,
-readKeyChange:()=>dn,readMembership:()=>lr,readModeChange:()=>Fo,readProof:()=>pr,readResult:()=>gr});var _t=5n<<48n,Jt=a(t=>t>_t&&t-_t<253402300800000n,"isDealTag");function Qt(t,e,n,r){return k(W(258,
+readCertificate:()=>We,readChange:()=>un,readCommand:()=>he,readEntry:()=>Ue,readGenesis:()=>ke,readHeader:()=>mt,
+readKeyChange:()=>dn,readMembership:()=>lr,readModeChange:()=>Fo,readProof:()=>pr,readResult:()=>gr});var Bt=5n<<48n,Jt=a(t=>t>Bt&&t-Bt<253402300800000n,"isDealTag");function Qt(t,e,n,r){return k(W(258,
 2),B(t),z(e),z(n),r)}a(Qt,"cosignedBody");function tr(t,e,n=()=>{}){if(!Array.isArray(t))throw new TypeError(`"${e}" expected array, got type=${typeof t}`);
 for(let r=0;r<t.length;r++)n(t[r],`${e}[${r}]`);return t}a(tr,"aarray");var fe=a((t,e,n)=>Se(t,e,n),
-"abytes"),Nt=De;function Xe(t,e="object"){if(t===null||typeof t!="object"||Array.isArray(t)||ArrayBuffer.isView(t)||
+"abytes"),_t=De;function Xe(t,e="object"){if(t===null||typeof t!="object"||Array.isArray(t)||ArrayBuffer.isView(t)||
 Object.prototype.toString.call(t)!=="[object Object]")throw new TypeError(e==="object"?"expected val\
 id options object":`"${e}" expected object, got type=${typeof t}`);return t}a(Xe,"aobject");var gi=a(
 (t,e)=>Object.prototype.hasOwnProperty.call(t,e),"hasOwn");function Y(t,e){let n=t;if(gi(n,e))return t[e];
@@ -446,18 +446,18 @@ a(Y,"_getOwnOption");function ht(t,e){if(typeof t!="function")throw new TypeErro
 catBytes"),wi=a(t=>Ve(t),"hexToBytes"),en=Bn,To=a(t=>Bs(t),"randomBytes"),er=BigInt(0),mi=BigInt(1),
 gu=a(t=>t?`"${t}" `:"","atitle");function Ee(t,e=""){if(typeof t!="boolean")throw new TypeError(gu(e)+
 "expected boolean, got type="+typeof t);return t}a(Ee,"abool");function mu(t){if(typeof t=="bigint"){
-if(!Je(t))throw new RangeError("positive bigint expected, got "+t)}else Nt(t);return t}a(mu,"abignum\
+if(!Je(t))throw new RangeError("positive bigint expected, got "+t)}else _t(t);return t}a(mu,"abignum\
 ber");function tn(t,e=""){if(typeof t!="number"){let n=e&&`"${e}" `;throw new TypeError(n+"expected \
 number, got type="+typeof t)}if(!Number.isSafeInteger(t)){let n=e&&`"${e}" `;throw new RangeError(n+
 "expected safe integer, got "+t)}}a(tn,"asafenumber");function xi(t){if(typeof t!="string")throw new TypeError("hex string expected, got "+typeof t);return t===
-""?er:BigInt("0x"+t)}a(xi,"hexToNumber");function nr(t){return xi(M(t))}a(nr,"bytesToNumberBE");function Pt(t){
-return xi(M(Qe(Se(t)).reverse()))}a(Pt,"bytesToNumberLE");function Ro(t,e){if(De(e),e===0)throw new Error(
+""?er:BigInt("0x"+t)}a(xi,"hexToNumber");function nr(t){return xi(M(t))}a(nr,"bytesToNumberBE");function Nt(t){
+return xi(M(Qe(Se(t)).reverse()))}a(Nt,"bytesToNumberLE");function Ro(t,e){if(De(e),e===0)throw new Error(
 "zero output length is invalid");t=mu(t);let n=e*2,r=t.toString(16);if(r.length>n)throw new RangeError(
 "number is too large");return Ve(r.padStart(n,"0"))}a(Ro,"numberToBytesBE");function bi(t,e){return Ro(
 t,e).reverse()}a(bi,"numberToBytesLE");function Qe(t){return Uint8Array.from(fe(t))}a(Qe,"copyBytes");function Je(t){return typeof t=="bigint"&&er<=t}a(Je,"isPosBig");function ko(t,e,n){return Je(t)&&Je(
 e)&&Je(n)&&e<=t&&t<n}a(ko,"inRange");function So(t,e,n,r){if(!ko(e,n,r))throw new RangeError("expect\
 ed valid "+t+": "+n+" <= n < "+r+", got "+e)}a(So,"aInRange");function $o(t){if(t<er)throw new Error(
-"expected non-negative bigint, got "+t);return t===er?0:t.toString(2).length}a($o,"bitLen");var vi=a(t=>(Nt(t,"n"),(mi<<BigInt(t))-mi),"bitMask");function Ce(t,e={},n={},r="object"){Xe(t,r),Xe(e,"fields"),Xe(n,"optFields");function o(i,c,u){let d=r===
+"expected non-negative bigint, got "+t);return t===er?0:t.toString(2).length}a($o,"bitLen");var vi=a(t=>(_t(t,"n"),(mi<<BigInt(t))-mi),"bitMask");function Ce(t,e={},n={},r="object"){Xe(t,r),Xe(e,"fields"),Xe(n,"optFields");function o(i,c,u){let d=r===
 "object"?`param "${String(i)}"`:`"${r}.${String(i)}"`,f;if(!u&&c==="function")f=t[i];else try{f=Y(t,
 i)}catch{throw new TypeError(`${d} is invalid: expected own property`)}if(u&&f===void 0)return;let l=typeof f;
 if(l!==c||f===null)throw new TypeError(`${d} is invalid: expected ${c}, got ${l}`)}a(o,"checkField");
@@ -494,15 +494,15 @@ throw new Error("Cannot find square root");let T=J<<BigInt(l-g-1),w=f.pow(p,T);l
 m,p),y=f.mul(y,w)}return y},"tonelliSlow")}a($i,"tonelliShanks");function Au(t){return No(t,"Fp.sqrt"),
 t%Bo===Ai?Si:t%Ri===Ti?Eu:t%ki===wu?Ou(t):$i(t)}a(Au,"FpSqrt");var Bi=a((t,e)=>(ne(t,e)&J)===J,"isNe\
 gativeLE"),Tu=["create","isValid","is0","neg","inv","sqrt","sqr","eql","add","sub","mul","pow","div",
-"addN","subN","mulN","sqrN"];function It(t){if(Xe(t,"field"),typeof t.ORDER!="bigint")throw new TypeError(
+"addN","subN","mulN","sqrN"];function Pt(t){if(Xe(t,"field"),typeof t.ORDER!="bigint")throw new TypeError(
 'param "ORDER" is invalid: expected bigint, got '+typeof t.ORDER);tn(t.BYTES,"BYTES"),tn(t.BITS,"BIT\
 S");for(let e of Tu)ht(t[e],"field."+e);if(t.BYTES<1||t.BITS<1)throw new Error("invalid field: expec\
 ted BYTES/BITS > 0");if(t.ORDER<=J)throw new Error("invalid field: expected ORDER > 1, got "+t.ORDER);
-return t}a(It,"validateField");function or(t,e,n=!1){It(t),tr(e,"nums"),Ee(n,"passZero");let r=t,o=new Array(e.length).fill(n?r.ZERO:
+return t}a(Pt,"validateField");function or(t,e,n=!1){Pt(t),tr(e,"nums"),Ee(n,"passZero");let r=t,o=new Array(e.length).fill(n?r.ZERO:
 void 0),s=e.reduce((c,u,d)=>r.is0(u)?c:(o[d]=c,r.mul(c,u)),r.ONE),i=r.inv(s);return e.reduceRight((c,u,d)=>r.
-is0(u)?c:(o[d]=r.mul(c,o[d]),r.mul(c,u)),i),o}a(or,"FpInvertBatch");function nn(t,e){It(t);let n=t;No(n.ORDER,"FpLegendre");let r=(n.ORDER-J)/lt,o=n.pow(e,r),s=n.eql(o,
+is0(u)?c:(o[d]=r.mul(c,o[d]),r.mul(c,u)),i),o}a(or,"FpInvertBatch");function nn(t,e){Pt(t);let n=t;No(n.ORDER,"FpLegendre");let r=(n.ORDER-J)/lt,o=n.pow(e,r),s=n.eql(o,
 n.ONE),i=n.eql(o,n.ZERO),c=n.eql(o,n.neg(n.ONE));if(!s&&!i&&!c)throw new Error("invalid Legendre sym\
-bol result");return s?1:i?0:-1}a(nn,"FpLegendre");function Ru(t,e){if(e!==void 0&&Nt(e),t<=ae)throw new Error("invalid n length: expected positive n, \
+bol result");return s?1:i?0:-1}a(nn,"FpLegendre");function Ru(t,e){if(e!==void 0&&_t(e),t<=ae)throw new Error("invalid n length: expected positive n, \
 got "+t);if(e!==void 0&&e<1)throw new Error("invalid n length: expected positive bit length, got "+e);
 let n=$o(t);if(e!==void 0&&e<n)throw new Error(`invalid n length: expected nBitLength (${e}) >= bitL\
 en(n) (${n})`);let r=e!==void 0?e:n,o=Math.ceil(r/8);return{nBitLength:r,nByteLength:o}}a(Ru,"nLengt\
@@ -525,15 +525,15 @@ return this.isLE?bi(e,this.BYTES):Ro(e,this.BYTES)}fromBytes(e,n=!1){fe(e),Ee(n,
 _lengths:r,BYTES:o,isLE:s,ORDER:i,_mod:c}=this;if(r){if(e.length<1||!r.includes(e.length)||e.length>
 o)throw new Error("Field.fromBytes: expected "+r+" bytes, got "+e.length);let d=new Uint8Array(o);d.
 set(e,s?0:d.length-e.length),e=d}if(e.length!==o)throw new Error("Field.fromBytes: expected "+o+" by\
-tes, got "+e.length);let u=s?Pt(e):nr(e);if(c&&(u=ne(u,i)),!n&&!this.isValid(u))throw new Error("inv\
+tes, got "+e.length);let u=s?Nt(e):nr(e);if(c&&(u=ne(u,i)),!n&&!this.isValid(u))throw new Error("inv\
 alid field element: outside of range 0..ORDER");return u}invertBatch(e){return or(this,e,!0)}cmov(e,n,r){
 return Ee(r,"condition"),r?n:e}};function sr(t,e={}){return Object.freeze(rr.prototype),new rr(t,e)}
 a(sr,"Field");var Co=BigInt(0),rn=BigInt(1),ku=BigInt(4),Po=16,_i=128,Su=5,Ni=2**31;function on(t){let e=t;if(typeof e!=
 "function")throw new TypeError('"Point" expected constructor, got type='+typeof t);ht(e.fromAffine,"\
 Point.fromAffine"),ht(e.fromBytes,"Point.fromBytes"),ht(e.fromHex,"Point.fromHex"),Xe(e.BASE,"Point.\
-BASE"),Xe(e.ZERO,"Point.ZERO"),It(e.Fp),It(e.Fn)}a(on,"validatePointCons");function Ii(t,e){on(t),Ci(
+BASE"),Xe(e.ZERO,"Point.ZERO"),Pt(e.Fp),Pt(e.Fn)}a(on,"validatePointCons");function Ii(t,e){on(t),Ci(
 e,t);let n=or(t.Fp,e.map(r=>r.Z));return e.map((r,o)=>t.fromAffine(r.toAffine(n[o])))}a(Ii,"normaliz\
-eZ");function $u(t,e,n=1){if(Nt(t,"windowSize"),t<n||t>e)throw new RangeError("invalid window size, \
+eZ");function $u(t,e,n=1){if(_t(t,"windowSize"),t<n||t>e)throw new RangeError("invalid window size, \
 expected ["+n+".."+e+"], got W="+t)}a($u,"validateW");function Bu(t,e){let n=t*(4*e+128);if(n>Ni)throw new RangeError(
 "invalid window size: table would need ~"+Math.ceil(n/2**20)+" MiB, max "+Ni/2**20+" MiB")}a(Bu,"val\
 idateTableBytes");function _u(t,e){if(t!==void 0){ht(t,"randomBytes");try{let n=t(e);if(!en(n)||n.length!==
@@ -578,7 +578,7 @@ BYTES),Ui.set(e,n),this.wnafPrecomputes.delete(e)}hasWindowSize(e){return Io(e)!
 if(on(t),Ci(e,t),Ee(r,"allowOversized"),Nu(n,t.Fn,r?t.Fn.ORDER**ku:void 0),e.length!==n.length)throw new Error(
 "arrays of points and scalars must have equal length");let o=e.map(i=>Pu(i,4)),s=n.map(i=>Iu(i,4));return Uu(
 t.ZERO,o,s)}a(Mu,"mulAddUnsafe");function Pi(t,e,n){if(e){if(e.ORDER!==t)throw new Error("Field.ORDER must match order: Fp == p, Fn =\
-= n");return It(e),e}else return sr(t,{isLE:n})}a(Pi,"createField");function Mi(t,e,n={},r){if(t!=="\
+= n");return Pt(e),e}else return sr(t,{isLE:n})}a(Pi,"createField");function Mi(t,e,n={},r){if(t!=="\
 weierstrass"&&t!=="edwards")throw new Error('expected curve type "weierstrass" or "edwards"');if(r===
 void 0&&(r=t==="edwards"),!e||typeof e!="object")throw new Error(`expected valid ${t} CURVE object`);
 Ce(n);let o=t==="weierstrass"?"b":"d",s={};for(let u of["p","n","h","Gx","Gy","a",o]){let d=Y(e,u);d!==
@@ -605,7 +605,7 @@ ONE,o.ZERO);static Fp=o;static Fn=s;X;Y;Z;T;constructor(E,v,b,S){this.X=y("x",E)
 Z=y("z",b,!0),this.T=y("t",S),Object.freeze(this)}static CURVE(){return i}static fromAffine(E){if(E instanceof
 x)throw new Error("extended point not allowed");let{x:v,y:b}=E||{};return y("x",v),y("y",b),new x(v,
 b,o.ONE,o.mul(v,b))}static fromBytes(E,v=!1){let b=o.BYTES,{a:S,d:U}=i;E=Qe(fe(E,b,"point")),Ee(v,"z\
-ip215");let L=Qe(E),I=E[b-1];L[b-1]=I&-129;let C=Pt(L),G=v?f:o.ORDER;So("point.y",C,ar,G);let q=o.sqr(
+ip215");let L=Qe(E),I=E[b-1];L[b-1]=I&-129;let C=Nt(L),G=v?f:o.ORDER;So("point.y",C,ar,G);let q=o.sqr(
 C),P=o.sub(q,o.ONE),R=o.sub(o.mulN(U,q),S),{isValid:A,value:_}=p(P,R);if(!A)throw new RangeError("ba\
 d point: invalid y coordinate");let H=l(_),D=(I&128)!==0;if(!v&&o.is0(_)&&D)throw new RangeError("ba\
 d point: x=0 and x_0=1");return D!==H&&(_=o.neg(_)),x.fromAffine({x:_,y:v?o.create(C):C})}static fromHex(E,v=!1){
@@ -642,7 +642,7 @@ ttle-endian");let d=r.outputLen,f=2*c.BYTES;if(d!==void 0&&(tn(d,"hash.outputLen
 `hash.outputLen must be ${f}, got ${d}`);let l=Y(o,"randomBytes")??To,p=Y(o,"toMontgomery"),m=Y(o,"t\
 oMontgomerySecret"),y=Y(o,"adjustScalarBytes"),g=y===void 0?A=>A:y,x=Y(o,"domain"),T=x===void 0?(A,_,H)=>{
 if(Ee(H,"phflag"),_.length||H)throw new Error("Contexts/pre-hash are not supported");return A}:x;function w(A){
-return u.create(Pt(A))}a(w,"modN_LE");function O(A){let _=C.secretKey;fe(A,C.secretKey,"secretKey");
+return u.create(Nt(A))}a(w,"modN_LE");function O(A){let _=C.secretKey;fe(A,C.secretKey,"secretKey");
 let H=fe(r(A),2*_,"hashedSecretKey"),D=g(H.slice(0,_)),re=H.slice(_,2*_),ce=w(D);return{head:D,prefix:re,
 scalar:ce}}a(O,"getPrivateScalar");function E(A){let{head:_,prefix:H,scalar:D}=O(A),re=i.multiply(D),
 ce=re.toBytes();return{head:_,prefix:H,scalar:D,point:re,pointBytes:ce}}a(E,"getExtendedPublicKey");
@@ -655,9 +655,9 @@ ye,u.toBytes(st));return fe(we,C.signature,"result")}a(S,"sign");let U={zip215:Y
 Ce(D);let re=Y(D,"context"),ce=Y(D,"zip215"),le=ce===void 0?!!U.zip215:ce,me=C.signature;A=Qe(fe(A,me,
 "signature")),_=fe(_,void 0,"message"),H=Qe(fe(H,C.publicKey,"publicKey")),le!==void 0&&Ee(le,"zip21\
 5"),T(Uint8Array.of(),re===void 0?Uint8Array.of():fe(re,void 0,"context"),!!s),s&&(_=s(_));let ye=me/
-2,je=A.subarray(0,ye),st=Pt(A.subarray(ye,me)),we,ze,it;try{we=t.fromBytes(H,le),ze=t.fromBytes(je,le),
-it=i.multiplyUnsafe(st)}catch{return!1}if(!le&&we.isSmallOrder())return!1;let Ot=b(re,je,H,_);return ze.
-add(we.multiplyUnsafe(Ot)).subtract(it).clearCofactor().is0()}a(L,"verify");let I=c.BYTES,C={secretKey:I,
+2,je=A.subarray(0,ye),st=Nt(A.subarray(ye,me)),we,ze,it;try{we=t.fromBytes(H,le),ze=t.fromBytes(je,le),
+it=i.multiplyUnsafe(st)}catch{return!1}if(!le&&we.isSmallOrder())return!1;let Et=b(re,je,H,_);return ze.
+add(we.multiplyUnsafe(Et)).subtract(it).clearCofactor().is0()}a(L,"verify");let I=c.BYTES,C={secretKey:I,
 publicKey:I,signature:2*I,seed:I};function G(A){return A=A===void 0?l(C.seed):A,fe(A,C.seed,"seed")}
 a(G,"randomSecretKey");function q(A){return en(A)&&A.length===C.secretKey}a(q,"isValidSecretKey");function P(A,_){
 _!==void 0&&Ee(_,"zip215");try{return!!t.fromBytes(A,_===void 0?U.zip215:_)}catch{return!1}}a(P,"isV\
@@ -680,25 +680,25 @@ l=c===ne(-t,n),p=c===ne(-t*Fi,n);return f&&(i=u),(l||p)&&(i=d),Bi(i,n)&&(i=ne(-i
 a(Gu,"uvRatio");var Ho=Di(qu,{uvRatio:Gu}),Gi=Ho.Fp;function Ku(t){let{y:e}=t;return Gi.toBytes(Gi.div(
 Uo+e,Uo-e))}a(Ku,"toMontgomery");function Wu(t){let e=Ho.Fp.BYTES;return Se(t,e),Ki(so(t.subarray(0,
 e))).slice(0,e)}a(Wu,"toMontgomerySecret");function zu(t){return Li(Ho,so,Object.assign({adjustScalarBytes:Ki,toMontgomery:Ku,toMontgomerySecret:Wu,
-zip215:!0},t))}a(zu,"ed");var an=zu({});var pt=globalThis.process?.versions?.node?await import("node:crypto"):void 0,Do=a(t=>pt?.randomBytes(
-t)??crypto.getRandomValues(new Uint8Array(t)),"randomBytes");function Ct(t,e,n){if(pt){let o={kty:"O\
-KP",crv:"Ed25519",x:Buffer.from(t,"hex").toString("base64url")};try{let s=pt.createPublicKey({key:o,
-format:"jwk"});if(pt.verify(null,e,s,n))return!0}catch{}}return an.verify(n,e,B(t,32),{zip215:!0})}a(
-Ct,"goodSignature");function xe(t){let e=!1;try{e=!an.Point.fromHex(t,!1).isSmallOrder()}catch{}h(e,
-`${t} is no public key, or a weak one`)}a(xe,"checkKey");var V=a(t=>j("",t).slice(0,16),"keyID"),ur="\
-0".repeat(16),te=1,gt=2,Wi=3,zi=7,dr=9,Vi=10,cn=11,fr=15;function hr(t,e,n){return k(N("juno1"),W(t,
-1),B(e),n)}a(hr,"toBeSigned");function be(t,e,n,r,o,s){let i=Ct(t,hr(e,n,r),o);h(i,`the signature of\
- ${s} is not one of key ${V(t)}`)}a(be,"checkSignature");function Lo(t){let e="this client reads pla\
-in key files only";h(!t.includes("BEGIN OPENSSH PRIVATE KEY"),`this is an encrypted or OpenSSH key; ${e}\
-: see juno key decrypt`),h(!t.includes("signer ssh-agent"),`this file names a key in an SSH agent; ${e}`);
-let n=/^juno key 1\npublic ([0-9a-f]{64})\nsecret ([0-9a-f]{64})\n$/.exec(t);h(n,"this is no key fil\
-e");let r=B(n[2]),o=M(an.getPublicKey(r));return h(o===n[1],"the public key in the file is not that \
-of the secret"),{secret:r,id:V(o)}}a(Lo,"readKey");var Vu="302e020100300506032b657004220420",jo=new WeakMap;
-function mt(t,e,n,r){let o=hr(e,n,r);if(!pt)return an.sign(o,t.secret);if(!jo.has(t.secret)){let s=Buffer.
-from(Vu+M(t.secret),"hex");jo.set(t.secret,pt.createPrivateKey({key:s,format:"der",type:"pkcs8"}))}return new Uint8Array(
-pt.sign(null,o,jo.get(t.secret)))}a(mt,"sign");var Te=["","term-start","command","batch","config","key","mode","noop"],Re=4;function yt(t){let[e,n,
+zip215:!0},t))}a(zu,"ed");var an=zu({});var It=globalThis.process?.versions?.node?await import("node:crypto"):void 0,Do=a(t=>crypto.getRandomValues(
+new Uint8Array(t)),"randomBytes");function Ct(t,e,n){if(It){let o={kty:"OKP",crv:"Ed25519",x:Buffer.
+from(t,"hex").toString("base64url")};try{let s=It.createPublicKey({key:o,format:"jwk"});if(It.verify(
+null,e,s,n))return!0}catch{}}return an.verify(n,e,B(t,32),{zip215:!0})}a(Ct,"goodSignature");function xe(t){
+let e=!1;try{e=!an.Point.fromHex(t,!1).isSmallOrder()}catch{}h(e,`${t} is no public key, or a weak o\
+ne`)}a(xe,"checkKey");var V=a(t=>j("",t).slice(0,16),"keyID"),ur="0".repeat(16),te=1,pt=2,Wi=3,zi=7,
+dr=9,Vi=10,cn=11,fr=15;function hr(t,e,n){return k(N("juno1"),W(t,1),B(e),n)}a(hr,"toBeSigned");function be(t,e,n,r,o,s){
+let i=Ct(t,hr(e,n,r),o);h(i,`the signature of ${s} is not one of key ${V(t)}`)}a(be,"checkSignature");
+function Lo(t){let e="this client reads plain key files only";h(!t.includes("BEGIN OPENSSH PRIVATE K\
+EY"),`this is an encrypted or OpenSSH key; ${e}: see juno key decrypt`),h(!t.includes("signer ssh-ag\
+ent"),`this file names a key in an SSH agent; ${e}`);let n=/^juno key 1\npublic ([0-9a-f]{64})\nsecret ([0-9a-f]{64})\n$/.
+exec(t);h(n,"this is no key file");let r=B(n[2]),o=M(an.getPublicKey(r));return h(o===n[1],"the publ\
+ic key in the file is not that of the secret"),{secret:r,id:V(o)}}a(Lo,"readKey");var Vu="302e020100\
+300506032b657004220420",jo=new WeakMap;function gt(t,e,n,r){let o=hr(e,n,r);if(!It)return an.sign(o,
+t.secret);if(!jo.has(t.secret)){let s=Buffer.from(Vu+M(t.secret),"hex");jo.set(t.secret,It.createPrivateKey(
+{key:s,format:"der",type:"pkcs8"}))}return new Uint8Array(It.sign(null,o,jo.get(t.secret)))}a(gt,"si\
+gn");var Te=["","term-start","command","batch","config","key","mode","noop"],Re=4;function mt(t){let[e,n,
 r]=[t.u64(),t.u64(qt),t.version(1,2,3,4,5,6,7)];return{term:e,time:n,type:r,payloadHash:t.hex(32)}}a(
-yt,"readHeader");function Ue(t){let[e,n,r]=[t.u64(),t.u64(),t.u64(qt)],[o,s]=[t.version(1,2,3,4,5,6,
+mt,"readHeader");function Ue(t){let[e,n,r]=[t.u64(),t.u64(),t.u64(qt)],[o,s]=[t.version(1,2,3,4,5,6,
 7),t.sized(524288)];return h(e,"entry 0"),{index:e,term:n,time:r,type:o,payload:s,payloadHash:j("",s)}}
 a(Ue,"readEntry");function ee(t,e,n){let r=k(W(e,8),W(n.term,8),W(n.time,8),W(n.type,1));return j("j\
 uno1/entry",t,r,n.payloadHash)}a(ee,"chainHash");function lr(t){let e=t.at;t.version(1);let n=t.u32(),
@@ -739,8 +739,8 @@ a(Zu,"readVote");function We(t){let e=pr(t);return h(e.before&&e.first,"a certif
 stand alone"),{...e,before:e.before,first:e.first}}a(We,"readCertificate");function pr(t){let e=qo(t);
 return h(!e.prepare,"no commit certificate"),e}a(pr,"readProof");function qo(t){let e=t.at;t.version(
 1);let[n,r]=[t.byte(1,2)===1,t.byte(0,1)],[o,s,i]=[t.u64(),t.position(),t.list(100,Zu)];if(!r)return{
-term:o,at:s,votes:i,headers:[],prepare:n,bytes:t.since(e)};let[c,u]=[t.hex(32),yt(t)],d=[u,...t.list(
-65536,yt)];return{term:o,at:s,votes:i,before:c,first:u,headers:d,prepare:n,bytes:t.since(e)}}a(qo,"r\
+term:o,at:s,votes:i,headers:[],prepare:n,bytes:t.since(e)};let[c,u]=[t.hex(32),mt(t)],d=[u,...t.list(
+65536,mt)];return{term:o,at:s,votes:i,before:c,first:u,headers:d,prepare:n,bytes:t.since(e)}}a(qo,"r\
 eadAny");function Ut(t,e=1200){let n=t.list(e,r=>({id:r.hex(8),signature:r.bytes(64)}));return h(Un(
 n.map(r=>r.id)),"approvals that are not in order"),n}a(Ut,"readApprovals");function un(t){t.version(
 1);let[e,n]=[t.hex(32),lr(t)],r=t.since(0);return{previous:e,next:n,body:r,possessed:Ut(t),approvals:Ut(
@@ -755,7 +755,7 @@ n,o,1n,l):f,y=e===1?new Uint8Array:t.bytes(64),g=d.map(()=>t.bytes(64)),x=k(f,..
 form:e,key:n,request:r,expires:o,language:i,text:c,gas:u,cosigners:d},cosigned:m,cosignatures:g,body:x,
 signature:y,terms:l,deal:p}}a(he,"readCommand");function et(t){let e=t.version(1,2)===2,[n,r,o]=[t.hex(
 8),t.uvarint(),t.uvarint(e?110000n:4095n)];h(o&&r&&r+o<=ge,"a batch without commands or numbers");let[
-s,i]=[t.hex(32),t.since(0)];return{kind:gt,atomic:e,key:n,first:r,count:o,root:s,body:i,signature:t.
+s,i]=[t.hex(32),t.since(0)];return{kind:pt,atomic:e,key:n,first:r,count:o,root:s,body:i,signature:t.
 bytes(64)}}a(et,"readBatchHead");function dn(t){let e=t.version(1,2),[n,r,o]=[t.byte(1,3,e===1?2:4),
 t.hex(8),t.uvarint()],s=t.at,[i,c,u]=[t.name(),t.byte(1,2),t.hex(32)],d=k(N("juno1/request"),t.since(
 s),W(0,1)),f=t.hex(8),l=k(N("juno1/key-approval"),W(n,1),t.since(s)),p=t.since(0),m=t.bytes(64),y=e===
@@ -806,15 +806,15 @@ n.index<s.begin.index||pe(n,s.begin);return h(i,`an entry of epoch ${r} after it
 orce");function br(t,e,n,r){let[o,s]=[t,0];for(;n>1n;e/=2n,n=(n+1n)/2n){if((e^1n)>=n)continue;let i=r[s++];
 h(i!==void 0,"a path that is too short"),o=e%2n===0n?j("",o,i):j("",i,o)}return h(s===r.length,"a \
 path that is too long"),o}a(br,"merkleRoot");function Me(t){let e=146097n*86400000n,n=new Date(Number(t%e)).toISOString();return(BigInt(n.slice(0,
-4))+400n*(t/e)).toString().padStart(4,"0")+n.slice(4)}a(Me,"timeText");var wt=a(t=>`${t>>32n}.${t&0xffffffffn}`,
+4))+400n*(t/e)).toString().padStart(4,"0")+n.slice(4)}a(Me,"timeText");var yt=a(t=>`${t>>32n}.${t&0xffffffffn}`,
 "termText");function Wo(t){if(t.threshold)return t;let e=new Map([...t.voters.values()].map(n=>[V(n),n]));return{
 ...t,admins:e,threshold:e.size}}a(Wo,"adminsOrVoters");function ln(t,e){return t.recoveries.find(r=>ve(
-e)<=ve(r.term))?.predecessor??t.ledger}a(ln,"idOf");function xt(t,e=[]){let n=[Zi(t)],r=a(s=>ee(s.before,
+e)<=ve(r.term))?.predecessor??t.ledger}a(ln,"idOf");function wt(t,e=[]){let n=[Zi(t)],r=a(s=>ee(s.before,
 s.entry.index,s.entry)+M(s.certificate.bytes),"name"),o=[];for(let s of t.recoveries){for(let{before:i,
 entry:c,certificate:u}of s.ends){h(u.before&&u.first,"a certificate that does not stand alone");let d={
 before:i,entry:c,certificate:{...u,before:u.before,first:u.first}};n.push(hn(s.predecessor,n.at(-1),
 d)),o.push(r(d))}n.push(Xu(n,s)),o.push(s.at.hash+s.end)}return e.forEach((s,i)=>{i>=o.length?n.push(
-hn(t.ledger,n.at(-1),s)):h(r(s)===o[i],"an end of an epoch that is not the genesis's")}),n}a(xt,"pro\
+hn(t.ledger,n.at(-1),s)):h(r(s)===o[i],"an end of an epoch that is not the genesis's")}),n}a(wt,"pro\
 veEpochs");function Xu(t,e){let[{members:n,begin:r,time:o},s]=[t.at(-1),e.certificate],[i,c,u]=[r,BigInt(
 n.epoch)<<32n,o];if(s){let{before:y,first:g}=s;h(y&&g,"a certificate that does not stand alone"),nt(
 t,s.term,s.at),wr(e.predecessor,n,{...s,before:y,first:g}),i=g.type===Re?{index:s.at.index-1n,hash:y}:
@@ -836,7 +836,7 @@ r.names.join(", "))}`:"every voter approved")+(r.rewound?"; a point-in-time rest
 ntries behind":""));return e.length&&e.push("not proven: that a recovery lost no entries, or that no\
  other ledger continues the same one"),[...Ju(t),...e]}a(vr,"recoverySentences");function Er(t,e,n){
 let r=e&&$(e,ke),o=[void 0,t.ledger,r?.ledger].includes(n);return h(o,`it is of ledger ${t.ledger}`),
-r}a(Er,"readSuccessor");function Or(t,e,n){if(!e)return vr(t.epochs);let r=xt(e);if(e.ledger!==t.ledger){
+r}a(Er,"readSuccessor");function Or(t,e,n){if(!e)return vr(t.epochs);let r=wt(e);if(e.ledger!==t.ledger){
 let s=Xi(r).find(u=>u.predecessor===t.ledger);h(s,`it is of ledger ${t.ledger}, which the successor \
 does not continue`);let c=t.epochs.slice(0,ve(s.term)+1).every((u,d)=>pe(u.begin,r[d].begin));h(c,"t\
 wo histories: an epoch with two ends"),Qu(t,s)}let o=[`proven: entry ${t.index} is in the history of\
@@ -847,7 +847,7 @@ t proves entry ${t.index} of ledger ${t.ledger}, and ledger ${e.at.hash} does no
 continues after entry ${e.head.index}/${e.head.hash}`),h(t.index<=e.committed||!n&&t.committedIn<=e.
 term,`the genesis does not show whether the entry is inherited: the entries after ${e.committed} wer\
 e only prepared when ledger ${t.ledger} was recovered; verify the successor's directory or export wi\
-th --known ${t.index}/${t.chain[0]}`))}a(Qu,"checkInherited");function ed(t,e){let n=new TextDecoder().decode(t.subarray(0,16));Rt(n.split(`
+th --known ${t.index}/${t.chain[0]}`))}a(Qu,"checkInherited");function ed(t,e){let n=new TextDecoder().decode(t.subarray(0,16));Tt(n.split(`
 `)[0],"juno carrier",3);let r=/^juno carrier ([123])\n\0$/.exec(n);h(r,"this is no export");let o=rd(
 nd(t.subarray(16)),r[1]!=="1",e),{ledger:s,tip:i}=o;o.settle(!0),h(pe(o.proven,i),`nothing proves th\
 e entries behind ${o.proven.index}`);let c=[`proven: entries 1 to ${i.index} are in ledger ${s}, and\
@@ -867,7 +867,7 @@ index&&d.at===d.data.length;return h(g&&y===j("",t.subarray(0,c)),"an export tha
 at===t.length,"something behind the end"),s}if(u===Ji)s.end($(d.data,od));else if(u===Vo)s.record(d,
 e);else for(;d.at<d.data.length;)s.append(Ue(d))}}a(rd,"readFrames");function od(t){let[e,n]=[t.hex(
 32),Ue(t)];return{before:e,entry:n,certificate:We(t)}}a(od,"readEnd");var Zo=2,Qi=4096n,Xo=class{constructor(e){
-this.genesis=e;this.ledger=e.ledger,this.signing=e.origin,this.epochs=xt(e),this.tip=this.proven={index:0n,
+this.genesis=e;this.ledger=e.ledger,this.signing=e.origin,this.epochs=wt(e),this.tip=this.proven={index:0n,
 hash:e.origin},this.hashes=[e.origin],this.members=e.membership,this.upgraded=e.upgraded,this.rules=
 e.rules,this.protection={on:e.protects,nonce:0n};for(let{name:n,role:r,key:o}of e.clients)this.keys.
 set(V(o),{client:n,role:r,key:o}),this.lines.set(n,[V(o)])}genesis;static{a(this,"Log")}ledger;epochs;tip;proven;signed=0;hashes;headers=[
@@ -945,11 +945,11 @@ delete(e),this.current===e&&(this.current=this.urls[(this.urls.indexOf(e)+1)%thi
 let o=n.get("Juno-Ledger")??"";if(this.ledger??=o,o!==this.ledger)throw new oe(`${e} serves another \
 ledger, ${o}`);if(!r)return;let s=n.get("Juno-Signer")??`the unnamed signer of ${e}`;if(this.signer??=
 s,s!==this.signer)throw new oe(`${e} could pay again: it signs as ${s}, not as ${this.signer}`)}};var cd=18,ud=864e5,es=6e4;function oa(t){if(t===null)return 0;let e=/^\d+$/.test(t)?Number(t)*1e3:Date.
-parse(t)-Date.now();return e>0?e:0}a(oa,"retryAfterOf");var vt=a(t=>t instanceof F&&t.status===429,"\
-isOverload");function Mt(t){return vt(t)?t.retryAfter:t instanceof Error?Mt(t.cause):0}a(Mt,"request\
+parse(t)-Date.now();return e>0?e:0}a(oa,"retryAfterOf");var bt=a(t=>t instanceof F&&t.status===429,"\
+isOverload");function Mt(t){return bt(t)?t.retryAfter:t instanceof Error?Mt(t.cause):0}a(Mt,"request\
 edPause");var na=a(()=>new DOMException("the call has timed out","TimeoutError"),"timedOut"),ra=new WeakMap;
 function dd(t){let e=ra.get(t);if(e)return e;let n=new Set;return t.addEventListener("abort",()=>n.forEach(
-r=>r())),ra.set(t,n),n}a(dd,"waitersOf");var bt=class t{constructor(e,n,r=1/0){this.timeout=e;this.signal=
+r=>r())),ra.set(t,n),n}a(dd,"waitersOf");var xt=class t{constructor(e,n,r=1/0){this.timeout=e;this.signal=
 n;this.deadline=r;if(e!==void 0&&(typeof e!="number"||!(e>0&&e<=ud)))throw new RangeError(`timeout i\
 s ${e}: want more than 0 ms, and at most a day`)}timeout;signal;deadline;static{a(this,"Limit")}started(){
 let e=performance.now()+(this.timeout??1/0);return new t(this.timeout,this.signal,Math.min(this.deadline,
@@ -968,7 +968,7 @@ this.addresses=e;this.isFit=n;this.limit=r}addresses;isFit;limit;static{a(this,"
 let{attempt:r,error:o,repeated:s}=await this.answer(e);if(s&&n&&o instanceof F&&!jn(o)){let i=`${r.url}\
  refuses a write that another may execute`;throw new oe(i,{cause:o})}return r.result}async read(e){let{
 addresses:n,limit:r}=this,o=performance.now(),s;for(let i=n.urls.length;i>0;i--){let c;try{({attempt:c}=
-await this.answer(e))}catch(u){if(r.signal?.throwIfAborted(),!s||!Ne(u)||vt(u))throw u;continue}if(n.
+await this.answer(e))}catch(u){if(r.signal?.throwIfAborted(),!s||!Ne(u)||bt(u))throw u;continue}if(n.
 health(c.url).unfitAt<o)return c.result;if(c.url===s?.url)break;s??=c,n.failed(c.url)}return n.current=
 s.url,s.result}async answer(e){let{addresses:n,limit:r}=this;r.check();let o=new pn(n.current,e,r);if(n.
 urls.length===1)return{attempt:o,error:null,repeated:!1};let s=await this.race(o,e);return n.health(
@@ -978,15 +978,15 @@ let u=Math.max(...i.map(g=>this.trust(g.url,g.patience,g.began))),d=s.findIndex(
 now());!u&&i.includes(e)&&d>=0&&(o.check(),i.push(new pn(s.splice(d,1)[0].url,n,o)),c=!0);let f=Promise.
 race(i.map(g=>g.ended)),l=await ia(f,Math.min(u||1/0,Rr));if(!l)continue;let{attempt:p,error:m}=l;if(i=
 i.filter(g=>g!==p),"error"in l&&o.signal?.throwIfAborted(),!Ne(m))return{attempt:p,error:m,repeated:c};
-if(!i.length)throw m;vt(m)||r.failed(p.url);let y=Math.max(Mt(m),Rr);s.push({url:p.url,freeAt:performance.
-now()+y})}}catch(u){throw Ne(u)?vt(u)||r.failed(e.url):this.countCancellation(e.url,e.began),u}finally{
+if(!i.length)throw m;bt(m)||r.failed(p.url);let y=Math.max(Mt(m),Rr);s.push({url:p.url,freeAt:performance.
+now()+y})}}catch(u){throw Ne(u)?bt(u)||r.failed(e.url):this.countCancellation(e.url,e.began),u}finally{
 for(let u of i)u.controller.abort()}}async readFeed(e,n){let r=this.limit.wait(n,aa);if(this.addresses.
 urls.length===1)return r;let o=performance.now();do{let s=await ia(r,Rr);if(s)return s}while(this.trust(
 e,fd,o));throw this.addresses.failed(e),new oe(`the feed of ${e} is silent`)}trust(e,n,r){let o=performance.
 now()-r;return o>=Rr&&this.probe(e),this.addresses.health(e).downAt>r?0:Math.max(n-o,0)}countCancellation(e,n){
 let r=this.addresses.health(e);n>=r.countedAt&&(r.cancellations++,r.countedAt=performance.now()),r.cancellations>=
 hd&&this.addresses.failed(e),this.probe(e)}async probe(e){let[n,r]=[this.addresses.health(e),performance.
-now()];r<n.probedAt+sa||(n.probedAt=r,await new pn(e,this.isFit,new bt(sa)).result.catch(s=>s instanceof
+now()];r<n.probedAt+sa||(n.probedAt=r,await new pn(e,this.isFit,new xt(sa)).result.catch(s=>s instanceof
 F&&![502,504].includes(s.status))||n.answeredAt>=r)||(this.addresses.failed(e),n.downAt=performance.
 now())}};function ia(t,e){let n,r=new Promise(o=>{n=setTimeout(()=>o(void 0),e+1)});return Promise.race(
 [t,r]).finally(()=>clearTimeout(n))}a(ia,"within");var Ht=a(t=>btoa(Array.from(t,e=>String.fromCharCode(e)).join("")),"toBase64"),gn=a(t=>Uint8Array.from(
@@ -1010,7 +1010,7 @@ o.headers}async request(e,n,r,o){let s={"Content-Type":"application/json"};this.
 {headers:s,...r});if(i.headers.has("Juno-Unfit")&&(this.addresses.health(e).unfitAt=performance.now()),
 i.ok)return i;let c=Ds(i.status,await i.text());throw c.retryAfter=oa(i.headers.get("Retry-After")),
 c}async retryRead(e){let n=this.limit.started();for(let r=0,o=0;;)try{return await e(this.withLimit(
-n))}catch(s){if(!Ne(s))throw s;let i=n.timeout&&!(s instanceof F&&s.status===500),c=vt(s)?await n.backOff(
+n))}catch(s){if(!Ne(s))throw s;let i=n.timeout&&!(s instanceof F&&s.status===500),c=bt(s)?await n.backOff(
 s,++r):++o<this.addresses.urls.length+ +(s instanceof TypeError)||i&&await n.backOff(s,o);if(n.check(),
 !c)throw s}}get(e,n={}){let o=Object.entries(n).filter(([,s])=>s!==void 0).map(([s,i])=>`${s}=${encodeURIComponent(
 i)}`).join("&");return this.read(o?`${e}?${o}`:e)}async run(e,n){return this.read("/v1/query",mn(e,n))}async read(e,n){
@@ -1133,15 +1133,15 @@ Nd,"questionHash");function Pd({columns:t,rows:e}){h(t.length&&e.length*t.length
  too many cells");let n=Lt.create().update(N("juno1/rows")).update(z(t.length));return t.forEach(({name:r,
 type:o})=>n.update(wn(r)).update(Pr(o))),e.forEach(r=>{h(Array.isArray(r)&&r.length===t.length,"a ro\
 w of another width"),n.update(Uint8Array.of(1)),r.forEach((o,s)=>n.update(ma(t[s].type,o)))}),M(n.update(
-Uint8Array.of(0)).update(W(e.length,8)).digest())}a(Pd,"rowsHash");function Id(t){Rt(t.format,"juno \
+Uint8Array.of(0)).update(W(e.length,8)).digest())}a(Pd,"rowsHash");function Id(t){Tt(t.format,"juno \
 query receipt",1),h(t.format===Ir,`this program knows the format "${Ir}"`),h(t.epochs.length<=4096&&
 t.readings.length<=100,"too many epochs or readings");let{index:e,previous_hash:n}=t.position;h(typeof e==
-"bigint","an index that is no number");let r=$(B(t.position.header),yt);return{words:t,genesis:$(B(t.
+"bigint","an index that is no number");let r=$(B(t.position.header),mt);return{words:t,genesis:$(B(t.
 genesis),ke),ends:t.epochs.map(o=>({before:M(B(o.previous_hash,32)),entry:$(B(o.entry),Ue),certificate:$(
 B(o.certificate),We)})),header:r,asked:Nd(t.query),at:{index:e,hash:ee(M(B(n,32)),e,r)},answer:Pd(t),
 readings:t.readings.map(o=>$(B(o.bytes),_d)),seen:t.witnessed===void 0?void 0:$r(t.witnessed)}}a(Id,
 "readParts");function Cd(t){let e=t.words,{sql:n,settings:r,args:o,at:s}=e.query,{previous_hash:i,header:c}=e.
-position,[u,d]=[wt(t.header.term),Me(t.header.time)];return{format:Ir,cluster:t.genesis.ledger,query:{
+position,[u,d]=[yt(t.header.term),Me(t.header.time)];return{format:Ir,cluster:t.genesis.ledger,query:{
 sql:n,settings:r,args:o,at:s},columns:e.columns.map(({name:f,type:l})=>({name:f,type:l})),rows:e.rows,
 position:{...t.at,term:u,time:d,previous_hash:i,header:c},readings:t.readings.map((f,l)=>({node:`nod\
 e${f.node}`,bytes:e.readings[l].bytes})),epochs:e.epochs.map(({previous_hash:f,entry:l,certificate:p},m)=>({
@@ -1157,7 +1157,7 @@ d another statement, setting, argument or index`),h(pe(o.at,t.at),`${s} signed a
 o.answer===t.answer,`${s} signed other rows or columns`),n.push(s)}let r=`${n.length} of the ${e.faulty+
 1} voter signatures`;return h(n.length>e.faulty,`the result has ${r} that it needs`),n}a(Md,"checkRe\
 adings");function xn(t,e,n=[],r=n.length,o,s){let i=Ud(typeof t=="string"?N(t):t),{query:c,columns:u,
-rows:d,position:f}=i.words,[l,{index:p,hash:m}]=[i.genesis.ledger,i.at],y=Er(i.genesis,o,e),g=xt(i.genesis,
+rows:d,position:f}=i.words,[l,{index:p,hash:m}]=[i.genesis.ledger,i.at],y=Er(i.genesis,o,e),g=wt(i.genesis,
 i.ends);h(p>=c.at,"a position before the entry that was asked for");let x=p>1n||f.previous_hash===i.
 genesis.origin;h(x,"a first entry that follows no genesis"),h(i.header.time>=nt(g,i.header.term,i.at).
 time,"an entry older than its epoch");let[T,w]=[g.at(-1).members,Me(i.header.time)],O=Md(i,T),E=_r(i.
@@ -1184,25 +1184,25 @@ i=a(c=>({before:bn(c.previous_hash),entry:$(B(c.entry),Ue),certificate:$(B(c.cer
 dEnd");return h(r.length<=131072&&t.epochs.length<=4096,"too many links or epochs"),{entry:s,before:bn(
 t.entry.previous_hash),signed:jd(s.type,s.payload),signer:t.signer===void 0?void 0:bn(t.signer),cosigners:(t.
 cosigners??[]).map(bn),head:e&&$(B(e.head),et),path:(e?.path??[]).map(bn),result:t.result&&Hd(t.result),
-answers:n.map(c=>$(B(c.bytes),Go)),links:r.map(c=>$(B(c),yt)),certificate:$(B(o.bytes),We),ends:t.epochs.
+answers:n.map(c=>$(B(c.bytes),Go)),links:r.map(c=>$(B(c),mt)),certificate:$(B(o.bytes),We),ends:t.epochs.
 map(i),genesis:$(B(t.genesis),ke),seen:t.witnessed===void 0?void 0:$r(t.witnessed)}}a(Dd,"readParts");
 function bn(t){return B(t,32),t}a(bn,"hex32");var xa=a(t=>t.length?t:void 0,"unlessEmpty");function Ld(t,e){
 let{entry:n,certificate:r,signed:o,head:s}=t,i;if(o?.kind===te){let{key:f,request:l,expires:p,language:m,
 text:y}=o;i={key:f,request:l,expires:p,language:m,text:y},i={...i,gas:o.gas||void 0,cosigners:xa(o.cosigners)}}
 let c=s&&o?.kind===te?o.request-s.first:0n,u=s&&{place:c,count:s.count,head:e.batch.head,path:e.batch.
 path},d=r.votes.map(f=>`node${f.node}`);return{format:`juno receipt ${o?.kind===te&&o.deal?3:t.seen?
-2:1}`,cluster:t.genesis.ledger,entry:{index:n.index,hash:ee(t.before,n.index,n),term:wt(n.term),time:Me(
+2:1}`,cluster:t.genesis.ledger,entry:{index:n.index,hash:ee(t.before,n.index,n),term:yt(n.term),time:Me(
 n.time),type:Te[n.type],command:i,previous_hash:e.entry.previous_hash,bytes:e.entry.bytes},signer:e.
 signer,cosigners:xa(t.cosigners),batch:u,result:t.result?.words,answers:t.answers.map((f,l)=>({node:`\
-node${f.node}`,bytes:e.answers[l].bytes})),links:e.links,certificate:{index:r.at.index,term:wt(r.term),
+node${f.node}`,bytes:e.answers[l].bytes})),links:e.links,certificate:{index:r.at.index,term:yt(r.term),
 nodes:d,bytes:e.certificate.bytes},epochs:t.ends.map(({entry:f},l)=>{let{previous_hash:p,entry:m,certificate:y}=e.
 epochs[l];return{index:f.index,previous_hash:p,entry:m,certificate:y}}),genesis:e.genesis,witnessed:t.
 seen&&{checkpoint:e.witnessed.checkpoint,path:e.witnessed.path}}}a(Ld,"inWords");function as(t){h(t.
-length<=32<<20,"a receipt of more than 32 MiB");try{let e=yn(t);Rt(e.format,"juno receipt",3);let n=Dd(
+length<=32<<20,"a receipt of more than 32 MiB");try{let e=yn(t);Tt(e.format,"juno receipt",3);let n=Dd(
 e);return h(se(e)===se(Ld(n,e)),"words that are not those of its bytes"),n}catch(e){throw e instanceof
 Z?e:new Z(`this is no receipt: ${e}`)}}a(as,"readReceipt");function ot(t,e,n=[],r=n.length,o,s){if(is(
 t))return wa(xn(t,e,n,r,o,s));let i=as(typeof t=="string"?N(t):t),{entry:c,certificate:u,links:d}=i,
-f=i.genesis.ledger,l=Er(i.genesis,o,e),p=xt(i.genesis,i.ends),{members:m,voted:y}=xr(ln(i.genesis,u.
+f=i.genesis.ledger,l=Er(i.genesis,o,e),p=wt(i.genesis,i.ends),{members:m,voted:y}=xr(ln(i.genesis,u.
 term),p,u);h(c.index>1n||i.before===i.genesis.origin,"a first entry that follows no genesis");let g={
 index:c.index,hash:ee(i.before,c.index,c)};nt(p,c.term,g);let x=[g.hash];if(pe(g,u.at))h(!d.length,"\
 links that lead nowhere");else{let S=g;for(let L of d){let I=S.index+1n;S={index:I,hash:ee(S.hash,I,
@@ -1232,8 +1232,8 @@ u=[...t.cosigners];return e.kind===te&&e.cosigners.forEach((d,f)=>{let l=u[0];if
 cosigner"),c}a(qd,"checkSigner");function Fd(t,e,n){let{signed:r,result:o,answers:s}=t;if(!o)return h(
 !s.length,"answers without a result"),{result:r?["not claimed: what came of it"+(r.kind===te?"; the \
 receipt holds no result, and the command may have been refused":"")]:[]};let i=["noop","term-start"].
-includes(Te[t.entry.type]??"")&&o.words.gas;h(i||r&&r.kind!==gt,"a result of an entry that has none");
-let c=r&&r.kind!==gt?r.request:t.entry.index,u=t.genesis.clients.find(g=>g.key===t.signer)?.name??s[0]?.
+includes(Te[t.entry.type]??"")&&o.words.gas;h(i||r&&r.kind!==pt,"a result of an entry that has none");
+let c=r&&r.kind!==pt?r.request:t.entry.index,u=t.genesis.clients.find(g=>g.key===t.signer)?.name??s[0]?.
 client,d=new Set;for(let g of s){let[x,T]=[`node${g.node}`,n.voters.get(g.node)],w=g.client===u&&g.request===
 c&&pe(g.at,e);h(w&&g.command===t.entry.payloadHash,"an answer about something else"),h(g.result.hash===
 o.hash,"an answer with another result"),h(T&&!d.has(g.node),`an answer of ${x}, who is no voter or a\
@@ -1323,7 +1323,7 @@ f="Do"in d&&i!=="id"?"Do":i;!s&&"{;".includes(u)?e.push({}):u[0]!=='"'?d[u]??=""
 (d[f]=He(u)),[o,i]=[c.lastIndex,i==="Reverse"?"":u],s+=+(u==="(")-+(u===")")}}a(Ma,"statementsOf");var jt=a(
 (t,e)=>Ma(t).find(n=>n[e])?.[e],"firstClause");function qr(t){let e=Be(t)===3&&jt(t,"ref");if(e)return e;
 throw new RangeError('a deal needs a reference: write Post ref "NAME" \u2026, or Group ref "NAME" { \u2026 }')}
-a(qr,"dealReference");var kn=a(t=>console.warn(`juno: ${t}`),"warn"),Ha=a(t=>t-_t<Date.now(),"isLate");
+a(qr,"dealReference");var kn=a(t=>console.warn(`juno: ${t}`),"warn"),Ha=a(t=>t-Bt<Date.now(),"isLate");
 function*Ia(t,e){for(let n of Ma(t))n.Open&&!n.owner?yield`the sender will own the account ${K(n.Open)}`:
 n.Do?.trimStart().startsWith("CreateAccount")?yield`the sender will own the account of ${K(n.Do)}`:"\
 pending"in n&&!n.holder&&(yield`the sender will be the holder of ${K(n.ref??"")}, and can capture an\
@@ -1355,7 +1355,7 @@ e,"the file holds no deal: it is damaged, or a command with a request number"),e
 var us=a(t=>k(t,N("deal")),"proposed"),Ua=a(t=>t.some(Boolean),"isSigned"),Fr=class{constructor(e,n,r){
 this.gateway=e;this.genesis=n;this.key=r}gateway;genesis;key;static{a(this,"Dealer")}get signer(){if(!this.
 key)throw new TypeError("a deal has to be signed: open the ledger with a key");return this.key}sign(e){
-return mt(this.signer,te,this.genesis.ledger,e)}async findKey(e,n){let r=`SELECT subject, public_key\
+return gt(this.signer,te,this.genesis.ledger,e)}async findKey(e,n){let r=`SELECT subject, public_key\
  FROM keys WHERE role IN ('client', 'operator') AND ${e} = ? ORDER BY valid_to_index IS NOT NULL, ke\
 y_id LIMIT 1`,[o]=(await this.gateway.run(r,[n])).rows;return o?{name:String(o[0]),key:String(o[1])}:
 this.genesis.clients.find(s=>n===(e==="subject"?s.name:V(s.key)))}async keyOf(e){if(/^[0-9a-f]{16}$/.
@@ -1368,7 +1368,7 @@ key!==r){let o=`the deal's state is ${(await this.read(e)).state}`;throw new Z(`
 al is key ${n.key}, not ${r}; ${o}`)}return h(M(n.signature)===M(this.sign(us(n.cosigned))),this.altered(
 r)),n}async propose(e,{cosigners:n,until:r}){if(!Array.isArray(n)||n.some(d=>typeof d!="string"))throw new TypeError(
 "cosigners is a list of client names or key ids");if(qr(e),N(e).length>65536)throw new RangeError("t\
-he text of a deal has at most 64 KiB");let[o,{id:s}]=[_t+BigInt(Date.parse(kt(r))),this.signer],i=(await Promise.
+he text of a deal has at most 64 KiB");let[o,{id:s}]=[Bt+BigInt(Date.parse(Rt(r))),this.signer],i=(await Promise.
 all(n.map(d=>this.keyOf(d)))).sort();if(!i.length||i.length>Sn||new Set([s,...i]).size<=i.length)throw new RangeError(
 `want 1 to ${Sn} different cosigners besides the sender`);let c=k(z(i.length),B(i.join(""))),u=Qt(s,
 o,1n,k(z(3),ie(N(e)),z(0),c));for(let d of Ia(e,o))kn(d);return k(u,this.sign(us(u)),new Uint8Array(
@@ -1377,7 +1377,7 @@ r,["open","executed","paid"].includes(r)||n.warnings.push(...Ca(n.text,o))}catch
 F)||r instanceof oe)throw r}return n}async terms(e){let n=Rn(e),r=a((o,s)=>this.party(n.cosigners[s],
 n.cosigned,Ua(o)?o:void 0),"cosigner");return{ledger:this.genesis.ledger,sender:await this.party(n.key,
 us(n.cosigned),n.signature),cosigners:await Promise.all(n.cosignatures.map(r)),text:n.text,reference:qr(
-n.text),until:new Date(Number(n.request-_t)),gas:Number(n.gas),id:jt(n.text,"id"),warnings:[...Ia(n.
+n.text),until:new Date(Number(n.request-Bt)),gas:Number(n.gas),id:jt(n.text,"id"),warnings:[...Ia(n.
 text,n.request)],state:"unknown"}}async cosign(e,n){let[r,{id:o}]=[Rn(e),this.signer],{text:s,warnings:i}=await this.
 terms(e);return h(s===n,`the deal has another text than the agreed one: ${s}`),h(r.cosigners.includes(
 o),`the sender has not named key ${o} as a cosigner`),i.forEach(kn),r.cosignatures[r.cosigners.indexOf(
@@ -1414,7 +1414,7 @@ s left out`);let r=(t.prev_hash??(e===1&&n))===n;h(r,`entry ${e} does not follow
 B(n,32),B(t.payload_hash,32);let[o,s]=t.term.split(".").map(BigInt),[i,c]=[o<<32n|s,BigInt(Date.parse(
 t.time))],u={term:i,time:c,type:Te.indexOf(t.type),payloadHash:t.payload_hash};for(let l=Te.length;u.
 type<0&&l<256;l++)if(t.hash===ee(n,BigInt(e),{...u,type:l}))throw new Le(`the type of entry ${e}`);let d=t.
-term===wt(i)&&t.time===Me(c),f=t.hash===ee(n,BigInt(e),u);return h(d&&f,`entry ${e} was altered`),t}
+term===yt(i)&&t.time===Me(c),f=t.hash===ee(n,BigInt(e),u);return h(d&&f,`entry ${e} was altered`),t}
 a(nf,"checkLink");function rf(t){let e=`the content of entry ${t.index} was altered`,n=B(t.payload??
 "");if(h(j("",n)===t.payload_hash,e),t.type==="key"&&delete t.command,t.type!=="command"){h(!t.command,
 e);return}let[r,o]=[$(n,he),t.command];return h(o.key===r.key&&BigInt(o.request)===r.request,e),(o.text??
@@ -1465,7 +1465,7 @@ function df(t){let e=t.map(n=>j("\0",n));for(;e.length>1;){let n=[];for(let r=0;
 r+1<e.length?j("",e[r],e[r+1]):e[r]);e=n}return e[0]}a(df,"rootOf");function ff(t){let e=new Uint8Array(
 t.reduce((r,o)=>r+o.length,0)),n=0;for(let r of t)e.set(r,n),n+=r.length;return e}a(ff,"joinAll");function Es(t,e,n,r,o=xs){
 let s=B(t.id),i=k(W(257,2),s),c=z(Ur()),u=r.map((p,m)=>k(i,z(n+BigInt(m)),c,W(Be(p),1),ie(N(p)))),d=k(
-z(n),z(u.length)),f=k(W(o,1),s,d,B(df(u))),l=new Uint8Array(o===bs?1:0);return ff([l,f,mt(t,gt,e,f),
+z(n),z(u.length)),f=k(W(o,1),s,d,B(df(u))),l=new Uint8Array(o===bs?1:0);return ff([l,f,gt(t,pt,e,f),
 ...u.map(ie)])}a(Es,"signBatch");function sc(t,e){let n=[],r=0;for(let o of t.slice(0,Math.min(e,vs-
 1))){if(r>uf||r&&/\b(Do|run)\s*"[^A-Za-z]/.test(o))break;n.push(o),r+=N(o).length}return n}a(sc,"fir\
 stTexts");function ic(t,e){let n=new Ye(t[0]?t:t.subarray(1));return et(n),Array.from({length:e},()=>n.
@@ -1494,21 +1494,21 @@ fromEntries(s),changes:i};return"expect"in n.body?mf(c):c}a(fc,"tryCommand");var
 begin:a(()=>{},"begin")},s=new Promise(i=>o.begin=i);this.waiting.add(o),this.admit();try{return await n.
 wait(s),await r()}finally{this.waiting.delete(o),this.running.delete(o),this.admit()}}admit(){for(let e of this.
 waiting){let[n]=this.running;if(n&&(n.alone||e.alone||this.running.size===256))return;this.waiting.delete(
-e),this.running.add(e),e.begin()}}};var wf=64,xf=256n,bf=2048n,vf=1024;async function Et(t){let e=await t.catch(n=>{throw n instanceof F&&
-n.details.code?.startsWith("E-")&&!Ne(n)?new $t(n.details):n});if(e.status!=="applied")throw new $t(
-e);return e}a(Et,"declinable");function hc(t,e){return K(t),de(e,["client","at"]),Ge(e,"client","to \
+e),this.running.add(e),e.begin()}}};var wf=64,xf=256n,bf=2048n,vf=1024;async function vt(t){let e=await t.catch(n=>{throw n instanceof F&&
+n.details.code?.startsWith("E-")&&!Ne(n)?new St(n.details):n});if(e.status!=="applied")throw new St(
+e);return e}a(vt,"declinable");function hc(t,e){return K(t),de(e,["client","at"]),Ge(e,"client","to \
 search the references of all clients"),{reference:t,...e}}a(hc,"lookupParameters");var $n=class t extends dt{constructor(n,r,o,s){
 super();this.gateway=n;this.key=r;this.hash=o;this.genesis=s}gateway;key;hash;genesis;static{a(this,
 "Ledger")}numbers={next:1n};rules=new Set;outcomes=[];turns=new Gr;cosigners=[];static async open(n,r={}){
 if(de(r,["key","token","ledger","timeout","raiseOnRefusal"]),Ge(r,"ledger","to let the gateway choos\
 e the ledger"),(r.raiseOnRefusal??!0)!==!0)throw new RangeError("a refused write always throws: catc\
-h Declined, or use applyEach");let o=new Sr(new Tr(n),r.token,new bt(r.timeout)),s=o.withLimit(o.limit.
+h Declined, or use applyEach");let o=new Sr(new Tr(n),r.token,new xt(r.timeout)),s=o.withLimit(o.limit.
 started()),{genesis:i}=await s.get("/v1/genesis"),c=$(gn(i),ke),u=c.ledger,d=new t(o,r.key,u,c);if(h(
 (r.ledger??u)===u,`${d.url} serves ledger ${u}`),!r.key)return d;let f=await s.get(`/v1/keys/${r.key.
 id}`);return d.numbers.next=BigInt(f.next_request),d}get url(){return this.gateway.addresses.current}withOptions(n){
 if(de(n,["timeout","signal","cosigners","balances","read"]),![void 0,"quorum","local"].includes(n.read))
 throw new RangeError(`read is "quorum" or "local", not ${n.read}`);let{limit:r}=this.gateway,{timeout:o=r.
-timeout,signal:s=r.signal,cosigners:i}=n,c=this.withLimit(new bt(o,s),n);if(i===void 0)return c;if(!this.
+timeout,signal:s=r.signal,cosigners:i}=n,c=this.withLimit(new xt(o,s),n);if(i===void 0)return c;if(!this.
 key)throw new TypeError("cosigners need a ledger that is opened with a key");if(!i.every(d=>d?.id))throw new TypeError(
 "a cosigner is a key from readKey");if(new Set([this.key,...i].map(d=>d.id)).size<=i.length||i.length>
 Sn)throw new RangeError(`want at most ${Sn} different cosigners besides the sender`);return c.cosigners=
@@ -1517,27 +1517,27 @@ assign(Object.create(Object.getPrototypeOf(this)),this,{gateway:o})}started(){re
 this.gateway.limit.started())}async skipUsedNumbers(n){let{numbers:r}=this,o=await this.gateway.ask(
 `/v1/keys/${this.key.id}`),s=BigInt(o.highest_request);s-r.next>=n&&(r.next=s+1n+vn()%xf)}sign(n,r=Hn(
 n),...o){let[s]=o,{key:i,cosigners:c}=this;if(!i)throw new Error("a command has to be signed: open t\
-he ledger with a key");if(o.length&&Ge({expires:s},"expires","for a command without expiry"),s&&!St(
+he ledger with a key");if(o.length&&Ge({expires:s},"expires","for a command without expiry"),s&&!kt(
 n))throw new RangeError('a command that expires needs a reference: write Post ref "NAME" \u2026, or Group\
  ref "NAME" { \u2026 }');let u=k(z(this.numbers.next++),z(s||Ur())),d=c.map(({id:y})=>B(y)),f=k(W(d.
 length?258:256,2),B(i.id),u),l=d.length?[z(0),z(d.length),...d]:[],p=k(f,W(r,1),ie(N(n)),...l),m=c.map(
-y=>mt(y,te,this.hash,p));return k(p,mt(i,te,this.hash,k(p,...m)),...m)}async submit(n,r){return Et(this.
+y=>gt(y,te,this.hash,p));return k(p,gt(i,te,this.hash,k(p,...m)),...m)}async submit(n,r){return vt(this.
 sendPayload(n,r))}async sendPayload(n,r){if(ps(n))return this.started().submitDeal(n,r);let{gateway:o}=this.
 started(),s=a(d=>new Fe(n,d),"unknown"),i=a(()=>Aa(o,this.hash,n),"taken"),c=n[0]===xs?cc:va,u=a(()=>c(
 o,n,i),"attempt");return this.remember(await jr(u,o.limit,s,r))}remember(n){return this.outcomes.push(
-{...n})>vf&&this.outcomes.shift(),n}async send(n,r){return ls(n),Et(this.sendText(n,r))}sendText(n,r){
-let o=this.started(),s=a(()=>o.sendPayload(o.sign(n),r),"attempt"),i=!St(n);return this.turns.take(!1,
+{...n})>vf&&this.outcomes.shift(),n}async send(n,r){return ls(n),vt(this.sendText(n,r))}sendText(n,r){
+let o=this.started(),s=a(()=>o.sendPayload(o.sign(n),r),"attempt"),i=!kt(n);return this.turns.take(!1,
 o.gateway.limit,()=>o.renumbering(n,s,i))}async renumbering(n,r,o=!0){for(let s=1;;s++){let i=s===1?
 bf:0n;this.key&&(o||s>1)&&await this.skipUsedNumbers(i).catch(()=>{});try{return await r()}catch(c){
-if(!(c instanceof qe||c instanceof _e&&St(n))||s===wf)throw c}}}sendBatch(n,r,o){let{numbers:s}=this,
+if(!(c instanceof qe||c instanceof _e&&kt(n))||s===wf)throw c}}}sendBatch(n,r,o){let{numbers:s}=this,
 i=oc(r,o??Mr()),c=i.length>=vs,u=a(async()=>{let d=c?rc(s.next):s.next,f=d+BigInt(i.length);c||(s.next=
 f);let l=await this.sendPayload(Es(n,this.hash,d,i));return s.next<f&&(s.next=f),l},"attempt");return this.
 turns.take(c,this.gateway.limit,()=>this.renumbering(i[0],u))}get dealer(){return new Fr(this.gateway,
 this.genesis,this.key)}async propose(n,r){de(r,["cosigners","until"]);let o=this.started();return await o.
 requireRules([{needs:"a deal",rules:Ze}]),o.dealer.propose(hs(n),r)}async readDeal(n){return this.started().
 dealer.read(n)}async cosign(n,r){return this.started().dealer.cosign(n,hs(r))}async withdrawDeal(n){
-let r=this.started(),o=await Et(r.sendText(await r.dealer.withdrawal(n,!1)));return await r.dealer.warnAfterWithdrawal(
-n),o}async cancelDeal(n){let r=this.started();return Et(r.sendText(await r.dealer.withdrawal(n,!0)))}submitDeal(n,r){
+let r=this.started(),o=await vt(r.sendText(await r.dealer.withdrawal(n,!1)));return await r.dealer.warnAfterWithdrawal(
+n),o}async cancelDeal(n){let r=this.started();return vt(r.sendText(await r.dealer.withdrawal(n,!0)))}submitDeal(n,r){
 let o=a(async()=>this.sendPayload(await this.dealer.numbered(n,this.numbers.next++),r).catch(s=>{throw s instanceof
 F&&s.status===409?new qe(s.message):s}),"attempt");return this.turns.take(!1,this.gateway.limit,()=>this.
 renumbering("",o))}sendFirst(n,r){let{gateway:o,numbers:s}=this,i=a(()=>{let c=Es(n,this.hash,s.next,
@@ -1547,14 +1547,14 @@ let o=this.cosigners.length?void 0:this.key,s=n.length;for(;o&&r.length<n.length
 sendFirst(o,sc(n.slice(r.length),s));r.push(...i.map(c=>this.remember(c))),s=2*i.length}for(let i of n.
 slice(r.length))r.push(await this.sendText(i))}async requireRules(n){let r=new Map(n.filter(o=>o.needs).
 map(o=>[o.rules,o.needs]));for(let[o=qs,s]of r)this.rules.has(o)||await Ks(this.gateway,s,o)&&this.rules.
-add(o)}async write(n,r){let o=r();return ls(o.text),Et(this.started().sendWrite(o,Kt(n,[o])))}async sendWrite(n,r){
+add(o)}async write(n,r){let o=r();return ls(o.text),vt(this.started().sendWrite(o,Kt(n,[o])))}async sendWrite(n,r){
 return await this.requireRules([n]),this.key?this.sendText(r?Fn(n.text,r):n.text):this.haveSigned(n,
 r??Mr())}async haveSigned({method:n,path:r,body:o},s){let{gateway:i}=this;i.addresses.urls.length>1&&
 await this.requireRules([{needs:"an unsigned write through several gateways",rules:Ls}]);let c=a(u=>new Fe(
 new Uint8Array,u,s),"unknown");return jr(()=>i.askWrite(r,o,n,s),i.limit,c)}get dryRun(){return new Vn(
 async(n,r)=>{let[o,s]=[r(),this.started()];if(Kt(n,[]))throw new TypeError("a dry run takes no idemp\
 otencyKey");return await s.requireRules([o]),fc(s.gateway,this.key?[this.key,...this.cosigners]:[],o)})}async postAll(n,r={}){
-return Et(this.started().sendAll(ci(n),r,!0))}async applyAll(n,r={}){let o=this.cosigners.length>0;return Et(
+return vt(this.started().sendAll(ci(n),r,!0))}async applyAll(n,r={}){let o=this.cosigners.length>0;return vt(
 this.started().sendAll(zt(n),r,o))}async sendAll(n,r,o){ut(r,[]);let s=Kt(r,n);if(!n.length)throw new RangeError(
 "a batch has no entries");if(await this.requireRules(n),!this.key)return this.sendWrite(Vt(n),s);if(o&&
 Xn(n))return di(await this.sendWrite(Vt(n),s),n.length);if(this.cosigners.length)throw new RangeError(
@@ -1595,11 +1595,11 @@ de(r,["journal","pending","balances"]);let{journal:o,pending:s,balances:i}=r;if(
 throw new TypeError('journal: want "all"');if(s!==void 0&&s!=="all")throw new TypeError('pending: wa\
 nt "all"');let c=!!(o??s);return Ya(this.gateway,this.hash,n,c,!!s,!!i)}async proveEntry(n,r=[],o){let{
 text:s,r:i}=await this.agreeingReceipt(n.index,[]),c=ee(i.before,i.entry.index,i.entry)===n.hash;return h(
-c,`entry ${n.index} of the feed is not the ledger's`),ot(s,this.hash,r,o)}};function Ef(t,e){if(!globalThis.process?.getBuiltinModule)throw new Error("Scratch needs Node 20.16 \
-or later");let n=process.getBuiltinModule("node:child_process").spawn(t,e),{createInterface:r}=process.
-getBuiltinModule("node:readline"),o=r({input:n.stdout})[Symbol.asyncIterator](),s="",i=a(u=>s=(s+u).
-slice(-2e3),"note");n.on("error",i),n.stdin.on("error",i),n.stderr.on("data",i);let c=new Promise(u=>n.
-on("close",u));return{send:a(u=>{n.stdin.write(u+`
+c,`entry ${n.index} of the feed is not the ledger's`),ot(s,this.hash,r,o)}};function Ef(t,e){if(!globalThis.process?.getBuiltinModule)throw new Error("Scratch needs Node.js");let n=process.
+getBuiltinModule("node:child_process").spawn(t,e),{createInterface:r}=process.getBuiltinModule("node\
+:readline"),o=r({input:n.stdout})[Symbol.asyncIterator](),s="",i=a(u=>s=(s+u).slice(-2e3),"note");n.
+on("error",i),n.stdin.on("error",i),n.stderr.on("data",i);let c=new Promise(u=>n.on("close",u));return{
+send:a(u=>{n.stdin.write(u+`
 `)},"send"),async reply(){let{done:u,value:d}=await o.next();if(!u)return JSON.parse(d);throw await c,
 new Error(`the scratch ledger has stopped: ${s}`)},async stop(){n.stdin.end(),await c}}}a(Ef,"spawnG\
 ateway");var Os=class t{constructor(e,n,r){this.gateway=e;this.clients=n;this.newest=r}gateway;clients;newest;static{
@@ -1611,7 +1611,7 @@ clients.includes(e))throw new RangeError(`there is no client ${e}: want one of $
 , ")}`);let{readFileSync:n}=process.getBuiltinModule("node:fs");return Lo(n(`${this.newest.directory}\
 /keys/${e}.key`,"utf8"))}async ledger(e,n={}){let r=this.token===void 0?{}:{token:this.token};return $n.
 open(this.url,{...r,...n,key:this.key(e)})}async advance(e){this.gateway.send(`advance ${Mn(e)}`),this.
-newest=await this.gateway.reply()}close(){return this.gateway.stop()}};export{Zn as Batch,$t as Declined,$n as Ledger,Le as Newer,_e as NumberTooOld,qe as NumberUsed,Ft as PendingReference,
+newest=await this.gateway.reply()}close(){return this.gateway.stop()}};export{Zn as Batch,St as Declined,$n as Ledger,Le as Newer,_e as NumberTooOld,qe as NumberUsed,Ft as PendingReference,
 F as Problem,Z as Refused,Os as Scratch,oe as Unavailable,Fe as Unknown,rt as UnprovenResult,ad as credit,
 id as debit,mr as formats,Ct as goodSignature,is as isQueryReceipt,Be as languageOf,Lo as readKey,ot as verify,
 ed as verifyExport,xn as verifyQuery,$e as visible,$ as whole};
