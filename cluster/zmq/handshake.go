@@ -11,6 +11,7 @@ import (
 	"io"
 	"net"
 
+	"golang.org/x/crypto/curve25519"
 	"golang.org/x/crypto/nacl/box"
 
 	"juno"
@@ -155,20 +156,14 @@ func newPair() (pair, error) {
 	return pair{(*curveKey)(public), (*curveKey)(secret)}, err
 }
 
-// openSecret is the shared key that results from a public key of small order. Everybody can compute
-// it.
-var openSecret = func() (shared curveKey) {
-	box.Precompute((*[32]byte)(&shared), new([32]byte), new([32]byte))
-	return shared
-}()
-
 // agree computes the key that two ends share. It returns an error if their public key has small
 // order, because the shared key would then be public.
 func agree(theirs, ours *curveKey) (shared curveKey, err error) {
-	box.Precompute((*[32]byte)(&shared), (*[32]byte)(theirs), (*[32]byte)(ours))
-	if shared == openSecret {
+	// box.Precompute would panic on such a key, which anybody can send.
+	if _, err := curve25519.X25519(ours[:], theirs[:]); err != nil {
 		return shared, errBox
 	}
+	box.Precompute((*[32]byte)(&shared), (*[32]byte)(theirs), (*[32]byte)(ours))
 	return shared, nil
 }
 

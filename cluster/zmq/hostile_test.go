@@ -54,10 +54,13 @@ func TestPointsOfSmallOrder(t *testing.T) {
 	copy(order8[:], "\xe0\xeb\x7a\x7c\x3b\x41\xb8\xae\x16\x56\xe3\xfa\xf1\x9f\xc4\x6a"+
 		"\xda\x09\x8d\xeb\x9c\x32\xb1\xfd\x86\x62\x05\x16\x5f\x49\xb8\x00")
 	node, client := newHandshaker(t, 1), newHandshaker(t, 2)
+	// Every secret key multiplies such a point to zero, and this is HSalsa20 of zero.
+	var known curveKey
+	copy(known[:], "\x35\x1f\x86\xfa\xa3\xb9\x88\x46\x8a\x85\x01\x22\xb6\x5b\x0a\xce"+
+		"\xce\x9c\x48\x26\x80\x6a\xee\xe6\x3d\xe9\xc0\xda\x2b\xd7\xf9\x1e")
 	for _, weak := range []curveKey{{}, order4, order8} {
-		known, _ := agree(&weak, &client.secret)
-		if other, _ := agree(&weak, &node.secret); other != known {
-			t.Fatalf("%x is no point of small order", weak)
+		if _, err := agree(&weak, &client.secret); !errors.Is(err, errBox) {
+			t.Fatalf("%x, a point of small order, gives %v", weak, err)
 		}
 
 		hello := append(make([]byte, 2+paddingBytes), weak[:]...)
