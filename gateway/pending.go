@@ -1,9 +1,9 @@
 package gateway
 
 import (
-	"bytes"
 	"cmp"
-	"encoding/json"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"errors"
 	"net/http"
 	"time"
@@ -76,16 +76,14 @@ type amendmentJSON struct {
 // notNull is a field that may be absent, and not null.
 type notNull[T any] struct{ value T }
 
-// UnmarshalJSON implements json.Unmarshaler.
-func (n *notNull[T]) UnmarshalJSON(text []byte) error {
-	if isNull(text) {
+// UnmarshalJSONFrom implements json.UnmarshalerFrom, so that the options of the decoder apply.
+func (n *notNull[T]) UnmarshalJSONFrom(d *jsontext.Decoder) error {
+	if d.PeekKind() == jsontext.KindNull {
 		return errors.New("amount, currency and postings cannot be null: give amount and " +
 			"currency, or postings. To capture everything, leave all three out. To refund " +
 			"everything, send a reversal instead")
 	}
-	d := json.NewDecoder(bytes.NewReader(text))
-	d.DisallowUnknownFields()
-	return d.Decode(&n.value)
+	return json.UnmarshalDecode(d, &n.value)
 }
 
 func (j *amendmentJSON) amendment() (juno.Amendment, error) {

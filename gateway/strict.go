@@ -78,8 +78,9 @@ func decodeStrict(text json.RawMessage, v any, what string) error {
 	var mistyped *json.UnmarshalTypeError
 	switch err := d.Decode(v); {
 	case errors.As(err, &mistyped):
-		field := mistyped.Field[strings.LastIndexByte(mistyped.Field, '.')+1:]
-		return bad(fmt.Sprintf("%s: unexpected JSON %s", field, mistyped.Value), describedHint)
+		// The field is a path such as postings.0.account, which may have the user's own keys.
+		return bad(fmt.Sprintf("%.200s: unexpected JSON %s", mistyped.Field, mistyped.Value),
+			describedHint)
 	case err != nil:
 		return bad(strings.TrimPrefix(err.Error(), "json: "), describedHint)
 	}

@@ -187,6 +187,7 @@ func TestTypedMistakes(t *testing.T) {
 		{post, `{"reference":"",` + oneDollar + `}`, "reference: it is empty"},
 		{post, `{"reference":"a\nb",` + oneDollar + `}`, "reference: name"},
 		{post, `{"reference":true,` + oneDollar + `}`, "reference: unexpected JSON bool"},
+		{post, `{"postings":["alice"]}`, "postings.0: unexpected JSON string"},
 		{post, `{"date":"2024-02-30",` + oneDollar + `}`, "date: "},
 		{post, `{"memo":"\u0000",` + oneDollar + `}`, "memo: want UTF-8"},
 		{post, `{"memo":"\ud800",` + oneDollar + `}`, "surrogate"},

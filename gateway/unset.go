@@ -1,6 +1,9 @@
 package gateway
 
-import "encoding/json"
+import (
+	"encoding/json/jsontext"
+	"encoding/json/v2"
+)
 
 // A null in the body of a write most likely comes from an unset variable. It counts as an absent
 // field, unless the absence would make the write do more or check less than its author has meant.
@@ -11,10 +14,10 @@ type nullable struct {
 	null bool
 }
 
-// UnmarshalJSON implements json.Unmarshaler.
-func (n *nullable) UnmarshalJSON(text []byte) error {
-	n.null = isNull(text)
-	return json.Unmarshal(text, &n.optional)
+// UnmarshalJSONFrom implements json.UnmarshalerFrom, so that an error names the field.
+func (n *nullable) UnmarshalJSONFrom(d *jsontext.Decoder) error {
+	n.null = d.PeekKind() == jsontext.KindNull
+	return json.UnmarshalDecode(d, &n.optional)
 }
 
 func isNull(text []byte) bool { return string(text) == "null" }
