@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"os"
 
-	"github.com/klauspost/compress/s2"
+	"github.com/klauspost/compress/snappy"
 
 	"juno/internal/books/bookfile"
 	"juno/internal/command/journal"
@@ -42,7 +42,7 @@ func (s *commandSpool) add(st *journal.Statement, n int) (err error) {
 			return err
 		}
 	}
-	s.scratch = s2.Encode(s.scratch[:cap(s.scratch)], s.block)
+	s.scratch = snappy.Encode(s.scratch[:cap(s.scratch)], s.block)
 	s.block, s.sizes = s.block[:0], append(s.sizes, len(s.scratch))
 	_, err = s.file.Write(s.scratch)
 	return err
@@ -57,7 +57,7 @@ func (s *commandSpool) each(visit func(text string, n int) error) error {
 		compressed := make([]byte, size)
 		_, err := s.file.ReadAt(compressed, int64(offset))
 		if err == nil {
-			block, err = s2.Decode(block[:cap(block)], compressed)
+			block, err = snappy.Decode(block[:cap(block)], compressed)
 		}
 		if err != nil {
 			return fmt.Errorf("read the checked entries from a temporary file: %w", err)
