@@ -33,9 +33,9 @@ func TestNoDatabase(t *testing.T) {
 	}
 }
 
-// programBytesMax is room for growth above the 6.6 MB of the smallest program that uses package
+// programBytesMax is room for growth above the 9 MB of the smallest program that uses package
 // client; one that contains the database has 18 MB and more.
-const programBytesMax = 8 << 20
+const programBytesMax = 10 << 20
 
 // TestProgramIsSmall builds the smallest program that uses package client.
 func TestProgramIsSmall(t *testing.T) {

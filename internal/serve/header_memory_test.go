@@ -44,8 +44,9 @@ func TestUnfinishedHeadersStayWithinTheBudget(t *testing.T) {
 		}
 		const begin = "GET / HTTP/1.1\r\nHost: a\r\n"
 		var wide strings.Builder
+		// Package http refuses a header of more than 500 lines.
 		for i := 0; wide.Len() < 60<<10; i++ {
-			fmt.Fprintf(&wide, "%x:\r\n", i)
+			fmt.Fprintf(&wide, "%x: %0130d\r\n", i, 0)
 		}
 		wantAnswer(send(begin + wide.String() + "\r\n"))
 		synctest.Wait()
@@ -59,7 +60,7 @@ func TestUnfinishedHeadersStayWithinTheBudget(t *testing.T) {
 				accepted = append(accepted, caller)
 			}
 		}
-		// The map of such a header takes about a megabyte.
+		// Such a header reserves about a megabyte.
 		if got := len(accepted); got == 0 || got > limit>>20+1 {
 			t.Errorf("%d of %d headers are in memory, with a budget of %d", got, callers, limit)
 		}
