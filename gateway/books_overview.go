@@ -1,6 +1,7 @@
 package gateway
 
 import (
+	"context"
 	"net/http"
 	"sync"
 
@@ -41,7 +42,7 @@ func NewOverview(operators *Tokens, own *budget.Book, books func() []*Gateway) h
 			return err
 		}
 		reasons := []string{}
-		if want.writes && onlyCopies(books()) {
+		if want.writes && onlyCopies(r.Context(), books()) {
 			reasons = append(reasons, "every open book is a copy, and accepts no writes")
 		}
 		return answerReadiness(w, reasons)
@@ -64,12 +65,12 @@ func NewOverview(operators *Tokens, own *budget.Book, books func() []*Gateway) h
 }
 
 // onlyCopies reports whether a book is open, and all open books are copies, as on a standby.
-func onlyCopies(books []*Gateway) (found bool) {
+func onlyCopies(ctx context.Context, books []*Gateway) (found bool) {
 	for _, b := range books {
 		if b.ledger == nil {
 			continue
 		}
-		if !health.Of(b.ledger).Copy {
+		if !health.Of(b.ledger).Copy && !b.isReplacedBook(ctx) {
 			return false
 		}
 		found = true

@@ -102,6 +102,8 @@ func (g *Gateway) ready(w http.ResponseWriter, r *http.Request) error {
 	switch verdict := health.Of(g.ledger); {
 	case want.writes && verdict.Copy:
 		reasons = append(reasons, health.ErrCopy.Error())
+	case want.writes && g.isReplacedBook(r.Context()):
+		reasons = append(reasons, health.ErrReplaced.Error())
 	case want.reads && verdict.Reads != nil:
 		reasons = append(reasons, verdict.Reads.Error())
 	case want.reads || want.writes || want.vote:
@@ -119,6 +121,19 @@ func (g *Gateway) ready(w http.ResponseWriter, r *http.Request) error {
 		}
 	}
 	return answerReadiness(w, reasons)
+}
+
+// isReplacedBook asks the archive whether a standby has replaced the gateway's book. An idle book
+// would notice that by itself only after a minute.
+func (g *Gateway) isReplacedBook(ctx context.Context) bool {
+	replica := g.replica()
+	if g.book == "" || replica == nil || replica.ConfirmsByDefault() {
+		return false
+	}
+	return errors.Is(g.inTime(ctx, func(ctx context.Context) error {
+		_, err := replica.Confirm(ctx)
+		return err
+	}), health.ErrReplaced)
 }
 
 func answerReadiness(w http.ResponseWriter, reasons []string) error {

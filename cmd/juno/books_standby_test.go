@@ -3,6 +3,8 @@ package main
 import (
 	"errors"
 	"net/http"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -97,4 +99,38 @@ func TestBooksSwitchOverAndBack(t *testing.T) {
 		}
 	}
 	s.must(errors.Join(east.Stop(), west.Stop()))
+}
+
+// TestReplacedBooksAreNotReady promotes the standby of a book that is idle, and so would notice
+// that only a minute later. A token was revoked at the primary alone.
+func TestReplacedBooksAreNotReady(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	secret := s.addBook("north")
+	serve := func(root string) served {
+		return s.serve("gateway", "--books", root, "--archive", "vault", "--standby",
+			"--archive-every", "200ms")
+	}
+	east := serve("tenants")
+	s.awaitStatus(east.book("north", secret), "/readyz", http.StatusOK)
+	s.run("backup", "--books", "tenants", "monday")
+	lists := func(n int) func() bool {
+		return func() bool {
+			found, _ := filepath.Glob(s.path("vault/*/tokens-*"))
+			return len(found) == n
+		}
+	}
+	s.until("the list of tokens", lists(1))
+	s.run("restore", "--books", "monday", "west", "--from", "vault")
+	west := serve("west")
+	s.awaitStatus(west.book("north", secret), "/readyz?check=reads", http.StatusOK)
+	s.must(os.WriteFile(s.path("tenants/north/tokens"), nil, 0o600))
+	s.until("the list without the token", lists(2))
+
+	s.run("promote", "--books", "west")
+	if status, _ := east.call(http.MethodGet, "/readyz", ""); status == http.StatusOK {
+		t.Error("the replaced gateway is ready")
+	}
+	s.awaitStatus(west, "/readyz", http.StatusOK)
+	s.awaitStatus(west.book("north", secret), "/readyz", http.StatusUnauthorized)
 }

@@ -88,7 +88,8 @@ type replacedAtRest string
 
 // Error implements error.
 func (dir replacedAtRest) Error() string {
-	return "another copy has taken over, so " + string(dir) + " becomes a standby at its next start"
+	return "another copy has taken over, so " + string(dir) + " becomes a standby as soon as " +
+		"its gateway notices that, or starts"
 }
 
 // Is serves errors.Is.

@@ -1,0 +1,33 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+
+	"juno/internal/serve/backend"
+	"juno/internal/serve/bookroot"
+)
+
+// revokeTokens removes the tokens of a standby book that its primary has revoked. It must precede
+// the promotion, after which the book's own tokens replace the archive's list.
+func (p *promotion) revokeTokens(ctx context.Context) error {
+	dir := p.party.Dir
+	tokens, err := bookroot.ReadTokens(p.path)
+	if err != nil || !backend.IsCopy(p.path) {
+		return nil // the directory admits nobody by a file of its own, or that file is the newest
+	}
+	settings, err := dir.Settings(os.LookupEnv)
+	if err != nil {
+		return err
+	}
+	t := &restoredTokens{
+		c: p.c, path: p.path, backup: bookroot.Book{Genesis: dir.Genesis, Tokens: tokens},
+	}
+	err = t.findRevoked(ctx, []string{settings.Archive})
+	if err != nil && !errors.Is(err, errNoTokenList) && !p.acceptLoss {
+		return fmt.Errorf("nothing was promoted, because a revoked token might work again: %w", err)
+	}
+	return t.revokeInCopy()
+}
