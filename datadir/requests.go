@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"math/rand/v2"
 	"strconv"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -65,11 +66,19 @@ type Reservations struct {
 	// aheadShare*takenAhead.
 	givenAlone int
 	watch      watch
+
+	// skipping admits one call of SkipAfterTakeover, and skipped says that one has succeeded.
+	skipping chan struct{}
+	skipped  atomic.Bool
 }
 
 // Reservations returns new Reservations for the client with the given name.
 func (d *Directory) Reservations(name string) *Reservations {
-	return &Reservations{dir: d, name: name, semaphore: make(chan struct{}, 1)}
+	r := &Reservations{
+		dir: d, name: name, semaphore: make(chan struct{}, 1), skipping: make(chan struct{}, 1),
+	}
+	r.skipped.Store(d == nil)
+	return r
 }
 
 // NewReservations returns Reservations for a client without a directory. They are not shared with

@@ -81,6 +81,8 @@ var states = []struct {
 	{health.ErrCopy, "25006", "Send it to the ledger's primary."},
 	{health.ErrUnfit, "57P03", ""}, // before ErrBusy and ErrNoQuorum, which it may also match
 	{juno.ErrBusy, "53400", "Try again in a moment."},
+	// This also matches ErrReused, whose SQLSTATE would suggest that the payment was made.
+	{juno.ErrTooOld, "40001", "Nothing was paid under this number. Take a new one."},
 	{juno.ErrReused, "23505", transaction.ReusedHint},
 	{juno.ErrHalted, "57P03", ""},
 	{juno.ErrReadOnly, "25006", "Ask a server that has the key of its node."},

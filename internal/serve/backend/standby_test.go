@@ -60,9 +60,10 @@ func TestStandbyIsPassiveUntilItIsResumed(t *testing.T) {
 	}
 	key, err := s.dir.ClientKey("ann")
 	mustSucceed(t, err)
-	c := juno.Command{Text: "CreateAccount c"}
-	c.Request, err = ann.Reserve(ctx, 1)
-	mustSucceed(t, err)
+	if _, err := ann.Reserve(ctx, 1); !errors.Is(err, health.ErrCopy) {
+		t.Errorf("a reservation: %v", err)
+	}
+	c := juno.Command{Text: "CreateAccount c", Request: 1000}
 	c.Sign(key, juno.ClusterID{})
 	if _, err := s.Carry(ctx, c.Payload()); !errors.Is(err, juno.ErrRefused) {
 		t.Errorf("a command for another ledger: %v", err)

@@ -132,15 +132,8 @@ func (s standbySigner) submit(
 	return send(signer)
 }
 
-// Reserve implements Signer. A passive standby reserves numbers too, because they may be used
-// after its takeover.
+// Reserve implements Signer. A standby refuses, because the primary may hand out the same numbers.
 func (s standbySigner) Reserve(ctx context.Context, count int) (juno.RequestID, error) {
-	if prefix := s.standby.current.Load().prefix; prefix != nil {
-		// The takeover may append entries from the archive, which have used the next numbers.
-		// So the reservation begins far after them.
-		from := submit.FarAhead(prefix.Highest(s.name) + 1)
-		return s.standby.dir.Reservations(s.name).Reserve(ctx, from, count)
-	}
 	signer, err := s.node()
 	if err != nil {
 		return 0, err

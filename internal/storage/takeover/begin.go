@@ -7,6 +7,7 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/datadir"
 	"juno/internal/storage/copymark"
 	"juno/internal/storage/lineage"
 )
@@ -95,6 +96,11 @@ func (g *Guard) Begin(last juno.Index) error {
 // identity of the only voter if it has an archive. After a crash before that, the directory is
 // still a copy, and its next takeover replaces the writer that Begin has stored.
 func (g *Guard) Settle() error {
+	if g.Alone() && copymark.IsSet(g.FS, g.Dir) {
+		if err := datadir.NoteTakeover(g.FS, g.Dir); err != nil {
+			return err
+		}
+	}
 	if err := copymark.Clear(g.FS, g.Dir); err != nil || g.Archive == "" || !g.Alone() {
 		return err
 	}
