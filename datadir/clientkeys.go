@@ -51,6 +51,16 @@ func (d *Directory) AdminNames() ([]string, error) {
 	})
 }
 
+// HasKeys reports whether the directory has the private key of a node, a client or an
+// administrator, even a damaged one. A copy that was made from an export or an archive has none.
+func (d *Directory) HasKeys() bool {
+	// A folder that cannot be listed has no keys for this user.
+	clients, _ := d.ClientNames()
+	admins, _ := d.AdminNames()
+	_, err := d.fsys.Stat(d.NodeKeyPath())
+	return err == nil || len(clients)+len(admins) > 0
+}
+
 // names returns the names of the files in keys/ that have a suffix, without that suffix. It leaves
 // out the node's key, and the names for which wanted returns false.
 func (d *Directory) names(suffix string, wanted func(name string) bool) ([]string, error) {

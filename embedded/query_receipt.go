@@ -34,6 +34,9 @@ func (l *Ledger) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryRec
 			return nil, reading.ErrEmpty
 		}
 	}
+	if err := l.checkNotAbandoned(ctx, d.Query.At); err != nil {
+		return nil, err
+	}
 	rows, err := l.Query(ctx, d.Query)
 	if err != nil {
 		return nil, d.Explain(err)

@@ -72,17 +72,9 @@ func (l *Ledger) receipt(ctx context.Context, index juno.Index) (*juno.Receipt, 
 			return nil, err
 		}
 	}
-	c, err := h.proofFrom(index)
-	// The entry is committed and has no certificate yet. Without a node, the only voter's key can
-	// still sign one.
-	if c == nil && err == nil && index <= l.Head().Index {
-		c, err = l.certifyHead()
-	}
+	c, err := l.receiptCertificate(ctx, h, index)
 	if err != nil {
 		return nil, err
-	}
-	if c == nil {
-		return nil, fmt.Errorf("receipt of entry %d: %w", index, ErrNotFinal)
 	}
 	signer, err := l.signerOf(ctx, &e)
 	if err != nil {
@@ -116,6 +108,29 @@ func (l *Ledger) receipt(ctx context.Context, index juno.Index) (*juno.Receipt, 
 		return r, l.addAnswer(r, stepClient, juno.RequestID(index))
 	}
 	return r, l.fillReceipt(ctx, r, signer.Subject)
+}
+
+// receiptCertificate returns the commit certificate that proves an entry in its receipt.
+func (l *Ledger) receiptCertificate(
+	ctx context.Context, h history, index juno.Index,
+) (*juno.QuorumCertificate, error) {
+	c, err := h.proofFrom(index)
+	// The entry is committed and has no certificate yet. Without a node, the only voter's key can
+	// still sign one.
+	if c == nil && err == nil && index <= l.Head().Index {
+		c, err = l.certifyHead()
+	}
+	if err != nil {
+		return nil, err
+	}
+	if c == nil {
+		return nil, fmt.Errorf("receipt of entry %d: %w", index, ErrNotFinal)
+	}
+	// The certificate is for the entry or a later one, and is evidence of both.
+	if err := l.checkNotAbandoned(ctx, c.Pos.Index); err != nil {
+		return nil, fmt.Errorf("receipt of entry %d: %w", index, err)
+	}
+	return c, nil
 }
 
 // overdueHint returns advice for an entry that queries may show before the log has it, because its

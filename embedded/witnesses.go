@@ -64,6 +64,9 @@ func (l *Ledger) AskWitnesses(ctx context.Context) ([]witness.Answer, error) {
 		places[i] = witness.Place{Key: w.Key, URL: w.URL}
 	}
 	size := l.Head().Index
+	if err := l.checkNotAbandoned(ctx, size); err != nil {
+		return nil, fmt.Errorf("ask witnesses: %w", err)
+	}
 	answers, err := l.witnessed.Ask(ctx, places, key, size)
 	if len(answers) > 0 && ctx.Err() == nil {
 		l.recordWitnessRound(answers, size)

@@ -43,9 +43,10 @@ type Report struct {
 	Batched int           // how many commands were signed together; 0 for a single one
 	// Result is the proven result; nil if the receipt has none, or too few voters signed it. Its
 	// Message is empty, because no node signs that.
-	Result   *juno.Result
-	claimed  *juno.Result  // the result that the receipt states, if it is not proven
-	Answered []juno.NodeID // voters of AnswerEpoch who signed the receipt's result
+	Result    *juno.Result
+	claimed   *juno.Result  // the result that the receipt states, if it is not proven
+	unapplied error         // the error of RequireApplied
+	Answered  []juno.NodeID // voters of AnswerEpoch who signed the receipt's result
 	// AnswerEpoch is the epoch whose voters sign the result: the certificate's epoch, or a later
 	// one.
 	AnswerEpoch uint32
@@ -81,14 +82,17 @@ func (r *Report) ResultProven() bool {
 	return r.Result != nil && len(r.Answered) > r.AnswerFaulty
 }
 
-// Verified reports whether everything that the receipt states is proven. If not, the entry is still
-// proven, but the result in the receipt may be forged.
-func (r *Report) Verified() bool { return r.claimed == nil }
+// Verified reports whether everything that the receipt states is proven, and RequireApplied has not
+// failed. If not, the entry is still proven, but the result in the receipt may be forged.
+func (r *Report) Verified() bool { return r.claimed == nil && r.unapplied == nil }
 
 // Problem says in one line why the receipt is not verified; empty if it is.
 func (r *Report) Problem() string {
 	if r.Verified() {
 		return ""
+	}
+	if r.claimed == nil {
+		return r.unapplied.Error()
 	}
 	return fmt.Sprintf("the result is not proven: it has %d of the %d voter signatures that it "+
 		"needs; the entry itself is proven", len(r.Answered), r.AnswerFaulty+1)

@@ -130,9 +130,11 @@ func (a *auditCall) write(ctx context.Context, c cli.Console, ledger handover.Le
 		fmt.Fprintf(c.Err, "note: %s, so the package is of version 1; juno verify lists what it "+
 			"does not cover\n", r.Reduced)
 	}
-	_, err = fmt.Fprintf(c.Out, "%s: %s\nto check it: juno verify %s --ledger %s\n", a.out,
-		r.Summary(), strings.TrimSpace(a.after+" "+a.out), r.Proof.Cluster)
-	return err
+	fmt.Fprintf(c.Out, "%s: %s\n", a.out, r.Summary())
+	if a.after != "" {
+		return printCheck(c.Out, r.Proof.Cluster, a.after, a.out)
+	}
+	return printCheck(c.Out, r.Proof.Cluster, a.out)
 }
 
 // fileProgress shows one phase for each file of an audit package.

@@ -71,8 +71,12 @@ func backup(ctx context.Context, c cli.Console, words []string) error {
 			d.Genesis.ID().Short())
 		return nil
 	}
+	check := shellWord(d.Path)
+	if !d.HasKeys() {
+		check += " --ledger " + d.Genesis.ID().String()
+	}
 	fmt.Fprintf(c.Out, "%s has ledger %s up to entry %d, %s; check it with: juno verify "+
-		"%s\n", d.Path, d.Genesis.ID().Short(), last, keys, shellWord(d.Path))
+		"%s\n", d.Path, d.Genesis.ID().Short(), last, keys, check)
 	return nil
 }
 

@@ -110,7 +110,8 @@ func TestClientsDeal(t *testing.T) {
 			applied[1], "-o", receipt)
 		const everySigner = `(?s)signed request.*(\nproven: key \w+ signed it too.*){2}`
 		inGo := bank{t, "juno", []string{testenv.Juno(t)}}
-		for _, verifier := range []bank{inGo, banks[1], banks[2]} {
+		inGo.step(everySigner, "verify", receipt, "--unpinned")
+		for _, verifier := range banks[1:3] {
 			verifier.step(everySigner, "verify", receipt)
 		}
 	}

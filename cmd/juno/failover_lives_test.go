@@ -339,7 +339,7 @@ func (l *pairLife) note(facts map[string]string, key, value string) {
 // check compares the model with a restore of the archive, and with the promoted standby.
 func (l *pairLife) check() {
 	m := l.standby
-	m.run("verify", m.archive)
+	m.run("verify", m.archive, "--unpinned")
 	m.run("restore", m.archive, "restored")
 	m.run("promote", m.name)
 	for _, dir := range []string{"restored", m.name} {

@@ -244,7 +244,7 @@ func TestSwitchOverLosesNoPayment(t *testing.T) {
 			s.run("promote", "east")
 			s.wantPayments("east", acknowledged)
 			s.must(s.serve(verb, append(flags, "east")...).Stop())
-			s.run("verify", "vault")
+			s.run("verify", "vault", "--unpinned")
 		})
 	}
 }
@@ -327,5 +327,5 @@ func TestNodesShareAnArchive(t *testing.T) {
 		s.must(p.Stop())
 	}
 	s.must(start(v.Paths[0]).Stop())
-	s.run("verify", "vault")
+	s.run("verify", "vault", "--unpinned")
 }

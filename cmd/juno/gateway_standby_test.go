@@ -91,7 +91,7 @@ func TestOutageOfTheArchive(t *testing.T) {
 		east.mustPay(t, reference)
 	}
 	s.must(east.Stop())
-	s.run("verify", "vault")
+	s.run("verify", "vault", "--unpinned")
 }
 
 // TestUnfitStoreIsRefused uses a bucket that ignores the condition of a creation.
@@ -150,7 +150,7 @@ func TestTailIsTrimmed(t *testing.T) {
 	})
 	s.run("promote", "west")
 	s.wantPayments("west", paid)
-	s.run("verify", "vault")
+	s.run("verify", "vault", "--unpinned")
 }
 
 // rotateKey replaces the key of the client bank in east. The function that it returns copies

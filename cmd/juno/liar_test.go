@@ -117,11 +117,14 @@ func TestKnownEntry(t *testing.T) {
 	wantOld(t, cli.ExitOK, "", "snapshot", "export", dir, export)
 	for _, path := range []string{dir, export} {
 		for _, flag := range []string{"--hash-only=false", "--hash-only"} {
-			known := func(at juno.Pos) string { return fmt.Sprintf("%d/%s", at.Index, at.Hash) }
-			wantOld(t, cli.ExitOK, "known", "verify", path, flag, "--known", known(head))
-			wantOld(t, cli.ExitVerify, "known", "verify", path, flag, "--known", known(other))
+			knowing := func(at juno.Pos) []string {
+				known := fmt.Sprintf("--known=%d/%s", at.Index, at.Hash)
+				return []string{"verify", path, flag, "--ledger", v.Ledger.String(), known}
+			}
+			wantOld(t, cli.ExitOK, "known", knowing(head)...)
+			wantOld(t, cli.ExitVerify, "known", knowing(other)...)
 			cut := juno.Pos{Index: head.Index + 1000, Hash: head.Hash}
-			wantOld(t, cli.ExitVerify, "known", "verify", path, flag, "--known", known(cut))
+			wantOld(t, cli.ExitVerify, "known", knowing(cut)...)
 		}
 	}
 	to := filepath.Join(t.TempDir(), "copy")

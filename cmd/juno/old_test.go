@@ -149,13 +149,18 @@ func TestOldVerify(t *testing.T) {
 		t.Run(test.archive+"/"+test.path, func(t *testing.T) {
 			top := unpacked[test.archive]
 			path := filepath.Join(top, filepath.FromSlash(test.path))
+			args := []string{"verify", path, "--unpinned"}
+			if strings.HasSuffix(path, "refused.json") {
+				wantOld(t, cli.ExitVerify, "it was refused with", args...)
+				args = append(args, "--any-result")
+			}
 			if test.claimed != "" {
-				wantOld(t, cli.ExitVerify, test.claimed, "verify", path)
+				wantOld(t, cli.ExitVerify, test.claimed, args...)
 				return
 			}
-			wantOld(t, cli.ExitOK, test.want, "verify", path)
+			wantOld(t, cli.ExitOK, test.want, args...)
 			if !test.more {
-				wantOld(t, cli.ExitOK, oldHash(t, top, test.path), "verify", path)
+				wantOld(t, cli.ExitOK, oldHash(t, top, test.path), args...)
 			}
 		})
 	}
@@ -252,7 +257,7 @@ func TestOldDirectories(t *testing.T) {
 					t.Errorf("status: %s is %q, want %q", name, got, want)
 				}
 			}
-			wantOld(t, cli.ExitOK, ": verified, ledger ", "verify", dir)
+			wantOld(t, cli.ExitOK, ": verified, ledger ", "verify", dir, "--unpinned")
 		})
 	}
 }
@@ -307,7 +312,7 @@ func TestOldReceipts(t *testing.T) {
 				return
 			}
 			wantOld(t, cli.ExitOK, "", args...)
-			wantOld(t, cli.ExitOK, test.want, "verify", file)
+			wantOld(t, cli.ExitOK, test.want, "verify", file, "--unpinned", "--any-result")
 		})
 	}
 }
@@ -332,7 +337,7 @@ func TestOldImports(t *testing.T) {
 			file, dir := filepath.Join(top, test.file), filepath.Join(top, "imported")
 			if !test.refused {
 				wantOld(t, cli.ExitOK, "up to ", "snapshot", "import", file, dir)
-				wantOld(t, cli.ExitOK, ": verified, ledger ", "verify", dir)
+				wantOld(t, cli.ExitOK, ": verified, ledger ", "verify", dir, "--unpinned")
 				return
 			}
 			code, out, says := runOld("snapshot", "import", file, dir)

@@ -216,7 +216,7 @@ func TestStatic(t *testing.T) {
 	run(t, nil, juno, "shell", ledger, "--as", "alice", "-c", "CreateAccount alice")
 	run(t, nil, juno, "receipt", ledger, "2", "-o", ledger+".json")
 	for _, path := range []string{ledger, ledger + ".json"} {
-		if says := run(t, nil, juno, "verify", path); says == "" {
+		if says := run(t, nil, juno, "verify", path, "--unpinned"); says == "" {
 			t.Errorf("%s: it says nothing", path)
 		}
 	}

@@ -64,7 +64,7 @@ func TestReadersFindALongFile(t *testing.T) {
 			if len(files) > 0 {
 				s.Errorf("the promotion has abandoned the long file, and written %s", files)
 			}
-			s.must("verify", s.vault)
+			s.must("verify", s.vault, "--unpinned")
 			s.must("restore", s.vault, s.west+"-restored")
 			s.wantHidden(s.west + "-restored")
 		},

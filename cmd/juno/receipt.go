@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -20,7 +21,10 @@ var receiptVerb = cli.Verb{
   juno receipt --connect books 812      from a cluster, with results signed by its nodes
   juno receipt books -o march.json --at 812 --arg who=alice \
       --query 'SELECT currency, balance FROM accounts WHERE name = :who'
-  juno verify receipt.json
+  juno verify receipt.json --ledger 3fa0…
+
+The command that checks the receipt is printed to standard error, with the ledger's hash. Give that
+hash to the recipient once, in a way that they trust, and not only together with the file.
 
 A receipt includes the command's result only if that can be proven. With four or more voters, this
 requires signatures from several nodes, and therefore --connect.
@@ -70,20 +74,41 @@ func setupReceipt(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return err
 		}
-		if r, err := juno.ParseReceipt(text); err == nil && backend.LacksResult(r) {
-			fmt.Fprintln(c.Err, "note: the receipt proves the entry, but not its result, which "+
-				"too few voters signed; --connect asks all nodes of a cluster that are up")
-		}
 		return writeReceipt(c, *file, text)
 	}
 }
 
-func writeReceipt(c cli.Console, file string, text []byte) error {
-	if file != "" && file != "-" {
-		return os.WriteFile(file, text, 0o644)
+// writeReceipt writes a receipt, and prints the command that checks it.
+func writeReceipt(c cli.Console, file string, text []byte) (err error) {
+	if file = cmp.Or(file, "-"); file == "-" {
+		_, err = fmt.Fprintf(c.Out, "%s\n", text)
+	} else {
+		err = os.WriteFile(file, text, 0o644)
 	}
-	_, err := fmt.Fprintf(c.Out, "%s\n", text)
-	return err
+	if err != nil {
+		return err
+	}
+	if juno.IsQueryReceipt(text) {
+		r, err := juno.ParseQueryReceipt(text)
+		if err != nil {
+			return err
+		}
+		return printCheck(c.Err, r.Genesis.ID(), file)
+	}
+	r, err := juno.ParseReceipt(text)
+	switch {
+	case err != nil:
+		return err
+	case backend.LacksResult(r):
+		fmt.Fprintln(c.Err, "note: the receipt proves the entry, but not its result, which "+
+			"too few voters signed; --connect asks all nodes of a cluster that are up")
+	case r.Result != nil && r.Result.Status != juno.StatusOK:
+		fmt.Fprintf(c.Err, "note: the receipt proves that the command was refused with %s\n",
+			r.Result.Code)
+	default:
+		return printCheck(c.Err, r.Genesis.ID(), file)
+	}
+	return printCheck(c.Err, r.Genesis.ID(), file, "--any-result")
 }
 
 // receiptHere makes the receipt from the ledger in a directory.

@@ -35,7 +35,7 @@ func TestReceiptsOfCluster(t *testing.T) {
 	index := strconv.FormatUint(uint64(outcomes[0].Index), 10)
 	file := filepath.Join(t.TempDir(), "receipt.json")
 	wantOld(t, cli.ExitOK, "", "receipt", "--connect", v.Paths[0], index, "-o", file)
-	wantOld(t, cli.ExitOK, refused, "verify", file)
+	wantOld(t, cli.ExitOK, refused, "verify", file, "--unpinned", "--any-result")
 
 	// Only the first node has keys of clients.
 	for node, want := range []string{refused, none} {
@@ -59,10 +59,11 @@ func TestReceiptsOfCluster(t *testing.T) {
 		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		wantOld(t, cli.ExitOK, want, "verify", file)
+		wantOld(t, cli.ExitOK, want, "verify", file, "--unpinned", "--any-result")
 	}
 
 	v.Stop(2)
 	wantOld(t, cli.ExitOK, "--connect", "receipt", v.Paths[1], index, "-o", file)
-	wantOld(t, cli.ExitOK, none, "verify", file)
+	wantOld(t, cli.ExitVerify, "it has no result", "verify", file, "--unpinned")
+	wantOld(t, cli.ExitOK, none, "verify", file, "--unpinned", "--any-result")
 }

@@ -99,7 +99,7 @@ func TestStandbySurvivesOutages(t *testing.T) {
 	s.run("shell", "east", "-c", `Open "third"`)
 	s.archiveAndAwait("east", standby)
 	s.must(standby.Stop())
-	s.run("verify", "west")
+	s.run("verify", "west", "--unpinned")
 }
 
 // TestStandbyWithAnotherHistoryExits gives a standby an entry that the archive never gets.

@@ -126,7 +126,7 @@ func TestAuditAtTerminal(t *testing.T) {
 	s.enter(`\receipt missing.json`, "missing.json proves 1 row")
 	s.enter(`\! cat missing.csv`, "reference,source,date,amount\r\n41,Müller,2026-02-03,1250.5\r\n")
 	s.quit()
-	proven := run(t, nil, "juno", "verify", "missing.json")
+	proven := run(t, nil, "juno", "verify", "missing.json", "--unpinned")
 	for _, want := range []string{
 		fmt.Sprintf("from the caller, not from the ledger. SHA-256 of the file: %x",
 			sha256.Sum256(list)),
@@ -198,7 +198,7 @@ func TestLargeFileJoins(t *testing.T) {
 	if want := "\n100000,2,4999951000\n"; !strings.HasSuffix(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
-	run(t, nil, "juno", "verify", "list.json")
+	run(t, nil, "juno", "verify", "list.json", "--unpinned")
 	for _, on := range []string{"l.ref = t.reference", "l.day = t.date", "l.amount = t.amount"} {
 		plan := run(t, nil, "juno", "shell", "books", "-c", "EXPLAIN SELECT 1 FROM transfers t "+
 			"WHERE source = 'x' AND NOT EXISTS (SELECT 1 FROM read_csv('list.csv') l WHERE "+on+")")

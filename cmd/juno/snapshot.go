@@ -153,13 +153,15 @@ func exportLedger(ctx context.Context, c cli.Console, path, file string, whole b
 	defer func() { err = errors.Join(err, ledger.Close()) }()
 	exporter, progress := ledger.Internal(), phases{console: c}
 	snapshotting, writing := progress.of("writing a snapshot"), progress.of("exporting")
+	id := ledger.Directory().Genesis.ID()
 	if !isPipeOrDevice(c, file) {
 		info, err := exporter.Export(ctx, file, whole, snapshotting, writing)
 		progress.stop()
-		if err == nil {
-			printExport(c, c.Out, file, whole, info)
+		if err != nil {
+			return err
 		}
-		return err
+		printExport(c, c.Out, file, whole, info)
+		return printCheck(c.Err, id, file)
 	}
 	out, err := createOutput(c, file)
 	if err != nil {
@@ -167,10 +169,11 @@ func exportLedger(ctx context.Context, c cli.Console, path, file string, whole b
 	}
 	info, err := exporter.ExportTo(ctx, out, whole, snapshotting, writing)
 	progress.stop()
-	if err = out.end(err); err == nil {
-		printExport(c, out.messages, file, whole, info)
+	if err = out.end(err); err != nil {
+		return err
 	}
-	return err
+	printExport(c, out.messages, file, whole, info)
+	return printCheck(c.Err, id, "-")
 }
 
 func printExport(c cli.Console, w io.Writer, file string, whole bool, info embedded.ExportInfo) {

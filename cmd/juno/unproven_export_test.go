@@ -23,7 +23,9 @@ func TestUnprovenExport(t *testing.T) {
 			t.Fatalf("a refused import left a directory: %v", err)
 		}
 	}
-	for _, args := range [][]string{{"verify", file}, {"snapshot", "import", file, dir}} {
+	for _, args := range [][]string{
+		{"verify", file, "--unpinned"}, {"snapshot", "import", file, dir},
+	} {
 		code, out, _ := runOld(args...)
 		for _, want := range []string{"not proven", "Export again", "--trust-state"} {
 			if code != cli.ExitVerify || !strings.Contains(out, want) ||
@@ -50,7 +52,7 @@ func TestUnprovenExport(t *testing.T) {
 	if code, got, says := runOld("shell", dir, "-c", balances); code != cli.ExitOK || got != want {
 		t.Errorf("exit code %d: %s\ngot\n%s\nwant\n%s", code, says, got, want)
 	}
-	wantOld(t, cli.ExitVerify, "signed only by node1", "verify", dir)
+	wantOld(t, cli.ExitVerify, "signed only by node1", "verify", dir, "--unpinned")
 }
 
 // forgedSigner spoils the signature of the manifest on its way to a receiver.

@@ -36,18 +36,25 @@ var verifyVerb = cli.Verb{
 	Args:    "PATH...",
 	Summary: "verify a ledger, export, snapshot, receipt, archive or dataset offline",
 	Help: `  juno verify books                 a ledger directory, even in use
-  juno verify books.juno            an export
+  juno verify books.juno --ledger 3fa0…     an export of the ledger with this hash
   juno verify books/snapshots/00000000000000001000.manifest
-  juno verify receipt.json --ledger 3fa0…   require this ledger
+  juno verify receipt.json --ledger 3fa0…   was this command applied in that ledger?
   juno verify old.json --genesis books      is this receipt's entry in the recovered ledger?
   juno verify books --known 812/77c1…       require the head from an earlier run
-  juno verify audit-2026            a folder that juno audit wrote, or its zip file
-  juno verify audit-2026 audit-2027         packages that continue each other, oldest first
-  juno verify audit-2026 --against books.juno       run its queries again on a whole export
-  juno verify receipt.json --against copy   does it match the history of your own copy?
-  juno verify s3://bucket/ledgers           an archive
+  juno verify audit-2026 --ledger 3fa0…     a folder that juno audit wrote, or its zip file
+  juno verify audit-2026 audit-2027 --ledger 3fa0…      a chain of packages, oldest first
+  juno verify audit-2026 --against books    run its queries again
+  juno verify receipt.json --against copy --ledger 3fa0…     does it match your own copy?
+  juno verify s3://bucket/ledgers --ledger 3fa0…        an archive
   juno verify data --against books          a dataset, row by row; books is verified first
-  juno verify receipt.json --witness KEY --witness KEY --least 1     see juno help witness
+  juno verify receipt.json --ledger 3fa0… --witness KEY      see juno help witness
+
+Anybody can create a ledger, so --ledger must name the one that you mean. Get its hash from a source
+that you trust, and not with the file. --unpinned accepts any ledger. A directory with its own keys
+needs neither flag, whether it is PATH or the value of --against or --genesis.
+
+The receipt of a command passes only if it proves that the command was applied. --any-result also
+accepts a refusal, and a receipt without a result. A directory that another copy has replaced fails.
 
 Record the head that each run reports, and pass it to the next with --known. Anyone who obtains
 enough old node keys can sign another history, but not one that contains a known entry. --known also
@@ -75,6 +82,7 @@ type verifyCall struct {
 	end                          rangeEnd
 	memory                       func() int64
 	hashOnly, signatures, replay bool
+	unpinned, anyResult          bool
 	ledger                       *string
 	known                        *texts
 	format, against, genesis     string
@@ -109,6 +117,9 @@ func setupVerify(set *flag.FlagSet) cli.Action {
 		"replay the log and compare the state hashes")
 	set.BoolVar(&v.state, "state", true, "compare state/ of a directory with the replay")
 	v.ledger = ledgerFlag(set, "require the ledger with this `hash`")
+	set.BoolVar(&v.unpinned, "unpinned", false, "accept any ledger, even one that a forger has made")
+	set.BoolVar(&v.anyResult, "any-result", false,
+		"accept the receipt of a command that was refused, or that has no result")
 	v.known = knownFlag(set)
 	set.StringVar(&v.against, "against", "",
 		"compare history and rows with this `source`, which is verified first: a directory, an "+
@@ -141,6 +152,9 @@ func (v *verifyCall) run(ctx context.Context, c cli.Console, paths []string) err
 		return err
 	}
 	if err := v.checkFlags(kind, path); err != nil {
+		return err
+	}
+	if err := v.checkPin(ctx, kind, path); err != nil {
 		return err
 	}
 	if v.against == "" {
@@ -238,6 +252,11 @@ func (v *verifyCall) verdict(
 		errors.Is(err, verify.ErrEvidence) || errors.Is(err, juno.ErrNewer) ||
 		errors.Is(err, salvage.ErrKind) || errors.Is(err, archive.ErrGap) {
 		return nil, refuse(c, path, err, v.format)
+	}
+	if err == nil && kind == kindDirectory && verdict.Verified() {
+		if err := checkFence(ctx, c, path); err != nil {
+			return nil, refuse(c, path, err, v.format)
+		}
 	}
 	if errors.Is(err, audit.ErrMemory) {
 		return nil, fmt.Errorf("%w; --memory raises that, and with --replay=false "+

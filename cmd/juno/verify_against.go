@@ -161,13 +161,9 @@ func (v *verifyCall) withAgainst(
 			return v.withAgainst(ctx, c, pinned, use)
 		})
 	}
-	kind, err := v.kindOf(ctx, path)
+	kind, err := v.kindOfAgainst(ctx)
 	if err != nil {
-		return fmt.Errorf("--against: %w", err)
-	}
-	if kind != kindDirectory && kind != kindExport && kind != kindArchive {
-		return cli.Usagef("--against %s is %s; want %s, %s or %s", path, kind, kindDirectory,
-			kindExport, kindArchive)
+		return err
 	}
 	verdict, err := v.verifyAgainst(ctx, c, kind, pinned)
 	if err != nil {
@@ -192,6 +188,19 @@ func (v *verifyCall) withAgainst(
 		err := use(other)
 		return cmp.Or(err, done())
 	})
+}
+
+// kindOfAgainst returns the kind of the path of --against, and fails unless it has a history.
+func (v *verifyCall) kindOfAgainst(ctx context.Context) (pathKind, error) {
+	kind, err := v.kindOf(ctx, v.against)
+	if err != nil {
+		return 0, fmt.Errorf("--against: %w", err)
+	}
+	if kind != kindDirectory && kind != kindExport && kind != kindArchive {
+		return 0, cli.Usagef("--against %s is %s; want %s, %s or %s", v.against, kind,
+			kindDirectory, kindExport, kindArchive)
+	}
+	return kind, nil
 }
 
 // withArchived restores the whole history of a directory that has dropped old entries, with the

@@ -27,6 +27,8 @@ var everyKind = []pathKind{
 var verifyFlagKinds = map[string][]pathKind{
 	"format":     everyKind,
 	"ledger":     everyKind,
+	"unpinned":   everyKind,
+	"any-result": {kindReceipt},
 	"known":      {kindDirectory, kindExport, kindArchive, kindSnapshot, kindReceipt, kindAudit},
 	"witness":    {kindDirectory, kindExport, kindArchive, kindReceipt, kindAudit},
 	"least":      {kindDirectory, kindExport, kindArchive, kindReceipt, kindAudit},

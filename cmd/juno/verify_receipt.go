@@ -84,7 +84,7 @@ func (v *verifyCall) verifyReceipt(
 	} else if err != nil {
 		return refuse(c, path, err, v.format)
 	}
-	return printReceiptReport(c, proven.receiptReport, compared, v.format)
+	return v.printReceiptReport(c, proven.receiptReport, compared)
 }
 
 // proveReceipt parses and verifies the receipt of a query or of an entry.
@@ -112,13 +112,23 @@ func proveReceipt(text []byte, pinned juno.ClusterID) (*provenReceipt, error) {
 }
 
 // printReceiptReport prints a report. Its text ends with the lines in compared. It returns
-// cli.ExitVerify for the receipt of an entry that includes a result which is not proven.
-func printReceiptReport(c cli.Console, proven receiptReport, compared, format string) (err error) {
+// cli.ExitVerify for the receipt of an entry that includes a result which is not proven, and,
+// without --any-result, for one that does not prove that its command was applied.
+func (v *verifyCall) printReceiptReport(
+	c cli.Console, proven receiptReport, compared string,
+) (err error) {
 	entry, ofEntry := proven.(*verify.Report)
+	advice := unprovenResultAdvice
+	if ofEntry && entry.Verified() && !v.anyResult && entry.RequireApplied() != nil {
+		advice = anyResultAdvice
+		if entry.Result == nil {
+			advice = newReceiptAdvice + anyResultAdvice
+		}
+	}
 	switch {
-	case format == "json" && ofEntry:
+	case v.format == "json" && ofEntry:
 		err = printJSON(c.Out, entry.Record())
-	case format == "json":
+	case v.format == "json":
 		err = printJSON(c.Out, proven)
 	case ofEntry:
 		_, err = fmt.Fprintln(c.Out, entry.String()+compared)
@@ -128,16 +138,20 @@ func printReceiptReport(c cli.Console, proven receiptReport, compared, format st
 	if err != nil || !ofEntry || entry.Verified() {
 		return err
 	}
-	fmt.Fprintln(c.Err, unprovenResultAdvice)
+	fmt.Fprintln(c.Err, advice)
 	return cli.ExitVerify
 }
 
 const predecessorAdvice = "; for a receipt from before a recovery, add --genesis with the " +
 	"recovered ledger's genesis"
 
-const unprovenResultAdvice = `To prove the result, get a new receipt from the ledger (of a ` +
-	`cluster: juno receipt --connect).
-To verify the entry alone, remove the result: jq 'del(.result) | .answers = []'`
+const (
+	newReceiptAdvice = "To prove the result, get a new receipt from the ledger (of a cluster: " +
+		"juno receipt --connect).\n"
+	anyResultAdvice      = "To verify the entry whatever its result, add --any-result."
+	unprovenResultAdvice = newReceiptAdvice + "To verify the entry alone, add --any-result, and " +
+		"remove the result: jq 'del(.result) | .answers = []'"
+)
 
 // isReceipt reports whether a file begins like a JSON object, in any encoding that
 // juno.ParseReceipt reads.

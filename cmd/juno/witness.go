@@ -28,7 +28,7 @@ var witnessVerb = cli.Verb{
   juno witness add notary "$(juno witness key books)"
   juno witness serve notary --listen 127.0.0.1:7190
   juno witness ask books                            request a cosignature of the current head
-  juno verify receipt.json --witness KEY
+  juno verify receipt.json --ledger 3fa0… --witness KEY
 
 A witness cosigns a ledger's head only if it extends the last head that it cosigned. All verifiers
 that require its signature therefore see the same history, even if every node key is stolen. See

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"juno/datadir"
 	"juno/internal/cli"
 	"juno/vfs"
 )
@@ -41,12 +42,16 @@ func (s *stage) exportAndImport(ctx context.Context, path string) error {
 	if err := s.restartFromSnapshot(ctx, path); err != nil {
 		return err
 	}
-	file, elsewhere := path+".juno", path+"-imported"
+	dir, err := datadir.Open(path)
+	if err != nil {
+		return err
+	}
+	file, elsewhere, ledger := path+".juno", path+"-imported", dir.Genesis.ID().String()
 	for _, words := range [][]string{
 		{"snapshot", "export", path, file, "--whole"},
 		{"snapshot", "import", file, elsewhere},
-		{"verify", file},
-		{"verify", elsewhere},
+		{"verify", file, "--ledger", ledger},
+		{"verify", elsewhere, "--ledger", ledger},
 	} {
 		if err := s.quietly(ctx, filepath.Dir(path), words...); err != nil {
 			return err

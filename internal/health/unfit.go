@@ -57,6 +57,9 @@ var (
 		"juno resume makes it the primary", juno.ErrReadOnly)
 	// ErrReplaced refuses a request to a replaced primary that has not become a standby yet.
 	ErrReplaced = unfit("a standby has replaced this primary")
+	// ErrAbandoned refuses evidence of entries that a takeover has replaced.
+	ErrAbandoned = unfit("another copy has taken over, and this one signs nothing about the " +
+		"entries that it has written since: ask the new primary")
 	// ErrStandby refuses a quorum read of a standby.
 	ErrStandby = unfit("this is a standby, which may lack the newest entries: ask the primary",
 		juno.ErrReadOnly)

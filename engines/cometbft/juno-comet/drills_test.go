@@ -50,7 +50,9 @@ func TestDrills(t *testing.T) {
 			d.followUntil("kill -9")
 			d.wantPayments("cem", "node", paid)
 			d.run("cem", "juno backup node tuesday && juno verify tuesday --ledger HASH")
-			d.run("cem", "juno receipt node 3 -o r.json && juno verify r.json --ledger HASH")
+			// One node of four proves the entry, but not its result.
+			d.run("cem", "juno receipt node 3 -o r.json && juno verify r.json --any-result "+
+				"--ledger HASH")
 
 			d.awaitPayments(1)
 			servers.KillAll(d.nodes)

@@ -63,7 +63,7 @@ func compareVerification(b *testing.B, dir string, results *stats.Results) {
 	folder := b.TempDir() + "/package"
 	seconds(b, *baseline, "audit", dir, "--from", "2022-03-01", "--to", "2022-03-31", "-o", folder)
 	cpu := func(program string) float64 {
-		cmd := exec.Command(program, "verify", folder)
+		cmd := exec.Command(program, "verify", folder, "--ledger", ledgerOf(b, dir))
 		must(b, cmd.Run())
 		return (cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Seconds()
 	}

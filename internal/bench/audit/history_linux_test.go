@@ -45,7 +45,17 @@ var chores = []chore{
 		tenth: true,
 	},
 	{name: "directory", run: "verify BOOKS"},
-	{name: "export", prepare: "snapshot export BOOKS OUT --whole", run: "verify OUT"},
+	{
+		name: "export", prepare: "snapshot export BOOKS OUT --whole",
+		run: "verify OUT --ledger HASH",
+	},
+}
+
+// ledgerOf returns the ledger hash of a directory.
+func ledgerOf(b *testing.B, path string) string {
+	dir, err := datadir.Open(path)
+	must(b, err)
+	return dir.Genesis.ID().String()
 }
 
 // choreSeconds is the CPU time after which a chore begins no further round.
@@ -135,12 +145,12 @@ func (c chore) measure(b *testing.B, dir string, results *stats.Results) {
 		for _, side := range sides {
 			must(b, os.RemoveAll(work+"out"))
 			if c.prepare != "" && round == 0 {
-				seconds(b, programs[side], choreWords(c.prepare, dirs[side], work+side)...)
+				seconds(b, programs[side], choreWords(b, c.prepare, dirs[side], work+side)...)
 			}
 			if c.prepare != "" {
 				seconds(b, "cp", "-a", work+side, work+"out")
 			}
-			cpu, bytes := usageOf(b, programs[side], choreWords(c.run, dirs[side], work+"out"))
+			cpu, bytes := usageOf(b, programs[side], choreWords(b, c.run, dirs[side], work+"out"))
 			fmt.Printf("%-10s %-8s %8.2f s %10.3f MB\n", c.name, side, cpu, bytes/1e6)
 			results.Add(side+"/"+c.name, "s", cpu)
 			results.Add(side+"/"+c.name+"/written", "bytes", bytes)
@@ -150,10 +160,10 @@ func (c chore) measure(b *testing.B, dir string, results *stats.Results) {
 	}
 }
 
-func choreWords(line, dir, out string) (words []string) {
+func choreWords(b *testing.B, line, dir, out string) (words []string) {
 	ago := func(days int) string { return time.Now().AddDate(0, 0, -days).Format(time.DateOnly) }
 	values := strings.NewReplacer("BOOKS", dir+"/books", "YESTERDAY", dir+"/yesterday", "OUT", out,
-		"FIRST", ago(31), "LAST", ago(1),
+		"HASH", ledgerOf(b, dir+"/books"), "FIRST", ago(31), "LAST", ago(1),
 		"BALANCE", "SELECT balance FROM accounts WHERE name = '"+shop(7)+"'")
 	for word := range strings.FieldsSeq(line) {
 		words = append(words, values.Replace(word))

@@ -115,7 +115,7 @@ func (a *Archiver) readBack(ctx context.Context, regular bool) error {
 		return nil
 	}
 	return fmt.Errorf("%s does not give back the entries after %d, so %s keeps them: juno verify "+
-		"%[1]s says more", o.To, last, dir.Path)
+		"%[1]s --ledger %[4]s says more", o.To, last, dir.Path, dir.Genesis.ID())
 }
 
 // permit records in the directory that the node may drop the given entries.

@@ -45,7 +45,7 @@ func TestConditionFiles(t *testing.T) {
 		// In this receipt's query, "available" meant an alias, although a column has that name.
 		older := r.file("older-name-receipt.json")
 		verifies(t, older, ledger, "")
-		got := now.try(t, "verify", older, "--against", dir)
+		got := now.try(t, "verify", older, "--ledger", ledger, "--against", dir)
 		if got.err == nil || !strings.Contains(got.stdout, "cannot tell") {
 			t.Errorf("want cannot tell, got %v: %s", got.err, got.stdout)
 		}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"juno/datadir"
 	"juno/internal/test/testenv"
 )
 
@@ -17,6 +18,14 @@ func verifies(t *testing.T, path, ledger, state string) {
 	if out := current(t).run(t, "verify", path, "--ledger", ledger); !strings.Contains(out, state) {
 		t.Errorf("%s does not replay to the state hash %s:\n%s", path, state, out)
 	}
+}
+
+// pinTo returns the flag that requires the ledger of a directory. Every release has it.
+func pinTo(t *testing.T, dir string) string {
+	t.Helper()
+	d, err := datadir.Open(dir)
+	check(t, err)
+	return "--ledger=" + d.Genesis.ID().String()
 }
 
 // acceptsWrites requires that a release's ledger remembers old requests and executes new ones.
@@ -44,7 +53,7 @@ func TestSingleNode(t *testing.T) {
 		if len(manifests) == 0 {
 			t.Fatal("the fixture has no snapshot")
 		}
-		current(t).run(t, "snapshot", "verify", manifests[0])
+		current(t).run(t, "snapshot", "verify", manifests[0], pinTo(t, dir))
 		acceptsWrites(t, r, dir)
 		verifies(t, dir, want.Ledger, "")
 	})
@@ -86,10 +95,10 @@ func TestDataset(t *testing.T) {
 			t.Skip("the release has no datasets")
 		}
 		dataset, dir := r.unpack(t, "dataset"), r.unpack(t, "single")
-		current(t).run(t, "verify", dataset, "--against", dir)
+		current(t).run(t, "verify", dataset, "--against", dir, pinTo(t, dir))
 		acceptsWrites(t, r, dir)
 		current(t).run(t, "dataset", dir, "--to", dataset)
-		current(t).run(t, "verify", dataset, "--against", dir)
+		current(t).run(t, "verify", dataset, "--against", dir, pinTo(t, dir))
 	})
 }
 

@@ -33,9 +33,13 @@ func TestStoredTimelines(t *testing.T) {
 		for name, balance := range map[string]string{
 			"east": "70001", "west": "7", "north": "31", "standby": "15",
 		} {
-			verifies(t, at(name), want.Ledger, "")
 			hasBalance(t, at(name), "shop", balance)
 		}
+		// The fence is reported only if all other checks have passed.
+		for _, replaced := range []string{"east", "west"} {
+			now.refuses(t, "taken over", "verify", at(replaced), "--ledger", want.Ledger)
+		}
+		verifies(t, at("standby"), want.Ledger, "")
 		verifies(t, at("north"), want.Ledger, want.State)
 		verifies(t, at("vault"), want.Ledger, want.State)
 		now.run(t, "restore", at("vault"), at("restored"))

@@ -15,7 +15,7 @@ func TestStoredSecondaryIndexes(t *testing.T) {
 	eachOf(t, withIndexes, func(t *testing.T, r release) {
 		now, dir, want := current(t), r.unpack(t, "indexes"), r.facts(t).Indexes
 		verifies(t, dir, want.Ledger, want.State) // This compares the indexes with the log.
-		now.run(t, "verify", r.file("indexes-receipt.json"), "--against", dir)
+		now.run(t, "verify", r.file("indexes-receipt.json"), "--against", dir, pinTo(t, dir))
 
 		now.shell(t, []string{dir, "--as", "bank"}, `Void "late"`, `Reverse "c13"`,
 			`Post ref "next" pending debit "cash" 9 USD, credit "shop:eu" 9 USD`)

@@ -14,7 +14,8 @@ func TestReceiptsOfJoins(t *testing.T) {
 			t.Fatal("the fixture has no receipts")
 		}
 		for _, path := range receipts {
-			got := current(t).try(t, "verify", path, "--against", r.file("joins-whole.juno"))
+			got := current(t).try(t, "verify", path, "--unpinned",
+				"--against", r.file("joins-whole.juno"))
 			// Ties decide the values of this query, so another plan may be unable to tell.
 			excused := filepath.Base(path) == "ranked.json" &&
 				strings.Contains(got.stdout+got.stderr, "cannot tell")

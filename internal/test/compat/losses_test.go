@@ -20,7 +20,9 @@ func TestStoredLoss(t *testing.T) {
 		const damaged = 3 // the exit code
 		now := current(t)
 		ledger, archive := r.losses(t, "lost")
-		for _, args := range [][]string{{"status", ledger}, {"verify", archive}} {
+		for _, args := range [][]string{
+			{"status", ledger}, {"verify", archive, pinTo(t, ledger)},
+		} {
 			got := now.try(t, args...)
 			if got.code != damaged || !strings.Contains(got.stdout+got.stderr, "1 to 6") {
 				t.Errorf("juno %s does not report the loss: %+v", args[0], got)
@@ -33,7 +35,7 @@ func TestStoredLoss(t *testing.T) {
 		check(t, os.Rename(found, filepath.Join(folder, filepath.Base(found))))
 		now.run(t, "archive", ledger, "--to", archive)
 		now.run(t, "status", ledger)
-		now.run(t, "verify", archive)
+		now.run(t, "verify", archive, pinTo(t, ledger))
 	})
 }
 
@@ -43,7 +45,7 @@ func TestAcceptedLoss(t *testing.T) {
 		ledger, archive := r.losses(t, "accepted")
 		onlyFile(t, archive, "*/loss-accepted-1-6")
 		now.run(t, "status", ledger)
-		now.run(t, "verify", archive)
+		now.run(t, "verify", archive, pinTo(t, ledger))
 		now.shell(t, []string{ledger}, sitePayment)
 		now.run(t, "archive", ledger, "--to", archive)
 		hasBalance(t, ledger, "shop", "23")

@@ -35,7 +35,7 @@ func TestMigratedRows(t *testing.T) {
 				t.Errorf("a writer has not migrated %s", f.fixture)
 			}
 			sameRows(t, []string{dir}, r.expected(t, f.name))
-			now.run(t, "verify", dir)
+			now.run(t, "verify", dir, pinTo(t, dir))
 		}
 	})
 }

@@ -41,7 +41,7 @@ func TestMixedClusterSignsAuditQueries(t *testing.T) {
 		now.run(t, slices.Concat([]string{
 			"receipt", "-o", receipt, "--dialect", juno.DialectPostgres, "--query", q.Text,
 		}, c.as("bank"))...)
-		old.run(t, "verify", receipt)
+		old.run(t, "verify", receipt, pinTo(t, c.dir))
 		if q.Shape == audit.Transaction {
 			now.run(t, slices.Concat(shell, c.as("bank"),
 				[]string{"-c", "BEGIN; " + audit.Write + "; " + q.Text + "; ROLLBACK;"})...)

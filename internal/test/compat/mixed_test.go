@@ -59,7 +59,12 @@ func checkReceipt(t *testing.T, client program, c *cluster, index string, verifi
 	receipt := filepath.Join(t.TempDir(), "receipt.json")
 	client.run(t, "receipt", "--connect", c.dir, index, "-o", receipt)
 	for _, verifier := range verifiers {
-		verifier.run(t, "verify", receipt)
+		args := []string{"verify", receipt, pinTo(t, c.dir)}
+		// The check is that every release reads the receipt, whatever the entry's result was.
+		if verifier == current(t) {
+			args = append(args, "--any-result")
+		}
+		verifier.run(t, args...)
 	}
 }
 

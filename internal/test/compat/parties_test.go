@@ -76,7 +76,7 @@ func TestPartyFiles(t *testing.T) {
 func hasCheckpoints(t *testing.T, path string) {
 	t.Helper()
 	compared := regexp.MustCompile(`ok  checkpoint [1-9]\d* checked`)
-	if got := current(t).run(t, "verify", path); !compared.MatchString(got) {
+	if got := current(t).run(t, "verify", path, "--unpinned"); !compared.MatchString(got) {
 		t.Errorf("%s: %s", path, got)
 	}
 }

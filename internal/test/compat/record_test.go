@@ -167,7 +167,7 @@ var (
 
 func hashesOf(t *testing.T, p program, dir string) hashes {
 	t.Helper()
-	states := submatches(stateHash, p.run(t, "verify", dir))
+	states := submatches(stateHash, p.run(t, "verify", dir, pinTo(t, dir)))
 	if len(states) == 0 {
 		t.Fatal("juno verify prints no state hash")
 	}

@@ -58,7 +58,7 @@ func TestRecordedReportsVerify(t *testing.T) {
 		paths = append(paths, filepath.Join(dir, "receipts", name))
 	}
 	for _, path := range paths {
-		out := current(t).run(t, "verify", path, "--against", copied)
+		out := current(t).run(t, "verify", path, "--against", copied, pinTo(t, copied))
 		if !strings.Contains(out, "gives the same rows") {
 			t.Errorf("%s was not compared:\n%s", path, out)
 		}

@@ -125,7 +125,7 @@ func (f shellFront) tell(t *testing.T, text string, prove bool) map[string]strin
 	}
 	if file := filepath.Join(t.TempDir(), "receipt.json"); prove && !isInsert(text) {
 		shown["receipt"] = output("receipt", "--query", text, "-o", file)
-		shown["verify"] = output("verify", file)
+		shown["verify"] = output("verify", file, "--unpinned")
 	}
 	return shown
 }

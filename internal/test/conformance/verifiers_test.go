@@ -72,7 +72,7 @@ func TestVerifiers(t *testing.T) {
 	check(t, err)
 	entry := receipt(fmt.Sprint(r.Index))
 	for name, program := range map[string][]string{
-		"go":         {testenv.Juno(t), "verify"},
+		"go":         {testenv.Juno(t), "verify", "--unpinned"},
 		"python":     {"python3", "../../../clients/python/juno.py", "verify"},
 		"typescript": {"node", "../../../clients/typescript/verify.js"},
 	} {

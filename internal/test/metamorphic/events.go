@@ -177,7 +177,7 @@ func stayAway(w *world, n *node) {
 		sameResults.failf("%s has log_kept = all, and has deleted entries %d to %d", n.path,
 			dropped+1, last)
 	}
-	w.juno("verify", filepath.Join(n.path, retained[0]))
+	w.juno("verify", filepath.Join(n.path, retained[0]), "--unpinned")
 	if slices.ContainsFunc(w.nodes, func(peer *node) bool { return peer.Dropped() < last }) {
 		sameResults.failf("%s has a gap after entry %d, which a peer could fill", n.path, last)
 	}

@@ -78,7 +78,7 @@ func (w *world) moveByExport() {
 	w.checkReaders(w.nodes[1], n.Dropped())
 	early := w.newPath("before-admission")
 	w.juno("restore", w.nodes[1].path, early, "--to", fmt.Sprint(before))
-	w.juno("verify", early)
+	w.juno("verify", early, "--unpinned")
 }
 
 func (w *world) growAndRotate() {
@@ -202,7 +202,7 @@ func (w *world) checkReaders(n *node, start juno.Index) {
 		for flag, added := range map[string]juno.Index{ledger: 0, "--update": 0, "--sandbox": 1} {
 			path := w.newPath("restored")
 			w.juno("restore", source, path, ledger, flag)
-			got := w.extentOf(path)
+			got := w.extentOf(path, "--unpinned")
 			if got.start != want.start || got.proven != want.proven+added ||
 				got.checkpoints < want.checkpoints {
 				oneReader.failf("restore %s %s gives %+v, want %+v", source, flag, got, want)

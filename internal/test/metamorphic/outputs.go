@@ -90,11 +90,13 @@ func (o output) listsKeys() {
 
 func (o output) verifies() { o.w.juno("verify", o.written, "--ledger", o.ledger()) }
 
-func (o output) verifiesAgainstSource() { o.w.juno("verify", o.written, "--against", o.source) }
+func (o output) verifiesAgainstSource() {
+	o.w.juno("verify", o.written, "--ledger", o.ledger(), "--against", o.source)
+}
 
 func (o output) provesEntry() {
 	check(os.WriteFile(o.written, o.text, 0o600))
-	o.verifies()
+	o.w.juno("verify", o.written, "--ledger", o.ledger(), "--any-result")
 	if got, want := must(juno.ParseReceipt(o.text)).Entry.Index, juno.Index(3); got != want {
 		outputs.failf("the receipt is of entry %d, want %d", got, want)
 	}

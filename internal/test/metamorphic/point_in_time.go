@@ -72,7 +72,7 @@ func (w *world) restoreTo(n *node, point string, last juno.Index) string {
 		return "" // the votes of a later term cannot certify the entry
 	}
 	check(err)
-	w.juno("verify", path)
+	w.juno("verify", path, "--unpinned")
 	copied := must(embedded.Open(path, embedded.Options{}))
 	defer copied.Close()
 	if got, want := copied.Head().Pos, must(n.Position(last)); got != want || !copied.ReadOnly() {
@@ -95,7 +95,7 @@ func (w *world) checkSandbox(n *node, source string, last juno.Index, queries []
 	path := source + "-sandbox"
 	w.juno("restore", source, path, "--sandbox")
 	w.juno("key", "rotate", path, "--as", operator)
-	w.juno("verify", path)
+	w.juno("verify", path, "--unpinned")
 	sandbox := must(embedded.OpenReader(path, embedded.Options{}))
 	defer sandbox.Close()
 	restores.compare("the original", w.observe(n, last, queries), "its sandbox",
@@ -125,7 +125,7 @@ func (w *world) sendAgain(n *node, rewound string, lost []lostStep) {
 		again.checkHeld(again.nodes[0])
 		restores.compare("the original", want, "the copy",
 			again.observe(again.nodes[0], 0, queries))
-		again.juno("verify", path)
+		again.juno("verify", path, "--unpinned")
 	})
 	if failed != nil {
 		restores.failf("with %d steps sent again: %v", len(lost), failed)

@@ -163,7 +163,7 @@ func (w *world) wantOnePrimary(replaced string) {
 	w.archiveAll()
 	await("the health of the primary", func() bool { return health.Works(must(n.Report(w.ctx))) })
 	w.juno("status", n.path)
-	w.juno("verify", w.archivePath())
+	w.juno("verify", w.archivePath(), "--unpinned")
 	w.juno("restore", w.archivePath(), restored)
 	onePrimary.compare("the primary", w.logOf(n.path), "the restored archive", w.logOf(restored))
 	_, err := w.execute(w.program, "shell", replaced, "--as", operator, "-c", `Open "x"`)

@@ -23,7 +23,7 @@ var reads = []read{
 	{strings.Fields("status DIR"), false, output.showsHead},
 	{strings.Fields("genesis DIR"), false, output.namesLedger},
 	{strings.Fields("log DIR"), false, output.listsEntries},
-	{strings.Fields("verify DIR"), false, output.namesLedger},
+	{strings.Fields("verify DIR --unpinned"), false, output.namesLedger},
 	{strings.Fields("backup DIR NEW"), false, output.hasBalances},
 	{strings.Fields("snapshot list DIR"), false, output.listsSnapshots},
 	{strings.Fields("snapshot export DIR NEW"), false, output.verifies},

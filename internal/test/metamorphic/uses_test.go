@@ -36,8 +36,8 @@ const (
 // package lists every change of an account.
 var wholeHistory = []use{
 	{"verify", "verify DIR"},
-	{"verify, an export", "snapshot export DIR NEW --whole; verify NEW"},
-	{"verify, an archive", "archive DIR --to NEW; verify NEW"},
+	{"verify, an export", "snapshot export DIR NEW --whole; verify NEW --unpinned"},
+	{"verify, an archive", "archive DIR --to NEW; verify NEW --unpinned"},
 	{"verify, in the shell", `shell DIR -c \verify`},
 	{"restore", "restore DIR NEW"},
 	{"backup", "backup DIR NEW"},
@@ -55,7 +55,7 @@ var wholeHistory = []use{
 	{"snapshot create", "snapshot create DIR"},
 	{"snapshot export", "snapshot export DIR NEW"},
 	{"snapshot import", "snapshot export DIR NEW; snapshot import NEW NEW2"},
-	{"snapshot verify", "snapshot export DIR NEW; snapshot verify NEW"},
+	{"snapshot verify", "snapshot export DIR NEW; snapshot verify NEW --unpinned"},
 	{"recover inspect", "recover inspect DIR DIR"},
 }
 

@@ -122,7 +122,7 @@ func (l *life) lose(f file) {
 		}
 	}
 	l.wantLoss(n, missing)
-	l.run("verify", l.vault, "--hash-only").exits(cli.ExitVerify).says(missing)
+	l.run("verify", l.vault, "--hash-only", "--unpinned").exits(cli.ExitVerify).says(missing)
 	if l.topology == Embedded {
 		l.run("restore", l.vault, l.newPath("partial"), "--partial", "--keys", n.path).
 			lacks("add --from|juno scrub")
@@ -280,7 +280,7 @@ func (l *life) giveUp() {
 		c.follow(r, acceptPattern)
 		c.wantLoss(clone, "^$")
 		c.age()
-		c.must("verify", c.vault, "--hash-only").says("lacks entries 1 to")
+		c.must("verify", c.vault, "--hash-only", "--unpinned").says("lacks entries 1 to")
 		restored := l.newPath("restored")
 		c.must("restore", c.vault, restored)
 		c.wantCopy(restored, l.paid)
@@ -308,7 +308,7 @@ func (l *life) checkOldReceipt() {
 	l.age()
 	path, receipt := l.nodes[0].path, l.newPath("receipt")
 	l.must("receipt", path, "3", "-o", receipt)
-	l.must("verify", receipt, "--against", path).says("has this history")
+	l.must("verify", receipt, "--any-result", "--against", path).says("has this history")
 }
 
 // blockNotes makes the files unwritable whose failure is only a warning. No entry may be lost.

@@ -23,7 +23,7 @@ func (l *life) switchArchive(vault string) {
 	l.startAll()
 	l.pay()
 	l.wantWhole()
-	l.must("verify", l.vault, "--hash-only").lacks("lacks")
+	l.must("verify", l.vault, "--hash-only", "--unpinned").lacks("lacks")
 	l.rehearse()
 }
 
@@ -38,7 +38,7 @@ func (l *life) leaveArchive() {
 	first := l.files("*")[0]
 	junk := oneOf(l.Rand, forgedRecord, fmt.Sprintf("%012d-%012d.juno", 2, first.last))
 	l.check(os.WriteFile(filepath.Join(filepath.Dir(first.path), junk), []byte("junk"), 0o600))
-	l.run("verify", l.vault, "--hash-only").exits(cli.ExitVerify).says(junk)
+	l.run("verify", l.vault, "--hash-only", "--unpinned").exits(cli.ExitVerify).says(junk)
 	l.must("restore", n.path, whole)
 	l.must("archive", whole, "--to", vault)
 	l.pay()
@@ -95,7 +95,7 @@ func (l *life) refillFromBackup() {
 	for _, f := range lost {
 		l.check(os.Remove(f.path))
 	}
-	l.run("verify", l.vault, "--hash-only").exits(cli.ExitVerify)
+	l.run("verify", l.vault, "--hash-only", "--unpinned").exits(cli.ExitVerify)
 	l.must("archive", backup, "--to", l.vault)
 	l.wantWhole()
 	l.rehearse()

@@ -160,7 +160,7 @@ func Live(t *testing.T, program *cli.Program, seed uint64, where Topology, plan 
 		l.wantPayments(l.anyNode().Ledger, l.paid)
 	}
 	l.archive()
-	l.must("verify", l.vault, "--hash-only").lacks("lacks")
+	l.must("verify", l.vault, "--hash-only", "--unpinned").lacks("lacks")
 }
 
 func oneOf[T any](r *rand.Rand, all ...T) T { return all[r.IntN(len(all))] }

@@ -136,7 +136,7 @@ func (l *life) forgeRecord() {
 	l.check(os.WriteFile(path, []byte("forged"), 0o600))
 	l.restart()
 	l.pay()
-	l.run("verify", l.vault, "--hash-only").exits(cli.ExitVerify).says(forgedRecord)
+	l.run("verify", l.vault, "--hash-only", "--unpinned").exits(cli.ExitVerify).says(forgedRecord)
 	l.run("restore", l.vault, l.newPath("refused")).exits(cli.ExitVerify).says("--partial")
 	l.must("restore", l.vault, l.newPath("partial"), "--partial")
 	l.run("promote", standby).exits(1).says("--accept-loss")

@@ -14,6 +14,7 @@ trap 'kill $(jobs -p) 2>/dev/null || true; wait; rm -rf "$work"' EXIT
 as() { local who=$1 a=(); shift; for t; do a+=(-c "$t"); done; "$juno" shell "${at[@]}" --as "$who" "${a[@]}"; }
 refused() { if as "$@"; then exit 1; fi; }
 rules() { if [[ $("$juno" help init 2>&1) == *'  --rules'* ]]; then echo "--rules=$1"; fi; } # if it can still write them
+ledger_of() { "$juno" status "$1" --format json | grep -o '"ledger": *"[0-9a-f]*' | grep -o '[0-9a-f]\{64\}'; }
 value() { "$juno" shell "${at[@]}" --format csv -c "$1" | tail -1; }
 history() {
 	as bank 'CreateCurrency USD 2' 'CreateCurrency JPY 0' 'CreateCurrency GOLD any' 'CreateAccount Zürich Tax Office'
@@ -460,7 +461,7 @@ parties() {
 	grep '"juno receipt 3"' "$out/parties-deal-receipt.json"
 	"$juno" snapshot export parties "$out/parties-whole.juno" --whole
 	"$juno" snapshot export parties "$out/parties-tail.juno"
-	"$juno" verify "$out/parties-whole.juno" | grep 'checkpoint [1-9]'
+	"$juno" verify "$out/parties-whole.juno" --ledger "$(ledger_of parties)" | grep 'checkpoint [1-9]'
 	pack parties
 }
 
@@ -497,7 +498,7 @@ sites() {
 	at=(sandbox)
 	"$juno" receipt sandbox "$(value "SELECT log_index FROM journal WHERE reference = 'trial'")" -o "$out/sandbox-receipt.json"
 	"$juno" snapshot export sandbox "$out/sandbox-whole.juno" --whole
-	"$juno" verify vault | grep 'checkpoint [1-9]'
+	"$juno" verify vault --ledger "$(ledger_of second)" | grep 'checkpoint [1-9]'
 	ls vault/*/writer-*-resumed forked/*/writer-*-disputed second/writers second/archive.agreed
 	rm -r stray
 	cd ..
