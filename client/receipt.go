@@ -101,7 +101,7 @@ func (c *Client) checkReceipt(l *link, index juno.Index, text []byte) error {
 	r, err := juno.ParseReceipt(text)
 	if err == nil {
 		var report *verify.Report
-		report, err = verify.Receipt(r, c.cfg.Cluster)
+		report, err = verify.ReceiptAnyResult(r, c.cfg.Cluster)
 		if err == nil && report.Pos.Index != index {
 			err = fmt.Errorf("it is of entry %d, want %d", report.Pos.Index, index)
 		}

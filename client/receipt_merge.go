@@ -28,7 +28,7 @@ func (all *receipts) add(r *juno.Receipt) {
 	}
 	all.received = append(all.received, r)
 	for _, r := range all.received {
-		report, err := verify.Receipt(r, all.ledger)
+		report, err := verify.ReceiptAnyResult(r, all.ledger)
 		if err == nil && (report.ResultProven() || all.needNoResult(report)) {
 			all.complete = r
 			return
@@ -63,7 +63,7 @@ func (all *receipts) merge(to, from *juno.Receipt) {
 		}
 		more := *to
 		more.Answers = append(slices.Clone(to.Answers), a)
-		if _, err := verify.Receipt(&more, all.ledger); err == nil {
+		if _, err := verify.ReceiptAnyResult(&more, all.ledger); err == nil {
 			to.Answers = more.Answers
 		}
 	}
@@ -77,7 +77,7 @@ func (all *receipts) lackAnswers() bool { return len(all.received) > 0 && all.co
 // have been received.
 func (all *receipts) best() *juno.Receipt {
 	best := *cmp.Or(all.complete, all.received[0])
-	if report, err := verify.Receipt(&best, all.ledger); err != nil || !report.Verified() {
+	if report, err := verify.ReceiptAnyResult(&best, all.ledger); err != nil || !report.Verified() {
 		best.Result, best.Answers = nil, nil
 	}
 	for _, r := range all.received {

@@ -39,7 +39,7 @@ func TestMergeReceipts(t *testing.T) {
 			}
 			all.add(r)
 		}
-		report, err := verify.Receipt(all.best(), juno.ClusterID{})
+		report, err := verify.ReceiptAnyResult(all.best(), verify.Unpinned)
 		if err != nil || !report.Verified() || report.ResultProven() != c.proven ||
 			all.lackAnswers() == c.proven {
 			t.Errorf("answers %v: %v, %v; want proven: %t", c.answers, report, err, c.proven)

@@ -84,7 +84,7 @@ func testReceiptsOfOldEntries(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		report, err := verify.Receipt(r, c.Cluster())
+		report, err := verify.ReceiptAnyResult(r, c.Cluster())
 		if err != nil {
 			t.Fatalf("entry %d: %v", at, err)
 		}

@@ -235,7 +235,7 @@ func (v *verifier) head() error {
 	if err != nil {
 		return err
 	}
-	proven, err := verify.Receipt(r, v.Pinned)
+	proven, err := verify.ReceiptAnyResult(r, cmp.Or(v.Pinned, verify.Unpinned))
 	switch {
 	case err != nil:
 		return err

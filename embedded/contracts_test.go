@@ -69,7 +69,7 @@ func wantVerified(t *testing.T, path string) {
 	if err := os.RemoveAll(filepath.Join(path, stateName)); err != nil {
 		t.Fatal(err)
 	}
-	v, err := files.Directory(t.Context(), path, files.Options{})
+	v, err := files.Directory(t.Context(), path, anyLedger)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -111,7 +111,7 @@ func TestProofsOfContracts(t *testing.T) {
 		if r, err = juno.ParseReceipt(text); err != nil {
 			t.Fatal(err)
 		}
-		report, err := verify.Receipt(r, l.cluster)
+		report, err := verify.ReceiptAnyResult(r, l.cluster)
 		if err != nil {
 			t.Errorf("receipt %d: %v", i, err)
 			continue

@@ -185,7 +185,7 @@ func flipSomewhere(t *testing.T, path string, random *rand.Rand) string {
 // afterDamage opens a damaged ledger and says what became of it.
 func afterDamage(t *testing.T, path string, want []string) string {
 	t.Helper()
-	verdict, errVerify := files.Directory(context.Background(), path, files.Options{})
+	verdict, errVerify := files.Directory(context.Background(), path, anyLedger)
 	var warnings []string
 	l, err := Open(path, Options{Warn: func(s string) { warnings = append(warnings, s) }})
 	if err != nil {

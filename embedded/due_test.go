@@ -119,14 +119,14 @@ func TestReceiptOfAScheduledPayment(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	report, err := verify.Receipt(r, l.cluster)
+	report, err := verify.ReceiptAnyResult(r, l.cluster)
 	if err != nil || report.Type != juno.EntryNoop || !report.ResultProven() ||
 		report.Result.Effects != want.Effects || want.Effects == (juno.Hash{}) {
 		t.Fatalf("%+v, %v", report, err)
 	}
 	r.Result.Effects[0]++
 	r.Answers[0].Result.Effects[0]++
-	if _, err := verify.Receipt(r, l.cluster); err == nil {
+	if _, err := verify.ReceiptAnyResult(r, l.cluster); err == nil {
 		t.Error("other effects are proven")
 	}
 	// Earlier verifiers refuse a result of an entry that is no command.

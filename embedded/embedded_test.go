@@ -295,7 +295,7 @@ func TestSnapshotExportImport(t *testing.T) {
 		if err != nil {
 			t.Fatalf("import %s: %v", c.carrier, err)
 		}
-		v, err := files.Directory(ctx, to, files.Options{})
+		v, err := files.Directory(ctx, to, anyLedger)
 		if err != nil || !v.Verified() {
 			t.Errorf("verify the import of %s: %+v, %v", c.carrier, v, err)
 		}
@@ -347,7 +347,7 @@ func TestReceipts(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		report, err := verify.Receipt(back, l.Directory().Genesis.ID())
+		report, err := verify.ReceiptAnyResult(back, l.Directory().Genesis.ID())
 		if err != nil {
 			t.Fatalf("receipt of %d: %v", index, err)
 		}

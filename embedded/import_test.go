@@ -18,9 +18,13 @@ import (
 	"juno/internal/recovery/intake"
 	"juno/internal/test/testenv"
 	"juno/snapshot"
+	"juno/verify"
 	"juno/verify/files"
 	"juno/vfs"
 )
+
+// anyLedger verifies files whichever ledger they are of.
+var anyLedger = files.Options{Pinned: verify.Unpinned}
 
 // A carrier that names the ledger's own genesis, and was made by somebody who has none of its keys,
 // must not become a ledger: a certificate of an epoch that never was proves nothing.
@@ -111,7 +115,7 @@ func TestTheSnapshotThatTheLogBeginsBehindIsKept(t *testing.T) {
 	if err != nil || len(all) != 2 || all[0].Index != info.State || all[1].Index != after {
 		t.Errorf("kept %+v, %v; want those at %d and %d", all, err, info.State, after)
 	}
-	if v, err := files.Directory(t.Context(), to, files.Options{}); err != nil || !v.Verified() {
+	if v, err := files.Directory(t.Context(), to, anyLedger); err != nil || !v.Verified() {
 		t.Errorf("verify: %+v, %v", v, err)
 	}
 	if err := os.RemoveAll(filepath.Join(to, stateName)); err != nil {

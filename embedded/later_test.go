@@ -38,7 +38,8 @@ func TestLostAndImportedHistory(t *testing.T) {
 		if err != nil {
 			t.Fatalf("receipt of entry %d: %v", index, err)
 		}
-		if report, err := verify.Receipt(r, l.cluster); err != nil || !report.ResultProven() {
+		report, err := verify.ReceiptAnyResult(r, l.cluster)
+		if err != nil || !report.ResultProven() {
 			t.Errorf("receipt of entry %d: %v, %v", index, report, err)
 		}
 	}

@@ -163,12 +163,12 @@ func checkRetained(t *testing.T, old *Ledger, whole bool) {
 	t.Helper()
 	receipt, err := old.Receipt(t.Context(), old.Head().Index)
 	if err == nil {
-		_, err = verify.Receipt(receipt, old.cluster)
+		_, err = verify.ReceiptAnyResult(receipt, old.cluster)
 	}
 	if err != nil {
 		t.Errorf("receipt of the last entry in %s: %v", old.dir.Path, err)
 	}
-	v, err := files.Directory(t.Context(), old.dir.Path, files.Options{})
+	v, err := files.Directory(t.Context(), old.dir.Path, anyLedger)
 	if err != nil || !v.Verified() {
 		t.Errorf("verify %s: %v, %+v", old.dir.Path, err, v)
 	}

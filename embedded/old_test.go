@@ -75,7 +75,7 @@ func TestDirectoryFromBeforeThereWereClusters(t *testing.T) {
 	if err := l.Close(); err != nil {
 		t.Fatal(err)
 	}
-	v, err := files.Directory(context.Background(), path, files.Options{})
+	v, err := files.Directory(context.Background(), path, anyLedger)
 	if err != nil || !v.Verified() {
 		t.Errorf("verify: %v, %+v", err, v)
 	}

@@ -156,7 +156,7 @@ func TestReadingBesideTheWriter(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := verify.Receipt(receipt, l.cluster); err != nil {
+	if _, err := verify.ReceiptAnyResult(receipt, l.cluster); err != nil {
 		t.Errorf("the receipt of a reader: %v", err)
 	}
 	for _, whole := range []bool{false, true} {
@@ -199,7 +199,7 @@ func testReadingANodeOfACluster(t *testing.T) {
 		if _, err := r.Export(t.Context(), file, false); err != nil {
 			t.Fatal(err)
 		}
-		v, err := files.Export(t.Context(), file, files.Options{})
+		v, err := files.Export(t.Context(), file, anyLedger)
 		if err != nil || !v.Verified() {
 			t.Errorf("the export of node%d: %+v, %v", id+1, v, err)
 		}

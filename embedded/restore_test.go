@@ -235,7 +235,7 @@ func TestAnAbandonedFutureIsForgotten(t *testing.T) {
 		t.Fatal(err)
 	}
 	verified := func() bool {
-		v, err := files.Directory(t.Context(), path, files.Options{})
+		v, err := files.Directory(t.Context(), path, anyLedger)
 		if err != nil {
 			t.Fatal(err)
 		}

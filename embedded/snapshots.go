@@ -47,6 +47,9 @@ func (l *Ledger) Snapshot(ctx context.Context, progress juno.Progress) (juno.Sna
 	if l.readOnly && !signsPassively {
 		return juno.SnapshotInfo{}, l.notWritable()
 	}
+	if err := l.checkNotAbandoned(ctx, l.Head().Index); err != nil {
+		return juno.SnapshotInfo{}, err
+	}
 	return l.takeSnapshot(ctx, l.snapshotsPath(), progress)
 }
 

@@ -131,7 +131,7 @@ func checkReceipt(t testing.TB, l *Ledger, index juno.Index) {
 	if l.Membership().Faulty() > 0 {
 		r.Result, r.Answers = nil, nil // one voter of several does not prove it
 	}
-	if _, err := verify.Receipt(r, l.cluster); err != nil {
+	if _, err := verify.ReceiptAnyResult(r, l.cluster); err != nil {
 		t.Errorf("%s: receipt of entry %d: %v", l.id, index, err)
 	}
 }
@@ -205,7 +205,7 @@ func TestTierAnswersAsTheLogDid(t *testing.T) {
 		if _, err := l.Export(t.Context(), whole, true); err != nil {
 			t.Fatal(err)
 		}
-		v, err := files.Export(t.Context(), whole, files.Options{})
+		v, err := files.Export(t.Context(), whole, anyLedger)
 		if err != nil || !v.Verified() {
 			t.Errorf("the export: %v, %+v", err, v)
 		}

@@ -74,7 +74,7 @@ func TestFilesOfANewerVersion(t *testing.T) {
 			return all[0].Err
 		}, "version 2, this program knows 1"},
 		{carrier, "juno carrier 3", "juno carrier 4", func() error {
-			_, err := files.Export(ctx, carrier, files.Options{})
+			_, err := files.Export(ctx, carrier, anyLedger)
 			return err
 		}, "newer than this program"},
 	} {

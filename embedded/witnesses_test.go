@@ -104,7 +104,7 @@ func TestKeepWitnessed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	report, err := verify.Receipt(r, l.Directory().Genesis.ID())
+	report, err := verify.ReceiptAnyResult(r, l.Directory().Genesis.ID())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -90,7 +90,7 @@ func TestClientsInstallPython(t *testing.T) {
 		pip(app, "install", "--target", "site", from)
 		runAt(t, app, "sh", "-c", `cmp "$0" "$(find site -name LICENSE)"`, licencePath(t))
 		runReadme(t, app, 0, debianPython, "-c")
-		runAt(t, app, debianPython, "-m", "juno", "verify", receipt)
+		runAt(t, app, debianPython, "-m", "juno", "verify", receipt, "--unpinned")
 		runAt(t, app, debianPython, "-m", "juno_export", "--help")
 	}
 	runAt(t, app, "mypy", "--strict", "--cache-dir", os.DevNull, "-c",

@@ -86,17 +86,17 @@ for text in TEXTS:
         o = ledger.send(text)
     except juno.Declined as declined:
         o = declined.details
-    said = juno.verify(ledger.receipt(o["index"]), ledger.hash)
+    said = juno.verify(ledger.receipt(o["index"]), ledger.hash, any_result=True)
     print(o["index"], *(s.split(";")[0] for s in said if "its result" in s))
 `,
 	"typescript": `
 import { readFileSync } from "node:fs";
-import { Ledger, readKey, verify } from "./juno.js";
+import { Ledger, readKey, verifyAnyResult } from "./juno.js";
 const key = readKey(readFileSync("books/keys/alice.key", "utf8"));
 const ledger = await Ledger.open("http://127.0.0.1:7180", { key });
 for (const text of TEXTS) {
   const o = await ledger.send(text).catch((declined) => declined.details);
-  const said = verify(await ledger.receipt(o.index), ledger.hash);
+  const said = verifyAnyResult(await ledger.receipt(o.index), ledger.hash);
   console.log(o.index, said.find((s) => s.includes("its result")).split(";")[0]);
 }
 `,

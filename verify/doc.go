@@ -11,8 +11,9 @@
 // # Concepts
 //
 // Evidence comes from sources that may be faulty or malicious: a file, a disk, a node. To pin a
-// ledger is to give the verifier its cluster id from a source that you trust. Without a pin, the
-// evidence may be about any ledger, since anyone can create one, and every report says so.
+// ledger is to give the verifier its cluster id from a source that you trust. With [Unpinned] in
+// its place, the evidence may be about any ledger, since anyone can create one, and every report
+// says so.
 //
 // The cluster id is the hash of the genesis or, for a recovered ledger, the chain hash of its last
 // recovery (recovery.go). A Config entry ends an epoch. A commit certificate proves that a position

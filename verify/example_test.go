@@ -30,7 +30,7 @@ func ledger() *juno.Genesis {
 	return g
 }
 
-func ExampleReceipt() {
+func ExampleReceiptAnyResult() {
 	g := ledger()
 	command := juno.Command{Request: 1, Text: "CreateAccount rent"}
 	command.Sign(key(100), g.ID())
@@ -51,7 +51,8 @@ func ExampleReceipt() {
 		receipt.Certificate.Votes = append(receipt.Certificate.Votes,
 			juno.SignVote(key(i), g.ID(), vote))
 	}
-	report, err := verify.Receipt(receipt, g.ID())
+	// This receipt has no result, so verify.Receipt would refuse it.
+	report, err := verify.ReceiptAnyResult(receipt, g.ID())
 	if err != nil {
 		fmt.Println(err)
 		return

@@ -111,11 +111,14 @@ type Memberships struct {
 }
 
 // FromGenesis returns the memberships that a genesis proves: epoch 0, and the epochs that its
-// recoveries inherit or begin. If pinned is not zero, it is the ledger that the caller expects, and
-// any other gives ErrPin. It costs 10 µs for each key.
+// recoveries inherit or begin. Unless pinned is zero or Unpinned, it is the ledger that the caller
+// expects, and any other gives ErrPin. It costs 10 µs for each key.
 func FromGenesis(g *juno.Genesis, pinned juno.ClusterID) (*Memberships, error) {
 	if err := g.Check(); err != nil {
 		return nil, err
+	}
+	if pinned == Unpinned {
+		pinned = juno.ClusterID{}
 	}
 	if pinned != (juno.ClusterID{}) && pinned != g.ID() { // rule: pin
 		return nil, otherLedger(g, pinned)

@@ -102,15 +102,28 @@ func (r *Report) Problem() string {
 // Known and Witness.
 var ErrReceipt = errors.New("receipt")
 
-// Receipt checks a receipt, offline, and reports what it proves. It leaves the signatures on the
-// witness checkpoint unchecked; Report.Witness checks the witnesses' cosignatures. pinned is the
-// ledger that the caller expects. If it is zero, any ledger is accepted, and the report says so.
-//
-// A nil error means that the report is true, not that all of r is: r.Result may lack signatures,
-// and then Report.Result is nil and Report.Verified is false. Read the result from the report.
+// Receipt checks a receipt, offline, and reports what it proves. pinned is the hash of the ledger
+// that the caller expects, or Unpinned. The receipt of a command fails with ErrNotApplied unless it
+// proves that the command was applied. Receipt leaves the signatures on the witness checkpoint
+// unchecked; Report.Witness checks the witnesses' cosignatures.
 //
 // What is proven rests on one assumption: in every epoch, at most f of its voters are Byzantine.
 func Receipt(r *juno.Receipt, pinned juno.ClusterID) (*Report, error) {
+	report, err := ReceiptAnyResult(r, pinned)
+	if err != nil {
+		return nil, err
+	}
+	if err := report.RequireApplied(); err != nil {
+		return nil, fmt.Errorf("%w: %w; verify.ReceiptAnyResult accepts that", ErrReceipt, err)
+	}
+	return report, nil
+}
+
+// ReceiptAnyResult is like Receipt, but also accepts a refusal, and a receipt without a result.
+//
+// A nil error means that the report is true, not that all of r is: r.Result may lack signatures,
+// and then Report.Result is nil and Report.Verified is false. Read the result from the report.
+func ReceiptAnyResult(r *juno.Receipt, pinned juno.ClusterID) (*Report, error) {
 	report, err := verifyReceipt(r, pinned)
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrReceipt, err)
@@ -155,6 +168,9 @@ func verifyReceipt(r *juno.Receipt, pinned juno.ClusterID) (*Report, error) {
 func receiptMemberships(
 	g *juno.Genesis, epochs []juno.EpochChange, pinned juno.ClusterID,
 ) (*Memberships, error) {
+	if pinned == (juno.ClusterID{}) {
+		return nil, ErrNoPin
+	}
 	if len(epochs) > juno.ReceiptEpochsMax {
 		return nil, fmt.Errorf("%d epochs, at most %d", len(epochs), juno.ReceiptEpochsMax)
 	}

@@ -2,7 +2,9 @@ package verify
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
+	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -85,7 +87,7 @@ func TestReceipts(t *testing.T) {
 	for index := juno.Index(1); index <= 10; index++ {
 		for certified := index; certified <= 10; certified++ {
 			r := s.receipt(index, certified)
-			report, err := Receipt(r, s.cluster)
+			report, err := ReceiptAnyResult(r, s.cluster)
 			if err != nil {
 				t.Errorf("entry %d by a certificate at %d: %v", index, certified, err)
 				continue
@@ -109,7 +111,7 @@ func TestReceipts(t *testing.T) {
 				t.Errorf("entry %d by a certificate at %d is written again as\n%s", index,
 					certified, other)
 			}
-			if _, err := Receipt(again, s.cluster); err != nil {
+			if _, err := ReceiptAnyResult(again, s.cluster); err != nil {
 				t.Errorf("entry %d by a certificate at %d, read back: %v", index, certified, err)
 			}
 		}
@@ -130,7 +132,7 @@ func TestReceiptReport(t *testing.T) {
 		"membership":   {s.receipt(8, 8), s.cluster},
 		"single voter": {one.answered(one.receipt(2, 2), 1), one.cluster},
 	} {
-		report, err := Receipt(c.r, c.pinned)
+		report, err := ReceiptAnyResult(c.r, cmp.Or(c.pinned, Unpinned))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -159,7 +161,7 @@ func TestReceiptResult(t *testing.T) {
 	s := newScene(t, 4)
 	for answers := range 5 {
 		r := s.answered(s.receipt(2, 3), answers)
-		report, err := Receipt(r, s.cluster)
+		report, err := ReceiptAnyResult(r, s.cluster)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -172,9 +174,39 @@ func TestReceiptResult(t *testing.T) {
 			t.Errorf("%d answers: result %v, %+v", answers, report.Result, record)
 		}
 	}
-	report, err := Receipt(s.receipt(2, 2), s.cluster)
+	report, err := ReceiptAnyResult(s.receipt(2, 2), s.cluster)
 	if err != nil || report.ResultProven() || report.Result != nil {
 		t.Errorf("a result that nobody claims: %+v, %v", report, err)
+	}
+}
+
+// TestReceiptMustProveApplied compares the verdicts of Receipt and ReceiptAnyResult.
+func TestReceiptMustProveApplied(t *testing.T) {
+	s := newScene(t, 4)
+	refused := s.receipt(2, 3)
+	refused.Result = &juno.Result{Status: juno.StatusRefused, Code: "E-FUNDS"}
+	refused.Answers = []juno.Answer{
+		s.answer(1, 2, *refused.Result), s.answer(2, 2, *refused.Result),
+	}
+	for name, c := range map[string]struct {
+		r    *juno.Receipt
+		want error
+	}{
+		"applied":         {s.answered(s.receipt(2, 3), 2), nil},
+		"no command":      {s.receipt(1, 3), nil},
+		"refused":         {refused, ErrNotApplied},
+		"no result":       {s.receipt(2, 3), ErrNotApplied},
+		"unproven result": {s.answered(s.receipt(2, 3), 1), ErrNotApplied},
+	} {
+		if _, err := Receipt(c.r, s.cluster); !errors.Is(err, c.want) {
+			t.Errorf("%s: got %v, want %v", name, err, c.want)
+		}
+		if _, err := ReceiptAnyResult(c.r, s.cluster); err != nil {
+			t.Errorf("%s, with any result: %v", name, err)
+		}
+		if _, err := Receipt(c.r, juno.ClusterID{}); !errors.Is(err, ErrNoPin) {
+			t.Errorf("%s, with a zero hash: got %v, want %v", name, err, ErrNoPin)
+		}
 	}
 }
 
@@ -186,12 +218,12 @@ func TestReceiptAnsweredLater(t *testing.T) {
 	r.Epochs = append(r.Epochs, s.epochEnd())
 	r.Result = &juno.Result{Status: juno.StatusOK, Value: "12.5"}
 	r.Answers = []juno.Answer{s.answer(100, 2, *r.Result)}
-	report, err := Receipt(r, s.cluster)
+	report, err := ReceiptAnyResult(r, s.cluster)
 	if err != nil || report.ResultProven() || report.Epoch != 0 || report.AnswerEpoch != 1 {
 		t.Errorf("one answer of epoch 1: %+v, %v", report, err)
 	}
 	r.Answers = append(r.Answers, s.answer(1, 2, *r.Result))
-	if report, err = Receipt(r, s.cluster); err != nil || !report.ResultProven() {
+	if report, err = ReceiptAnyResult(r, s.cluster); err != nil || !report.ResultProven() {
 		t.Errorf("two answers of epoch 1: %+v, %v", report, err)
 	}
 	if want := "voters of epoch 1 who signed that: 2, it takes 2: node100, node1"; err == nil &&
@@ -199,7 +231,7 @@ func TestReceiptAnsweredLater(t *testing.T) {
 		t.Errorf("report without %q:\n%s", want, report)
 	}
 	r.Epochs = nil
-	if _, err := Receipt(r, s.cluster); err == nil {
+	if _, err := ReceiptAnyResult(r, s.cluster); err == nil {
 		t.Error("an answer of a voter whom no epoch in the receipt knows")
 	}
 }
@@ -332,15 +364,15 @@ func TestReceiptsRefused(t *testing.T) {
 		}},
 	} {
 		r := cloneReceipt(t, c.from())
-		if _, err := Receipt(r, s.cluster); err != nil {
+		if _, err := ReceiptAnyResult(r, s.cluster); err != nil {
 			t.Fatalf("%s: refused before it was changed: %v", name, err)
 		}
 		c.change(r)
-		if report, err := Receipt(r, s.cluster); err == nil {
+		if report, err := ReceiptAnyResult(r, s.cluster); err == nil {
 			t.Errorf("%s: accepted, as\n%s", name, report)
 		}
 	}
-	if _, err := Receipt(linked(), other.cluster); err == nil {
+	if _, err := ReceiptAnyResult(linked(), other.cluster); err == nil {
 		t.Error("a receipt of another cluster than the pinned one: accepted")
 	}
 }
@@ -366,7 +398,7 @@ func batchAtPlace(s *scene) func() *juno.Receipt {
 // TestReceiptForgedGenesis: a receipt that is true in a cluster of the forger's own.
 func TestReceiptForgedGenesis(t *testing.T) {
 	s := newScene(t, 4)
-	report, err := Receipt(s.receipt(2, 2), juno.ClusterID{})
+	report, err := ReceiptAnyResult(s.receipt(2, 2), Unpinned)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -430,7 +462,7 @@ func TestReceiptEveryByte(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want, err := Receipt(s.answered(s.receipt(5, 6), 2), s.cluster)
+	want, err := ReceiptAnyResult(s.answered(s.receipt(5, 6), 2), s.cluster)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -444,7 +476,7 @@ func TestReceiptEveryByte(t *testing.T) {
 		if err != nil {
 			continue
 		}
-		report, err := Receipt(r, s.cluster)
+		report, err := ReceiptAnyResult(r, s.cluster)
 		if err == nil && fmt.Sprint(report) != fmt.Sprint(want) {
 			t.Errorf("byte %d, %q: proves something else:\n%s", i, changed[max(0, i-20):i+20],
 				report)
@@ -508,7 +540,7 @@ func FuzzReceipt(f *testing.F) {
 		if err != nil || json.Valid(text) && !sameValues(again, text) {
 			t.Fatalf("%s is written again as %s, %v", text, again, err)
 		}
-		report, err := Receipt(r, s.cluster)
+		report, err := ReceiptAnyResult(r, s.cluster)
 		if err == nil && s.hashes[report.Pos.Index] != report.Pos.Hash {
 			t.Fatalf("%s is proven, and not in the log", report.Pos)
 		}
@@ -536,7 +568,7 @@ func TestReceiptsOfLyingQuorums(t *testing.T) {
 	s := newScene(t, 4)
 	refuse := func(what, want string, r *juno.Receipt) {
 		t.Helper()
-		if _, err := Receipt(r, s.cluster); err == nil ||
+		if _, err := ReceiptAnyResult(r, s.cluster); err == nil ||
 			!strings.Contains(err.Error(), want) {
 			t.Errorf("%s: error %v, want %q", what, err, want)
 		}

@@ -76,7 +76,7 @@ func TestReceiptWitnesses(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			report, err := Receipt(r, s.cluster)
+			report, err := ReceiptAnyResult(r, s.cluster)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -90,7 +90,7 @@ func TestReceiptWitnesses(t *testing.T) {
 			}
 		}
 	}
-	report, err := Receipt(s.receipt(2, 3), s.cluster)
+	report, err := ReceiptAnyResult(s.receipt(2, 3), s.cluster)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -186,7 +186,7 @@ func TestWitnessedEntry(t *testing.T) {
 	} {
 		r := s.witnessed(s.receipt(2, 3), 9, 2)
 		change(r.Witnessed)
-		if _, err := Receipt(r, s.cluster); err == nil {
+		if _, err := ReceiptAnyResult(r, s.cluster); err == nil {
 			t.Errorf("%s is accepted", name)
 		}
 	}

@@ -102,8 +102,16 @@ def refuse_newer_format(name: object, family: str, newest: int) -> None:
 
 
 class UnprovenResult(Refused):
-    """The receipt proves its entry, but too few voters signed its result. proven has the sentences
-    about the entry."""
+    """The receipt proves its entry, but it has no result, or too few voters signed that. proven has
+    the sentences about the entry."""
+
+    def __init__(self, problem: str, proven: list[str]) -> None:
+        super().__init__(problem)
+        self.proven = proven
+
+
+class NotApplied(Refused):
+    """The receipt proves that its command was refused. proven has the sentences about the entry."""
 
     def __init__(self, problem: str, proven: list[str]) -> None:
         super().__init__(problem)
@@ -220,6 +228,26 @@ def check_known(place: Thing, known: str | None) -> list[str]:
         f"proven: entry {place.index} is in the history that leads to the entry {index} "
         "that you know"
     ]
+
+
+# --- pins -----------------------------------------------------------------------------------------
+# The ledger that a caller means.
+
+
+Pin = bytes | Literal["unpinned"]
+
+
+def read_pin(pinned: Pin) -> bytes | None:
+    """Returns the hash of the ledger, or None if the caller accepts any ledger. A value that is
+    missing is an error, because anybody can create a ledger and make valid receipts of it."""
+    if pinned == "unpinned":
+        return None
+    if not isinstance(pinned, bytes | bytearray):
+        raise TypeError(
+            "pinned: want the hash of the ledger that you mean, as bytes.fromhex(HASH), or "
+            '"unpinned" to accept any ledger'
+        )
+    return pinned
 
 
 # --- encoding -------------------------------------------------------------------------------------
@@ -1598,7 +1626,7 @@ def check_readings(r: Thing, members: Thing) -> list[int]:
 
 def verify_query(
     text: bytes | str,
-    pinned: bytes | None = None,
+    pinned: Pin,
     witnesses: Sequence[str] = (),
     least: int | None = None,
     genesis: bytes | None = None,
@@ -1606,9 +1634,10 @@ def verify_query(
 ) -> ProvenQuery:
     """Returns what a query receipt proves, or raises Refused. The parameters are those of verify.
     Witnesses attest the position, and not the rows."""
+    pin = read_pin(pinned)
     r = read_query_receipt(text)
     ledger, query = r.genesis.ledger, r.words["query"]
-    successor = read_successor(r.genesis, genesis, pinned)
+    successor = read_successor(r.genesis, genesis, pin)
     epochs = prove_epochs(r.genesis, r.epochs)
     want(r.index >= query["at"], "a position before the entry that was asked for")
     want(r.index > 1 or r.before == r.genesis.origin, "a first entry that follows no genesis")
@@ -1627,12 +1656,12 @@ def verify_query(
         *query_limits(query["sql"], query["settings"]),
         *check_known(place, known),
         *(f"{line}; witnesses check the entry, and not the rows" for line in seen),
-        *lineage(place, successor, pinned),
+        *lineage(place, successor, pin),
         f"assumed: at most {m.faulty} of those {len(m.voters)} voters lie",
         QUERY_ASSUMPTION,
         "not proven: that later entries have not changed the result",
     ]
-    if pinned is None:
+    if pin is None:
         said.append("not proven: that this is the ledger you mean; name it with --ledger")
     said = list(map(unmistakable, said))
     result = {"columns": r.words["columns"], "rows": r.words["rows"], "proven": said}
@@ -1661,23 +1690,28 @@ WITNESS_ASSUMPTION = (
 
 def verify(
     text: bytes | str,
-    pinned: bytes | None = None,
+    pinned: Pin,
     witnesses: Sequence[str] = (),
     least: int | None = None,
     genesis: bytes | None = None,
     known: str | None = None,
+    *,
+    any_result: bool = False,
 ) -> list[str]:
-    """Returns the sentences that a receipt proves, or raises Refused. pinned is the ledger that it
-    must be of. All of it rests on ASSUMPTION, unless you name the keys of witnesses: then so many
-    of them, or all, must have seen the entry. A result that too few voters signed raises
-    UnprovenResult. Of a query receipt, the sentences include the statement and its rows.
+    """Returns the sentences that a receipt proves, or raises Refused. pinned is the hash of the
+    ledger that it must be of, or "unpinned" for any ledger. A refused command raises NotApplied,
+    and one without a result UnprovenResult, unless any_result is set. A result that too few voters
+    signed always raises UnprovenResult.
+    All of it rests on ASSUMPTION, unless you name the keys of witnesses: then so many of them, or
+    all, must have seen the entry. Of a query receipt, the sentences include the statement and rows.
     With the genesis of a successor, the entry must be in that ledger too, which pinned may name.
     known, INDEX/HASH, is an entry that the receipt must lead to from its own."""
     if is_query_receipt(text):
         return verify_query(text, pinned, witnesses, least, genesis, known).sentences()
+    pin = read_pin(pinned)
     r = read_receipt(text)
     e, c, ledger = r.entry, r.certificate, r.genesis.ledger
-    successor = read_successor(r.genesis, genesis, pinned)
+    successor = read_successor(r.genesis, genesis, pin)
     epochs = prove_epochs(r.genesis, r.epochs)
     epoch, voted = check_final(id_of(r.genesis, c.term), epochs, c)
 
@@ -1715,15 +1749,27 @@ def verify(
     place = Thing(ledger=ledger, epochs=epochs, index=e.index, term=e.term, chain=chain)
     place.committed_in = c.term
     said += check_known(place, known)
-    said += lineage(place, successor, pinned)
+    said += lineage(place, successor, pin)
     said.append(f"assumed: at most {m.faulty} of those {len(m.voters)} voters lie")
     said.append(WITNESS_ASSUMPTION if witnesses else ASSUMPTION)
-    if pinned is None:
+    if pin is None:
         said.append("not proven: that this is the ledger you mean; name it with --ledger")
     said = list(map(unmistakable, said))
     if problem:
         raise UnprovenResult(problem, said)
+    if not any_result:
+        require_applied(r, said)
     return said
+
+
+def require_applied(r: Thing, said: list[str]) -> None:
+    """A missing result counts as a refusal, because anybody can cut a refusal out of a receipt."""
+    problem = "the receipt does not prove that the command was applied"
+    remedy = "to accept any result, pass any_result=True or --any-result"
+    if r.result is None and TYPES[r.entry.type] == "command":
+        raise UnprovenResult(f"{problem}: it has no result; {remedy}", said)
+    if r.result and r.result.words["status"] != "ok":
+        raise NotApplied(f"{problem}: it was refused with {r.result.code}; {remedy}", said)
 
 
 def owner(r: Thing, key: bytes) -> str:
@@ -1812,12 +1858,10 @@ def check_result(r: Thing, at: Position, members: Thing) -> tuple[list[str], str
 # The command line: verify FILE.
 
 
-def verify_file(
-    path: str, pinned: bytes | None, genesis: str | None = None, **witnesses: Any
-) -> list[str]:
+def verify_file(path: str, pinned: Pin, genesis: str | None = None, **options: Any) -> list[str]:
     successor = None if genesis is None else pathlib.Path(genesis).read_bytes()
     with open(path, "rb") as file:
-        return verify(file.read(), pinned, genesis=successor, **witnesses)
+        return verify(file.read(), pinned, genesis=successor, **options)
 
 
 def known_entry(text: str) -> str:
@@ -1830,8 +1874,19 @@ def main(check: Callable[..., list[str]] = verify_file) -> int:
     parser = argparse.ArgumentParser(description="Says what a file of a Juno ledger proves.")
     parser.add_argument("verb", choices=["verify"])
     parser.add_argument("file", help="what juno receipt or juno snapshot export wrote")
-    parser.add_argument("--ledger", type=bytes.fromhex, help="hash of the ledger that you mean")
+    pin = parser.add_mutually_exclusive_group(required=True)
+    pin.add_argument("--ledger", type=bytes.fromhex, help="hash of the ledger that you mean")
+    pin.add_argument(
+        "--unpinned",
+        action="store_const",
+        const="unpinned",
+        dest="ledger",
+        help="accept any ledger, even one that a forger has made",
+    )
     if check is verify_file:
+        parser.add_argument(
+            "--any-result", action="store_true", help="accept a refusal, or no result"
+        )
         parser.add_argument(
             "--witness",
             action="append",
@@ -1851,7 +1906,7 @@ def main(check: Callable[..., list[str]] = verify_file) -> int:
         os._exit(1)  # sys.exit would flush the failed output again
     except Refused as err:
         print(f"NOT PROVEN: {err}", file=sys.stderr, flush=True)
-        if isinstance(err, UnprovenResult):
+        if isinstance(err, NotApplied | UnprovenResult):
             print(*err.proven, sep="\n")
         return 3
     return 0
@@ -4261,7 +4316,7 @@ def first_of_batch(gateway: Gateway, ledger: bytes, r: Thing, place: int) -> Thi
     there = r.head and r.signed.request - r.head.first == place
     want(there, f"entry {r.entry.index} is not command {place} of a batch")
     text, first = fetch_receipt(gateway, ledger, r.entry.index - place)
-    verify(text, ledger)
+    verify(text, ledger, any_result=True)
     return first
 
 
@@ -4276,7 +4331,7 @@ def check_sent(gateway: Gateway, ledger: bytes, r: Thing, outcome: Outcome) -> N
         text, own = fetch_receipt(
             gateway, ledger, find_request(gateway, outcome["client"], request)
         )
-        verify(text, ledger)
+        verify(text, ledger, any_result=True)
         want(is_of_payload(own, payload) and own.result and "gas" not in own.result.words, other)
         want(own.result.value.startswith(f"replay of entry {index} at "), other)
 
@@ -4305,7 +4360,7 @@ def prove_taken(gateway: Gateway, ledger: bytes, payload: bytes) -> None:
     client = gateway.ask(f"/v1/keys/{sent.key.hex()}")["client"]
     text, r = fetch_receipt(gateway, ledger, find_request(gateway, client, sent.request))
     try:
-        verify(text, ledger)
+        verify(text, ledger, any_result=True)
         answers = r.answers
     except UnprovenResult:
         answers = []
@@ -6029,7 +6084,7 @@ class Ledger(Gateway, Commands[Outcome]):
         if "command" not in outcome:
             raise ValueError("the gateway signed this command: verify its receipt instead")
         text, r = self._receipt(outcome["index"], [outcome])
-        said = verify(text, self.hash, witnesses, least)
+        said = verify(text, self.hash, witnesses, least, any_result=True)
         if not r.result:
             raise UnprovenResult("the receipt holds no result", said)
         return said
@@ -6060,7 +6115,7 @@ class Ledger(Gateway, Commands[Outcome]):
         text, r = self._receipt(entry["index"], [])
         same = chain_hash(r.before, r.entry.index, r.entry).hex() == entry["hash"]
         want(same, f"entry {entry['index']} of the feed is not the ledger's")
-        return verify(text, self.hash, witnesses, least)
+        return verify(text, self.hash, witnesses, least, any_result=True)
 
 
 # --- asynchronous ---------------------------------------------------------------------------------

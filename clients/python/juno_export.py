@@ -21,9 +21,10 @@ WINDOW = 4096  # how far a client's requests may lie behind his highest one
 MODE = juno.MODE
 
 
-def verify(path, pinned=None):
-    """Returns the sentences that an export proves, or raises Refused. pinned is the ledger that it
-    must be of."""
+def verify(path, pinned):
+    """Returns the sentences that an export proves, or raises Refused. pinned is the hash of the
+    ledger that it must be of, or "unpinned" for any ledger."""
+    pinned = juno.read_pin(pinned)
     with open(path, "rb", buffering=0) as file:
         magic = file.read(16)
         juno.refuse_newer_format(magic.decode("latin-1").rstrip("\n\0"), "juno carrier", 3)

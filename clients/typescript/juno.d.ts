@@ -897,8 +897,8 @@ export interface DealOptions {
 	until: Date | string;
 }
 /** Returns the sentences that an export proves, or throws Refused. ledger is the hash of the ledger
- * that it must be of. */
-export declare function verifyExport(file: Uint8Array, ledger?: Hex): string[];
+ * that it must be of, or "unpinned" for any ledger. */
+export declare function verifyExport(file: Uint8Array, ledger: Hex): string[];
 /** Returns the number of the language to sign a command with. */
 export declare function languageOf(command: string): number;
 interface Entry$1 {
@@ -1205,7 +1205,7 @@ export interface ProvenQuery {
 export declare function isQueryReceipt(receipt: Uint8Array | string): boolean;
 /** Returns what a query receipt proves, or throws Refused. The parameters are those of verify.
  * Witnesses attest the position, and not the rows. */
-export declare function verifyQuery(receipt: Uint8Array | string, ledger?: Hex, witnesses?: string[], least?: number, genesis?: Uint8Array, known?: string): ProvenQuery;
+export declare function verifyQuery(receipt: Uint8Array | string, ledger: Hex, witnesses?: string[], least?: number, genesis?: Uint8Array, known?: string): ProvenQuery;
 /** A new ledger behind a gateway, with a clock that moves only when the test advances it. */
 export declare class Scratch {
 	private readonly gateway;
@@ -1230,19 +1230,29 @@ export declare class Scratch {
 	/** Stops the gateway, which deletes the ledger. */
 	close(): Promise<void>;
 }
-/** The receipt proves its entry, but too few voters signed its result. */
+/** The receipt proves its entry, but it has no result, or too few voters signed that. */
 export declare class UnprovenResult extends Refused {
 	/** The sentences about the entry. */
 	readonly proven: string[];
 	constructor(problem: string, proven: string[]);
 }
+/** The receipt proves that its command was refused. */
+export declare class NotApplied extends Refused {
+	/** The sentences about the entry. */
+	readonly proven: string[];
+	constructor(problem: string, proven: string[]);
+}
 /** Returns the sentences that a receipt proves, or throws Refused. ledger is the hash of the ledger
- * that it must be of. All of it rests on ASSUMPTION, unless keys of witnesses are named: then so many
- * of them, or all, must have seen the entry. A result that too few voters signed throws
- * UnprovenResult. Of a query receipt, the sentences include the statement and its rows. With the
- * genesis of a successor, the entry must be in that ledger too, which ledger may name. known,
- * INDEX/HASH, is an entry that the receipt must lead to from its own. */
-export declare function verify(receipt: Uint8Array | string, ledger?: Hex, witnesses?: string[], least?: number, genesis?: Uint8Array, known?: string): string[];
+ * that it must be of, or "unpinned" for any ledger. A refused command throws NotApplied, and one
+ * without a proven result UnprovenResult. All of it rests on ASSUMPTION, unless keys of witnesses
+ * are named: then so many of them, or all, must have seen the entry. Of a query receipt, the
+ * sentences include the statement and its rows. With the genesis of a successor, the entry must be
+ * in that ledger too, which ledger may name. known, INDEX/HASH, is an entry that the receipt must
+ * lead to from its own. */
+export declare function verify(receipt: Uint8Array | string, ledger: Hex, witnesses?: string[], least?: number, genesis?: Uint8Array, known?: string): string[];
+/** Is like verify, but also accepts a refusal, and a receipt without a result. A result that too
+ * few voters signed still throws UnprovenResult. */
+export declare function verifyAnyResult(receipt: Uint8Array | string, ledger: Hex, witnesses?: string[], least?: number, genesis?: Uint8Array, known?: string): string[];
 
 declare namespace formats {
 	export { BatchHead, CONFIG, Certificate, Change, Command, Entry, Genesis, Header, KeyChange, Membership, Recovery, Result, TYPES, chainHash, readAnswer, readBatchHead, readCertificate, readChange, readCommand, readEntry, readGenesis, readHeader, readKeyChange, readMembership, readModeChange, readProof, readResult };

@@ -1,13 +1,19 @@
-// node verify.js FILE [LEDGER] [--known INDEX/HASH] says what a receipt or an export proves.
+// node verify.js FILE LEDGER says what a receipt or an export proves.
 
 import { readFileSync } from "node:fs";
-import { Refused, UnprovenResult, verify, verifyExport } from "./juno.js";
+import { Refused, verify, verifyAnyResult, verifyExport } from "./juno.js";
 
 const words = process.argv.slice(2);
 const [flag, known] = words.includes("--known") ? words.splice(words.indexOf("--known"), 2) : [];
+const take = (name) => words.includes(name) && words.splice(words.indexOf(name), 1).length > 0;
+const check = take("--any-result") ? verifyAnyResult : verify;
+if (take("--unpinned")) words.push("unpinned");
 const [path, ledger, ...more] = words;
-if (!path || more.length || (flag && !known)) {
-  console.error("usage: node verify.js FILE [LEDGER] [--known INDEX/HASH]");
+if (!path || !ledger || more.length || (flag && !known)) {
+  console.error(
+    "usage: node verify.js FILE (LEDGER | --unpinned) [--any-result] [--known INDEX/HASH]\n" +
+      "LEDGER is the hash of the ledger that you mean. --unpinned accepts any ledger.",
+  );
   process.exit(2);
 }
 // console.log would ignore a failed write, and exit with 0.
@@ -21,11 +27,12 @@ try {
   const file = readFileSync(path);
   const isExport = file.subarray(0, 5).toString() === "juno ";
   if (isExport && known) failed(new Error("--known applies to receipts only"));
-  print(isExport ? verifyExport(file, ledger) : verify(file, ledger, [], 0, undefined, known));
+  print(isExport ? verifyExport(file, ledger) : check(file, ledger, [], 0, undefined, known));
 } catch (err) {
   if (err.syscall) failed(err);
   if (!(err instanceof Refused)) throw err;
   console.error(`NOT PROVEN: ${err.message}`);
-  if (err instanceof UnprovenResult) print(err.proven);
+  if (err.proven && check === verify) console.error("--any-result accepts a refusal, or no result");
+  if (err.proven) print(err.proven);
   process.exitCode = 3;
 }

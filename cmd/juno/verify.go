@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -117,7 +118,7 @@ func setupVerify(set *flag.FlagSet) cli.Action {
 		"replay the log and compare the state hashes")
 	set.BoolVar(&v.state, "state", true, "compare state/ of a directory with the replay")
 	v.ledger = ledgerFlag(set, "require the ledger with this `hash`")
-	set.BoolVar(&v.unpinned, "unpinned", false, "accept any ledger, even one that a forger has made")
+	set.BoolVar(&v.unpinned, "unpinned", false, "accept any ledger, even a forger's")
 	set.BoolVar(&v.anyResult, "any-result", false,
 		"accept the receipt of a command that was refused, or that has no result")
 	v.known = knownFlag(set)
@@ -253,8 +254,8 @@ func (v *verifyCall) verdict(
 		errors.Is(err, salvage.ErrKind) || errors.Is(err, archive.ErrGap) {
 		return nil, refuse(c, path, err, v.format)
 	}
-	if err == nil && kind == kindDirectory && verdict.Verified() {
-		if err := checkFence(ctx, c, path); err != nil {
+	if err == nil && kind == kindDirectory {
+		if err := checkFence(ctx, c, path, verdict); err != nil {
 			return nil, refuse(c, path, err, v.format)
 		}
 	}
@@ -394,14 +395,16 @@ func (v *verifyCall) kindOfURL(ctx context.Context, path string) (pathKind, erro
 func verifyPath(
 	ctx context.Context, c cli.Console, kind pathKind, path string, o files.Options,
 ) (*verify.Verdict, error) {
+	if kind == kindArchive {
+		return verifyArchive(ctx, c, path, o)
+	}
+	o.Pinned = cmp.Or(o.Pinned, verify.Unpinned) // checkPin has decided whether that is allowed
 	switch kind {
 	case kindDirectory:
 		if err := backend.WantEntries(path); err != nil {
 			return nil, err
 		}
 		return files.Directory(ctx, path, o)
-	case kindArchive:
-		return verifyArchive(ctx, c, path, o)
 	case kindSnapshot:
 		return files.Snapshot(ctx, path, o)
 	}

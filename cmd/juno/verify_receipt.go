@@ -2,6 +2,7 @@ package main
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -59,7 +60,7 @@ func (v *verifyCall) verifyReceipt(
 	if successor != nil && successor.ID() == pinned {
 		pinned, pinnedSuccessor = pinnedSuccessor, pinned
 	}
-	proven, err := proveReceipt(text, pinned)
+	proven, err := proveReceipt(text, cmp.Or(pinned, verify.Unpinned))
 	if err == nil && want.witnesses != nil {
 		err = proven.Witness(want.witnesses)
 	}
@@ -104,7 +105,7 @@ func proveReceipt(text []byte, pinned juno.ClusterID) (*provenReceipt, error) {
 	if err != nil {
 		return nil, err
 	}
-	report, err := verify.Receipt(r, pinned)
+	report, err := verify.ReceiptAnyResult(r, pinned)
 	if err != nil {
 		return nil, err
 	}

@@ -221,7 +221,7 @@ func TestMove(t *testing.T) {
 			t.Fatal(text, err)
 		}
 		for _, r := range []*juno.Receipt{old, r} {
-			if _, err := verify.Receipt(r, from.Ledger); err != nil {
+			if _, err := verify.ReceiptAnyResult(r, from.Ledger); err != nil {
 				t.Errorf("%s: the receipt of entry 10: %v", text, err)
 			}
 		}

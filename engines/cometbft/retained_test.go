@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"juno/embedded"
+	"juno/verify"
 	"juno/verify/files"
 )
 
@@ -42,7 +43,7 @@ func TestResetObeysRetention(t *testing.T) {
 			if !c.retained || c.damaged {
 				return
 			}
-			v, err := files.Directory(t.Context(), old, files.Options{})
+			v, err := files.Directory(t.Context(), old, files.Options{Pinned: verify.Unpinned})
 			if err != nil || !v.Verified() || v.Unproven() > 0 {
 				t.Errorf("verify %s: %v, %+v", old, err, v)
 			}

@@ -301,13 +301,17 @@ func TestBrowserVerify(t *testing.T) {
 		"JSON.stringify({...JSON.parse(receipt), %s})", 1)
 	for _, c := range []struct{ fields, badge, want string }{
 		{"answers: []", "bad", "Not proven the result is not proven"},
-		{"answers: [], result: undefined", "plain", "Entry proven, result unknown"},
+		{"answers: [], result: undefined", "bad", "was applied: it has no result"},
 		{"", "good", "proven: its result is ok"},
 	} {
 		eval[any](b, fmt.Sprintf(edit, c.fields))
 		b.await(fmt.Sprintf(`document.querySelector("#verdict").innerText.includes(%q) &&
 			!!document.querySelector("#verdict .badge.%s")`, c.want, c.badge))
 	}
+	// Entry 14 is a payment that was refused.
+	eval[any](b, fmt.Sprintf(strings.Replace(drop, "/11/", "/14/", 1), "alice", "alice"))
+	b.await(`document.querySelector("#verdict .badge.bad")?.innerText === "Not applied" &&
+		document.querySelector("#verdict").innerText.includes("it was refused with E-FUNDS")`)
 }
 
 // TestBrowserLive: an entry that comes while somebody looks shows itself.

@@ -13,6 +13,7 @@ import (
 	"juno/datadir"
 	"juno/db/audit"
 	"juno/internal/storage/executor"
+	"juno/internal/storage/takeover"
 	"juno/snapshot"
 	"juno/verify"
 	"juno/vfs"
@@ -22,7 +23,8 @@ import (
 // Directory verifies a ledger's directory from its files alone. It needs no key, no node, and no
 // trust in whoever kept the files. The ledger may be open in another process; then its newest
 // writes are left out. Faults in the files are findings of the verdict. An error means that the
-// verification could not be carried out, or is verify.ErrPin.
+// verification could not be carried out, or is verify.ErrPin or verify.ErrNoPin. A directory that
+// has learned that another copy has replaced it is not verified.
 func Directory(ctx context.Context, path string, o Options) (*verify.Verdict, error) {
 	for n := 1; ; n++ {
 		before := filesOf(path)
@@ -35,6 +37,9 @@ func Directory(ctx context.Context, path string, o Options) (*verify.Verdict, er
 		moved := errors.Is(err, errMoved) || missing && anyGone(before, filesOf(path))
 		if !moved && err == nil {
 			listDamage(path, v)
+			if v.Verified() {
+				v.Missing = takeover.FindStoredFence(vfs.OS{}, path, v.Held.Index)
+			}
 		}
 		if !moved || n == attemptsMax {
 			return v, err
@@ -133,6 +138,9 @@ func open(path string, pinned juno.ClusterID) (*datadir.Directory, *verify.Membe
 	d, err := datadir.Open(path)
 	if err != nil {
 		return nil, nil, err
+	}
+	if pinned == (juno.ClusterID{}) && !d.HasKeys() {
+		return nil, nil, verify.ErrNoPin
 	}
 	m, err := d.Memberships(pinned)
 	return d, m, err

@@ -2,6 +2,7 @@ package files_test
 
 import (
 	"archive/tar"
+	"cmp"
 	"compress/gzip"
 	"context"
 	"errors"
@@ -17,6 +18,9 @@ import (
 	"juno/verify"
 	"juno/verify/files"
 )
+
+// anyLedger verifies files whichever ledger they are of.
+var anyLedger = files.Options{Pinned: verify.Unpinned}
 
 // unpack unpacks an archive of package verify's testdata, and returns the folder.
 func unpack(t *testing.T, name string) string {
@@ -57,7 +61,7 @@ func TestDirectory(t *testing.T) {
 		{"5d3b088/alone", "books"}, {"5d3b088/cluster", "node2"}, {"5d3b088/certified", "node3"},
 	} {
 		path := filepath.Join(unpack(t, c.archive), c.path)
-		all, err := files.Directory(t.Context(), path, files.Options{})
+		all, err := files.Directory(t.Context(), path, anyLedger)
 		if err != nil || !all.Verified() || all.Pinned || all.Head() == (juno.Pos{}) {
 			t.Fatalf("%s: %+v, %v", c.path, all, err)
 		}
@@ -76,6 +80,7 @@ func TestDirectory(t *testing.T) {
 			"the newest":    {From: last},
 			"all":           {From: first, To: last + 1},
 		} {
+			o.Pinned = cmp.Or(o.Pinned, verify.Unpinned)
 			v, err := files.Directory(t.Context(), path, o)
 			if err != nil || !v.Verified() || v.Head() != all.Head() ||
 				v.Pinned != (o.Pinned == all.Ledger) ||
@@ -89,6 +94,7 @@ func TestDirectory(t *testing.T) {
 			"an empty range": {From: last, To: last}, "an inverted range": {From: last, To: first},
 			"nothing of the hashes": {From: last + 1, HashOnly: true},
 		} {
+			o.Pinned = all.Ledger
 			if v, err := files.Directory(t.Context(), path, o); !errors.Is(err, files.ErrRange) {
 				t.Errorf("%s, %s: %+v, %v; want ErrRange", c.path, name, v, err)
 			}
@@ -103,7 +109,7 @@ func TestDirectory(t *testing.T) {
 // TestDirectoryWithoutItsBeginning takes snapshots from a directory whose log begins after one.
 func TestDirectoryWithoutItsBeginning(t *testing.T) {
 	path := filepath.Join(unpack(t, "5d3b088/certified"), "node3")
-	var options files.Options
+	options := anyLedger
 	judge := func() *verify.Verdict {
 		t.Helper()
 		v, err := files.Directory(t.Context(), path, options)
@@ -159,7 +165,7 @@ func TestSnapshot(t *testing.T) {
 		{"5d3b088/cluster", "loose/00000000000000000384.manifest", false},
 	} {
 		path := filepath.Join(unpack(t, c.archive), filepath.FromSlash(c.path))
-		v, err := files.Snapshot(t.Context(), path, files.Options{})
+		v, err := files.Snapshot(t.Context(), path, anyLedger)
 		if err != nil || v.Verified() != c.verified {
 			t.Errorf("%s: %+v, %v; want verified: %t", c.path, v, err, c.verified)
 			continue
@@ -169,7 +175,7 @@ func TestSnapshot(t *testing.T) {
 			t.Errorf("%s: %v; want that it is node1's word", c.path, v.Missing)
 		}
 		absent := strings.Replace(path, "00000000000000", "00000000000009", 1)
-		if _, err := files.Snapshot(t.Context(), absent, files.Options{}); err == nil {
+		if _, err := files.Snapshot(t.Context(), absent, anyLedger); err == nil {
 			t.Errorf("%s: it is not there", absent)
 		}
 	}
@@ -182,13 +188,13 @@ func TestExport(t *testing.T) {
 		path := filepath.Join(top, name)
 		read, total := int64(0), int64(0)
 		v, err := files.Export(t.Context(), path, files.Options{
-			Progress: func(done, of int64) { read, total = done, of },
+			Pinned: verify.Unpinned, Progress: func(done, of int64) { read, total = done, of },
 		})
 		if err != nil || !v.Verified() || v.Head() != v.Held || read != total || total == 0 {
 			t.Errorf("%s: %+v, %v, %d of %d bytes", name, v, err, read, total)
 			continue
 		}
-		beyond := files.Options{From: v.Held.Index + 1}
+		beyond := files.Options{Pinned: v.Ledger, From: v.Held.Index + 1}
 		if _, err := files.Export(t.Context(), path, beyond); !errors.Is(err, files.ErrRange) {
 			t.Errorf("%s behind its end: %v, want ErrRange", name, err)
 		}
@@ -198,7 +204,7 @@ func TestExport(t *testing.T) {
 		}
 		for _, n := range []int{len(b) - 1, len(b) / 2, len(b) / 3, 20, 3} {
 			v, err := files.ExportFrom(t.Context(), strings.NewReader(string(b[:n])),
-				files.Options{})
+				anyLedger)
 			if err == nil && v.Verified() {
 				t.Errorf("%s, %d of %d bytes: %s", name, n, len(b), v.Summary())
 			}
@@ -206,13 +212,31 @@ func TestExport(t *testing.T) {
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	_, err := files.Export(ctx, filepath.Join(top, "whole.juno"), files.Options{})
+	_, err := files.Export(ctx, filepath.Join(top, "whole.juno"), anyLedger)
 	if !errors.Is(err, context.Canceled) {
 		t.Errorf("a canceled verification: %v", err)
 	}
-	if _, err := files.Directory(t.Context(), t.TempDir(), files.Options{}); !errors.Is(err,
+	if _, err := files.Directory(t.Context(), t.TempDir(), anyLedger); !errors.Is(err,
 		datadir.ErrNoLedger) {
 		t.Errorf("an empty directory: %v", err)
+	}
+}
+
+// TestPinIsRequired passes the zero hash that a caller has who has forgotten to set one.
+func TestPinIsRequired(t *testing.T) {
+	top, ctx := unpack(t, "5d3b088/alone"), t.Context()
+	books := filepath.Join(top, "books")
+	if err := os.RemoveAll(filepath.Join(books, "keys")); err != nil {
+		t.Fatal(err)
+	}
+	manifest := filepath.Join(books, "snapshots", "00000000000000000021.manifest")
+	_, errExport := files.Export(ctx, filepath.Join(top, "whole.juno"), files.Options{})
+	_, errDirectory := files.Directory(ctx, books, files.Options{})
+	_, errSnapshot := files.Snapshot(ctx, manifest, files.Options{})
+	for i, err := range []error{errExport, errDirectory, errSnapshot} {
+		if !errors.Is(err, verify.ErrNoPin) {
+			t.Errorf("call %d: got %v, want %v", i+1, err, verify.ErrNoPin)
+		}
 	}
 }
 
@@ -229,7 +253,7 @@ func TestFindings(t *testing.T) {
 		{"epoch-record-index", "records", "it holds the end of an epoch at", 0},
 		{"chain-order", "chain", "the one before of", 0},
 	} {
-		v, err := files.Directory(t.Context(), filepath.Join(top, c.path), files.Options{})
+		v, err := files.Directory(t.Context(), filepath.Join(top, c.path), anyLedger)
 		if err != nil {
 			t.Errorf("%s: %v", c.path, err)
 			continue
@@ -274,7 +298,7 @@ func TestFlood(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer f.Close()
-	a := files.NewExportAudit(files.Options{})
+	a := files.NewExportAudit(anyLedger)
 	v, err := a.Verdict(snapshot.Import(t.Context(), f, flood{a}, nil))
 	if err != nil || v.Verified() {
 		t.Fatalf("%+v, %v", v, err)
@@ -287,17 +311,17 @@ func TestFlood(t *testing.T) {
 // TestAssumed tells a caller who knows no entry of the ledger what a verdict rests upon.
 func TestAssumed(t *testing.T) {
 	path := filepath.Join(unpack(t, "5d3b088/cluster"), "node2")
-	v, err := files.Directory(t.Context(), path, files.Options{})
+	v, err := files.Directory(t.Context(), path, anyLedger)
 	if err != nil || v.Assumed() != verify.Assumption || v.Record().Assumed != verify.Assumption {
 		t.Errorf("assumed is %q, %v; want %q", v.Assumed(), err, verify.Assumption)
 	}
 	known := v.Head()
-	v, err = files.Directory(t.Context(), path, files.Options{Known: known})
+	v, err = files.Directory(t.Context(), path, files.Options{Pinned: v.Ledger, Known: known})
 	if err != nil || !v.Verified() || v.Assumed() != "" {
 		t.Errorf("who knows %s is told %q, %v", known, v.Assumed(), err)
 	}
 	known.Hash[0] ^= 1
-	v, err = files.Directory(t.Context(), path, files.Options{Known: known})
+	v, err = files.Directory(t.Context(), path, files.Options{Pinned: v.Ledger, Known: known})
 	if err != nil || v.Verified() || v.Assumed() != "" {
 		t.Errorf("%s is not in it, and the verdict is %s, %v", known, v.Summary(), err)
 	}

@@ -15,6 +15,7 @@ import (
 	"juno/db/state"
 	"juno/internal/test/testenv"
 	"juno/snapshot"
+	"juno/verify"
 	"juno/verify/files"
 	"juno/vfs"
 	"juno/wal"
@@ -85,14 +86,15 @@ func TestBomb(t *testing.T) {
 	if len(b) > 64<<10 {
 		t.Fatalf("the bomb has %d bytes", len(b))
 	}
-	verify := func(o files.Options) (allocated uint64, err error) {
+	measure := func(o files.Options) (allocated uint64, err error) {
+		o.Pinned = verify.Unpinned
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)
 		_, err = files.ExportFrom(t.Context(), bytes.NewReader(b), o)
 		runtime.ReadMemStats(&after)
 		return after.TotalAlloc - before.TotalAlloc, err
 	}
-	allocated, err := verify(files.Options{StateBytesMax: most})
+	allocated, err := measure(files.Options{StateBytesMax: most})
 	if !errors.Is(err, audit.ErrMemory) {
 		t.Errorf("error %v, want ErrMemory", err)
 	}
@@ -100,15 +102,15 @@ func TestBomb(t *testing.T) {
 	if allocated > 5*most {
 		t.Errorf("%d MiB were allocated, the state may take %d", allocated>>20, most>>20)
 	}
-	if _, err := verify(files.Options{StateBytesMax: 2 * elements << 20}); err != nil {
+	if _, err := measure(files.Options{StateBytesMax: 2 * elements << 20}); err != nil {
 		t.Errorf("with enough memory: %v", err)
 	}
 	o := files.Options{StateBytesMax: most, SkipReplay: true, SkipSignatures: true}
-	if _, err := verify(o); err != nil {
+	if _, err := measure(o); err != nil {
 		t.Errorf("where nothing is executed: %v", err)
 	}
 	o.StateKept = true
-	if _, err := verify(o); !errors.Is(err, audit.ErrMemory) {
+	if _, err := measure(o); !errors.Is(err, audit.ErrMemory) {
 		t.Errorf("where the state is kept: error %v, want ErrMemory", err)
 	}
 }
@@ -120,7 +122,7 @@ func TestDirectoryMemory(t *testing.T) {
 		"5d3b088/alone": "books", "5d3b088/certified": "node3",
 	} {
 		path := filepath.Join(unpack(t, archive), name)
-		o := files.Options{StateBytesMax: 10_000}
+		o := files.Options{Pinned: verify.Unpinned, StateBytesMax: 10_000}
 		if v, err := files.Directory(t.Context(), path, o); !errors.Is(err, audit.ErrMemory) {
 			t.Errorf("%s: %+v, %v; want ErrMemory", archive, v, err)
 		}

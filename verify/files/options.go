@@ -12,8 +12,9 @@ import (
 
 // Options say what is verified.
 type Options struct {
-	// Pinned is the ledger that the files must belong to. Zero accepts any ledger, and the verdict
-	// says so.
+	// Pinned is the ledger that the files must belong to. verify.Unpinned accepts any ledger, and
+	// the verdict says so. Zero gives verify.ErrNoPin, except for a directory with its own keys, a
+	// snapshot in such a directory, and NewExportAudit.
 	Pinned juno.ClusterID
 	// Known, unless zero, is a position that the caller knows to be in the ledger, such as the head
 	// of an earlier verdict. The history must pass through it. Nobody can then have truncated or

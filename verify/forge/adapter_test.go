@@ -2,6 +2,7 @@ package forge
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -57,6 +58,9 @@ func (p *pieces) judge(o files.Options, scratch string) (out *outcome, err error
 	return guarded(run), nil
 }
 
+// anyLedger verifies files whichever ledger they are of.
+var anyLedger = files.Options{Pinned: verify.Unpinned}
+
 // guarded runs a verifier that may panic.
 func guarded(run func() *outcome) (out *outcome) {
 	defer func() {
@@ -69,6 +73,7 @@ func guarded(run func() *outcome) (out *outcome) {
 
 // prepare writes evidence down, and returns the call that judges it, any number of times.
 func (p *pieces) prepare(o files.Options, scratch string) (func() *outcome, error) {
+	o.Pinned = cmp.Or(o.Pinned, verify.Unpinned)
 	switch p.kind {
 	case aReceipt:
 		return p.prepareReceipt(o)
@@ -106,6 +111,7 @@ func (p *pieces) exportFile() []byte {
 }
 
 func judgeExport(b []byte, o files.Options) *outcome {
+	o.Pinned = cmp.Or(o.Pinned, verify.Unpinned)
 	return verdictOutcome(files.ExportFrom(context.Background(), bytes.NewReader(b), o))
 }
 
@@ -151,7 +157,7 @@ func judgeText(text []byte, o files.Options) *outcome {
 // judgeReceipt does what juno verify does with a receipt. The outcome is verified if the entry is
 // proven, so that the oracle checks the report; the report says whether the result is.
 func judgeReceipt(proof *juno.Receipt, o files.Options) *outcome {
-	r, err := verify.Receipt(proof, o.Pinned)
+	r, err := verify.ReceiptAnyResult(proof, cmp.Or(o.Pinned, verify.Unpinned))
 	if err == nil && o.Witnesses != nil {
 		err = r.Witness(o.Witnesses)
 	}

@@ -109,7 +109,7 @@ func (b *realBooks) checkReceipts() {
 		must(b.t, err)
 		r, err := juno.ParseReceipt(text)
 		must(b.t, err)
-		proven, err := verify.Receipt(r, b.id)
+		proven, err := verify.ReceiptAnyResult(r, b.id)
 		if err != nil || proven.Pos.Index != index || !proven.ResultProven() {
 			b.t.Errorf("receipt of entry %d: %v, %v", index, proven, err)
 		}

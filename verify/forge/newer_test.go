@@ -37,12 +37,12 @@ func eachLaterExport(t *testing.T, check func(name string, f *forger)) {
 
 func TestAnUnknownVersionIsNewerOnlyIfItIsCommitted(t *testing.T) {
 	eachLaterExport(t, func(name string, f *forger) {
-		v, err := files.ExportFrom(t.Context(), bytes.NewReader(f.p.exportFile()), files.Options{})
+		v, err := files.ExportFrom(t.Context(), bytes.NewReader(f.p.exportFile()), anyLedger)
 		if v != nil || !errors.Is(err, juno.ErrNewer) {
 			t.Errorf("%s: %+v, %v", name, v, err)
 		}
 		f.p.entries[0].Time++
-		v, err = files.ExportFrom(t.Context(), bytes.NewReader(f.p.exportFile()), files.Options{})
+		v, err = files.ExportFrom(t.Context(), bytes.NewReader(f.p.exportFile()), anyLedger)
 		if err != nil || v.Verified() {
 			t.Errorf("%s, altered: %+v, %v", name, v, err)
 		}

@@ -2,6 +2,7 @@ package forge
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"flag"
 	"fmt"
@@ -111,7 +112,7 @@ func (v *queryVector) text() []byte {
 }
 
 func (v *queryVector) verify(r *juno.QueryReceipt) (*verify.QueryReport, error) {
-	report, err := verify.QueryReceipt(r, v.pinned)
+	report, err := verify.QueryReceipt(r, cmp.Or(v.pinned, verify.Unpinned))
 	if err == nil && v.witnesses {
 		err = report.Witness(allWitnesses())
 	}

@@ -99,7 +99,7 @@ func eachOldReceipt(yield func(successor *world, old *pieces)) {
 func TestOldReceipts(t *testing.T) {
 	counts := map[string]int{}
 	eachOldReceipt(func(w *world, old *pieces) {
-		report, err := verify.Receipt(old.wholeReceipt(), old.w.cluster)
+		report, err := verify.ReceiptAnyResult(old.wholeReceipt(), old.w.cluster)
 		if err != nil {
 			t.Fatalf("world %d: %v", w.seed, err)
 		}
@@ -124,7 +124,7 @@ func TestOldReceipts(t *testing.T) {
 		t.Errorf("%v", counts)
 	}
 	stranger := soundPieces(worldOf(0), aReceipt, rand.New(rand.NewPCG(1, 1)))
-	report, _ := verify.Receipt(stranger.wholeReceipt(), juno.ClusterID{})
+	report, _ := verify.ReceiptAnyResult(stranger.wholeReceipt(), verify.Unpinned)
 	err := report.InheritedBy(worldOf(recoveredWorldsFrom).genesis, juno.ClusterID{})
 	if !errors.Is(err, verify.ErrPin) {
 		t.Errorf("a receipt of an unrelated ledger: %v", err)
@@ -186,7 +186,7 @@ func TestOpinionsOnSuccessors(t *testing.T) {
 	}
 	eachOldReceipt(func(w *world, old *pieces) {
 		text, _ := old.receiptText()
-		report, _ := verify.Receipt(old.wholeReceipt(), old.w.cluster)
+		report, _ := verify.ReceiptAnyResult(old.wholeReceipt(), old.w.cluster)
 		err := report.InheritedBy(w.genesis, w.cluster)
 		compare(w, text, err, report.Recoveries)
 	})

@@ -12,6 +12,7 @@ import (
 	"juno/embedded"
 	"juno/internal/test/testenv"
 	"juno/snapshot"
+	"juno/verify"
 	"juno/verify/files"
 )
 
@@ -48,7 +49,9 @@ func headOf(t *testing.T, path string) juno.Pos {
 	if _, err := os.Stat(filepath.Join(path, "genesis")); err != nil {
 		return juno.Pos{}
 	}
-	v, err := files.Directory(t.Context(), path, files.Options{HashOnly: true})
+	v, err := files.Directory(t.Context(), path, files.Options{
+		Pinned: verify.Unpinned, HashOnly: true,
+	})
 	must(t, err)
 	return v.Held
 }
@@ -107,7 +110,8 @@ func TestUpdatesAcceptWhatVerificationAccepts(t *testing.T) {
 			continue
 		}
 		accepted++
-		got := verdictOutcome(files.Directory(t.Context(), path, files.Options{CompareState: true}))
+		o := files.Options{Pinned: verify.Unpinned, CompareState: true}
+		got := verdictOutcome(files.Directory(t.Context(), path, o))
 		if !got.verified || got.head != whole.head {
 			t.Errorf("seed %d: the copy is %s, the export %s", seed, got, whole)
 		}

@@ -3,7 +3,7 @@
 import { hash, utf8, want, whole, type Hex } from "./bytes.ts";
 import { readCommand, type Command } from "./formats.ts";
 import { fromBase64, type Gateway } from "./gateway.ts";
-import { readReceipt, UnprovenResult, verify, type Receipt } from "./receipt.ts";
+import { readReceipt, UnprovenResult, verifyAnyResult, type Receipt } from "./receipt.ts";
 import { COMMAND, keyID } from "./signatures.ts";
 import { findRequest, taggedRequest, type Outcome } from "./submission.ts";
 
@@ -32,7 +32,7 @@ async function firstOfBatch(gateway: Gateway, ledger: Hex, r: Receipt, place: nu
   const there = head && signed?.kind === COMMAND && signed.request - head.first === BigInt(place);
   want(there, `entry ${entry.index} is not command ${place} of a batch`);
   const first = await fetchReceipt(gateway, ledger, Number(entry.index) - place);
-  verify(first.text, ledger);
+  verifyAnyResult(first.text, ledger);
   return first.r;
 }
 
@@ -45,7 +45,7 @@ async function checkSent(gateway: Gateway, ledger: Hex, r: Receipt, outcome: Out
     want(outcome.replayed, other);
     const at = await findRequest(gateway, outcome.client, whole(payload, readCommand).request);
     const { text, r: own } = await fetchReceipt(gateway, ledger, at);
-    verify(text, ledger);
+    verifyAnyResult(text, ledger);
     want(isOfPayload(own, payload) && own.result && !own.result.words.gas, other);
     want(own.result.value.startsWith(`replay of entry ${index} at `), other);
   }
@@ -76,7 +76,7 @@ export async function proveTaken(gateway: Gateway, ledger: Hex, payload: Uint8Ar
   const { text, r } = await fetchReceipt(gateway, ledger, index);
   let { answers } = r;
   try {
-    verify(text, ledger);
+    verifyAnyResult(text, ledger);
   } catch (err) {
     if (!(err instanceof UnprovenResult)) throw err;
     answers = [];

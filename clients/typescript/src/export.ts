@@ -10,17 +10,19 @@ import * as formats from "./formats.ts";
 import { chainHash, CONFIG, type Entry, type Header } from "./formats.ts";
 import { ASSUMPTION, checkApprovals, checkChange, checkFinal, checkOrder } from "./proofs.ts";
 import { nextEpoch, type End, type Epoch } from "./proofs.ts";
+import { readPin } from "./pins.ts";
 import { adminsOrVoters, idOf, proveEpochs, recoverySentences } from "./recovery.ts";
 import { checkKey, checkSignature, keyID, MODE, POSSESSION } from "./signatures.ts";
 
 /** Returns the sentences that an export proves, or throws Refused. ledger is the hash of the ledger
- * that it must be of. */
-export function verifyExport(file: Uint8Array, ledger?: Hex): string[] {
+ * that it must be of, or "unpinned" for any ledger. */
+export function verifyExport(file: Uint8Array, ledger: Hex): string[] {
+  const pin = readPin(ledger);
   const head = new TextDecoder().decode(file.subarray(0, 16));
   refuseNewerFormat(head.split("\n")[0], "juno carrier", 3);
   const magic = /^juno carrier ([123])\n\0$/.exec(head);
   want(magic, "this is no export");
-  const log = readFrames(unpack(file.subarray(16)), magic[1] !== "1", ledger);
+  const log = readFrames(unpack(file.subarray(16)), magic[1] !== "1", pin);
   const { ledger: its, tip } = log;
   log.settle(true);
   want(same(log.proven, tip), `nothing proves the entries behind ${log.proven.index}`);
@@ -32,7 +34,7 @@ export function verifyExport(file: Uint8Array, ledger?: Hex): string[] {
     ...recoverySentences(log.epochs),
     ASSUMPTION,
   ];
-  if (!ledger) said.push("not proven: that this is the ledger you mean; compare its hash");
+  if (!pin) said.push("not proven: that this is the ledger you mean; compare its hash");
   return said;
 }
 

@@ -29,5 +29,5 @@ export type { Cell, TypedValue } from "./query_values.ts";
 export { Scratch } from "./scratch.ts";
 export type { Trial } from "./trials.ts";
 export type { Outcome } from "./submission.ts";
-export { UnprovenResult, verify } from "./receipt.ts";
+export { NotApplied, UnprovenResult, verify, verifyAnyResult } from "./receipt.ts";
 export { goodSignature, readKey, type Key } from "./signatures.ts";

@@ -8,6 +8,7 @@ import { U64, type Hex, type Position, type Reader } from "./bytes.ts";
 import { chainHash, readCertificate, readEntry, readGenesis, readHeader } from "./formats.ts";
 import type { Genesis, Header, Membership } from "./formats.ts";
 import { canonical, parseJSON, type Value } from "./json.ts";
+import { readPin } from "./pins.ts";
 import { checkKnown } from "./known.ts";
 import { queryLimits } from "./query_limits.ts";
 import { epochOf, inForce, type End } from "./proofs.ts";
@@ -214,16 +215,17 @@ function checkReadings(r: QueryReceipt, members: Membership): string[] {
  * Witnesses attest the position, and not the rows. */
 export function verifyQuery(
   receipt: Uint8Array | string,
-  ledger?: Hex,
+  ledger: Hex,
   witnesses: string[] = [],
   least: number = witnesses.length,
   genesis?: Uint8Array,
   known?: string,
 ): ProvenQuery {
+  const pin = readPin(ledger);
   const r = readQueryReceipt(typeof receipt === "string" ? utf8(receipt) : receipt);
   const { query, columns, rows, position } = r.words;
   const [its, { index, hash }] = [r.genesis.ledger, r.at];
-  const successor = readSuccessor(r.genesis, genesis, ledger);
+  const successor = readSuccessor(r.genesis, genesis, pin);
   const epochs = proveEpochs(r.genesis, r.ends);
   want(index >= query.at, "a position before the entry that was asked for");
   const follows = index > 1n || position.previous_hash === r.genesis.origin;
@@ -241,12 +243,12 @@ export function verifyQuery(
     ...queryLimits(query.sql, query.settings),
     ...checkKnown(place, known),
     ...seen.map((line) => `${line}; witnesses check the entry, and not the rows`),
-    ...lineage(place, successor, ledger),
+    ...lineage(place, successor, pin),
     `assumed: at most ${m.faulty} of those ${m.voters.size} voters lie`,
     ASSUMPTION,
     "not proven: that later entries have not changed the result",
   ];
-  if (!ledger) proven.push("not proven: that this is the ledger you mean; compare its hash");
+  if (!pin) proven.push("not proven: that this is the ledger you mean; compare its hash");
   return { ledger: its, ...query, index, hash, time, columns, rows, proven: proven.map(visible) };
 }
 

@@ -12,12 +12,24 @@ import { idOf, lineage, proveEpochs, readSuccessor } from "./recovery.ts";
 import { checkSeen, readSeen, readWitness, WITNESS_ASSUMPTION } from "./witnesses.ts";
 import { BATCH, checkKey, checkSignature, COMMAND, keyID } from "./signatures.ts";
 import { RESULT } from "./signatures.ts";
+import { readPin } from "./pins.ts";
 import { checkKnown } from "./known.ts";
 import { isQueryReceipt, querySentences, verifyQuery } from "./query_receipt.ts";
 import { termText, timeText } from "./texts.ts";
 
-/** The receipt proves its entry, but too few voters signed its result. */
+/** The receipt proves its entry, but it has no result, or too few voters signed that. */
 export class UnprovenResult extends Refused {
+  /** The sentences about the entry. */
+  readonly proven: string[];
+
+  constructor(problem: string, proven: string[]) {
+    super(problem);
+    this.proven = proven;
+  }
+}
+
+/** The receipt proves that its command was refused. */
+export class NotApplied extends Refused {
   /** The sentences about the entry. */
   readonly proven: string[];
 
@@ -156,26 +168,52 @@ export function readReceipt(data: Uint8Array): Receipt {
 }
 
 /** Returns the sentences that a receipt proves, or throws Refused. ledger is the hash of the ledger
- * that it must be of. All of it rests on ASSUMPTION, unless keys of witnesses are named: then so many
- * of them, or all, must have seen the entry. A result that too few voters signed throws
- * UnprovenResult. Of a query receipt, the sentences include the statement and its rows. With the
- * genesis of a successor, the entry must be in that ledger too, which ledger may name. known,
- * INDEX/HASH, is an entry that the receipt must lead to from its own. */
+ * that it must be of, or "unpinned" for any ledger. A refused command throws NotApplied, and one
+ * without a proven result UnprovenResult. All of it rests on ASSUMPTION, unless keys of witnesses
+ * are named: then so many of them, or all, must have seen the entry. Of a query receipt, the
+ * sentences include the statement and its rows. With the genesis of a successor, the entry must be
+ * in that ledger too, which ledger may name. known, INDEX/HASH, is an entry that the receipt must
+ * lead to from its own. */
 export function verify(
   receipt: Uint8Array | string,
-  ledger?: Hex,
+  ledger: Hex,
   witnesses: string[] = [],
   least = witnesses.length,
   genesis?: Uint8Array,
   known?: string,
 ): string[] {
+  const said = verifyAnyResult(receipt, ledger, witnesses, least, genesis, known);
+  if (isQueryReceipt(receipt)) return said;
+  const { entry, result } = readReceipt(typeof receipt === "string" ? utf8(receipt) : receipt);
+  const problem = "the receipt does not prove that the command was applied";
+  // A missing result counts as a refusal, because anybody can cut a refusal out of a receipt.
+  if (!result && TYPES[entry.type] === "command") {
+    throw new UnprovenResult(`${problem}: it has no result`, said);
+  }
+  if (result && result.status !== "ok") {
+    throw new NotApplied(`${problem}: it was refused with ${result.code}`, said);
+  }
+  return said;
+}
+
+/** Is like verify, but also accepts a refusal, and a receipt without a result. A result that too
+ * few voters signed still throws UnprovenResult. */
+export function verifyAnyResult(
+  receipt: Uint8Array | string,
+  ledger: Hex,
+  witnesses: string[] = [],
+  least = witnesses.length,
+  genesis?: Uint8Array,
+  known?: string,
+): string[] {
+  const pin = readPin(ledger);
   if (isQueryReceipt(receipt)) {
     return querySentences(verifyQuery(receipt, ledger, witnesses, least, genesis, known));
   }
   const r = readReceipt(typeof receipt === "string" ? utf8(receipt) : receipt);
   const { entry: e, certificate: c, links } = r;
   const its = r.genesis.ledger;
-  const successor = readSuccessor(r.genesis, genesis, ledger);
+  const successor = readSuccessor(r.genesis, genesis, pin);
   const epochs = proveEpochs(r.genesis, r.ends);
   const { members: m, voted } = checkFinal(idOf(r.genesis, c.term), epochs, c);
 
@@ -216,11 +254,11 @@ export function verify(
     ...result,
     ...checkSeen(r.seen, its, here, witnesses.map(readWitness), least),
     ...checkKnown(place, known),
-    ...lineage(place, successor, ledger),
+    ...lineage(place, successor, pin),
     `assumed: at most ${m.faulty} of those ${m.voters.size} voters lie`,
     witnesses.length ? WITNESS_ASSUMPTION : ASSUMPTION,
   ];
-  if (!ledger) said.push("not proven: that this is the ledger you mean; compare its hash");
+  if (!pin) said.push("not proven: that this is the ledger you mean; compare its hash");
   if (problem) throw new UnprovenResult(problem, said.map(visible));
   return said.map(visible);
 }

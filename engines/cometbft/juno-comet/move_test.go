@@ -55,7 +55,7 @@ func TestMove(t *testing.T) {
 	for _, text := range [][]byte{old, again} {
 		r, err := juno.ParseReceipt(text)
 		if err == nil {
-			_, err = verify.Receipt(r, w.client.Cluster())
+			_, err = verify.ReceiptAnyResult(r, w.client.Cluster())
 		}
 		if err != nil {
 			t.Errorf("the receipt of an entry before: %v\n%s", err, said)

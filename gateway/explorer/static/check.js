@@ -1,6 +1,6 @@
 // Checks a file in the browser: nobody is asked. A thread of its own does the work, so that the page
 // goes on. Both are in this file; juno.js is clients/typescript.
-import {isQueryReceipt, Refused, verify, verifyExport, verifyQuery, visible} from "./juno.js";
+import {isQueryReceipt, NotApplied, Refused, verify, verifyExport, verifyQuery, visible} from "./juno.js";
 
 // check returns what a file proves, and why it is refused if it is.
 async function check({file, ledger, genesis}) {
@@ -15,18 +15,18 @@ async function check({file, ledger, genesis}) {
 		const whole = new TextDecoder().decode(bytes.subarray(0, 5)) === "juno ";
 		return {proven: whole ? verifyExport(bytes, ledger) : verify(bytes, ledger, [], 0, own)};
 	} catch (err) {
-		if (err instanceof Refused) return {refused: err.message, proven: err.proven};
+		if (err instanceof Refused) {
+			return {refused: err.message, proven: err.proven, declined: err instanceof NotApplied};
+		}
 		return {refused: `The check failed: ${err}`};
 	}
 }
 
-// headline returns the class and the text of the badge. A command without its result is not green:
-// it may be a payment that was refused.
-function headline(proven, refused) {
+// headline returns the class and the text of the badge.
+function headline(refused, declined) {
+	if (declined) return ["bad", "Not applied"];
 	if (refused?.startsWith("lost in the recovery")) return ["bad", "Not in this ledger"];
-	if (refused !== undefined) return ["bad", "Not proven"];
-	const open = line => line.startsWith("not claimed: what came of it; ");
-	return proven.some(open) ? ["plain", "Entry proven, result unknown"] : ["good", "Proven"];
+	return refused === undefined ? ["good", "Proven"] : ["bad", "Not proven"];
 }
 
 const ROWS_SHOWN = 1000;
@@ -76,10 +76,10 @@ function result({sql, settings, args, columns, rows}) {
 }
 
 // show writes a verdict into the page, as text alone.
-function show(place, {proven = [], refused, query}) {
+function show(place, {proven = [], refused, declined, query}) {
 	const title = document.createElement("p");
 	const badge = document.createElement("span");
-	const [kind, text] = headline(proven, refused);
+	const [kind, text] = headline(refused, declined);
 	badge.className = `badge ${kind}`;
 	badge.textContent = text;
 	title.append(badge, refused ? ` ${refused}` : "");

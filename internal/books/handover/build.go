@@ -130,7 +130,7 @@ func (b *builder) page(q *question) (rows [][]juno.Value, next *juno.Value, _ er
 		return nil, nil, err
 	}
 	var asked int64
-	proof, err := verify.QueryReceipt(r, b.pinned)
+	proof, err := verify.QueryReceipt(r, cmp.Or(b.pinned, verify.Unpinned))
 	if err == nil {
 		asked, err = q.check(r)
 	}

@@ -53,7 +53,7 @@ func TestPrefixOfEveryEntry(t *testing.T) {
 			if want := must(l.Position(last)); err != nil || got.Tip != want {
 				t.Fatalf("%s to %d: %v, %v; want %v", source, to, got.Tip, err, want)
 			}
-			v := must(files.Directory(t.Context(), path, files.Options{CompareState: true}))
+			v := must(files.Directory(t.Context(), path, anyLedgerAndState))
 			if !v.Verified() || v.Head() != got.Tip {
 				t.Errorf("%s to %d: proven up to %v: %s", source, to, v.Head(), v.Problem())
 			}

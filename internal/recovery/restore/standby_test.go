@@ -21,7 +21,7 @@ func TestANewStandbyExecutesInPlace(t *testing.T) {
 	b.post(1)
 	must(b.Snapshot(t.Context(), nil))
 	for _, export := range []string{withState(b, 2, nil), b.export(true), b.export(false)} {
-		want := must(files.Export(t.Context(), export, files.Options{}))
+		want := must(files.Export(t.Context(), export, anyLedger))
 		o, path, temporary := from(export, 0), t.TempDir(), t.TempDir()
 		t.Setenv("TMPDIR", temporary)
 		used := 0
@@ -56,7 +56,7 @@ func TestANewStandbyRefusesWhatVerifyRefuses(t *testing.T) {
 	}
 	refuses := func(check, export, path string) {
 		t.Helper()
-		want := must(files.Export(t.Context(), export, files.Options{})).Problem()
+		want := must(files.Export(t.Context(), export, anyLedger)).Problem()
 		o := from(export, 0)
 		o.Import.Update = true
 		o.Import.Resumable = true

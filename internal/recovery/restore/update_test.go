@@ -28,6 +28,12 @@ import (
 	"juno/wal"
 )
 
+// These options verify files whichever ledger they are of, because a copy has no keys.
+var (
+	anyLedger         = files.Options{Pinned: verify.Unpinned}
+	anyLedgerAndState = files.Options{Pinned: verify.Unpinned, CompareState: true}
+)
+
 // books is a running ledger with a checkpoint every 20 entries.
 type books struct {
 	*embedded.Ledger
@@ -99,7 +105,7 @@ func checked(v *verify.Verdict, check string) (n int) {
 // verified verifies a copy with its state, and wants every entry certified.
 func verified(t *testing.T, path string) *verify.Verdict {
 	t.Helper()
-	v := must(files.Directory(t.Context(), path, files.Options{CompareState: true}))
+	v := must(files.Directory(t.Context(), path, anyLedgerAndState))
 	if !v.Verified() || v.Unproven() > 0 {
 		t.Fatalf("%s: %s", path, v.Summary())
 	}
@@ -198,7 +204,7 @@ func TestVerificationComparesCheckpoints(t *testing.T) {
 	b.pay(20)
 	unsigned := rewrite(b, func(c *snapshot.Cargo) { c.Checkpoints[0].StateRoot[0] ^= 1 })
 	for export, want := range map[string]int{b.export(true): 1, unsigned: 0} {
-		v := must(files.Export(t.Context(), export, files.Options{}))
+		v := must(files.Export(t.Context(), export, anyLedger))
 		if !v.Verified() || checked(v, "checkpoint") != want {
 			t.Errorf("%+v, want %d checkpoints", v.Findings, want)
 		}
@@ -209,9 +215,9 @@ func TestVerificationComparesCheckpoints(t *testing.T) {
 		t.Errorf("the restore warns: %q", said)
 	}
 	for _, v := range []*verify.Verdict{
-		must(files.Export(t.Context(), wrong, files.Options{})),
-		must(files.Directory(t.Context(), path, files.Options{})),
-		must(files.Directory(t.Context(), path, files.Options{CompareState: true})),
+		must(files.Export(t.Context(), wrong, anyLedger)),
+		must(files.Directory(t.Context(), path, anyLedger)),
+		must(files.Directory(t.Context(), path, anyLedgerAndState)),
 	} {
 		if !strings.HasPrefix(v.Problem(), "checkpoint: entry 26") {
 			t.Errorf("a wrong checkpoint: %s", v.Summary())

@@ -22,7 +22,10 @@ func (l *Local) Verify(
 		return l.Ledger.Verify(ctx, from, to, progress)
 	}
 	// The comparison executes the local log. Only the ledger can read the entries before that.
-	o := files.Options{SkipSignatures: true, SkipReplay: l.Ledger.Dropped() > 0, CompareState: true}
+	o := files.Options{
+		Pinned: verify.Unpinned, SkipSignatures: true, SkipReplay: l.Ledger.Dropped() > 0,
+		CompareState: true,
+	}
 	// The comparison below replays the log, so the ledger's own checks need not do that too.
 	if !o.SkipReplay {
 		ctx = executor.Elsewhere(ctx)
@@ -60,7 +63,7 @@ func isFailed(f juno.Finding) bool { return !f.OK }
 // or cannot verify the files, it returns unopened, the error of the attempt to open the
 // directory.
 func findDamage(ctx context.Context, path string, unopened error) ([]juno.Finding, error) {
-	v, err := files.Directory(ctx, path, files.Options{})
+	v, err := files.Directory(ctx, path, files.Options{Pinned: verify.Unpinned})
 	if err != nil || !slices.ContainsFunc(v.Findings, isFailed) {
 		return nil, unopened
 	}

@@ -170,7 +170,7 @@ func TestABackupIsReadAsItWas(t *testing.T) {
 	mustSucceed(t, err)
 	receipt, err := l.Receipt(t.Context(), 4)
 	mustSucceed(t, err)
-	_, err = verify.Receipt(receipt, l.Directory().Genesis.ID())
+	_, err = verify.ReceiptAnyResult(receipt, l.Directory().Genesis.ID())
 	mustSucceed(t, err)
 	if info, err := l.ExportTo(t.Context(), io.Discard, true); err != nil || info.To != 5 {
 		t.Errorf("the export has %+v, %v; want all four entries", info, err)

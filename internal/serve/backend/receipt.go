@@ -21,7 +21,7 @@ func localReceipt(
 	if err != nil {
 		return nil, false, err
 	}
-	report, err := verify.Receipt(r, r.Genesis.ID())
+	report, err := verify.ReceiptAnyResult(r, r.Genesis.ID())
 	if err != nil {
 		return nil, false, err
 	}

@@ -2,12 +2,23 @@ package takeover
 
 import (
 	"context"
+	"errors"
+	"fmt"
 
 	"juno"
+	"juno/internal/storage/copymark"
+	"juno/internal/storage/lineage"
+	"juno/vfs"
 )
 
 // This file says which entries of a fenced directory must not count as evidence. They have valid
 // signatures, so no verifier can tell them from the entries that have replaced them.
+
+// ErrFenced is wrapped by the error of FindStoredFence.
+var ErrFenced = errors.New("the directory is fenced")
+
+// errNotAsked marks a comparison that has only what the directory remembers.
+var errNotAsked = errors.New("the archive was not asked")
 
 // replacedFrom returns the first index that belongs to another writer's history, or 0 if the
 // directory is not fenced. Where the comparison is not exact, it returns the earliest candidate.
@@ -38,24 +49,47 @@ func (g *Guard) IsAbandoned(ctx context.Context, index juno.Index) bool {
 	return first > 0 && index >= first
 }
 
-// Fence describes the fence of a directory and its remedies, or returns "" if there is none. It
-// asks the archive, and writes nothing. A copy that is merely older than the takeover gets "",
-// because every backup is older than something, and its entries are still the ledger's.
-func (g *Guard) Fence(ctx context.Context) string {
+// isDisowned reports whether the directory is fenced, unless it is a copy that is merely older than
+// the takeover. Every backup is older than something, and its entries are still the ledger's.
+func (c *Comparison) isDisowned() bool {
+	return c.fenced() && (!c.copied || c.replacedFrom() <= c.Tip)
+}
+
+// FindFence returns an error that describes the fence of a directory and its remedies, or nil if
+// the directory has none or is a copy from before the takeover. It asks the archive, and writes
+// nothing.
+func (g *Guard) FindFence(ctx context.Context) error {
 	if !g.canBeFenced() {
-		return ""
+		return nil
 	}
 	c := g.compare(ctx, g.address(), quick)
 	if !c.fenced() {
 		c.recall(g.known())
 	}
-	if !c.fenced() || c.copied && c.replacedFrom() > c.Tip {
-		return ""
+	if !c.isDisowned() {
+		return nil
 	}
-	return c.Describe()
+	return errors.New(c.Describe())
 }
 
-// canBeFenced reports whether the directory is that of a single node whose archive is only a
+// FindStoredFence is FindFence for a caller that reads only the directory, whose last entry is
+// tip. It finds only a fence that the directory has already learned of.
+func FindStoredFence(fsys vfs.FS, dir string, tip juno.Index) error {
+	k, text := storedFence(fsys, dir)
+	if text == "" {
+		return nil
+	}
+	c := &Comparison{
+		Tip: tip, Err: errNotAsked, alone: true, copied: copymark.IsSet(fsys, dir),
+		own: lineage.Read(fsys, dir),
+	}
+	if !c.recall(k) || !c.isDisowned() {
+		return nil
+	}
+	return fmt.Errorf("%w: %s", ErrFenced, text)
+}
+
+// canBeFenced reports whether the directory belongs to a single node whose archive is only a
 // backup. A directory that commits through the tail logs no entry that a takeover could abandon.
 func (g *Guard) canBeFenced() bool {
 	return g.address() != "" && g.Alone() && !IsBound(g.FS, g.Dir)

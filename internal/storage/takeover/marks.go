@@ -37,13 +37,20 @@ func Outdated(fsys vfs.FS, dir string) string {
 	if err := CheckRetired(fsys, dir); err != nil {
 		return err.Error()
 	}
-	k, _ := lineage.ReadKnown(fsys, dir) // ControlFiles reports a damaged file
+	_, text := storedFence(fsys, dir)
+	return text
+}
+
+// storedFence returns what a directory remembers of its archive, and describes the fence in that.
+// The text is empty if there is none.
+func storedFence(fsys vfs.FS, dir string) (k lineage.Known, text string) {
+	k, _ = lineage.ReadKnown(fsys, dir) // ControlFiles reports a damaged file
 	// A Proven of 0 means that no fence is stored. A copy keeps the warning even if its setting
 	// names another archive.
 	if k.Proven == 0 || IsBound(fsys, dir) || (!copymark.IsSet(fsys, dir) && hasLeft(dir, k)) {
-		return ""
+		return k, ""
 	}
-	return fmt.Sprintf("%s is out of date: another copy has taken over, and has written up to "+
+	return k, fmt.Sprintf("%s is out of date: another copy has taken over, and has written up to "+
 		"entry %d or further to the archive %s", dir, k.Proven, juno.Clean(k.Archive))
 }
 

@@ -148,8 +148,8 @@ func TestVerifiersOnNewRules(t *testing.T) {
 	upgrade := fmt.Sprint("upgrade to rules version ", juno.RulesVersion())
 	proves := func(python, file string) {
 		for _, got := range []string{
-			runIn(t, moduleRoot, "python", "python3", python, "verify", file),
-			runIn(t, moduleRoot, "typescript", "node", "verify.js", file),
+			runIn(t, moduleRoot, "python", "python3", python, "verify", file, "--unpinned"),
+			runIn(t, moduleRoot, "typescript", "node", "verify.js", file, "--unpinned"),
 		} {
 			if !strings.HasPrefix(got, "proven: entr") {
 				t.Errorf("%s: %s", file, got)

@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -71,11 +72,13 @@ func TestVerifiers(t *testing.T) {
 	r, err := juno.ParseQueryReceipt(text)
 	check(t, err)
 	entry := receipt(fmt.Sprint(r.Index))
-	for name, program := range map[string][]string{
-		"go":         {testenv.Juno(t), "verify", "--unpinned"},
+	refused, cut := refusalReceipts(t)
+	for name, bare := range map[string][]string{
+		"go":         {testenv.Juno(t), "verify"},
 		"python":     {"python3", "../../../clients/python/juno.py", "verify"},
 		"typescript": {"node", "../../../clients/typescript/verify.js"},
 	} {
+		program := append(slices.Clone(bare), "--unpinned")
 		t.Run(name, func(t *testing.T) {
 			if _, err := exec.LookPath(program[0]); err != nil {
 				t.Skip(err)
@@ -88,8 +91,49 @@ func TestVerifiers(t *testing.T) {
 				}
 			}
 			checkKnown(t, program, files[0], r)
-			checkKnown(t, program, entry, r)
+			checkKnown(t, append(program, "--any-result"), entry, r)
+			for _, file := range []string{files[0], entry} {
+				said, code := verified(t, bare, file)
+				if code != 2 || !strings.Contains(said, "--unpinned") {
+					t.Errorf("without a ledger: exit code %d, want 2:\n%s", code, said)
+				}
+			}
+			checkNotApplied(t, program, refused, "it was refused with E-NOACCT")
+			checkNotApplied(t, program, cut, "it has no result")
 		})
+	}
+}
+
+// refusalReceipts returns the receipt of a refused payment, and the same without its result.
+func refusalReceipts(t *testing.T) (refused, cut string) {
+	top := t.TempDir()
+	dir := filepath.Join(top, "books")
+	refused, cut = filepath.Join(top, "refused.json"), filepath.Join(top, "cut.json")
+	run(t, "init", dir, "--clients", "bank")
+	shell := []string{testenv.Juno(t), "shell", dir, "-c"}
+	if said, code := verified(t, shell, "transfer(a->b, 1%1)"); code != 1 {
+		t.Fatalf("exit code %d, want a refusal:\n%s", code, said)
+	}
+	run(t, "receipt", dir, "2", "-o", refused)
+	text, err := os.ReadFile(refused)
+	check(t, err)
+	r, err := juno.ParseReceipt(text)
+	check(t, err)
+	r.Result, r.Answers = nil, nil
+	text, err = juno.FormatReceipt(r)
+	check(t, err)
+	check(t, os.WriteFile(cut, text, 0o600))
+	return refused, cut
+}
+
+// checkNotApplied wants a receipt to fail for a reason, and to pass with the flag that is named.
+func checkNotApplied(t *testing.T, program []string, file, reason string) {
+	said, code := verified(t, program, file)
+	if code != 3 || !strings.Contains(said, reason) || !strings.Contains(said, "--any-result") {
+		t.Errorf("exit code %d, want 3 and %q:\n%s", code, reason, said)
+	}
+	if said, code := verified(t, program, file, "--any-result"); code != 0 {
+		t.Errorf("--any-result: exit code %d, want 0:\n%s", code, said)
 	}
 }
 

@@ -13,15 +13,16 @@ function judge(what, data, least, witnesses) {
     const good = juno.goodSignature(key, data.subarray(96), data.subarray(32, 96));
     return good ? { proven: [] } : { refused: "a bad signature" };
   }
-  const [kind, ledger] = what.split("/");
-  const verify = { receipt: juno.verify, export: juno.verifyExport }[kind];
+  const [kind, hash] = what.split("/");
+  const ledger = hash || "unpinned";
+  const verify = { receipt: juno.verifyAnyResult, export: juno.verifyExport }[kind];
   const read = what.replace(/(^|_)(.)/g, (_, __, letter) => letter.toUpperCase());
   try {
     if (kind === "inherited") {
-      return { proven: juno.verify(data, ledger, [], 0, Buffer.from(least, "base64")) };
+      return { proven: juno.verifyAnyResult(data, ledger, [], 0, Buffer.from(least, "base64")) };
     }
-    if (verify && !least) return { proven: verify(data, ledger || undefined) };
-    if (verify) return { proven: verify(data, ledger || undefined, witnesses, Number(least)) };
+    if (verify && !least) return { proven: verify(data, ledger) };
+    if (verify) return { proven: verify(data, ledger, witnesses, Number(least)) };
     juno.whole(data, juno.formats["read" + read]);
     return { proven: [] };
   } catch (err) {

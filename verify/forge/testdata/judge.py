@@ -4,6 +4,7 @@ there may follow how many witnesses are wanted, and their keys. With inherited/ 
 followed by the genesis of a successor."""
 
 import base64
+import functools
 import json
 import sys
 import tempfile
@@ -19,7 +20,8 @@ def verify_export(data, pinned):
         return juno_export.verify(file.name, pinned)
 
 
-VERIFIERS = {"receipt": juno.verify, "export": verify_export}
+verify_entry = functools.partial(juno.verify, any_result=True)
+VERIFIERS = {"receipt": verify_entry, "export": verify_export}
 
 for line in sys.stdin:
     what, data, *witnesses = line.rstrip("\n").split(" ")  # no data is an empty word
@@ -30,11 +32,11 @@ for line in sys.stdin:
             said = {"proven": []}
         elif what.startswith("inherited/"):
             ledger, genesis = bytes.fromhex(what.split("/")[1]), base64.b64decode(witnesses[0])
-            said = {"proven": juno.verify(data, ledger, genesis=genesis)}
+            said = {"proven": verify_entry(data, ledger or "unpinned", genesis=genesis)}
         else:
             kind, ledger = what.split("/")
             wanted = (witnesses[1:], int(witnesses[0])) if witnesses else ()
-            said = {"proven": VERIFIERS[kind](data, bytes.fromhex(ledger) or None, *wanted)}
+            said = {"proven": VERIFIERS[kind](data, bytes.fromhex(ledger) or "unpinned", *wanted)}
     except juno.Refused as err:
         said = {"refused": str(err), "proven": getattr(err, "proven", [])}
     print(json.dumps(said), flush=True)

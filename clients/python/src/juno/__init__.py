@@ -21,6 +21,7 @@ from .encoding import whole as whole
 from .errors import (
     Declined,
     Newer,
+    NotApplied,
     NumberTooOld,
     NumberUsed,
     PendingReference,
@@ -62,6 +63,7 @@ from .journal import (
 from .ledger import Ledger
 from .lists import AccountPosting, OpenHold
 from .pending import PendingEntry, PendingPosting
+from .pins import read_pin as read_pin
 from .proofs import CONFIG as CONFIG
 from .proofs import check_approvals as check_approvals
 from .proofs import check_change as check_change
@@ -88,9 +90,9 @@ from .trials import Trial
 __all__ = [
     "AccountPosting", "Amount", "AsyncLedger", "Balance", "Batch", "Ceiling", "Condition",
     "Currencies", "Deal", "Declined", "Floor", "JournalEntry", "Kind", "Ledger", "NewEntry",
-    "Newer", "NumberTooOld", "NumberUsed", "OpenHold", "Outcome", "Party", "PaymentEvent",
-    "PendingEntry", "PendingPosting", "PendingReference", "Posting", "Problem", "ProvenQuery",
-    "Refused", "Scratch", "Status", "Trial", "Unavailable", "Unknown", "UnprovenResult", "credit",
-    "debit", "parse_amount", "verify", "verify_query",
+    "Newer", "NotApplied", "NumberTooOld", "NumberUsed", "OpenHold", "Outcome", "Party",
+    "PaymentEvent", "PendingEntry", "PendingPosting", "PendingReference", "Posting", "Problem",
+    "ProvenQuery", "Refused", "Scratch", "Status", "Trial", "Unavailable", "Unknown",
+    "UnprovenResult", "credit", "debit", "parse_amount", "verify", "verify_query",
 ]
 # fmt: on

@@ -37,7 +37,7 @@ def first_of_batch(gateway: Gateway, ledger: bytes, r: Thing, place: int) -> Thi
     there = r.head and r.signed.request - r.head.first == place
     want(there, f"entry {r.entry.index} is not command {place} of a batch")
     text, first = fetch_receipt(gateway, ledger, r.entry.index - place)
-    verify(text, ledger)
+    verify(text, ledger, any_result=True)
     return first
 
 
@@ -52,7 +52,7 @@ def check_sent(gateway: Gateway, ledger: bytes, r: Thing, outcome: Outcome) -> N
         text, own = fetch_receipt(
             gateway, ledger, find_request(gateway, outcome["client"], request)
         )
-        verify(text, ledger)
+        verify(text, ledger, any_result=True)
         want(is_of_payload(own, payload) and own.result and "gas" not in own.result.words, other)
         want(own.result.value.startswith(f"replay of entry {index} at "), other)
 
@@ -81,7 +81,7 @@ def prove_taken(gateway: Gateway, ledger: bytes, payload: bytes) -> None:
     client = gateway.ask(f"/v1/keys/{sent.key.hex()}")["client"]
     text, r = fetch_receipt(gateway, ledger, find_request(gateway, client, sent.request))
     try:
-        verify(text, ledger)
+        verify(text, ledger, any_result=True)
         answers = r.answers
     except UnprovenResult:
         answers = []

@@ -7,17 +7,16 @@ import sys
 from collections.abc import Callable
 from typing import Any
 
-from .errors import Refused, UnprovenResult
+from .errors import NotApplied, Refused, UnprovenResult
 from .known import KNOWN_ENTRY, KNOWN_USAGE
+from .pins import Pin
 from .receipts import verify
 
 
-def verify_file(
-    path: str, pinned: bytes | None, genesis: str | None = None, **witnesses: Any
-) -> list[str]:
+def verify_file(path: str, pinned: Pin, genesis: str | None = None, **options: Any) -> list[str]:
     successor = None if genesis is None else pathlib.Path(genesis).read_bytes()
     with open(path, "rb") as file:
-        return verify(file.read(), pinned, genesis=successor, **witnesses)
+        return verify(file.read(), pinned, genesis=successor, **options)
 
 
 def known_entry(text: str) -> str:
@@ -30,8 +29,19 @@ def main(check: Callable[..., list[str]] = verify_file) -> int:
     parser = argparse.ArgumentParser(description="Says what a file of a Juno ledger proves.")
     parser.add_argument("verb", choices=["verify"])
     parser.add_argument("file", help="what juno receipt or juno snapshot export wrote")
-    parser.add_argument("--ledger", type=bytes.fromhex, help="hash of the ledger that you mean")
+    pin = parser.add_mutually_exclusive_group(required=True)
+    pin.add_argument("--ledger", type=bytes.fromhex, help="hash of the ledger that you mean")
+    pin.add_argument(
+        "--unpinned",
+        action="store_const",
+        const="unpinned",
+        dest="ledger",
+        help="accept any ledger, even one that a forger has made",
+    )
     if check is verify_file:
+        parser.add_argument(
+            "--any-result", action="store_true", help="accept a refusal, or no result"
+        )
         parser.add_argument(
             "--witness",
             action="append",
@@ -51,7 +61,7 @@ def main(check: Callable[..., list[str]] = verify_file) -> int:
         os._exit(1)  # sys.exit would flush the failed output again
     except Refused as err:
         print(f"NOT PROVEN: {err}", file=sys.stderr, flush=True)
-        if isinstance(err, UnprovenResult):
+        if isinstance(err, NotApplied | UnprovenResult):
             print(*err.proven, sep="\n")
         return 3
     return 0

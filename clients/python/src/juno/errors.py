@@ -28,8 +28,16 @@ def refuse_newer_format(name: object, family: str, newest: int) -> None:
 
 
 class UnprovenResult(Refused):
-    """The receipt proves its entry, but too few voters signed its result. proven has the sentences
-    about the entry."""
+    """The receipt proves its entry, but it has no result, or too few voters signed that. proven has
+    the sentences about the entry."""
+
+    def __init__(self, problem: str, proven: list[str]) -> None:
+        super().__init__(problem)
+        self.proven = proven
+
+
+class NotApplied(Refused):
+    """The receipt proves that its command was refused. proven has the sentences about the entry."""
 
     def __init__(self, problem: str, proven: list[str]) -> None:
         super().__init__(problem)

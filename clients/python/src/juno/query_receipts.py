@@ -21,6 +21,7 @@ from .formats import (
     time_text,
 )
 from .known import check_known
+from .pins import Pin, read_pin
 from .proofs import in_force
 from .query_values import VALUE_TYPES, argument_bytes, cell_bytes
 from .readable import query_limits, unmistakable
@@ -199,7 +200,7 @@ def check_readings(r: Thing, members: Thing) -> list[int]:
 
 def verify_query(
     text: bytes | str,
-    pinned: bytes | None = None,
+    pinned: Pin,
     witnesses: Sequence[str] = (),
     least: int | None = None,
     genesis: bytes | None = None,
@@ -207,9 +208,10 @@ def verify_query(
 ) -> ProvenQuery:
     """Returns what a query receipt proves, or raises Refused. The parameters are those of verify.
     Witnesses attest the position, and not the rows."""
+    pin = read_pin(pinned)
     r = read_query_receipt(text)
     ledger, query = r.genesis.ledger, r.words["query"]
-    successor = read_successor(r.genesis, genesis, pinned)
+    successor = read_successor(r.genesis, genesis, pin)
     epochs = prove_epochs(r.genesis, r.epochs)
     want(r.index >= query["at"], "a position before the entry that was asked for")
     want(r.index > 1 or r.before == r.genesis.origin, "a first entry that follows no genesis")
@@ -228,12 +230,12 @@ def verify_query(
         *query_limits(query["sql"], query["settings"]),
         *check_known(place, known),
         *(f"{line}; witnesses check the entry, and not the rows" for line in seen),
-        *lineage(place, successor, pinned),
+        *lineage(place, successor, pin),
         f"assumed: at most {m.faulty} of those {len(m.voters)} voters lie",
         QUERY_ASSUMPTION,
         "not proven: that later entries have not changed the result",
     ]
-    if pinned is None:
+    if pin is None:
         said.append("not proven: that this is the ledger you mean; name it with --ledger")
     said = list(map(unmistakable, said))
     result = {"columns": r.words["columns"], "rows": r.words["rows"], "proven": said}

@@ -7,9 +7,10 @@ from collections.abc import Sequence
 from types import SimpleNamespace as Thing
 
 from .encoding import Position, sha256
-from .errors import UnprovenResult, want
+from .errors import NotApplied, UnprovenResult, want
 from .formats import TYPES, chain_hash, time_text
 from .known import check_known
+from .pins import Pin, read_pin
 from .proofs import check_final, check_order, in_force, merkle_root
 from .query_receipts import is_query_receipt, verify_query
 from .readable import unmistakable
@@ -33,23 +34,28 @@ WITNESS_ASSUMPTION = (
 
 def verify(
     text: bytes | str,
-    pinned: bytes | None = None,
+    pinned: Pin,
     witnesses: Sequence[str] = (),
     least: int | None = None,
     genesis: bytes | None = None,
     known: str | None = None,
+    *,
+    any_result: bool = False,
 ) -> list[str]:
-    """Returns the sentences that a receipt proves, or raises Refused. pinned is the ledger that it
-    must be of. All of it rests on ASSUMPTION, unless you name the keys of witnesses: then so many
-    of them, or all, must have seen the entry. A result that too few voters signed raises
-    UnprovenResult. Of a query receipt, the sentences include the statement and its rows.
+    """Returns the sentences that a receipt proves, or raises Refused. pinned is the hash of the
+    ledger that it must be of, or "unpinned" for any ledger. A refused command raises NotApplied,
+    and one without a result UnprovenResult, unless any_result is set. A result that too few voters
+    signed always raises UnprovenResult.
+    All of it rests on ASSUMPTION, unless you name the keys of witnesses: then so many of them, or
+    all, must have seen the entry. Of a query receipt, the sentences include the statement and rows.
     With the genesis of a successor, the entry must be in that ledger too, which pinned may name.
     known, INDEX/HASH, is an entry that the receipt must lead to from its own."""
     if is_query_receipt(text):
         return verify_query(text, pinned, witnesses, least, genesis, known).sentences()
+    pin = read_pin(pinned)
     r = read_receipt(text)
     e, c, ledger = r.entry, r.certificate, r.genesis.ledger
-    successor = read_successor(r.genesis, genesis, pinned)
+    successor = read_successor(r.genesis, genesis, pin)
     epochs = prove_epochs(r.genesis, r.epochs)
     epoch, voted = check_final(id_of(r.genesis, c.term), epochs, c)
 
@@ -87,15 +93,27 @@ def verify(
     place = Thing(ledger=ledger, epochs=epochs, index=e.index, term=e.term, chain=chain)
     place.committed_in = c.term
     said += check_known(place, known)
-    said += lineage(place, successor, pinned)
+    said += lineage(place, successor, pin)
     said.append(f"assumed: at most {m.faulty} of those {len(m.voters)} voters lie")
     said.append(WITNESS_ASSUMPTION if witnesses else ASSUMPTION)
-    if pinned is None:
+    if pin is None:
         said.append("not proven: that this is the ledger you mean; name it with --ledger")
     said = list(map(unmistakable, said))
     if problem:
         raise UnprovenResult(problem, said)
+    if not any_result:
+        require_applied(r, said)
     return said
+
+
+def require_applied(r: Thing, said: list[str]) -> None:
+    """A missing result counts as a refusal, because anybody can cut a refusal out of a receipt."""
+    problem = "the receipt does not prove that the command was applied"
+    remedy = "to accept any result, pass any_result=True or --any-result"
+    if r.result is None and TYPES[r.entry.type] == "command":
+        raise UnprovenResult(f"{problem}: it has no result; {remedy}", said)
+    if r.result and r.result.words["status"] != "ok":
+        raise NotApplied(f"{problem}: it was refused with {r.result.code}; {remedy}", said)
 
 
 def owner(r: Thing, key: bytes) -> str:

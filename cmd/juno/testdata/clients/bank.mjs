@@ -16,7 +16,7 @@ try {
     const { state, id, warnings } = await bank.readDeal(readFileSync(path));
     console.log([state, id, ...warnings].join("|"));
   } else if (step === "verify") {
-    console.log(verify(readFileSync(path, "utf8")).join("\n"));
+    console.log(verify(readFileSync(path, "utf8"), bank.hash).join("\n"));
   } else {
     const sent = bank[step === "submit" ? step : `${step}Deal`](readFileSync(path));
     const outcome = await sent.catch((err) => {

@@ -18,6 +18,7 @@ import (
 	"juno/embedded"
 	"juno/internal/health"
 	"juno/internal/recovery/restore"
+	"juno/internal/storage/takeover"
 	"juno/internal/test/oldtakeover"
 	"juno/internal/test/testcluster"
 	"juno/objects"
@@ -45,7 +46,7 @@ func TestTakeovers(t *testing.T) {
 			s.pay(1)
 		}
 		s.update()
-		s.verify(s.standby)
+		s.verify(s.standby, false)
 		r.Logf("%v, %d payments, %d interrupted updates", time.Since(began), s.paid, s.interrupted)
 	})
 }
@@ -267,7 +268,7 @@ func (s *site) takeOver(resumed, running bool) {
 		old.StopAll()
 	}
 	s.wantHealth(s.primary, true)
-	s.verify(old.Paths[0])
+	s.verify(old.Paths[0], true)
 }
 
 func (s *site) maybeOutage() {
@@ -308,11 +309,14 @@ func (s *site) wantHealth(c *Cluster, want bool) {
 	}
 }
 
-func (s *site) verify(path string) {
+// verify wants the files of a directory to be sound. A replaced one may also know of its fence,
+// which a verdict reports only if all other checks have passed.
+func (s *site) verify(path string, replaced bool) {
 	s.Helper()
 	v, err := files.Directory(s.Context(), path, files.Options{CompareState: true})
 	s.check(err)
-	if !v.Verified() {
+	fenced := errors.Is(v.Missing, takeover.ErrFenced)
+	if !v.Verified() && (!replaced || !fenced) {
 		s.Fatal(v.Summary())
 	}
 }
