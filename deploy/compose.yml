@@ -14,6 +14,8 @@ x-juno: &juno
 
 x-flags: &flags --gateway=0.0.0.0:7180
 x-tokens: &tokens --tokens=tokens
+# The containers' network does not leave this machine, and the ports are published on loopback.
+x-plaintext: &plaintext --plaintext
 
 services:
   init:
@@ -24,20 +26,20 @@ services:
 
   node1:
     <<: *juno
-    command: [server, town/node1, *flags, *tokens]
+    command: [server, town/node1, *flags, *tokens, *plaintext]
   node2:
     <<: *juno
-    command: [server, town/node2, *flags, *tokens]
+    command: [server, town/node2, *flags, *tokens, *plaintext]
   node3:
     <<: *juno
-    command: [server, town/node3, *flags, *tokens]
+    command: [server, town/node3, *flags, *tokens, *plaintext]
   node4:
     <<: *juno
-    command: [server, town/node4, *flags, *tokens]
+    command: [server, town/node4, *flags, *tokens, *plaintext]
 
   gateway:
     <<: *juno
-    command: [gateway, --connect=town, "--listen=0.0.0.0:7180", *tokens]
+    command: [gateway, --connect=town, "--listen=0.0.0.0:7180", *tokens, *plaintext]
     ports: ["127.0.0.1:7180:7180"]
 
   prometheus:

@@ -34,6 +34,7 @@ the gateway. A cluster node can serve its own copy with juno server --gateway.
 
 Without --tokens, it serves only its own system user and root, on loopback, and only on Linux. All
 other callers need a token. juno token creates one, and its line for the --tokens file.
+An address that other machines can reach also needs --tls-cert, --trusted-proxy or --plaintext.
 
 Tokens and certificates are reloaded when their files change, and on SIGHUP. Every write is logged
 to standard error with the name of its token; --access-log adds reads and logins.

@@ -29,7 +29,7 @@ var tokenVerb = cli.Verb{
   juno token till submit --accounts shop --client shop >> tokens
   juno token ops read --monitor >> tokens
   juno token auditor read --until 2031-03-31 >> tokens
-  juno gateway books --listen 0.0.0.0:7180 --tokens tokens
+  juno gateway books --listen 0.0.0.0:7180 --tokens tokens --tls-cert juno.crt --tls-key juno.key
 
 The token is printed once, on standard error. Standard output gets the line for the tokens file,
 which contains no secret. HTTP callers send the token with each request. On the --pg port, alice is

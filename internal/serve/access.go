@@ -32,6 +32,9 @@ func newAccess(o Options) (*access, error) {
 	if o.RequireTLS && o.Cert == "" {
 		return nil, cli.Usagef("--require-tls needs --tls-cert and --tls-key")
 	}
+	if o.RequireTLS && o.Plaintext {
+		return nil, cli.Usagef("--plaintext contradicts --require-tls: leave one of them out")
+	}
 	if o.Trust.UserHeader != "" && (len(o.Trust.Proxies) == 0 || !o.authenticates()) {
 		return nil, cli.Usagef("--user-header needs --trusted-proxy and --tokens")
 	}

@@ -213,23 +213,3 @@ func TestCertificateIsReloaded(t *testing.T) {
 	want(2)
 	w.wantSQL(open, "SELECT 1", "")
 }
-
-func TestRequireTLS(t *testing.T) {
-	w := newWorld(t, true, "shop read")
-	w.session("shop") // by default TLS is optional
-	o := Options{HTTP: "127.0.0.1:0", Log: w.options.Log, Flags: w.options.Flags}
-	o.RequireTLS = true
-	server, err := Start(backend.NewLocal(w.ledger), o)
-	w.must(err)
-	defer server.Close()
-	strict := &world{T: t, Server: server}
-	for mode, want := range map[string]string{"disable": "28000", "require": ""} {
-		if _, err := strict.login("shop", "sslmode="+mode); stateOf(err) != want {
-			t.Errorf("sslmode=%s: %v, want %q", mode, err, want)
-		}
-	}
-	o.Cert, o.Key = "", ""
-	if _, err := newAccess(o); err == nil {
-		t.Error("TLS is required without a certificate")
-	}
-}

@@ -163,7 +163,7 @@ func (b *book) newSessions(config *tls.Config) *postgres.Server {
 		Traffic: &b.traffic,
 		Warn:    b.warn,
 
-		RequireTLS:   b.options.RequireTLS,
+		RequireTLS:   b.options.Cert != "" && !b.options.Plaintext,
 		Transactions: string(b.options.Transactions),
 	})
 	sessions.UseRegistry(&b.registry)

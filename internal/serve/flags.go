@@ -22,8 +22,11 @@ type Flags struct {
 	Hosts string
 	// SignAs is the client whose key signs the unsigned commands of callers. It may be empty.
 	SignAs string
-	// RequireTLS refuses PostgreSQL clients that do not use TLS.
+	// RequireTLS makes the start fail unless both ports accept only TLS.
 	RequireTLS bool
+	// Plaintext lets a port that other machines can reach go without TLS. With a certificate, it
+	// lets PostgreSQL clients choose.
+	Plaintext bool
 	// Transactions is the setting juno.transactions of new PostgreSQL sessions.
 	Transactions transaction.Mode
 	// Trust names the reverse proxies in front of the HTTP port.
@@ -46,7 +49,9 @@ func (f *Flags) Add(set *flag.FlagSet) {
 	set.StringVar(&f.Cert, "tls-cert", "", "TLS certificate `file`")
 	set.StringVar(&f.Key, "tls-key", "", "TLS private key `file`")
 	set.BoolVar(&f.RequireTLS, "require-tls", false,
-		"refuse PostgreSQL clients that do not use TLS")
+		"do not start unless both ports accept only TLS, as they do with a certificate")
+	set.BoolVar(&f.Plaintext, "plaintext", false,
+		"let tokens and payments cross the network without TLS")
 	set.StringVar(&f.Hosts, "host", "", "with tokens, accept only these host `names`, such as "+
 		"a.example,b.example")
 	set.StringVar(&f.SignAs, "sign-as", "",

@@ -9,7 +9,7 @@ import (
 
 func TestBacklogOutlivesTheLastHandshake(t *testing.T) {
 	w := &world{T: t}
-	l, err := new(Server).listen("", "127.0.0.1:0")
+	l, err := new(Server).listen("127.0.0.1:0", nil)
 	w.must(err)
 	defer l.Close()
 	early, err := net.Dial("tcp", l.Addr().String())

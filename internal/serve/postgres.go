@@ -10,7 +10,7 @@ import (
 
 // startPostgres opens the PostgreSQL port, and serves it in a new goroutine.
 func (s *Server) startPostgres() (*port, error) {
-	socket, err := s.listen("--pg ", s.options.Postgres)
+	socket, err := s.listen(s.options.Postgres, s.options.checkPublicPostgres)
 	if err != nil {
 		return nil, err
 	}

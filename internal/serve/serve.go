@@ -170,9 +170,8 @@ func (s *Server) warnOfLimitedKey() {
 	}
 }
 
-// listen opens a listener. It refuses an address that other machines can reach, unless callers need
-// tokens. flag is the text that precedes the address in that error.
-func (s *Server) listen(flag, address string) (net.Listener, error) {
+// listen opens a listener. Other machines may reach it only if check returns nil for its address.
+func (s *Server) listen(address string, check func(net.Addr) error) (net.Listener, error) {
 	var config net.ListenConfig
 	// A Multipath TCP socket does not accept the filter of stopHandshakes.
 	config.SetMultipathTCP(false)
@@ -183,10 +182,10 @@ func (s *Server) listen(flag, address string) (net.Listener, error) {
 	if err != nil {
 		return nil, err
 	}
-	if at := listener.Addr().(*net.TCPAddr); !at.IP.IsLoopback() && !s.options.authenticates() {
-		return nil, errors.Join(listener.Close(), cli.Usagef("%s%s can be reached from other "+
-			"machines, and every node shows the whole ledger: say with --tokens who may read it",
-			flag, at))
+	if at := listener.Addr().(*net.TCPAddr); !at.IP.IsLoopback() {
+		if err := check(at); err != nil {
+			return nil, errors.Join(listener.Close(), err)
+		}
 	}
 	return listener, nil
 }

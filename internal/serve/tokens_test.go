@@ -122,7 +122,7 @@ func TestTwoSecretsForOneName(t *testing.T) {
 	for _, next := range []string{second("", nil), beside} {
 		w.reload("tokens", first+next, "reloaded")
 		for name, want := range map[string]string{"shop": "", "next": "", "other": "28P01"} {
-			if _, err := login(name, "sslmode=disable"); stateOf(err) != want {
+			if _, err := login(name, "sslmode=require"); stateOf(err) != want {
 				t.Errorf("the secret of %s beside %q: %v", name, next, err)
 			}
 		}

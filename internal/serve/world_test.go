@@ -194,6 +194,9 @@ func (w *world) wantHTTP(name, command string, want int) {
 
 // login connects to the PostgreSQL port.
 func (w *world) login(name, parameters string) (*pgconn.PgConn, error) {
+	if parameters == "" && w.options.Cert != "" {
+		parameters = "sslmode=require"
+	}
 	config, err := pgconn.ParseConfig(fmt.Sprintf("%s?user=%s&password=%s&%s",
 		w.PostgresURL(), name, secret(name), cmp.Or(parameters, "sslmode=disable")))
 	w.must(err)

@@ -28,6 +28,13 @@ archive: { location: "", every: "" }
 # and the Secret <release>-keys. The standby takes over after promoteAfter without a sign of life.
 pair: { enabled: false, promoteAfter: 30s }
 
+# Lets tokens and payments cross the cluster's network without TLS. Set this or gateway.tlsSecret.
+plaintext: false
+
+# A Secret whose key "tokens" has the line of the token with which Prometheus reads the nodes'
+# metrics. The nodes accept no other token. With it, they use the certificate of gateway.tlsSecret.
+nodeTokensSecret: ""
+
 # The pods of the nodes. Each value is written as in a pod or a container.
 resources:
   requests: { cpu: "1", memory: 2Gi }
@@ -86,7 +93,8 @@ gateway:
 # PodMonitors of the Prometheus Operator, for the nodes and the gateway.
 podMonitor:
   enabled: false
-  # A Secret whose key "token" has an unlimited read token.
+  # A Secret whose key "token" has an unlimited read token. Its line must be in the Secret
+  # <release>-tokens, and in nodeTokensSecret.
   tokenSecret: ""
   labels: {}
   # How Prometheus verifies gateway.tlsSecret. By default it expects the name

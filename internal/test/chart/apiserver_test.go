@@ -84,7 +84,7 @@ func TestAPIServer(t *testing.T) {
 
 	w.enterNamespace("defaults")
 	w.setQuota()
-	w.sh("helm install town " + chartPath)
+	w.sh("helm install town " + chartPath + " --set plaintext=true")
 	w.awaitPods("unpack volume volume volume volume")
 
 	w.enterNamespace("settings")
@@ -98,7 +98,7 @@ func TestAPIServer(t *testing.T) {
 	w.awaitPods("unpack unpack unpack unpack unpack")
 	const listClaims = "kubectl get pvc -o jsonpath='<{.items[*].metadata.uid}>'"
 	claims := w.sh(listClaims)
-	w.sh("helm upgrade town " + chartPath + " --reuse-values")
+	w.sh("helm upgrade town " + chartPath + " --reuse-values --set plaintext=true")
 	w.setQuota()
 	w.sh("helm upgrade town " + chartPath + " -f values.yaml")
 	w.replaceNodes()

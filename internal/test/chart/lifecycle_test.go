@@ -11,8 +11,10 @@ import (
 // install follows the manual, up to the seeding.
 func install(t *testing.T) *namespace {
 	n := newNamespace(t)
+	n.write("values.yaml", n.read("values.yaml")+n.manual("Monitoring", "yaml"))
 	n.objects = n.render(chartPath, "-f values.yaml")
 	n.noteToken(n.operate(n.manual("Install", "sh")))
+	n.sh(n.manual("Monitoring", "sh"))
 	for _, number := range allNodes {
 		n.createNode(number).wantWaiting("juno init")
 	}
@@ -40,6 +42,13 @@ func TestInstallAndUpdate(t *testing.T) {
 	n.must(conn.Exec(t.Context(), "INSERT INTO accounts (name) VALUES ('a0')").Close())
 	n.must(conn.Close(t.Context()))
 	n.writes++
+
+	metrics := n.node(1).main.LivenessProbe
+	metrics.HTTPGet.Path = "/metrics"
+	n.contains(metrics.HTTPGet.Scheme, "HTTPS")
+	n.contains(n.node(1).send(metrics, n.token, ""), "401 Unauthorized")
+	n.contains(n.node(1).request("/metrics", ""), "200 OK")
+	n.contains(gateway.send(metrics, n.read("secrets/town-metrics/token"), ""), "200 OK")
 
 	n.rollNodes()
 	n.contains(gateway.request("/metrics", ""), "\njuno_gateway_commands_total{")

@@ -125,10 +125,14 @@ func (p *pod) awaitReady() {
 
 func (p *pod) probe(which probe) string { return p.send(which, "", "") }
 
-// request sends a request with the application's token; a body makes it a POST.
+// request sends a request with the application's token, or to a node with the token of Prometheus.
+// A body makes it a POST.
 func (p *pod) request(path, body string) string {
 	target := p.main.LivenessProbe
 	target.HTTPGet.Path = path
+	if strings.HasPrefix(p.name, "town-node") {
+		return p.send(target, p.read("secrets/town-metrics/token"), body)
+	}
 	return p.send(target, p.token, body)
 }
 

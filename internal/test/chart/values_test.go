@@ -8,6 +8,8 @@ import (
 	"juno/internal/cli/release"
 )
 
+const template = "helm template " + chartPath + " "
+
 // allValues returns the flags for the manual's values and every setting of a pod.
 func (w *workstation) allValues() string {
 	path, err := filepath.Abs("testdata/pod.yaml")
@@ -17,7 +19,7 @@ func (w *workstation) allValues() string {
 
 func TestValues(t *testing.T) {
 	w := newWorkstation(t, *withHelm)
-	w.sh("helm lint --strict " + chartPath)
+	w.sh("helm lint --strict -f values.yaml " + chartPath)
 	objects := w.render(chartPath, w.allValues()+" --set nodes=7,gateway.image.tag=0.5.0")
 	node, gateway := objects["StatefulSet/town-node7"].json, objects["Deployment/town-gateway"].json
 	for _, pod := range []string{node, gateway} {
@@ -40,16 +42,38 @@ func TestValues(t *testing.T) {
 func TestArchiveValues(t *testing.T) {
 	w := newWorkstation(t, *withHelm)
 	w.write("archive.yaml", w.manual("Archive", "yaml"))
-	objects := w.render(chartPath, "-f archive.yaml --set archive.every=10s")
+	objects := w.render(chartPath, "-f values.yaml -f archive.yaml --set archive.every=10s")
 	w.contains(objects["StatefulSet/town-node4"].json, "town-s3",
 		`"--archive=s3://books/town","--archive-every=10s"`,
 		`"env":[{"name":"JUNO_ARCHIVE","value":"s3://books/town"}]`)
 	// helm upgrade --reuse-values leaves the value out.
-	w.contains(w.render(chartPath, "--set archive=null")["StatefulSet/town-node4"].json,
-		`"--log-format=json"]`)
-	w.refused("helm template "+chartPath+" --set archive.every=10s", "needs archive.location")
-	w.refused("helm template "+chartPath+" -f archive.yaml --set 'env[0].name=JUNO_ARCHIVE'",
+	objects = w.render(chartPath, "-f values.yaml --set archive=null")
+	w.contains(objects["StatefulSet/town-node4"].json, `"--log-format=json"]`)
+	w.refused(template+"-f values.yaml --set archive.every=10s", "needs archive.location")
+	w.refused(template+"-f values.yaml -f archive.yaml --set 'env[0].name=JUNO_ARCHIVE'",
 		"remove it from env")
+}
+
+func TestClearTextIsAChoice(t *testing.T) {
+	w := newWorkstation(t, *withHelm)
+	const proxy = "--set 'gateway.extraArgs={--trusted-proxy=10.0.0.0/8}' "
+	const pair = "--set pair.enabled=true,archive.location=s3://books "
+	for _, flags := range []string{
+		"", pair, proxy + "--set gateway.postgres=true", proxy + "--set nodeTokensSecret=metrics",
+	} {
+		w.refused(template+flags, "set gateway.tlsSecret, or plaintext=true")
+	}
+	const gateway, node = "Deployment/town-gateway", "StatefulSet/town-node1"
+	for _, c := range []struct{ flags, object, want string }{
+		{"--set plaintext=true", gateway, `/tokens/tokens","--plaintext"]`},
+		{"--set plaintext=true,gateway.image.tag=0.9.0", gateway, `/tokens/tokens"]`},
+		{proxy, gateway, `/tokens/tokens","--trusted-proxy=10.0.0.0/8"]`},
+		{pair + "--set plaintext=true", "StatefulSet/town-pair", `"--plaintext"]`},
+		{"--set gateway.enabled=false", node, `"--tokens=/dev/null"`},
+		{"--set plaintext=true,nodeTokensSecret=metrics", node, `/tokens/tokens","--plaintext"`},
+	} {
+		w.contains(w.render(chartPath, c.flags)[c.object].json, c.want)
+	}
 }
 
 func TestPodMonitors(t *testing.T) {
@@ -58,14 +82,17 @@ func TestPodMonitors(t *testing.T) {
 	objects := w.render(chartPath, "-f values.yaml -f monitor.yaml")
 	for _, part := range []string{"node", "gateway"} {
 		w.contains(objects["PodMonitor/town-"+part].json, `"juno/part":"`+part,
-			`"juno/books/town","targetLabel":"job"`, part+`","targetLabel":"part"`, "town-metrics")
+			`"juno/books/town","targetLabel":"job"`, part+`","targetLabel":"part"`, "town-metrics",
+			"https", "town-gateway.books.svc")
 	}
-	w.contains(objects["PodMonitor/town-gateway"].json, "https", "town-gateway.books.svc")
-	w.refused("helm template "+chartPath+" --set podMonitor.enabled=true", "tokenSecret must name")
+	w.refused(template+"-f values.yaml --set podMonitor.enabled=true", "tokenSecret must name")
+	w.refused(template+"-f values.yaml -f monitor.yaml --set nodeTokensSecret=",
+		"needs nodeTokensSecret")
 }
 
 func TestNotesAgreeWithTheManual(t *testing.T) {
 	w := newWorkstation(t, *withHelm)
-	w.contains(w.notes(chartPath, ""), w.manual("Install", "sh")+w.manual("Seed the volumes", "sh"))
-	w.contains(w.notes(chartPath, "--is-upgrade"), w.manual("Upgrade", "sh"))
+	w.contains(w.notes(chartPath, "-f values.yaml"),
+		w.manual("Install", "sh")+w.manual("Seed the volumes", "sh"))
+	w.contains(w.notes(chartPath, "-f values.yaml --is-upgrade"), w.manual("Upgrade", "sh"))
 }

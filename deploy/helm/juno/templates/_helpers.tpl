@@ -74,19 +74,38 @@ readinessProbe:
   timeoutSeconds: 5
 {{- end }}
 
-{{/* The flags that follow from the values of the gateway. */}}
-{{- define "juno.gatewayArgs" -}}
-{{- with .signAs }}
-- {{ print "--sign-as=" . | quote }}
+{{/* Release 0.9.0, at which a rolling upgrade holds some pods, does not know the flag. */}}
+{{- define "juno.plaintextArg" -}}
+{{- $tag := (.values.image | default dict).tag | default .root.Values.image.tag | toString }}
+{{- if not (hasPrefix "0.9." $tag) }}
+- --plaintext
 {{- end }}
-{{- if .postgres }}
-- --pg=0.0.0.0:7132
 {{- end }}
-{{- if .tlsSecret }}
+
+{{/* The flags that say how tokens cross the network. With "proxied", a proxy has the certificate. */}}
+{{- define "juno.tlsArgs" -}}
+{{- if .root.Values.gateway.tlsSecret }}
 - --tls-cert=/tls/tls.crt
 - --tls-key=/tls/tls.key
+{{- else if .root.Values.plaintext }}
+{{- include "juno.plaintextArg" . }}
+{{- else if not .proxied }}
+{{- fail "tokens would cross the network in clear text: set gateway.tlsSecret, or plaintext=true on a private network" }}
 {{- end }}
-{{- if and .postgres .tlsSecret }}
+{{- end }}
+
+{{/* The flags that follow from the values of the gateway. "values" are those of its pod. */}}
+{{- define "juno.gatewayArgs" -}}
+{{- $gateway := .root.Values.gateway }}
+{{- with $gateway.signAs }}
+- {{ print "--sign-as=" . | quote }}
+{{- end }}
+{{- if $gateway.postgres }}
+- --pg=0.0.0.0:7132
+{{- end }}
+{{- $proxied := and (not $gateway.postgres) (contains "--trusted-proxy" (toJson .values.extraArgs)) }}
+{{- include "juno.tlsArgs" (dict "root" .root "values" .values "proxied" $proxied) }}
+{{- if and $gateway.postgres $gateway.tlsSecret }}
 - --require-tls
 {{- end }}
 {{- end }}

@@ -58,7 +58,7 @@ spec:
             - --connect=.
             - --listen=0.0.0.0:7180
             - --tokens=/tokens/tokens
-            {{- include "juno.gatewayArgs" $values | indent 12 }}
+            {{- include "juno.gatewayArgs" $pod | indent 12 }}
             {{- with $values.extraArgs }}{{ toYaml . | nindent 12 }}{{ end }}
           {{- include "juno.fields" (pick $values "env" "envFrom") | indent 10 }}
           ports:

@@ -1,6 +1,10 @@
 {{- $values := .Values.podMonitor | default dict }}
 {{- if $values.enabled }}
 {{- range $part := dig "pair" "enabled" false .Values.AsMap | ternary (list "pair") (list "node" "gateway") }}
+{{- $secret := required "podMonitor.tokenSecret must name a Secret with a read token" $values.tokenSecret }}
+{{- if and (eq $part "node") (not $.Values.nodeTokensSecret) }}
+{{- fail "podMonitor.enabled needs nodeTokensSecret: a Secret whose key tokens has the line of Prometheus's token" }}
+{{- end }}
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
@@ -14,9 +18,9 @@ spec:
     - port: http
       authorization:
         credentials:
-          name: {{ required "podMonitor.tokenSecret must name a Secret with a read token" $values.tokenSecret | quote }}
+          name: {{ quote $secret }}
           key: token
-      {{- if and (ne $part "node") $.Values.gateway.tlsSecret }}
+      {{- if $.Values.gateway.tlsSecret }}
       scheme: https
       {{- with $values.tlsConfig }}
       tlsConfig: {{ toJson . }}

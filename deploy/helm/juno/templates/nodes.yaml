@@ -2,6 +2,8 @@
 {{- $root := . }}
 {{- $archive := .Values.archive | default dict }}
 {{- $env := .Values.env | default list }}
+{{- $tokens := .Values.nodeTokensSecret }}
+{{- $tls := and $tokens .Values.gateway.tlsSecret }}
 {{- if and $archive.every (not $archive.location) }}{{ fail "archive.every needs archive.location" }}{{ end }}
 {{- /* The variable overrides the setting that --archive has stored in a volume, so the location can change. */}}
 {{- with $archive.location }}
@@ -70,7 +72,14 @@ spec:
             - node
             - --listen=0.0.0.0:7101
             - --gateway=0.0.0.0:7180
+            {{- if $tokens }}
             - --tokens=/tokens/tokens
+            {{- include "juno.tlsArgs" $pod | indent 12 }}
+            {{- else }}
+            # The port has no token that could be overheard, and answers only the probes.
+            - --tokens=/dev/null
+            {{- include "juno.plaintextArg" $pod | indent 12 }}
+            {{- end }}
             - --log-format=json
             {{- with $archive.location }}
             - {{ printf "--archive=%s" . | quote }}
@@ -84,16 +93,26 @@ spec:
             - { name: juno, containerPort: 7101 }
             - { name: http, containerPort: 7180 }
           # The disruption budget counts ready pods, so a voter that does not vote must not be one.
-          {{- include "juno.probes" (dict "checks" "writes,vote" "scheme" "HTTP") | nindent 10 }}
+          {{- include "juno.probes" (dict "checks" "writes,vote" "scheme" (empty $tls | ternary "HTTP" "HTTPS")) | nindent 10 }}
           volumeMounts:
             - { name: data, mountPath: /var/lib/juno }
+            {{- if $tokens }}
             - { name: tokens, mountPath: /tokens, readOnly: true }
+            {{- end }}
+            {{- if $tls }}
+            - { name: tls, mountPath: /tls, readOnly: true }
+            {{- end }}
             - { name: tmp, mountPath: /tmp }
             {{- with $root.Values.extraVolumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
         {{- with $root.Values.extraContainers }}{{ toYaml . | nindent 8 }}{{ end }}
       volumes:
         - { name: scripts, configMap: { name: {{ $root.Release.Name }}-scripts } }
-        - { name: tokens, secret: { secretName: {{ $root.Release.Name }}-tokens } }
+        {{- with $tokens }}
+        - { name: tokens, secret: { secretName: {{ quote . }} } }
+        {{- end }}
+        {{- with $tls }}
+        - { name: tls, secret: { secretName: {{ quote . }} } }
+        {{- end }}
         - { name: tmp, emptyDir: {} }
         {{- with $root.Values.extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
   volumeClaimTemplates:

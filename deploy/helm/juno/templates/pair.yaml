@@ -69,7 +69,7 @@ spec:
             {{- with $archive.every }}
             - --archive-every={{ . }}
             {{- end }}
-            {{- include "juno.gatewayArgs" $gateway | indent 12 }}
+            {{- include "juno.gatewayArgs" $pod | indent 12 }}
             {{- with .Values.extraArgs }}{{ toYaml . | nindent 12 }}{{ end }}
           {{- include "juno.fields" (pick .Values "env" "envFrom") | indent 10 }}
           ports:
