@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -57,7 +58,7 @@ func setupFeed(set *flag.FlagSet) cli.Action {
 		if *to == "" || o.Cursor == "" || (len(words) > 0) == (*far != "") {
 			return cli.Usagef("want --to, --cursor, and the URL of a gateway or --connect DIR")
 		}
-		if err := checkReader(set); err != nil {
+		if err := cmp.Or(checkReader(set), refuseEmpty(set, "secret")); err != nil {
 			return err
 		}
 		if access.JSON = *format == "json"; !access.JSON && *format != "ndjson" {
@@ -71,14 +72,8 @@ func setupFeed(set *flag.FlagSet) cli.Action {
 		if *token != "" && o.Source.Token == "" {
 			o.Warn(*token + " is empty: no token is sent")
 		}
-		text, err := readSecret(*secret)
-		if err != nil {
+		if access.Secret, err = readSigningSecret(*secret, o.Warn); err != nil {
 			return err
-		}
-		if access.Secret = []byte(text); *secret != "" && text == "" {
-			o.Warn(*secret + " is empty: messages are not signed")
-		} else if strings.Trim(text, " \t\r\n") != text {
-			o.Warn(*secret + " begins or ends with white space, which is part of the secret")
 		}
 		if o.To, err = feed.Open(*to, access, o.Warn); err != nil {
 			return err
@@ -128,6 +123,24 @@ func readSecret(path string) (string, error) {
 		return "", fmt.Errorf("%s: %w", path, err)
 	}
 	return text, nil
+}
+
+// readSigningSecret returns the secret that signs messages, or none if path is empty. It refuses a
+// file without a key, with which messages would be unsigned, or signed in a way that anyone can.
+func readSigningSecret(path string, warn func(string)) ([]byte, error) {
+	text, err := readSecret(path)
+	if err != nil || path == "" {
+		return nil, err
+	}
+	trimmed := strings.Trim(text, " \t\r\n")
+	if strings.TrimPrefix(trimmed, "whsec_") == "" {
+		return nil, fmt.Errorf("%s has no secret: write the receiver's secret into it, or leave "+
+			"out --secret to send unsigned messages", path)
+	}
+	if trimmed != text {
+		warn(path + " begins or ends with white space, which is part of the secret")
+	}
+	return []byte(text), nil
 }
 
 // readToken returns the token in a file, or "" if path is empty.
