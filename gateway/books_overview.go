@@ -25,7 +25,7 @@ func NewOverview(operators *Tokens, own *budget.Book, books func() []*Gateway) h
 		bookCollector{books})
 	// Connections of no book are reported with an empty label book.
 	prometheus.WrapRegistererWith(prometheus.Labels{"book": ""}, process).
-		MustRegister(budgetCollector{g})
+		MustRegister(budgetCollector{gateway: g, process: true})
 	metrics := func(w http.ResponseWriter, r *http.Request) error {
 		// The metrics cover all accounts of all books, so a token with a scope gets none.
 		if g.credentialOf(r).lookup(operators.current()).accounts.Limited() {

@@ -20,9 +20,9 @@ import (
 // metrics holds the gateway's Prometheus metrics. Names that begin with juno_ are stable, because
 // users' alerts depend on them. Labels have few values, and never name an account or a client.
 type metrics struct {
-	gateway  *Gateway
+	gateway *Gateway
+	// registry has the metrics as the operator of the process sees them.
 	registry *prometheus.Registry
-	handler  http.Handler
 
 	requests *prometheus.CounterVec
 	seconds  *prometheus.HistogramVec
@@ -31,7 +31,7 @@ type metrics struct {
 
 func newMetrics(g *Gateway) *metrics {
 	m := &metrics{
-		gateway: g, registry: prometheus.NewRegistry(),
+		gateway: g,
 		requests: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "juno_http_requests_total", Help: "Requests served, by route and status.",
 		}, []string{"route", "status"}),
@@ -44,21 +44,27 @@ func newMetrics(g *Gateway) *metrics {
 			Help: "Commands handed on by this gateway, by what became of them.",
 		}, []string{"outcome", "code"}),
 	}
-	var own prometheus.Registerer = m.registry
+	m.registry = m.newRegistry(context.Background(), true)
+	return m
+}
+
+// newRegistry returns the metrics of a caller with a context, which decides what the node's report
+// shows. operator says that the caller runs the process.
+func (m *metrics) newRegistry(ctx context.Context, operator bool) *prometheus.Registry {
+	g, registry := m.gateway, prometheus.NewRegistry()
+	var own prometheus.Registerer = registry
 	if g.book == "" {
 		own.MustRegister(runtimeCollectors()...)
 	} else { // the figures of the process would tell a tenant about the others
 		own = prometheus.WrapRegistererWith(prometheus.Labels{"book": g.book}, own)
 	}
-	own.MustRegister(m.requests, m.seconds, m.commands, &nodeCollector{g}, budgetCollector{g},
+	own.MustRegister(m.requests, m.seconds, m.commands, &nodeCollector{g, ctx},
+		budgetCollector{gateway: g, process: operator},
 		&queryCollector{gateway: g, process: g.book == ""}, tokenCollector{g.options.Tokens})
 	if g.options.Postgres != nil {
 		own.MustRegister(&postgresCollector{g.options.Postgres})
 	}
-	m.handler = promhttp.HandlerFor(m.registry, promhttp.HandlerOpts{
-		ErrorHandling: promhttp.HTTPErrorOnError,
-	})
-	return m
+	return registry
 }
 
 func runtimeCollectors() []prometheus.Collector {
@@ -69,7 +75,11 @@ func runtimeCollectors() []prometheus.Collector {
 }
 
 func (m *metrics) serve(w http.ResponseWriter, r *http.Request) error {
-	m.handler.ServeHTTP(w, r)
+	registry := m.registry
+	if m.gateway.book != "" { // the caller is a tenant
+		registry = m.newRegistry(r.Context(), false)
+	}
+	promhttp.HandlerFor(registry, promhttp.HandlerOpts{}).ServeHTTP(w, r)
 	return nil
 }
 
@@ -88,7 +98,10 @@ func (m *metrics) command(outcome, code string) {
 }
 
 // nodeCollector converts the node's report to metrics at each scrape.
-type nodeCollector struct{ gateway *Gateway }
+type nodeCollector struct {
+	gateway *Gateway
+	ctx     context.Context // of the caller for whom the report is made
+}
 
 // gauge is one metric that is computed from a report. It is exported as a counter if counter is
 // set.
@@ -266,11 +279,10 @@ func (c *nodeCollector) Collect(to chan<- prometheus.Metric) {
 	}
 	version := strings.ToValidUTF8(c.gateway.options.Version, "?")
 	one(buildInfo, prometheus.GaugeValue, 1, version, runtime.Version())
-	ctx := context.Background()
-	r, err := c.gateway.report(ctx)
+	r, err := c.gateway.report(c.ctx)
 	// juno_writable is sent even if the node gives no report, because it then matters most.
 	commits := err == nil && len(health.Obstacles(r)) == 0 && !r.History.Standby
-	one(writable, prometheus.GaugeValue, yes(commits && c.gateway.checkSigner(ctx) == nil))
+	one(writable, prometheus.GaugeValue, yes(commits && c.gateway.checkSigner(c.ctx) == nil))
 	if err != nil {
 		return
 	}

@@ -7,7 +7,11 @@ import (
 )
 
 // budgetCollector has the metrics of the limits that the books and tokens of a server share.
-type budgetCollector struct{ gateway *Gateway }
+type budgetCollector struct {
+	gateway *Gateway
+	// process adds the size of the budget, which follows from the memory of the host.
+	process bool
+}
 
 var (
 	bufferBytes = prometheus.NewDesc("juno_buffered_bytes",
@@ -40,7 +44,9 @@ func (c budgetCollector) Collect(to chan<- prometheus.Metric) {
 		to <- prometheus.MustNewConstMetric(d, kind, float64(value), labels...)
 	}
 	send(bufferBytes, prometheus.GaugeValue, b.BufferBytes.Load())
-	send(bufferLimit, prometheus.GaugeValue, budget.BufferBytesMax())
+	if c.process {
+		send(bufferLimit, prometheus.GaugeValue, budget.BufferBytesMax())
+	}
 	for limit := range budget.LimitCount {
 		send(limitRefusals, prometheus.CounterValue, b.Refusals[limit].Load(), limit.String())
 		send(limitEvictions, prometheus.CounterValue, b.Evictions[limit].Load(), limit.String())

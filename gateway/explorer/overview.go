@@ -121,7 +121,9 @@ func describeMachine(r *juno.NodeReport, signs string) *machine {
 	if r.Node != 0 { // a gateway to a cluster has no disk to report
 		add("Size of the log", size(r.LogBytes)+" on "+r.Node.String())
 		add("Size of the state", size(r.StateBytes))
-		add("Free disk space", size(r.DiskFreeBytes))
+		if r.DiskFreeBytes >= 0 {
+			add("Free disk space", size(r.DiskFreeBytes))
+		}
 	}
 	if m.Alarms == nil && m.Facts == nil {
 		return nil

@@ -34,6 +34,7 @@ type book struct {
 	// share is the book's part of the process's query slots and memory. It is nil for the only
 	// ledger of a server, which may use all of them.
 	share   *budget.Client
+	tenant  *backend.Tenant  // nil for the only ledger of a server
 	budget  *budget.Book     // accounts for its memory for writes, and for its connections
 	traffic postgres.Traffic // the counters of its PostgreSQL sessions
 	size    sizeLimit
@@ -66,6 +67,7 @@ func newBook(name string, ledger backend.Backend, o Options) *book {
 	}
 	if name != "" {
 		b.share = budget.NewClient()
+		b.tenant = &backend.Tenant{FreeBytes: b.size.freeBytes, Log: o.Log}
 	}
 	b.close = sync.OnceValue(func() error {
 		b.closed.Store(true)
@@ -112,14 +114,14 @@ func (b *book) prepare(tokens *tokenFile, config *tls.Config) error {
 	return nil
 }
 
-// context returns the context of the book's callers: ctx with the access log and the book's share,
-// if the book has them.
+// context returns the context of the book's callers: ctx with the access log, and with the share
+// and the tenant if the book has them.
 func (b *book) context(ctx context.Context) context.Context {
 	if b.options.AccessLog {
 		ctx = caller.WithLog(ctx, b.options.Log)
 	}
 	if b.share != nil {
-		ctx = budget.WithClient(ctx, b.share)
+		ctx = backend.WithTenant(budget.WithClient(ctx, b.share), b.tenant)
 	}
 	return ctx
 }

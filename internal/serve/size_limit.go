@@ -64,6 +64,19 @@ func (s *sizeLimit) readSetting() {
 	}
 }
 
+// freeBytes returns how much the book may still grow, or -1 if it has no limit.
+func (s *sizeLimit) freeBytes() int64 {
+	s.mu.Lock()
+	s.readSetting()
+	bytesMax := s.bytesMax
+	s.mu.Unlock()
+	if bytesMax == 0 {
+		return -1
+	}
+	bytes, _ := backend.IsFull(s.disk, bytesMax)
+	return max(bytesMax-bytes, 0)
+}
+
 // checkSize refuses a write if the book is full, unless the write is a retry. A retry passes if the
 // log has its request numbers, or if it repeats an earlier write and admitRetry lets it pass. The
 // sender of a retry must be able to learn that the first attempt has paid.

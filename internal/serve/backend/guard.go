@@ -78,13 +78,13 @@ func (g guard) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	}
 	rows, err := g.backend.Query(ctx, q)
 	if err != nil {
-		return nil, PublicError(err)
+		return nil, tenantOf(ctx).readError(PublicError(err))
 	}
 	if err := g.checkRows(ctx, rows); err != nil {
 		rows.Close()
 		return nil, err
 	}
-	return rows, nil
+	return tenantOf(ctx).rows(rows), nil
 }
 
 // QueryReceipt implements Backend.
@@ -96,7 +96,8 @@ func (g guard) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryRecei
 	if err != nil {
 		return nil, err
 	}
-	return g.backend.QueryReceipt(ctx, q)
+	receipt, err := g.backend.QueryReceipt(ctx, q)
+	return receipt, tenantOf(ctx).readError(err)
 }
 
 // Receipt implements Backend.
@@ -105,7 +106,8 @@ func (g guard) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return g.backend.Receipt(ctx, index)
+	receipt, err := g.backend.Receipt(ctx, index)
+	return receipt, tenantOf(ctx).readError(err)
 }
 
 // Schema implements Backend.
@@ -206,7 +208,8 @@ func (g guard) Report(ctx context.Context) (*juno.NodeReport, error) {
 	if err := scope.Refuse(ctx, "the status of a node"); err != nil {
 		return nil, err
 	}
-	return g.backend.Report(ctx)
+	report, err := g.backend.Report(ctx)
+	return tenantOf(ctx).report(report), tenantOf(ctx).readError(PublicError(err))
 }
 
 // Status implements Backend.
