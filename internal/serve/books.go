@@ -22,8 +22,8 @@ import (
 const (
 	// booksMax bounds the open ledgers of a process: each takes memory and CPU time while idle.
 	booksMax = 1000
-	// filesPerBook is the part of the open-file limit that each book needs. Half of it is left to
-	// the connections, and a small book has about 16 files open.
+	// filesPerBook is the part of the open-file limit that each book needs. A small book has about
+	// 16 files open, and a large one 50. The connections get what the books leave.
 	filesPerBook = 64
 	// startWithin is how long StartBooks waits for the ledgers. Each is served once it is open.
 	startWithin = 10 * time.Second
@@ -101,8 +101,7 @@ func StartBooks(root string, open Opener, o Options) (*Server, error) {
 	return s, nil
 }
 
-// newBookSet returns an empty set for a process that may have the given number of files open. The
-// ports may take about half of those files.
+// newBookSet returns an empty set for a process that may have the given number of files open.
 func newBookSet(root string, open Opener, o Options, files uint64) *bookSet {
 	s := &bookSet{
 		root: root, options: o, open: open, tenants: map[string]*tenant{},

@@ -36,8 +36,8 @@ const (
 // probe such as /livez claims nothing, and so is answered even if all shares are used up.
 type Callers struct {
 	net.Listener
-	// max bounds the claimed connections, and max+spare bounds all open ones.
-	max, spare int
+	// usual is the value of max while the process has enough descriptors; see open_files.go.
+	usual, spare int
 	// own counts the evictions of unauthenticated connections, and the memory of unfinished
 	// headers. It may be nil.
 	own *budget.Book
@@ -46,6 +46,7 @@ type Callers struct {
 
 	// mu guards the fields below, and the mutable fields of each connection that are not atomic.
 	mu       sync.Mutex
+	max      int // bounds the claimed connections, and max+spare bounds all open ones
 	open     map[*connection]struct{}
 	shares   budget.Share[*connection] // counts the claimed ones by book, token and address
 	accepted time.Time                 // when admit was last called
@@ -59,7 +60,7 @@ func Limit(l net.Listener) *Callers { return newCallers(l, filesMax()) }
 func newCallers(l net.Listener, filesMax uint64) *Callers {
 	most := max(int(min(filesMax/4, callersMax)), 2)
 	return &Callers{
-		Listener: l, max: most, spare: max(most/spareShare, spareMin),
+		Listener: l, usual: most, max: most, spare: max(most/spareShare, spareMin),
 		open: map[*connection]struct{}{},
 	}
 }
@@ -117,36 +118,42 @@ func (l *Callers) Accept() (net.Conn, error) {
 	return c, nil
 }
 
-// admit adds a connection. On a full port it first closes the oldest unclaimed connection that has
-// had loginWithin since it arrived, or is idle and not evicted. If there is none, it adds nothing
-// and reports false.
+// admit adds a connection. On a full port it first closes an unclaimed one. If it can close none,
+// it adds nothing and reports false.
 func (l *Callers) admit(c *connection, now time.Time) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.accepted, c.arrived = now, now
-	if len(l.open) >= l.max+l.spare {
-		var victim *connection
-		for o := range l.open {
-			// An evicted connection gets loginWithin to send its reason, even if it is idle.
-			late := !o.idle.IsZero() && !o.evicted || now.Sub(o.arrived) >= loginWithin
-			if o.share == nil && late && (victim == nil || o.arrived.Before(victim.arrived)) {
-				victim = o
-			}
-		}
-		if victim == nil {
-			return false
-		}
-		// giveWay has already counted the eviction of a connection that was claimed.
-		if l.own != nil && !victim.evicted {
-			l.own.NoteEviction("", victim.address, &budget.Refusal{
-				Limit: budget.Connections, Message: "the port is full, and it has not logged in",
-			})
-		}
-		victim.evicted = true
-		delete(l.open, victim)
-		_ = victim.Conn.Close() // its server ends it after the next read or write fails
+	if len(l.open) >= l.max+l.spare && !l.closeUnclaimed(now) {
+		return false
 	}
 	l.open[c] = struct{}{}
+	return true
+}
+
+// closeUnclaimed closes the oldest unclaimed connection that has had loginWithin since it arrived,
+// or is idle and not evicted. It reports whether there was one. The caller holds the mutex.
+func (l *Callers) closeUnclaimed(now time.Time) bool {
+	var victim *connection
+	for o := range l.open {
+		// An evicted connection gets loginWithin to send its reason, even if it is idle.
+		late := !o.idle.IsZero() && !o.evicted || now.Sub(o.arrived) >= loginWithin
+		if o.share == nil && late && (victim == nil || o.arrived.Before(victim.arrived)) {
+			victim = o
+		}
+	}
+	if victim == nil {
+		return false
+	}
+	// giveWay has already counted the eviction of a connection that was claimed.
+	if l.own != nil && !victim.evicted {
+		l.own.NoteEviction("", victim.address, &budget.Refusal{
+			Limit: budget.Connections, Message: "the port is full, and it has not logged in",
+		})
+	}
+	victim.evicted = true
+	delete(l.open, victim)
+	_ = victim.Conn.Close() // its server ends it after the next read or write fails
 	return true
 }
 

@@ -75,6 +75,8 @@ type Server struct {
 	closing atomic.Bool
 	// unwatch stops the goroutine that polls the tokens, the certificate and the root of the books.
 	unwatch func()
+	// unfollow stops the goroutine of followOpenFiles.
+	unfollow func()
 
 	http, postgres *port        // nil if that port is not served
 	web            *http.Server // the server of the HTTP port
@@ -135,7 +137,10 @@ func newServer(b backend.Backend, o Options) (*Server, error) {
 	if o.buffers == nil {
 		o.buffers = budget.NewBuffers(budget.BufferBytesMax)
 	}
-	return &Server{book: newBook("", b, o), unwatch: func() {}, failed: make(chan error, 2)}, nil
+	return &Server{
+		book: newBook("", b, o), unwatch: func() {}, unfollow: func() {},
+		failed: make(chan error, 2),
+	}, nil
 }
 
 // openPorts starts the ports that have an address. If one fails, it closes the server.
@@ -149,6 +154,7 @@ func (s *Server) openPorts(handler http.Handler) (err error) {
 	if err != nil {
 		return errors.Join(err, s.Close())
 	}
+	s.unfollow = s.followOpenFiles()
 	return nil
 }
 
@@ -240,6 +246,7 @@ func (s *Server) Wait(ctx context.Context) error {
 func (s *Server) Close() (err error) {
 	s.closing.Store(true)
 	s.unwatch()
+	s.unfollow()
 	var closing sync.WaitGroup
 	// The books are closed concurrently with the server's own book. The PostgreSQL server of that
 	// book has accepted all connections, so closing it also waits for the sessions of the others.
