@@ -30,6 +30,9 @@ type Options struct {
 	// is how many of them must sign such a change; 0 means more than half.
 	Admins         []string
 	AdminThreshold int
+	// Unprotected makes a ledger with Admins begin without client protection, so that an operator
+	// alone can replace a client's key. A ledger without Admins never has that protection.
+	Unprotected bool
 	// Home, if not empty, is the path of a clients' directory, which gets the keys of Clients and
 	// Admins and a copy of the genesis. It must not hold a ledger yet. Without it, those keys are
 	// in the first node's directory.
@@ -246,6 +249,7 @@ func (c *creation) makeGenesis() (err error) {
 	o := &c.options
 	g := &juno.Genesis{
 		Created: o.Created, Open: o.Open, Contracts: juno.RulesVersion(),
+		ProtectClients: len(o.Admins) > 0 && !o.Unprotected,
 		Config: juno.EpochConfig{
 			FirstLeader: 1, CheckpointEvery: o.CheckpointEvery,
 		},

@@ -38,6 +38,9 @@ With --nodes, books holds the genesis, the client and administrator keys, and on
 directory per node. Administrators change the membership and halt the ledger. --transport is written
 to each juno.conf, and must be the same throughout a cluster.
 
+A ledger with administrators begins with client protection: an operator alone can take neither a
+client's key nor its money. See juno help admin protect.
+
 --nodes generates every key on this machine, which suits a trial. With --member, the genesis is made
 from the key requests (FILE.pub) that juno key generate writes, and DIR holds no secret: each party
 runs juno join. Nodes are numbered in the order of their requests. See docs/CONSORTIUM.md.
@@ -67,7 +70,7 @@ func setupInit(set *flag.FlagSet) cli.Action {
 	var members texts
 	set.Var(&members, "member", "a request `file` of a node, administrator or client; repeat it")
 	protect := set.Bool("protect-clients", true,
-		"with --member: replacing a client's lost key needs the administrators")
+		"with --nodes or --member: replacing a client's lost key needs the administrators")
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		switch given := cli.GivenFlags(set); {
 		case len(members) > 0:
@@ -75,12 +78,12 @@ func setupInit(set *flag.FlagSet) cli.Action {
 				Threshold: *threshold, ProtectClients: *protect, Open: *open,
 				CheckpointEvery: *every,
 			}, *transport)
-		case given["protect-clients"]:
-			return cli.Usagef("--protect-clients needs --member; for another cluster, see juno " +
-				"admin protect")
+		case given["protect-clients"] && *protect && *nodes == 0:
+			return cli.Usagef("--protect-clients needs administrators: add --nodes or --member")
 		}
 		o := datadir.Options{
 			Clients: strings.Split(*clients, ","), Open: *open, CheckpointEvery: *every,
+			Unprotected: !*protect,
 		}
 		var modules []moduleText
 		if *with != "" {

@@ -96,6 +96,7 @@ func newClusterUnder(
 	dir = filepath.Join(t.TempDir(), "town")
 	run(t, append([]string{
 		"init", dir, "--nodes", "4", "--clients", signer, "--listen", testcluster.Address(t, 4),
+		"--protect-clients=false", // as in the embedded ledger, whose answers must be the same
 	}, flags...)...)
 	check(t, oldrules.Set(dir, rules))
 	nodes, err := filepath.Glob(filepath.Join(dir, "node?"))

@@ -94,7 +94,8 @@ func (w *world) create() {
 	if count := len(w.retention); count == 1 {
 		w.nodes = []*node{{path: w.home, retention: w.retention[0]}}
 	} else {
-		o.Home, o.Admins = w.home, []string{"admin"}
+		// The same commands must have the same results on one node, which has no protection.
+		o.Home, o.Admins, o.Unprotected = w.home, []string{"admin"}, true
 		host, port, _ := net.SplitHostPort(must(ports.Free(2 * count)))
 		first := must(strconv.Atoi(port))
 		for i, retention := range w.retention {

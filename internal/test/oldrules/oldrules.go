@@ -58,11 +58,10 @@ func set(path string, rules uint8) error {
 		return err
 	}
 	g := *d.Genesis
-	g.Contracts = rules
-	// The nonce begins with a tag that names the version. The earliest versions have no such tag.
-	if rules < juno.RulesJournal {
-		g.Nonce[0] = 0
-	}
+	// Those releases began a ledger without client protection, unless several parties founded it.
+	g.Contracts, g.ProtectClients = rules, false
+	// The nonce begins with tags for both settings. The encoding writes those that still apply.
+	clear(g.Nonce[:len("juno1/rules")+1+len("/protect")])
 	err = vfs.WriteFile(vfs.OS{}, filepath.Join(path, genesisName), juno.AppendGenesis(nil, &g))
 	if err != nil {
 		return err
