@@ -6,12 +6,10 @@ import (
 	"flag"
 	"fmt"
 	"os"
-	"regexp"
 
 	"juno/datadir"
 	"juno/internal/cli"
 	"juno/internal/keys/inventory"
-	"juno/internal/storage/archivefile"
 	"juno/internal/storage/coverage"
 	"juno/internal/storage/takeover"
 	"juno/vfs"
@@ -49,7 +47,9 @@ func setupBackup(set *flag.FlagSet) cli.Action {
 
 // backup copies the directory words[0] to words[1], and prints what the copy contains.
 func backup(ctx context.Context, c cli.Console, words []string) error {
-	warnOfRemote(c, words[1])
+	if err := cli.RefuseRemote(words[1]); err != nil {
+		return err
+	}
 	progress := phases{console: c}
 	d, last, err := datadir.BackupWithProgress(words[0], words[1], func(bytes int64) {
 		progress.report("MiB copied", int(bytes>>20), 0)
@@ -78,19 +78,6 @@ func backup(ctx context.Context, c cli.Console, words []string) error {
 	fmt.Fprintf(c.Out, "%s has ledger %s up to entry %d, %s; check it with: juno verify "+
 		"%s\n", d.Path, d.Genesis.ID().Short(), last, keys, check)
 	return nil
-}
-
-// remoteName matches a destination that scp or tar would not treat as a local folder, such as
-// host:/backup or "-". It does not match a name with a time of day, such as T17:00.
-var remoteName = regexp.MustCompile(`^(-$|[\w.-]+@[\w.-]+:|[\w.-]{2,}:(\D|$))`)
-
-// warnOfRemote warns that a destination such as host:/backup is a folder on this machine.
-func warnOfRemote(c cli.Console, path string) {
-	// A URL needs no warning, because it is either used as a bucket or refused.
-	if remoteName.MatchString(path) && !archivefile.IsBucket(path) {
-		fmt.Fprintf(c.Err, "warning: %s names a folder on this machine; to copy to another, mount "+
-			"it, run rsync afterwards, or use juno archive with s3://\n", shellWord(path))
-	}
 }
 
 // warnOutdated prints a warning if a directory is retired or fenced, has a damaged control file, or

@@ -34,7 +34,9 @@ func backupBooks(ctx context.Context, c cli.Console, root, to string) error {
 	if err := checkBackupRoot(to); err != nil {
 		return err
 	}
-	warnOfRemote(c, to)
+	if err := cli.RefuseRemote(to); err != nil {
+		return err
+	}
 	if err := bookroot.CopyNames(root, books, to); err != nil {
 		return fmt.Errorf("back up the names of the books: %w", err)
 	}

@@ -206,6 +206,9 @@ func restoreAction(
 		if err := refuseEmpty(set, "ledger", "keys"); err != nil {
 			return err
 		}
+		if err := cli.RefuseRemote(words[1]); err != nil {
+			return err
+		}
 		if o.Import.Pinned, err = parsePin(*ledger); err != nil {
 			return err
 		}

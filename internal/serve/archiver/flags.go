@@ -81,6 +81,9 @@ func (f *Flags) Check() (err error) {
 	case f.every <= 0:
 		return cli.Usagef("want --archive-every more than 0")
 	}
+	if err := cli.RefuseRemote(f.address); err != nil {
+		return err
+	}
 	f.store, err = objects.Open(f.address, vfs.OS{})
 	return err
 }
