@@ -25,25 +25,33 @@ import (
 // Backup copies a directory, with its keys, to a path that is empty or absent. The source may be
 // open in another process. The copy has every command that the source's own node had acknowledged
 // before the call. Backup returns the index of the copy's last entry, or 0 for a clients'
-// directory, which has no log. It leaves out the state, which can be rebuilt from the log.
+// directory, which has no log. It leaves out the state, which can be rebuilt from the log. It
+// refuses a shortened log, whose earlier history only the state may have; juno backup copies both.
 func Backup(from, to string) (*Directory, juno.Index, error) {
 	return backupOn(vfs.OS{}, from, to)
 }
 
-// BackupWithProgress is like Backup, and calls progress with the number of bytes of the log and the
-// snapshots written so far.
-func BackupWithProgress(
-	from, to string, progress func(bytes int64),
-) (*Directory, juno.Index, error) {
-	return backupCounting(vfs.OS{}, &countingFS{FS: vfs.OS{}, progress: progress}, from, to)
+// BackupOptions are the options of BackupWith. Each function may be nil.
+type BackupOptions struct {
+	// Progress is called with the number of bytes of the log and the snapshots written so far.
+	Progress func(bytes int64)
+	// BeforeLog and AfterLog may add files to the unfinished copy, if it has a log. dropped is the
+	// last entry that the copied log has dropped, or 0. An error ends the backup. Without AfterLog,
+	// a shortened log is refused.
+	BeforeLog func(to *Directory)
+	AfterLog  func(to *Directory, dropped juno.Index) error
+}
+
+// BackupWith is Backup with options.
+func BackupWith(from, to string, o BackupOptions) (*Directory, juno.Index, error) {
+	return backupWith(vfs.OS{}, from, to, &o)
 }
 
 func backupOn(fsys vfs.FS, from, to string) (*Directory, juno.Index, error) {
-	return backupCounting(fsys, fsys, from, to)
+	return backupWith(fsys, from, to, &BackupOptions{})
 }
 
-// backupCounting copies the large folders through counted, which wraps fsys.
-func backupCounting(fsys, counted vfs.FS, from, to string) (*Directory, juno.Index, error) {
+func backupWith(fsys vfs.FS, from, to string, o *BackupOptions) (*Directory, juno.Index, error) {
 	source, err := openOn(fsys, from)
 	if err != nil {
 		return nil, 0, err
@@ -52,7 +60,7 @@ func backupCounting(fsys, counted vfs.FS, from, to string) (*Directory, juno.Ind
 	if err != nil {
 		return nil, 0, fmt.Errorf("back up %s to %s: %w", from, to, err)
 	}
-	last, err := d.fill(source, counted)
+	last, err := d.fill(source, o)
 	// Mark the copy as a backup, so that it is not started as if it were the original: a voter that
 	// runs from a copy has forgotten its later votes. The exceptions are a clients' directory, and
 	// a cluster's node whose log is empty. The copy of such a node gets no mark, and may run. The
@@ -74,7 +82,7 @@ func backupCounting(fsys, counted vfs.FS, from, to string) (*Directory, juno.Ind
 }
 
 // fill copies the files of source into d, and returns the index of the last copied entry.
-func (d *Directory) fill(source *Directory, counted vfs.FS) (last juno.Index, err error) {
+func (d *Directory) fill(source *Directory, o *BackupOptions) (last juno.Index, err error) {
 	// Remove the default settings that beginOn has written, so that the copy has the source's file
 	// or none. The other small files say which node this is, how the membership has changed, who
 	// has written the ledger, what is known of its archive, whether it is halted or was replaced by
@@ -109,21 +117,43 @@ func (d *Directory) fill(source *Directory, counted vfs.FS) (last juno.Index, er
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return 0, err
 	}
+	if last, err = d.copyHistory(source, known, o); err != nil {
+		return 0, err
+	}
+	return last, d.copyChangedKeys(source)
+}
+
+// copyHistory copies the log, which must reach the position known, and what it lacks of the earlier
+// history. It returns the index of the last copied entry.
+func (d *Directory) copyHistory(
+	source *Directory, known juno.Pos, o *BackupOptions,
+) (juno.Index, error) {
+	counted := d.fsys
+	if o.Progress != nil {
+		counted = &countingFS{FS: d.fsys, progress: o.Progress}
+	}
+	if o.BeforeLog != nil {
+		o.BeforeLog(d)
+	}
 	source.awaitProof()
 	start, tip, err := wal.Copy(counted, source.LogPath(), d.LogPath(), d.Genesis.ID())
 	if err == nil {
 		err = checkReaches(tip.Index, known)
 	}
-	if err != nil {
-		return 0, err
-	}
-	if start.Index > 0 {
+	if err == nil && start.Index > 0 {
 		// The log is shortened, so the state can be rebuilt only from a snapshot.
-		if err := d.copyAll(counted, source, snapshotsName); err != nil {
-			return 0, err
-		}
+		err = d.copyAll(counted, source, snapshotsName)
 	}
-	return tip.Index, d.copyChangedKeys(source)
+	if err == nil {
+		err = d.CopyRetained(source)
+	}
+	if err == nil && o.AfterLog != nil {
+		err = o.AfterLog(d, start.Index)
+	} else if err == nil && start.Index > 0 {
+		err = fmt.Errorf("the copy would lack the history up to entry %d, which the log has "+
+			"dropped; run juno backup, which also copies the state", start.Index)
+	}
+	return tip.Index, err
 }
 
 // noteArchiveOf records in the copy the absolute path of the folder that the source's setting

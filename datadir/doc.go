@@ -21,6 +21,7 @@
 //	log/         the write-ahead log (package wal)
 //	state/       the state that is computed from the log (package db); rebuilt if deleted, which
 //	             takes a snapshot or an archive if the log is shortened
+//	needs.state  exists while state/ has history that the log has dropped
 //	state.old/   the last state/ that was replaced while the log was shortened
 //	rebuilding   exists while state/ is rebuilt from an archive; state.interim/ serves meanwhile
 //	anchors      hashes of archived entries; cache/ has some of those entries

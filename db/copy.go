@@ -1,9 +1,14 @@
 package db
 
 import (
+	"cmp"
+	"context"
+	"errors"
+	"io/fs"
 	"os"
 	"path/filepath"
 
+	"juno"
 	"juno/db/internal/columns"
 	"juno/db/internal/store"
 	"juno/vfs"
@@ -27,4 +32,37 @@ func CopyTables(from, to string) error {
 		}
 	}
 	return nil
+}
+
+// CopyState is like CopyTables, but makes a durable copy that has the newest sync point, as a
+// killed process would have left it. A shortened log may not continue an earlier one.
+func CopyState(from, to string) error {
+	if err := store.CopyWhole(from, to); err != nil {
+		return err
+	}
+	names, err := vfs.OS{}.List(from)
+	if err != nil {
+		return err
+	}
+	for _, name := range columns.Files(names) {
+		err := store.CopyFile(filepath.Join(from, name), filepath.Join(to, name))
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+	}
+	return store.SyncCopy(to)
+}
+
+// CheckState opens a store that CopyState has made, checks all of it, and returns the first entry
+// after which its state can be read. It executes no entry, and reads no certificates of o.Log. It
+// fails like Open and Check.
+func CheckState(ctx context.Context, o Options) (first juno.Index, err error) {
+	o.CacheBytes, o.noColumns = compareCacheBytes, true
+	l, err := Open(o)
+	if err != nil {
+		return 0, err
+	}
+	defer func() { err = cmp.Or(err, l.Close()) }()
+	first, _ = l.Held()
+	return first, l.Check(ctx)
 }

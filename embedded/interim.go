@@ -131,6 +131,7 @@ func (l *Ledger) promote(whole *db.Ledger, log *backfillLog) error {
 	}
 	log.serving.Store(true)
 	l.retire(l.view.Swap(next))
+	l.noteStateNeeded()
 	// If a crash undoes the removal of the marker, the next start makes an interim state and
 	// replaces it at once. So a failed sync is only a warning.
 	if err := l.fsys.SyncDir(l.dir.Path); err != nil {

@@ -145,5 +145,6 @@ func (l *clusterLog) drop() error {
 		return err
 	}
 	l.dropped = index
+	l.readBack.noteStateNeeded()
 	return nil
 }

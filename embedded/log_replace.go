@@ -5,6 +5,7 @@ import (
 
 	"juno"
 	"juno/internal/recovery/logswap"
+	"juno/internal/storage/statecopy"
 	"juno/internal/storage/walport"
 	"juno/wal"
 )
@@ -27,6 +28,10 @@ func (l *clusterLog) replace(start juno.Pos, first *wal.Batch) error {
 		return err
 	}
 	if err := l.retainIfNeeded(); err != nil {
+		return err
+	}
+	// The state is replaced next, and a start must complete that after a crash.
+	if err := statecopy.SetNeeded(l.options.FS, l.dir.Path, false); err != nil {
 		return err
 	}
 	l.mu.Lock()

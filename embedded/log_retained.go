@@ -24,11 +24,8 @@ import (
 // not allow the old log to be deleted, it is retained as history/FIRST-LAST. That is a ledger
 // directory without keys, so everything that reads, exports or verifies a ledger works on it.
 
-const (
-	retainedName = "history"
-	// retainedFormat names a retained log by its first and last committed entry.
-	retainedFormat = "%d-%d"
-)
+// retainedFormat names a retained log by its first and last committed entry.
+const retainedFormat = "%d-%d"
 
 // retainIfNeeded retains the log unless all its entries may be deleted. It must succeed before the
 // whole log is deleted.
@@ -90,7 +87,7 @@ func retainLog(from *datadir.Directory, engine string, first, last juno.Index) (
 // beginRetained begins the directory of a retained log. If a finished directory has that name, it
 // adds a number instead of replacing it, because either of the two copies may be damaged.
 func beginRetained(from *datadir.Directory, first, last juno.Index) (*datadir.Directory, error) {
-	parent := filepath.Join(from.Path, retainedName)
+	parent := from.RetainedPath()
 	if err := vfs.MkdirAllSync(vfs.OS{}, parent); err != nil {
 		return nil, err
 	}
@@ -163,7 +160,7 @@ type retainedLog struct {
 
 // retainedLogs lists the retained logs, oldest first.
 func (l *Ledger) retainedLogs() (all []retainedLog) {
-	parent := filepath.Join(l.dir.Path, retainedName)
+	parent := l.dir.RetainedPath()
 	names, _ := vfs.OS{}.List(parent) // most nodes have no such folder
 	for _, name := range names {
 		r := retainedLog{path: filepath.Join(parent, name)}

@@ -42,6 +42,9 @@ type Options struct {
 	// The only voter of a ledger also appends the certified entries that they have after the end of
 	// its log.
 	RepairFrom []string
+	// AcceptLoss replaces a missing or damaged state even if it had history that neither the log
+	// nor an archive has. Without it, Open then fails with ErrHistoryLost.
+	AcceptLoss bool
 	// Transport connects the node to the other members. If it is nil, the node has no connections,
 	// and in a cluster it waits for the other voters indefinitely.
 	Transport cluster.Connector
@@ -280,7 +283,7 @@ func ledgerIn(dir *datadir.Directory, o *Options) (_ *Ledger, err error) {
 	l := &Ledger{
 		dir: dir, cluster: dir.Genesis.ID(), warn: o.Warn, fsys: o.FS,
 		segmentBytes: o.SegmentBytes, spoil: o.spoil, readOnly: o.ReadOnly,
-		started: make(chan struct{}), defersDeadlines: o.DeferDeadlines,
+		started: make(chan struct{}), defersDeadlines: o.DeferDeadlines, acceptsLoss: o.AcceptLoss,
 		clients: make(map[string]*Client), undecided: make(map[string]*cluster.Ticket),
 	}
 	// An update or a repair warns of a fenced directory only after it has appended entries, which

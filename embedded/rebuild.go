@@ -77,7 +77,7 @@ func (l *Ledger) rebuildFromArchive(cause error) (*db.Ledger, error) {
 func (l *Ledger) borrowArchive() bool {
 	for _, s := range l.repairer.Sources(l.derived.ctx) {
 		if s.Kind == salvage.Archive {
-			l.settings.Archive = s.Store.String()
+			l.settings.Archive, l.derived.borrowed = s.Store.String(), true
 			l.openArchive()
 			return true
 		}

@@ -65,6 +65,11 @@ func TestRebuildKeepsIrreplaceableHistory(t *testing.T) {
 	if _, err := l.rebuildState(l.dbOptions(), denied); !errors.Is(err, denied) {
 		t.Fatalf("got %v, want a refusal", err)
 	}
+	if err := l.Close(); err != nil {
+		t.Fatal(err)
+	}
+	wantRefusedStarts(t, dir, o)
+	o.AcceptLoss = true
 	for range 2 { // the second replaces the first
 		if !reopenFailed() {
 			t.Error("the old state was not kept")
@@ -82,4 +87,37 @@ func TestRebuildKeepsIrreplaceableHistory(t *testing.T) {
 	defer r.Close()
 	r.migrationProgress()(10_000, 10_000)
 	wantWarning("migrating a temporary copy of " + dir.StatePath())
+}
+
+// wantRefusedStarts requires that no start replaces a missing, empty or damaged state, and that
+// the whole history is there once the state is back.
+func wantRefusedStarts(t *testing.T, dir *datadir.Directory, o Options) {
+	t.Helper()
+	state, away := dir.StatePath(), dir.StatePath()+".away"
+	for _, lose := range []func() error{
+		func() error { return nil },
+		func() error { return os.Mkdir(state, 0o700) },
+		func() error {
+			return errors.Join(db.CopyState(away, state), os.WriteFile(state+"/FAILED", nil, 0o600))
+		},
+	} {
+		if err := errors.Join(os.Rename(state, away), lose()); err != nil {
+			t.Fatal(err)
+		}
+		for _, o.ReadOnly = range []bool{true, false} {
+			if _, err := Open(dir.Path, o); !errors.Is(err, ErrHistoryLost) {
+				t.Fatalf("got %v, want ErrHistoryLost", err)
+			}
+		}
+		if err := errors.Join(os.RemoveAll(state), os.Rename(away, state)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	l, err := Open(dir.Path, o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if first, err := l.Internal().FirstState(), l.Close(); err != nil || first != 1 {
+		t.Fatalf("the history begins with entry %d; %v", first, err)
+	}
 }

@@ -9,6 +9,7 @@ import (
 	"juno/datadir"
 	"juno/db"
 	"juno/internal/recovery/salvage"
+	"juno/internal/storage/statecopy"
 	"juno/wal"
 )
 
@@ -62,8 +63,12 @@ func (l *Ledger) explainLog(err error, held juno.Pos) error {
 		file := filepath.Join(l.dir.Path, heldName)
 		err = fmt.Errorf("%w; %s remembers entry %d: this log is an older copy, or its end is "+
 			"missing", err, file, held.Index)
+		state := l.dir.StatePath()
+		if statecopy.IsNeeded(l.fsys, l.dir.Path) {
+			state = "replace " + state + " by the one that was copied with this log"
+		}
 		return l.advise(err, fmt.Sprintf("%sput the newer log back, or to give up on purpose "+
-			"what is not in this one delete %s and %s", l.tailRemedy(), file, l.dir.StatePath()))
+			"what is not in this one delete %s and %s", l.tailRemedy(), file, state))
 	case errors.Is(err, wal.ErrCorrupt):
 		otherwise := "put the log back from a copy, and see which entries are lost with: " +
 			"juno verify " + l.dir.Path
@@ -91,8 +96,13 @@ func (l *Ledger) explainState(err error) error {
 	if !errors.Is(err, db.ErrDiverged) {
 		return err
 	}
-	return l.advise(err, fmt.Sprintf("%sif %s was put back from a backup on purpose, delete %s "+
-		"to compute the state again from it", l.tailRemedy(), l.dir.LogPath(), l.dir.StatePath()))
+	step := "delete " + l.dir.StatePath() + " to compute the state again from it"
+	// A state that is rebuilt by replay would lack the history that the log has dropped.
+	if statecopy.IsNeeded(l.fsys, l.dir.Path) {
+		step = "replace " + l.dir.StatePath() + " by the one in that backup"
+	}
+	return l.advise(err, fmt.Sprintf("%sif %s was put back from a backup on purpose, %s",
+		l.tailRemedy(), l.dir.LogPath(), step))
 }
 
 // checkPromises detects a voter whose log was replaced by an older copy. A voter signs its own

@@ -11,6 +11,7 @@ import (
 	"juno/internal/recovery/salvage"
 	"juno/internal/storage/interim"
 	"juno/internal/storage/rejection"
+	"juno/internal/storage/statecopy"
 	"juno/internal/storage/walport"
 	"juno/vfs"
 )
@@ -43,6 +44,7 @@ func Reset(path string) error {
 		return fmt.Errorf("reset %s: %w", path, err)
 	}
 	for _, name := range []string{
+		filepath.Join(path, statecopy.MarkName),
 		filepath.Join(path, heldName), dir.SnapshotsPath(), dir.StatePath(), dir.LogPath(),
 		filepath.Join(path, interim.WholeName), filepath.Join(path, interim.MarkerName),
 	} {

@@ -35,6 +35,8 @@ type derivedRepairs struct {
 	// baseLost is set when the state was rebuilt from the archive, because no snapshot was usable.
 	// If that happens during Open, Open requests a scrub, which replaces the missing snapshot.
 	baseLost atomic.Bool
+	// borrowed says that the archive comes from Options.RepairFrom, and not from the settings.
+	borrowed bool
 }
 
 // noteColumnDamage implements db.Options.Rebuilding. The state calls it when a file of its column
@@ -158,6 +160,9 @@ func (l *Ledger) replaceState(old *view, cause error) error {
 func (l *Ledger) beginState(cause error) (*db.Ledger, error) {
 	if l.reader != nil {
 		return l.recomputeState(cause)
+	}
+	if err := l.releaseState(); err != nil {
+		return nil, err
 	}
 	opened, err := l.rebuildState(l.dbOptions(), cause)
 	if err != nil {

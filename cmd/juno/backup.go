@@ -10,6 +10,7 @@ import (
 	"juno/datadir"
 	"juno/internal/cli"
 	"juno/internal/keys/inventory"
+	"juno/internal/recovery/backup"
 	"juno/internal/storage/coverage"
 	"juno/internal/storage/takeover"
 	"juno/vfs"
@@ -22,9 +23,9 @@ var backupVerb = cli.Verb{
   juno verify /mnt/backup/books-monday
   juno backup --books tenants /mnt/backup/tenants-monday
 
-The copy contains the keys and every command acknowledged before the backup began. It omits what can
-be rebuilt by replay, and accepts no writes. juno restore makes a ledger from it again. See
-docs/BACKUP.md.
+The copy contains the keys and every command acknowledged before the backup began. It accepts no
+writes, and juno restore makes a ledger from it again. It has state/ only if the log is shortened,
+because nothing else may have the earlier history then. See docs/BACKUP.md.
 
 --books copies every book of a gateway, with its tokens and its name, and juno restore --books
 restores them all. A book that fails does not stop the others, and gives exit code 1.
@@ -41,19 +42,19 @@ func setupBackup(set *flag.FlagSet) cli.Action {
 		} else if books {
 			return backupBooks(ctx, c, *root, words[0])
 		}
-		return backup(ctx, c, words)
+		return backUp(ctx, c, words)
 	}
 }
 
-// backup copies the directory words[0] to words[1], and prints what the copy contains.
-func backup(ctx context.Context, c cli.Console, words []string) error {
+// backUp copies the directory words[0] to words[1], and prints what the copy contains.
+func backUp(ctx context.Context, c cli.Console, words []string) error {
 	if err := cli.RefuseRemote(words[1]); err != nil {
 		return err
 	}
 	progress := phases{console: c}
-	d, last, err := datadir.BackupWithProgress(words[0], words[1], func(bytes int64) {
+	d, last, err := backup.Run(ctx, words[0], words[1], func(bytes int64) {
 		progress.report("MiB copied", int(bytes>>20), 0)
-	})
+	}, warnTo(c))
 	progress.stop()
 	if err != nil {
 		return err

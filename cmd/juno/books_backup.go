@@ -13,6 +13,7 @@ import (
 	"juno/datadir"
 	"juno/internal/cli"
 	"juno/internal/health"
+	"juno/internal/recovery/backup"
 	"juno/internal/serve/bookroot"
 	"juno/internal/storage/archivefile"
 	"juno/vfs"
@@ -80,7 +81,7 @@ func backupBook(
 ) error {
 	partial := filepath.Join(to, "."+b.Name+".partial")
 	defer os.RemoveAll(partial) // a failed copy must not take the space of the next books
-	copied, last, err := datadir.Backup(b.Path, partial)
+	copied, last, err := backup.Run(ctx, b.Path, partial, nil, warnTo(c))
 	if err != nil {
 		return err
 	}

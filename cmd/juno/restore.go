@@ -82,6 +82,10 @@ A source with a gap, damage or conflicting histories is refused with exit code 3
 missing, damaged and newer entries from another source, or the cluster of a clients' directory.
 --partial restores the entries before a gap, and skips damaged files whose entries are also in other
 files.
+
+If the log of SOURCE is shortened, the earlier history comes from its archive, or else from its
+state/. The restore fails if DIR would lack that history, as it would with --to or --sandbox.
+--accept-loss restores without it.
 `,
 	Args:  "[SOURCE] DIR",
 	Setup: setupRestore,
@@ -200,6 +204,8 @@ func restoreAction(
 	memory := memoryFlag(set)
 	set.StringVar(&o.Import.Keys, "keys", "",
 		"copy keys and settings from this `directory`, to resume writing")
+	set.BoolVar(&o.AcceptLoss, "accept-loss", false,
+		"go on even if the copy may lack history that the source has")
 	set.BoolVar(&o.Import.TrustState, "trust-state", false,
 		"accept a state that one node has signed and no quorum has certified")
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
@@ -254,7 +260,7 @@ func restoreOnce(
 	o.Import.Progress = func(n uint64) { progress.report("reading", int(n), 0) }
 	o.Import.Open.Progress = progress.of("executing")
 	o.Inspect = func(l *embedded.Ledger) (err error) {
-		r.time, r.first = l.Head().Time, l.FirstEntry()
+		r.time, r.first = l.Head().Time, l.Internal().FirstState()
 		archive := ""
 		if salvage.KindOf(o.Sources[0]) == salvage.Archive {
 			archive = o.Sources[0]
@@ -337,7 +343,7 @@ type restored struct {
 	path string
 	// time is the commit time of the last entry.
 	time juno.Millis
-	// first is the first entry that can be queried.
+	// first is the first entry after which the state can be queried.
 	first   juno.Index
 	overdue overdue
 	// takeover is the command that makes the copy the primary.
@@ -366,11 +372,14 @@ func (r *restored) print(c cli.Console) {
 	if missing := r.Verdict.Missing; missing != nil {
 		fmt.Fprintf(c.Out, "trusted, not proven: %s\n", juno.Clean(missing.Error()))
 	}
-	// The copy begins with the snapshot at the entry r.State.
 	if r.first > 1 {
 		fmt.Fprintf(c.Out, "it holds no history before %d: AS OF an earlier index is an error\n"+
 			"for all history, restore an archive, or an export that was made with --whole\n",
-			r.State)
+			r.first)
+	}
+	if r.Unproven > 0 {
+		fmt.Fprintf(c.Out, "the history before entry %d is copied from state/, and is not "+
+			"verified\n", r.Unproven)
 	}
 	if !r.CanWrite && !r.Rewound {
 		fmt.Fprintln(c.Out, "it has no node key: it can be read and verified only")

@@ -26,7 +26,7 @@ func explainUpdate(c cli.Console, source, path string, err error) error {
 	case unpack.IsFull(err):
 		return fmt.Errorf("%w\n%s is intact, and may lack entries: free space, and repeat the "+
 			"command", err, path)
-	case errors.Is(err, db.ErrDamaged):
+	case errors.Is(err, db.ErrDamaged) && !errors.Is(err, embedded.ErrHistoryLost):
 		return fmt.Errorf("%w\nthe state of the copy is damaged: delete %s, and repeat the command",
 			err, filepath.Join(path, "state"))
 	case isRefusal(err):

@@ -2,6 +2,7 @@ package store
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -9,6 +10,8 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+
+	"github.com/dgraph-io/badger/v4/table"
 
 	"juno/db/internal/references"
 	"juno/vfs"
@@ -103,7 +106,9 @@ func copyTables(from, to string) (list []byte, err error) {
 		if !strings.HasSuffix(n.Name(), tableSuffix) {
 			continue
 		}
-		if err := CopyFile(filepath.Join(from, n.Name()), filepath.Join(to, n.Name())); err != nil {
+		// CopyWhole keeps the tables of its earlier attempts.
+		err := CopyFile(filepath.Join(from, n.Name()), filepath.Join(to, n.Name()))
+		if err != nil && !errors.Is(err, fs.ErrExist) {
 			return nil, err
 		}
 	}
@@ -141,43 +146,81 @@ func CopyViews(dir, scratch string) ([]string, error) {
 	if err := Copy(dir, tables); err != nil {
 		return nil, err
 	}
-	for range copiesMax {
-		if paths, err := filesOf(vfs.OS{}, dir, MemTableSuffix); err != nil || len(paths) == 0 {
-			return []string{tables}, err
-		}
-		if done, err := copyWithMemTables(dir, all); err != nil || done {
-			return []string{tables, all}, err
-		}
-		if err := os.RemoveAll(all); err != nil {
-			return nil, err
-		}
+	if paths, err := filesOf(vfs.OS{}, dir, MemTableSuffix); err != nil || len(paths) == 0 {
+		return []string{tables}, err
 	}
-	return nil, fmt.Errorf("db: copy %s: it is written faster than it can be copied", dir)
+	return []string{tables, all}, CopyWhole(dir, all)
 }
 
-// copyWithMemTables copies a store with its memtable files. It reports false if the list of tables
-// has changed or a memtable file has disappeared meanwhile. Otherwise the copy is what a killed
-// process would have left.
+// wholeCopiesMax is the largest number of attempts of CopyWhole. Each attempt copies only the
+// tables that are new, so the attempts get shorter until one fits between two of a busy ledger's.
+const wholeCopiesMax = 100
+
+// CopyWhole copies a store with its memtable files to a new directory. The store may be open in
+// another process. The copy is what that process would have left if it had been killed.
+func CopyWhole(from, to string) error {
+	err := os.Mkdir(to, 0o700)
+	for attempt := 0; err == nil && attempt < wholeCopiesMax; attempt++ {
+		var done bool
+		if done, err = copyWithMemTables(from, to); done {
+			return cmp.Or(demandVerification(to), copyReferences(from, to))
+		} else if err == nil {
+			err = keepListedTables(from, to)
+		}
+	}
+	return fmt.Errorf("db: copy %s: %w", from,
+		cmp.Or(err, errors.New("it is written faster than it can be copied")))
+}
+
+// copyWithMemTables copies the tables that a copy lacks, and the memtable files. It reports false
+// if the list of tables has changed or a file has disappeared meanwhile.
 func copyWithMemTables(from, to string) (bool, error) {
-	if err := copyListedTables(from, to); err != nil {
+	if _, err := os.Stat(filepath.Join(from, ManifestName)); err != nil {
 		return false, err
 	}
-	paths, err := filesOf(vfs.OS{}, from, MemTableSuffix)
+	list, err := copyTables(from, to)
+	var paths []string
+	if err == nil {
+		paths, err = filesOf(vfs.OS{}, from, MemTableSuffix)
+	}
 	for i := 0; err == nil && i < len(paths); i++ {
 		err = CopyFile(paths[i], filepath.Join(to, filepath.Base(paths[i])))
 	}
-	if errors.Is(err, os.ErrNotExist) {
+	if errors.Is(err, fs.ErrNotExist) {
 		return false, nil
-	}
-	if err != nil {
+	} else if err != nil {
 		return false, err
 	}
-	list, err := os.ReadFile(filepath.Join(to, ManifestName))
-	if err != nil {
-		return false, err
+	return sameList(from, list)
+}
+
+// keepListedTables removes everything from an unfinished copy but the tables that the store has
+// listed both before they were copied and now. Such a table was complete, and has not changed.
+func keepListedTables(from, to string) error {
+	before, errBefore := readManifest(to)
+	now, errNow := readManifest(from)
+	names, err := vfs.OS{}.List(to)
+	if err := errors.Join(errBefore, errNow, err); err != nil {
+		return err
 	}
-	if same, err := sameList(from, list); !same || err != nil {
-		return false, err
+	earlier, later := before.changes(0), now.changes(0)
+	listed, kept := later.remaining(), map[string]bool{}
+	for id := range earlier.remaining() {
+		_, kept[table.IDToFilename(id)] = listed[id]
 	}
-	return true, copyReferences(from, to)
+	for _, name := range names {
+		if !kept[name] {
+			err = errors.Join(err, os.Remove(filepath.Join(to, name)))
+		}
+	}
+	return err
+}
+
+// SyncCopy makes a copy durable, with its name.
+func SyncCopy(dir string) error {
+	names, err := vfs.OS{}.List(dir)
+	for i := 0; err == nil && i < len(names); i++ {
+		err = syncFile(filepath.Join(dir, names[i]))
+	}
+	return cmp.Or(err, vfs.OS{}.SyncDir(dir), vfs.OS{}.SyncDir(filepath.Dir(dir)))
 }

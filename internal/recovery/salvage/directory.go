@@ -61,6 +61,9 @@ type span struct {
 
 func spanOf(log *wal.Log) span { return span{log, log.Start().Index, log.LastIndex()} }
 
+// HistoryOf returns the entries of a log as a juno.History.
+func HistoryOf(log *wal.Log) juno.History { return spanOf(log) }
+
 func (s span) HashAt(index juno.Index) (juno.Hash, bool) {
 	p, err := s.Pos(index)
 	return p.Hash, err == nil && s.after <= index && index <= s.last

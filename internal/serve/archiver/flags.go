@@ -110,6 +110,9 @@ func (f *Flags) Prepare(ctx context.Context, path string) (*Flags, error) {
 	if err == nil {
 		err = cmp.Or(RefuseRetired(dir), f.refuseCopy(dir))
 	}
+	if err == nil && !backend.IsCopy(dir.Path) {
+		err = f.checkBeginning(ctx, dir)
+	}
 	// An address that cannot be used must not become the setting, which would contradict the next.
 	if err == nil && !configured && !isClusterNode(dir) {
 		err = f.try(ctx, dir)

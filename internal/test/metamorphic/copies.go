@@ -68,7 +68,9 @@ func (w *world) restoreCommand(n *node, to string) []string {
 		if tiered {
 			source = w.archivePath()
 		}
-		w.juno("archive", n.path, "--to", source)
+		// Only the state has the history that a log without an archive has dropped.
+		lacks := n.retention == "certified"
+		w.juno("archive", n.path, "--to", source, fmt.Sprint("--accept-loss=", lacks))
 	}
 	if tiered && n.Dropped() > 0 && (kind == "directory" || kind == "backup") {
 		flags = []string{"--from", w.archivePath()}

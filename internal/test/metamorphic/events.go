@@ -10,8 +10,10 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/storage/statecopy"
 	"juno/internal/sys/launch"
 	"juno/internal/test/testcluster"
+	"juno/vfs"
 )
 
 // event happens to a node between commands, and changes no result.
@@ -84,7 +86,11 @@ func promote(w *world, n *node) {
 }
 
 func loseState(w *world, n *node) {
-	w.whileStopped(n, func() { check(os.RemoveAll(filepath.Join(n.path, "state"))) })
+	w.whileStopped(n, func() {
+		check(os.RemoveAll(filepath.Join(n.path, "state")))
+		// The operator gives up the history that only this state had.
+		check(statecopy.SetNeeded(vfs.OS{}, n.path, false))
+	})
 	n.lostState = true
 }
 

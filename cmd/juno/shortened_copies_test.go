@@ -1,0 +1,123 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"juno"
+	"juno/embedded"
+	"juno/internal/test/testenv"
+)
+
+// earlyBalance needs history that the log of createShortened has dropped.
+const earlyBalance = "SELECT balance FROM accounts AS OF 10 WHERE name = 'shop'"
+
+// createShortened makes the ledger books, whose log has dropped its first entries. With a vault,
+// that archive has them.
+func (s site) createShortened(vault string) {
+	s.run("init", "books", "--clients", "bank", "--checkpoint-every", "100")
+	settings := "log_kept = certified\n"
+	if vault != "" {
+		settings = fmt.Sprintf("log_kept = archived\narchive = %s\n", s.path(vault))
+	}
+	s.must(os.WriteFile(s.path("books/juno.conf"), []byte(settings), 0o600))
+	texts := []string{"CreateCurrency USD 2", `Open "cash" floor none`, `Open "shop"`}
+	for dropped := juno.Index(0); dropped <= 10; texts = nil {
+		l, err := embedded.Open(s.path("books"), embedded.Options{SegmentBytes: 4 << 10})
+		s.must(err)
+		bank, err := l.Client("bank")
+		s.must(err)
+		payments := slices.Repeat([]string{`Post debit "cash" 1 USD, credit "shop" 1 USD`}, 200)
+		_, err = bank.SubmitEach(s.t.Context(), append(texts, payments...), juno.Batch, nil)
+		s.must(err)
+		_, err = l.Snapshot(s.t.Context(), nil)
+		s.must(err)
+		dropped = l.Dropped()
+		s.must(l.Close())
+		if vault != "" {
+			s.run("archive", "books", "--to", vault)
+		}
+	}
+}
+
+// follows runs the commands that come after a text in a message, and end with its sentence.
+func (s site) follows(message, text string) {
+	s.t.Helper()
+	m := regexp.MustCompile(text + `juno (.*?)(\. |\n|$)`).FindStringSubmatch(message)
+	if m == nil {
+		s.t.Fatalf("no command after %q in: %s", text, message)
+	}
+	for command := range strings.SplitSeq(m[1], " && juno ") {
+		s.run(strings.Fields(command)...)
+	}
+}
+
+func (s site) wantEarlyBalance(name, want string) {
+	s.t.Helper()
+	if got := s.run("shell", name, "-c", earlyBalance); got != want {
+		s.t.Errorf("%s has the early balance %s, want %s", name, got, want)
+	}
+}
+
+func TestStartKeepsTheHistoryOfAShortenedLog(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	s.createShortened("")
+	want := s.run("shell", "books", "-c", earlyBalance)
+	s.run("backup", "books", "monday")
+	s.run("verify", "monday")
+	s.run("restore", "monday", "again")
+	s.wantEarlyBalance("again", want)
+
+	const lacks = "a new state would lack the earlier history.*"
+	s.must(os.RemoveAll(s.path("books/state")))
+	refusal := s.fails(1, lacks, "shell", "books", "-c", `Open "refused"`)
+	s.fails(1, "the backup would lack the history", "backup", "books", "tuesday")
+	s.fails(1, "the copy would lack the history", "restore", "books", "tuesday")
+	s.must(os.CopyFS(s.path("books/state"), os.DirFS(s.path("monday/state"))))
+	s.run("shell", "books", "-c", `Open "first"`)
+	s.wantEarlyBalance("books", want)
+
+	// The log of the backup is older than the state now.
+	putBack := func(name string) {
+		s.must(os.RemoveAll(s.path("books/" + name)))
+		s.must(os.CopyFS(s.path("books/"+name), os.DirFS(s.path("monday/"+name))))
+	}
+	putBack("log")
+	s.fails(1, `delete \S*held and replace \S*state by`, "shell", "books", "-c", `Open "refused"`)
+	s.must(os.Remove(s.path("books/held")))
+	s.fails(1, `replace \S*state by the one in that`, "shell", "books", "-c", `Open "refused"`)
+	putBack("state")
+	s.run("shell", "books", "-c", `Open "first"`)
+	s.wantEarlyBalance("books", want)
+
+	s.must(os.RemoveAll(s.path("books/state")))
+	s.follows(refusal, "give the history up, run: ")
+	s.run("shell", "books", "-c", `Open "second"`)
+	s.run("backup", "books", "tuesday")
+}
+
+func TestNewArchiveOfAShortenedLog(t *testing.T) {
+	testenv.Slow(t)
+	const lacks = `new would lack entries 1 to \d+, which the log has dropped.*`
+	t.Run("without an archive", func(t *testing.T) {
+		s := newSite(t)
+		s.createShortened("")
+		s.fails(1, lacks, "archive", "books", "--to", "new")
+		refusal := s.fails(1, lacks, "gateway", "books", "--listen=127.0.0.1:0", "--archive=new")
+		s.follows(refusal, "without them, run: ")
+		s.serve("gateway", "books", "--archive=new").mustPay(t, "a")
+	})
+	t.Run("with an archive", func(t *testing.T) {
+		s := newSite(t)
+		s.createShortened("vault")
+		s.follows(s.fails(1, lacks, "archive", "books", "--to", "new"), "first run: ")
+		s.run("archive", "books", "--to", "new")
+		s.run("restore", "new", "again")
+		s.wantEarlyBalance("again", s.run("shell", "books", "-c", earlyBalance))
+	})
+}
