@@ -227,7 +227,7 @@ test-services:
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./objects -services
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./archive -test.run Cold -services
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./embedded -test.run Tier -services
-	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./cmd/juno -test.run FailoversOnS3 -services
+	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./cmd/juno -test.run 'FailoversOnS3|BucketWithVersions' -services
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./internal/test/chart -helm
 
 # Run the describing commands of the newest psql, or of the program that PSQL names.

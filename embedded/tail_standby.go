@@ -14,9 +14,11 @@ import (
 	"juno/datadir"
 	"juno/db"
 	"juno/internal/keys/keyfile"
+	"juno/internal/storage/archivefile"
 	"juno/internal/storage/copymark"
 	"juno/internal/storage/tail"
 	"juno/internal/storage/takeover"
+	"juno/objects"
 )
 
 const (
@@ -221,6 +223,9 @@ func (s *Standby) Reclaim(ctx context.Context) bool {
 // the primary has written anything since the last poll. It does not need the key of SignAs, because
 // a primary that takes only signed commands is better than none.
 func (s *Standby) TakeOver(ctx context.Context) error {
+	if err := s.checkHidden(ctx); err != nil {
+		return err
+	}
 	polled := s.follower.Number()
 	_, err := s.follower.Claim(ctx, func() error {
 		if s.follower.Number() != polled {
@@ -239,8 +244,14 @@ func (s *Standby) TakeOver(ctx context.Context) error {
 // primary may have been stopped.
 func (s *Standby) Promote(ctx context.Context) error {
 	tried := slices.Clone(s.follower.State.Sessions)
-	_, err := s.follower.Insist(ctx,
-		func() error { return cmp.Or(s.prepareClaim(), s.checkSigner()) })
+	// The check precedes the race with a busy primary, which it would make the standby lose.
+	err := s.checkHidden(ctx)
+	if archivefile.MayBeAltered(err) {
+		return err
+	} else if err == nil {
+		_, err = s.follower.Insist(ctx,
+			func() error { return cmp.Or(s.prepareClaim(), s.checkSigner()) })
+	}
 	switch {
 	case err == nil:
 		return s.l.guard.Settle()
@@ -261,6 +272,18 @@ func (s *Standby) Promote(ctx context.Context) error {
 func (s *Standby) prepareClaim() error {
 	s.takeNewKeys()
 	return cmp.Or(takeover.CheckRetired(s.l.fsys, s.l.dir.Path), s.l.guard.CheckVoter())
+}
+
+// checkHidden refuses a claim if delete markers hide the end of the tail. The claim would take the
+// number of an object with committed entries. Credentials that may not list versions stop no
+// automatic failover, but juno promote and juno restore report them.
+func (s *Standby) checkHidden(ctx context.Context) error {
+	hidden, err := s.follower.Hidden(ctx, s.follower.Number())
+	if errors.Is(err, objects.ErrVersionsUnlisted) {
+		s.l.warn(err.Error())
+		return nil
+	}
+	return cmp.Or(err, archivefile.AlteredError(hidden))
 }
 
 // CatchUp appends what the parts and the tail have, for a promotion that cannot claim the tail.

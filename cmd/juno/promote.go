@@ -91,6 +91,9 @@ func setupPromote(set *flag.FlagSet) cli.Action {
 		if err := p.useArchive(ctx, *address); err != nil {
 			return err
 		}
+		if err := p.checkVersions(ctx); err != nil {
+			return err
+		}
 		if err := p.revokeTokens(ctx); err != nil {
 			return err
 		}

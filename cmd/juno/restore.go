@@ -81,11 +81,11 @@ an archive that is at least as new or out of reach, as the original of a mirror 
 A source with a gap, damage or conflicting histories is refused with exit code 3. --from takes
 missing, damaged and newer entries from another source, or the cluster of a clients' directory.
 --partial restores the entries before a gap, and skips damaged files whose entries are also in other
-files.
+files. A bucket with versions is refused in the same way if it hides or has replaced a file.
 
 If the log of SOURCE is shortened, the earlier history comes from its archive, or else from its
 state/. The restore fails if DIR would lack that history, as it would with --to or --sandbox.
---accept-loss restores without it.
+--accept-loss restores without it, and takes the files of a bucket as they are.
 `,
 	Args:  "[SOURCE] DIR",
 	Setup: setupRestore,

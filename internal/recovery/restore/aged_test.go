@@ -37,6 +37,10 @@ func serveAged(t *testing.T, vault string, older int) *atomic.Int32 {
 	mux := http.NewServeMux()
 	mux.Handle("/books/", http.StripPrefix("/books", http.FileServer(http.Dir(vault))))
 	mux.HandleFunc("/books/{$}", func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Query().Has("versioning") {
+			fmt.Fprint(w, "<VersioningConfiguration/>")
+			return
+		}
 		pages.Add(1)
 		after := cmp.Or(r.FormValue("continuation-token"), r.FormValue("start-after"))
 		rest := filler[sort.SearchStrings(filler, after+"\x00"):]

@@ -84,6 +84,15 @@ func (s *Source) identifyArchive(
 	return nil
 }
 
+// CheckVersions is archivefile.CheckVersions for an Archive. A failing store gives ErrUnread.
+func (s *Source) CheckVersions(ctx context.Context) error {
+	err := archivefile.CheckVersions(ctx, s.Store, s.Ledger)
+	if archivefile.MayBeAltered(err) {
+		return err
+	}
+	return unread(err)
+}
+
 // candidates returns the ledgers of an archive, or only the pinned one if it is there.
 func (s *Source) candidates(
 	ctx context.Context, pinned juno.ClusterID,

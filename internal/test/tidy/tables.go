@@ -107,6 +107,10 @@ var tenancies = []tenancy{
 	{pkg: "cluster/zmq", module: "golang.org/x/crypto"},
 	{pkg: "dataset", module: "github.com/parquet-go/parquet-go"},
 	{pkg: "objects", module: "github.com/minio/minio-go/v7"},
+	{
+		pkg: "cmd/juno", module: "github.com/minio/minio-go/v7",
+		file: "cmd/juno/bucket_versions_test.go",
+	},
 	{pkg: "objects", module: "golang.org/x/time"},
 	{pkg: "objects", module: "github.com/aws/aws-sdk-go-v2"},
 	{pkg: "objects", module: "github.com/aws/smithy-go"},

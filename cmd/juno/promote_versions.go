@@ -1,0 +1,34 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"os"
+
+	"juno/internal/storage/archivefile"
+	"juno/objects"
+	"juno/vfs"
+)
+
+// checkVersions refuses a promotion if the directory's bucket hides or has replaced files, or may
+// have done so. With --accept-loss, that is only a warning. The promotion itself reports an archive
+// that is out of reach.
+func (p *promotion) checkVersions(ctx context.Context) error {
+	settings, err := p.party.Dir.Settings(os.LookupEnv)
+	if err != nil || !archivefile.IsBucket(settings.Archive) {
+		return err
+	}
+	store, err := objects.Open(settings.Archive, vfs.OS{})
+	if err == nil {
+		err = archivefile.CheckVersions(ctx, store, p.party.Dir.Genesis.ID())
+	}
+	switch {
+	case !archivefile.MayBeAltered(err):
+		return nil
+	case p.acceptLoss:
+		warnTo(p.c)(err.Error())
+		return nil
+	}
+	return fmt.Errorf("nothing was promoted: %w. To promote with the files as they are, stop "+
+		"every gateway, and add --accept-loss", err)
+}
