@@ -72,7 +72,7 @@ func TestAlerts(t *testing.T) {
 	w.scrape("the ledger is halted", `alertname="JunoHalted", severity="ticket"`)
 	w.changeMode(&juno.ModeChange{HoldDeadlines: true, Nonce: 2})
 	w.all(`"ready":true`)
-	w.scrape("deadlines are held", `alertname="JunoDeadlinesHeld", severity="ticket"`)
+	w.scrape("deadlines are held", `alertname="JunoDeadlinesHeld", severity="page"`)
 	w.halt(false, 3)
 	w.all(`"ready":true`) // a quorum has resumed; whoever has not would never hear of it below
 	w.close(0)
