@@ -162,7 +162,9 @@ func (h *hosted) httpRounds() map[string]unreadRound {
 // one for each large answer in each format.
 func (r worstRoute) addRounds(rounds map[string]unreadRound, api *apiDescription, of *apiNode) {
 	long, none := strings.Repeat("1", headBytes), fixed("")
-	headers := strings.ReplaceAll(numbered("h#:", headBytes/9), ",", "\r\n") + "\r\n"
+	const lines = 490 // package http accepts 500, with those that every request has
+	line := "h#:" + strings.Repeat("v", headBytes/lines-9)
+	headers := strings.ReplaceAll(numbered(line, lines), ",", "\r\n") + "\r\n"
 	round := unreadRound{
 		r.input(long, "", "", none), r.input("9", "", headers, none),
 		r.input("9", strings.Repeat("a&", headBytes/2), "", none),

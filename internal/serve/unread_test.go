@@ -41,7 +41,7 @@ func TestUnreadWorstInputsStopNoOther(t *testing.T) {
 		// Refused commands are logged too, and so give the feed and the web UI long entries.
 		long := fmt.Sprintf(`{"text":"Do \"%s\""}`, strings.Repeat("<", 65_000))
 		for range 200 {
-			h.want(h.ask("north", "POST /north/v1/commands "+long), "200")
+			h.want(h.ask("north", "POST /north/v1/commands "+long), "422")
 		}
 		rounds := h.httpRounds()
 		maps.Copy(rounds, h.postgresRounds())
