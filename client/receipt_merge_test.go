@@ -26,7 +26,7 @@ func TestMergeReceipts(t *testing.T) {
 		{[]int{falseResult, 0}, false},
 		{[]int{0, 0}, false},
 	} {
-		var all receipts
+		all := receipts{ledger: verify.Unpinned}
 		for _, i := range c.answers {
 			r, err := juno.ParseReceipt(text)
 			if err != nil {

@@ -242,7 +242,7 @@ func testLostDiskIsReplacedByState(t *testing.T) {
 	w.Stop(id)
 	// The snapshot is older than the membership that names its signer.
 	for _, path := range []string{w.Paths[id-1], w.restoreDirectory(id)} {
-		v, err := files.Directory(w.context(), path, files.Options{})
+		v, err := files.Directory(w.context(), path, anyLedger)
 		if err != nil || !v.Verified() {
 			t.Errorf("verify %s: %v, %+v", path, err, v)
 		}

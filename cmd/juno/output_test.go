@@ -27,7 +27,7 @@ func TestFullOutput(t *testing.T) {
 		export books --table accounts -
 		export books --table accounts accounts.csv
 		snapshot export books books.juno --whole
-		verify books.juno
+		verify books.juno --unpinned
 		key show books
 		backup books copy
 		completion bash

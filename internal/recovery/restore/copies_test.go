@@ -111,7 +111,7 @@ func rowsOf(t *testing.T, l *embedded.Ledger, q juno.Query) string {
 // wantSame requires that a copy verifies, and answers like the original up to an entry.
 func (a *aged) wantSame(kind, path string, last juno.Index) {
 	a.t.Helper()
-	v := must(files.Directory(a.t.Context(), path, files.Options{CompareState: true}))
+	v := must(files.Directory(a.t.Context(), path, anyLedgerAndState))
 	if !v.Verified() {
 		a.t.Errorf("%s: %s", kind, v.Problem())
 	}
@@ -271,7 +271,7 @@ func TestCopiesHaveTheRetainedLogs(t *testing.T) {
 	must(0, os.CopyFS(node+"/history/1-4", os.DirFS(retained)))
 	monday := must(a.backup(node))
 	for _, path := range []string{monday, must(a.restore(monday, nil))} {
-		v := must(files.Directory(t.Context(), path+"/history/1-4", files.Options{}))
+		v := must(files.Directory(t.Context(), path+"/history/1-4", anyLedger))
 		if !v.Verified() {
 			t.Errorf("%s: %s", path, v.Problem())
 		}
