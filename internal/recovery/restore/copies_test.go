@@ -157,6 +157,17 @@ func TestEveryCopyAnswersLikeItsOriginal(t *testing.T) {
 	}
 }
 
+// A node drops entries that its state has synced, but may not have moved to its tables yet.
+func TestReaderOfARunningNodeHasItsHistory(t *testing.T) {
+	testenv.Slow(t)
+	a := newAged(t, datadir.KeepUncertified, 1)
+	for flushed := a.Head().Index; a.Dropped() <= flushed; {
+		a.submit(slices.Repeat([]string{`Post debit "a" 1 USD, credit "c" 1 USD`}, 100)...)
+		must(a.Snapshot(t.Context(), nil))
+	}
+	a.wantSame("the running original", a.path, a.Head().Index)
+}
+
 // checkCopies makes every kind of copy. unlogged says that only the state has the early history.
 func (a *aged) checkCopies(unlogged bool) {
 	last, monday := a.Head().Index, must(a.backup(a.path))
