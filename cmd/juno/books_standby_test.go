@@ -101,6 +101,23 @@ func TestBooksSwitchOverAndBack(t *testing.T) {
 	s.must(errors.Join(east.Stop(), west.Stop()))
 }
 
+// Books that begin their tails at the same time must not lock each other out of their archive.
+func TestBooksBeginTogether(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	secrets := map[string]string{}
+	for _, name := range []string{"a", "b", "c", "d"} {
+		secrets[name] = s.addBook(name)
+	}
+	p := s.serve("gateway", "--books", "tenants", "--archive", "vault")
+	for name, secret := range secrets {
+		s.awaitStatus(p.book(name, secret), "/readyz", http.StatusOK)
+	}
+	if said := s.output(p); strings.Contains(said, "book_failed") {
+		t.Error(said)
+	}
+}
+
 // TestReplacedBooksAreNotReady promotes the standby of a book that is idle, and so would notice
 // that only a minute later. A token was revoked at the primary alone.
 func TestReplacedBooksAreNotReady(t *testing.T) {
