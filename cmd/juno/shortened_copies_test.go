@@ -76,6 +76,8 @@ func TestStartKeepsTheHistoryOfAShortenedLog(t *testing.T) {
 	const lacks = "a new state would lack the earlier history.*"
 	s.must(os.RemoveAll(s.path("books/state")))
 	refusal := s.fails(1, lacks, "shell", "books", "-c", `Open "refused"`)
+	s.fails(3, "state is missing", "status", "books")
+	s.fails(3, "state is missing", "verify", "books")
 	s.fails(1, "the backup would lack the history", "backup", "books", "tuesday")
 	s.fails(1, "the copy would lack the history", "restore", "books", "tuesday")
 	s.must(os.CopyFS(s.path("books/state"), os.DirFS(s.path("monday/state"))))

@@ -255,7 +255,7 @@ func (v *verifyCall) verdict(
 		return nil, refuse(c, path, err, v.format)
 	}
 	if err == nil && kind == kindDirectory {
-		if err := checkFence(ctx, c, path, verdict); err != nil {
+		if err := cmp.Or(checkFence(ctx, c, path, verdict), checkStateKept(ctx, path)); err != nil {
 			return nil, refuse(c, path, err, v.format)
 		}
 	}
