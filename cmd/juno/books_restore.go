@@ -94,6 +94,7 @@ func restoreBook(
 	id, path := b.Genesis.ID(), filepath.Join(root, b.Name)
 	tokens := &restoredTokens{
 		c: c, backup: b, path: path, waiting: filepath.Join(root, fmt.Sprintf(".%s.tokens", id)),
+		acceptsLoss: o.AcceptLoss,
 	}
 	dir, errOpen := datadir.Open(path)
 	if errOpen == nil && dir.Genesis.ID() != id {

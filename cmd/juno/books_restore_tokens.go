@@ -31,7 +31,8 @@ type restoredTokens struct {
 	backup        bookroot.Book
 	path, waiting string // of the restored book, and of the hidden file
 	// revoked has the hashes of the backup's lines that an archive no longer lists.
-	revoked []string
+	revoked     []string
+	acceptsLoss bool // the restore has --accept-loss
 }
 
 var errNoTokenList = errors.New("no archive of --from has a list of its tokens")
@@ -53,6 +54,11 @@ func (t *restoredTokens) findRevoked(ctx context.Context, sources []string) erro
 		store, err := objects.Open(source, vfs.OS{})
 		if err == nil {
 			list, err = archivefile.NewestTokenList(ctx, store, t.backup.Genesis.ID())
+		}
+		// The restore of the ledger refuses an altered bucket by itself, unless it accepts a loss.
+		// The hidden file may then be the list with a revocation.
+		if err == nil && t.acceptsLoss {
+			err = archivefile.CheckVersions(ctx, store, t.backup.Genesis.ID())
 		}
 		failed = errors.Join(failed, err)
 		if list == nil {

@@ -74,7 +74,7 @@ func (b *lockedBucket) put(key, text string) {
 // It then does what the command in the restore's message does.
 func (b *lockedBucket) wantRefusals(text string) {
 	b.t.Helper()
-	b.fails(3, text, "verify", b.address())
+	b.fails(3, text, "verify", b.address(), "--unpinned")
 	b.fails(1, text, "promote", "west")
 	out := b.fails(3, text+".*", "restore", b.address(), "refused")
 	deletion := regexp.MustCompile(`delete-object --bucket (\S+) --key '(.+)' --version-id='(.+?)'`)
@@ -112,7 +112,7 @@ func TestBucketWithVersions(t *testing.T) {
 	t.Cleanup(stop)
 	for name, test := range map[string]func(*lockedBucket){
 		"parts": testAlteredParts, "tail": testHiddenTail, "unlisted": testUnlistedVersions,
-		"trimmed": testTrimmedTail,
+		"trimmed": testTrimmedTail, "tokens": testHiddenRevocation,
 	} {
 		t.Run(name, func(t *testing.T) { test(newLockedBucket(t, server, name)) })
 	}
@@ -136,7 +136,7 @@ func testAlteredParts(b *lockedBucket) {
 	b.put(parts[3], "other bytes")
 	b.wantRefusals("another version has replaced")
 	b.wantPayments(4)
-	b.run("verify", b.address())
+	b.run("verify", b.address(), "--unpinned")
 }
 
 func testHiddenTail(b *lockedBucket) {
@@ -161,7 +161,7 @@ func testHiddenTail(b *lockedBucket) {
 	original, err := b.client.StatObject(b.t.Context(), b.name, last, minio.StatObjectOptions{})
 	b.must(err)
 	b.put(last, "other bytes")
-	b.fails(3, path.Base(last), "verify", b.address())
+	b.fails(3, path.Base(last), "verify", b.address(), "--unpinned")
 	b.fails(3, path.Base(last), "restore", b.address(), "refused")
 	b.fails(1, path.Base(last), "promote", "west")
 	_, err = b.client.CopyObject(b.t.Context(), minio.CopyDestOptions{Bucket: b.name, Object: last},
@@ -192,7 +192,7 @@ func testTrimmedTail(b *lockedBucket) {
 	}
 	b.until("the deletion", func() bool { return len(b.keys(`/tail/`)) < payments/2 })
 	b.wantPayments(payments)
-	b.run("verify", b.address())
+	b.run("verify", b.address(), "--unpinned")
 	b.run("restore", b.address(), "west", "--keys", "east")
 	b.run("promote", "west")
 }
@@ -220,4 +220,17 @@ func testUnlistedVersions(b *lockedBucket) {
 	b.must(b.client.MakeBucket(b.t.Context(), b.name, minio.MakeBucketOptions{}))
 	b.run("archive", "east", "--to", b.address())
 	b.wantPayments(1)
+}
+
+// Accepting the loss of a hidden file must not bring a revoked token back.
+func testHiddenRevocation(b *lockedBucket) {
+	b.addBook("north")
+	b.run("archive", "--books", "tenants", "--to", b.address())
+	b.run("backup", "--books", "tenants", "monday")
+	b.must(os.WriteFile(b.path("tenants/north/tokens"), nil, 0o600))
+	b.run("archive", "--books", "tenants", "--to", b.address())
+	b.hide(b.keys(`/tokens-`)[1])
+	restore := strings.Fields("restore --books monday new --accept-loss --from " + b.address())
+	b.fails(1, "accept-old-tokens", restore...)
+	b.run(append(restore, "--accept-old-tokens")...)
 }

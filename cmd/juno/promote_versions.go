@@ -29,6 +29,6 @@ func (p *promotion) checkVersions(ctx context.Context) error {
 		warnTo(p.c)(err.Error())
 		return nil
 	}
-	return fmt.Errorf("nothing was promoted: %w. To promote with the files as they are, stop "+
+	return fmt.Errorf("nothing was promoted: %w\nTo promote with the files as they are, stop "+
 		"every gateway, and add --accept-loss", err)
 }
