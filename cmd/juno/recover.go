@@ -190,9 +190,14 @@ func setupApprove(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return err
 		}
-		printRecovery(c, dir, plan, sources)
-		if err := confirmHead(ctx, c, *yes, plan, sources, from); err != nil {
-			return err
+		loses := printRecovery(c, dir, plan, sources)
+		// A restore to a point in time leaves later entries behind on purpose.
+		if head := plan.Head; !head.Mode.Rewound &&
+			(warnOfArchived(ctx, c, head.Pos.Index, sources, from) || loses) {
+			err := confirm(c, *yes, "Approve all the same?", "nothing was approved")
+			if err != nil {
+				return err
+			}
 		}
 		keys, err := cosign.AdminKeys(dir.Path, words(*by), plan.Head.Members)
 		if err != nil {

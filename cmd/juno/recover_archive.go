@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -14,7 +15,7 @@ import (
 
 // warnOfArchived warns of entries after head that a recovery would lose. It looks for them in each
 // source's archive (see lineage.HistoryArchive), unless that archive is itself among paths. It
-// reports whether it has found any.
+// reports whether it has found any, or cannot tell.
 func warnOfArchived(
 	ctx context.Context, c cli.Console, head juno.Index, all []*successor.Source, paths []string,
 ) (found bool) {
@@ -26,9 +27,14 @@ func warnOfArchived(
 		}
 		seen = append(seen, s.Archive)
 		name := salvage.NameOf(s.Archive)
-		if last, err := s.Archived(ctx); err != nil {
-			warnTo(c)(fmt.Sprintf("the archive %s of %s may have later entries: %v", name, s.Source,
-				err))
+		last, err := s.Archived(ctx)
+		if err == nil && last == 0 {
+			err = errors.New("it has no file of this ledger")
+		}
+		if err != nil {
+			found = true
+			warnTo(c)(fmt.Sprintf("the archive %s of %s may have later entries: %v. Is it mounted "+
+				"and reachable?", name, s.Source, err))
 		} else if last > head {
 			found = true
 			warnTo(c)(fmt.Sprintf("the archive of %s has %s, which this recovery would lose. To "+
@@ -37,16 +43,4 @@ func warnOfArchived(
 		}
 	}
 	return found
-}
-
-// confirmHead asks for a confirmation if the recovery would lose archived entries. It does not ask
-// after a restore to a point in time, which leaves later entries behind on purpose.
-func confirmHead(
-	ctx context.Context, c cli.Console, yes bool, p *successor.Plan, all []*successor.Source,
-	paths []string,
-) error {
-	if p.Head.Mode.Rewound || !warnOfArchived(ctx, c, p.Head.Pos.Index, all, paths) {
-		return nil
-	}
-	return confirm(c, yes, "Approve all the same?", "nothing was approved")
 }

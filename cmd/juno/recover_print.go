@@ -32,7 +32,10 @@ func printSources(c cli.Console, all []*successor.Source) {
 }
 
 // printHead prints the entry after which the ledger would continue, and which entries may be lost.
-func printHead(c cli.Console, dir *datadir.Directory, h *recovery.Head, all []*successor.Source) {
+// It reports whether it has named entries that will be lost.
+func printHead(
+	c cli.Console, dir *datadir.Directory, h *recovery.Head, all []*successor.Source,
+) (loses bool) {
 	fmt.Fprintf(c.Out, "head: %d/%s", h.Pos.Index, h.Pos.Hash)
 	if h.Pos.Index > 0 {
 		fmt.Fprintf(c.Out, ", of %s", h.Time)
@@ -72,14 +75,17 @@ func printHead(c cli.Console, dir *datadir.Directory, h *recovery.Head, all []*s
 		fmt.Fprintf(c.Out, "No acknowledged entry is lost if the directories, not backups, of at "+
 			"least %d correct voters of the %d are among the parties' sources.%s\n", h.Survivors,
 			len(h.Members.Voters), backups)
+		return false
 	}
+	return true
 }
 
-// printRecovery shows everything that an administrator approves.
+// printRecovery shows everything that an administrator approves. It returns the result of
+// printHead.
 func printRecovery(
 	c cli.Console, dir *datadir.Directory, p *successor.Plan, sources []*successor.Source,
-) {
-	printHead(c, dir, p.Head, sources)
+) (loses bool) {
+	loses = printHead(c, dir, p.Head, sources)
 	if slices.ContainsFunc(sources, hasOtherEngine) {
 		fmt.Fprintln(c.Err, "note: a recovered ledger leaves CometBFT, and runs with juno server")
 	}
@@ -94,6 +100,7 @@ func printRecovery(
 	}
 	printRecoveryMode(c, p.Head.Mode)
 	printWarnings(c, enrol.Warnings(&p.Recovery().Change.Next))
+	return loses
 }
 
 func printApprovals(
