@@ -76,9 +76,10 @@ halted by juno freeze, the recovered ledger begins halted.
 			Help: `  juno recover seed node2 node
 
 At least one node must be seeded before its first start. The others fetch the history from it.
-Further sources supply what the first lacks.
+Further sources supply what the first lacks. If they all begin with a snapshot, the archive in the
+settings of NODEDIR must have the earlier entries, unless --accept-loss gives them up.
 `,
-			Setup: cli.NoFlags(seedNode),
+			Setup: setupSeed,
 		},
 		{
 			Name: "fence", Args: "DIR", Summary: "permanently halt old nodes that have returned",
@@ -314,9 +315,16 @@ func openSeed(
 	return from, err
 }
 
+func setupSeed(set *flag.FlagSet) cli.Action {
+	accept := set.Bool("accept-loss", false, "go without the early entries that no source has")
+	return func(ctx context.Context, c cli.Console, words []string) error {
+		return seedNode(ctx, c, words, *accept)
+	}
+}
+
 // seedNode implements juno recover seed. It copies the predecessor's history, up to the head of the
 // recovery, into the directory of a new node.
-func seedNode(ctx context.Context, c cli.Console, words []string) error {
+func seedNode(ctx context.Context, c cli.Console, words []string, acceptLoss bool) error {
 	dir, err := openSuccessor(words[0])
 	if err != nil {
 		return err
@@ -327,7 +335,7 @@ func seedNode(ctx context.Context, c cli.Console, words []string) error {
 	if err != nil {
 		return err
 	}
-	if err := successor.Seed(ctx, dir, from); err != nil {
+	if err := successor.Seed(ctx, dir, from, acceptLoss); err != nil {
 		return err
 	}
 	archiver.InheritRound(dir, words[1], warnTo(c))

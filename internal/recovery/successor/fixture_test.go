@@ -152,6 +152,7 @@ func (w *world) recover(from string) *Plan {
 		w.check(err)
 		w.Add(path)
 	}
-	w.check(Seed(w.ctx, must(datadir.Open(w.Paths[0])), s))
+	// These clusters have no archive, so a shortened log is recovered without its early entries.
+	w.check(Seed(w.ctx, must(datadir.Open(w.Paths[0])), s, s.Start > 0))
 	return p
 }

@@ -7,10 +7,13 @@ import (
 	"os"
 	"path/filepath"
 
+	"juno"
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/recovery/logswap"
 	"juno/internal/recovery/salvage"
+	"juno/internal/storage/archivefile"
+	"juno/internal/storage/coverage"
 	"juno/vfs"
 	"juno/wal"
 )
@@ -20,8 +23,9 @@ const seedName = "seed"
 
 // Seed gives the predecessor's history to a node of the successor. The node's log must be
 // empty, and the source must reach the head of the recovery. After an error or a crash the
-// node's log is empty or complete.
-func Seed(ctx context.Context, dir *datadir.Directory, from *Source) (err error) {
+// node's log is empty or complete. If the source begins with a snapshot, the node's archive must
+// have the earlier entries, unless acceptLoss gives them up.
+func Seed(ctx context.Context, dir *datadir.Directory, from *Source, acceptLoss bool) (err error) {
 	g := dir.Genesis
 	r := &g.Recoveries[len(g.Recoveries)-1]
 	if from.Pos.Index < r.Change.Head.Index {
@@ -48,15 +52,46 @@ func Seed(ctx context.Context, dir *datadir.Directory, from *Source) (err error)
 	if err != nil {
 		return fmt.Errorf("%s: %w", from.Source, err)
 	}
-	if info.State > 0 {
-		from.warn(fmt.Sprintf("%s lacks entries 1 to %d; with the setting archive the node reads "+
-			"them from an archive that has them", dir.Path, info.State))
+	if lacking, cause := findLacking(ctx, dir, info.State); cause != nil && acceptLoss {
+		from.warn(fmt.Sprintf("%s lacks %s: %v", dir.Path, lacking, cause))
+	} else if cause != nil {
+		return fmt.Errorf("%s would lack %s, because the sources begin with a snapshot, and %w. "+
+			"Add an archive or a backup that has them as a further source, or add --accept-loss "+
+			"to go without them", dir.Path, lacking, cause)
 	}
 	made, err := datadir.Open(scratch)
 	if err != nil {
 		return err
 	}
 	return install(made, dir)
+}
+
+// findLacking returns the entries up to last that a node cannot read in its archive, and why.
+func findLacking(
+	ctx context.Context, dir *datadir.Directory, last juno.Index,
+) (lacking coverage.Ranges, cause error) {
+	if last == 0 {
+		return nil, nil
+	}
+	needed := coverage.Ranges{{First: 1, Last: last}}
+	settings, err := dir.Settings(os.LookupEnv)
+	if err != nil {
+		return needed, fmt.Errorf("its settings cannot be read: %w", err)
+	}
+	if settings.Archive == "" {
+		return needed, errors.New("it has no setting archive")
+	}
+	store, err := archivefile.Open(settings.Archive)
+	if err == nil {
+		lacking, err = coverage.Lacking(ctx, store, dir.Genesis, needed)
+	}
+	if err != nil {
+		return needed, fmt.Errorf("its archive cannot be read: %w", err)
+	}
+	if len(lacking) > 0 {
+		return lacking, fmt.Errorf("its archive %s lacks them", salvage.NameOf(settings.Archive))
+	}
+	return nil, nil
 }
 
 // checkUnused returns an error unless the node's log is intact and has no entries. Seed

@@ -290,9 +290,9 @@ func testBadSources(t *testing.T) {
 	}
 
 	w.recover(w.Paths[1])
-	wantError(t, Seed(w.ctx, must(datadir.Open(w.Paths[0])), current),
+	wantError(t, Seed(w.ctx, must(datadir.Open(w.Paths[0])), current, false),
 		"only a node with an empty log")
-	wantError(t, Seed(w.ctx, must(datadir.Open(w.Paths[1])), stale),
+	wantError(t, Seed(w.ctx, must(datadir.Open(w.Paths[1])), stale, false),
 		"start the node without a source")
 }
 
@@ -308,7 +308,7 @@ func testOldNodesReturn(t *testing.T) {
 	w.check(os.CopyFS(oldHome, os.DirFS(w.home)))
 	p := w.recover(w.path("backup"))
 	// A source with more than the head seeds a node too.
-	w.check(Seed(w.ctx, must(datadir.Open(w.Paths[1])), w.source(g, old.Paths[0])))
+	w.check(Seed(w.ctx, must(datadir.Open(w.Paths[1])), w.source(g, old.Paths[0]), false))
 
 	old.StartAll()
 	second := w.submit(oldHome, "AdjustAccount cash 1%1")

@@ -126,13 +126,5 @@ func Recorded(ctx context.Context, at objects.Store, g *juno.Genesis) (Ranges, e
 	if err != nil || len(lost) == 0 {
 		return nil, err
 	}
-	if l, err = archivefile.List(ctx, at, g.ID(), 0); err != nil {
-		return nil, err
-	}
-	s := &survey{at: at, bases: map[string]juno.Index{}}
-	has, err := s.entriesOf(ctx, l)
-	if err == nil {
-		has, err = s.withPredecessors(ctx, g, has, lost)
-	}
-	return lost.Without(has), err
+	return Lacking(ctx, at, g, lost)
 }

@@ -119,6 +119,23 @@ func (t *Tracker) Survey(
 	})
 }
 
+// Lacking returns the needed entries that an archive has neither in the files of the ledger g
+// nor in the files of its predecessors.
+func Lacking(
+	ctx context.Context, at objects.Store, g *juno.Genesis, needed Ranges,
+) (Ranges, error) {
+	l, err := archivefile.List(ctx, at, g.ID(), 0)
+	if err != nil {
+		return nil, err
+	}
+	s := &survey{at: at, bases: map[string]juno.Index{}}
+	has, err := s.entriesOf(ctx, l)
+	if err == nil {
+		has, err = s.withPredecessors(ctx, g, has, needed)
+	}
+	return needed.Without(has), err
+}
+
 // survey finds out which entries the files of one listing have.
 type survey struct {
 	at objects.Store

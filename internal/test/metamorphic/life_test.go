@@ -117,8 +117,8 @@ func (w *world) recoverShortened() {
 	n.path = w.newPath("successor")
 	w.juno("join", n.path, genesis, ledger, "--key", key)
 	check(os.CopyFS(whole, os.DirFS(n.path)))
-	w.juno("recover", "seed", n.path, old)
 	w.configure(n)
+	w.juno("recover", "seed", n.path, old)
 	w.start(n)
 	w.checkReaders(n, 0)
 
