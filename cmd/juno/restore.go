@@ -85,7 +85,8 @@ files. A bucket with versions is refused in the same way if it hides or has repl
 
 If the log of SOURCE is shortened, the earlier history comes from its archive, or else from its
 state/. The restore fails if DIR would lack that history, as it would with --to or --sandbox.
---accept-loss restores without it, and takes the files of a bucket as they are.
+--accept-loss restores without it, and takes the files of a bucket as they are. It also accepts a
+history with a wrong client signature or checkpoint.
 `,
 	Args:  "[SOURCE] DIR",
 	Setup: setupRestore,
@@ -205,7 +206,7 @@ func restoreAction(
 	set.StringVar(&o.Import.Keys, "keys", "",
 		"copy keys and settings from this `directory`, to resume writing")
 	set.BoolVar(&o.AcceptLoss, "accept-loss", false,
-		"go on even if the copy may lack history that the source has")
+		"go on even if the copy may lack history, or fails a check")
 	set.BoolVar(&o.Import.TrustState, "trust-state", false,
 		"accept a state that one node has signed and no quorum has certified")
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {

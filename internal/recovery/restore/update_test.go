@@ -199,6 +199,22 @@ func wrongCheckpoint(b *books) string {
 	})
 }
 
+// restoreFaulty restores a history that fails a check, which must need Options.AcceptLoss.
+func restoreFaulty(t *testing.T, path, source string) (r Result, warnings string) {
+	t.Helper()
+	o := from(source, 0)
+	o.Warn = func(text string) { warnings += text + "\n" }
+	if _, err := Run(t.Context(), path, o); !errors.Is(err, embedded.ErrNotProven) {
+		t.Fatalf("a restore without AcceptLoss: %v", err)
+	}
+	if _, err := datadir.Open(path); err == nil {
+		t.Error("the refused restore has left a ledger")
+	}
+	o.AcceptLoss, warnings = true, ""
+	r = must(Run(t.Context(), path, o))
+	return r, warnings
+}
+
 func TestVerificationComparesCheckpoints(t *testing.T) {
 	b := newBooks(t)
 	b.pay(20)
@@ -210,8 +226,7 @@ func TestVerificationComparesCheckpoints(t *testing.T) {
 		}
 	}
 	wrong, path := wrongCheckpoint(b), filepath.Join(t.TempDir(), "copy")
-	// The entries are right, so a restore goes on.
-	if _, said := restoreWarning(t, path, wrong); !strings.Contains(said, "entry 26 fails") {
+	if _, said := restoreFaulty(t, path, wrong); !strings.Contains(said, "entry 26 fails") {
 		t.Errorf("the restore warns: %q", said)
 	}
 	for _, v := range []*verify.Verdict{
@@ -241,7 +256,7 @@ func TestRestoreNamesAWrongSignature(t *testing.T) {
 	log := must(wal.Open(wal.Options{FS: vfs.OS{}, Dir: dir.LogPath(), Cluster: g.ID()}))
 	must(0, errors.Join(log.AppendSync(&wal.Batch{Entries: entries}), log.Close()))
 	path := t.TempDir()
-	r, said := restoreWarning(t, path, dir.Path)
+	r, said := restoreFaulty(t, path, dir.Path)
 	if r.Tip.Index != 4 || !strings.Contains(said, `entry 3 fails the check "signatures"`) {
 		t.Errorf("restored up to %s, with the warning %q", r.Tip, said)
 	}
