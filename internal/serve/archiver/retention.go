@@ -26,6 +26,9 @@ func (a *Archiver) checkRegular() bool {
 		a.tracker = &coverage.Tracker{
 			FS: vfs.OS{}, Dir: a.to.dir, Archive: a.to.address, LogKept: a.to.settings.LogKept,
 			Stores: func() bool { return true },
+			// A service has the stricter check of continuity.go.
+			RefusesRestart: !a.accept && !a.inService &&
+				(a.to.drops() || a.to.settings.Archive != ""),
 		}
 		a.o.Track(a.tracker)
 	}
@@ -73,7 +76,7 @@ func (a *Archiver) acceptLoss(ctx context.Context) (last juno.Index, _ error) {
 // node drops archived entries, it first reads the archive back. For the regular archive it also
 // prints the tracker's warning, and fails while entries are lost and not given up.
 func (a *Archiver) conclude(ctx context.Context, regular bool, err error) error {
-	if a.to.drops() {
+	if a.to.drops() && !errors.Is(err, coverage.ErrEmptied) {
 		noted := a.readBack(ctx, regular)
 		if noted == nil && errors.Is(err, archive.ErrAhead) {
 			// Another node archives there too, and all certified entries of this node were read

@@ -2,6 +2,7 @@ package coverage
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/storage/archivefile"
+	"juno/internal/storage/statecopy"
 	"juno/objects"
 )
 
@@ -21,6 +23,9 @@ const (
 	lostMarker      = "/lost-"
 	acceptedMarker  = "/loss-accepted-"
 )
+
+// ErrEmptied is the error of a round under Tracker.RefusesRestart whose archive has no files.
+var ErrEmptied = errors.New("the archive has none of the files that were archived before")
 
 // restarts returns the names of the markers of restarts.
 func restarts(l *archivefile.Listing) []string {
@@ -57,13 +62,22 @@ func (t *Tracker) mark(
 }
 
 // SurveyAndMark is Survey for an archiver, before it adds a file. It records a loss in the archive.
-// If the archive is empty although it has had files, it records a restart, because the folder may
-// be the empty mount point of the real archive.
+// An archive that is empty although it has had files may be the mount point of the real one. That
+// is an error under Tracker.RefusesRestart, and is otherwise recorded as a restart.
 func (t *Tracker) SurveyAndMark(
 	ctx context.Context, at objects.Store, l *archivefile.Listing, dropped juno.Index,
 ) error {
 	last := t.Last()
 	mayHaveHadFiles := len(last.Had) > 0 || last.forgotten
+	// A log that drops only archived entries shows that its archive has had files, even if the
+	// address has been edited since. The files of a recovered ledger may all be its predecessor's.
+	reliedOn := t.LogKept == datadir.KeepUnarchived && len(t.Dir.Genesis.Recoveries) == 0 &&
+		statecopy.IsNeeded(t.FS, t.Dir.Path)
+	if len(l.Parts) == 0 && t.RefusesRestart && (mayHaveHadFiles || reliedOn) {
+		return fmt.Errorf("%s: %w. Nothing is archived. Mount it, or correct the address. Only if "+
+			"the files are gone for good: %s", juno.Clean(last.Archive), ErrEmptied,
+			t.AcceptCommand())
+	}
 	if len(l.Parts) > 0 || !mayHaveHadFiles {
 		if err := t.Survey(ctx, at, l, dropped); err != nil {
 			return err

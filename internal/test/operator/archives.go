@@ -229,11 +229,14 @@ func (l *life) wantWhole() {
 // lacksEntry is in the refusal of a round whose archive lacks the end of the previous round.
 const lacksEntry = `lacks entry \d+, which was archived before`
 
+// isEmpty is in the refusal of a round whose archive has lost all files.
+const isEmpty = `has none of the files that were archived before`
+
 // acceptPattern is the remedy that accepts an archive as it is.
 const acceptPattern = `juno archive \S+ --to \S+ --accept-loss`
 
-// unmount gives the archiver the empty mount point of the archive, for a while. A directory that a
-// service has archived must write nothing there. Any other begins the archive again, and warns.
+// unmount gives the archiver the empty mount point of the archive, for a while. It must write
+// nothing there.
 func (l *life) unmount() {
 	l.archive()
 	n, share, end := l.archiver(), l.newPath("share"), l.archiveEnd()
@@ -243,11 +246,11 @@ func (l *life) unmount() {
 		r.exits(1).says(lacksEntry)
 		status.exits(cli.ExitVerify).says(lacksEntry)
 	} else {
-		r.says("was found empty")
-		status.says("was found empty")
+		r.exits(1).says(isEmpty)
+		status.says("has no file of|absent or empty")
 	}
 	l.wantNoDrop(n, end)
-	if written := glob(l.vault, "*/*"); l.isServed(n) && len(written) > 0 {
+	if written := glob(l.vault, "*/*"); len(written) > 0 {
 		l.Fatalf("the mount point has %v", written)
 	}
 	l.check(os.RemoveAll(l.vault))
@@ -266,10 +269,8 @@ func (l *life) giveUp() {
 		defer c.stopAll()
 		c.configure(clone.path, "log_kept = archived\narchive = "+c.vault)
 		c.check(c.start(clone))
-		if l.isServed(clone) {
-			r := c.run("archive", clone.path, "--to", c.vault).exits(1).says(lacksEntry)
-			c.follow(r, acceptPattern)
-		}
+		refusal := c.run("archive", clone.path, "--to", c.vault).exits(1)
+		c.follow(refusal.says(lacksEntry+"|"+isEmpty), acceptPattern)
 		c.must("archive", clone.path, "--to", c.vault).says("entries 1 to .* in neither")
 		c.age()
 		files := c.files("*")
