@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -124,8 +125,12 @@ func restoreBook(
 	}
 	if !present && unchecked != nil {
 		tokens.warnOfUnchecked()
-	} else if unchecked != nil && !errors.Is(unchecked, errNoTokenList) {
-		warnTo(c)("cannot look for tokens that were revoked: " + unchecked.Error())
+	} else if unchecked != nil && !errors.Is(unchecked, errNoTokenList) && backend.IsCopy(path) {
+		if !oldTokens {
+			return fmt.Errorf("cannot look for tokens that were revoked: %w. Repeat the command "+
+				"when the archive can be read, or add --accept-old-tokens", unchecked)
+		}
+		tokens.warnOfUnchecked()
 	}
 	return tokens.install()
 }
@@ -137,18 +142,23 @@ func updateBook(ctx context.Context, c cli.Console, path string, o restore.Optio
 		fmt.Fprintf(c.Out, "%s is a running standby, and is not restored again\n", path)
 		return nil
 	}
+	var unread error
 	newer := slices.IndexFunc(o.Sources, func(source string) (isNewer bool) {
 		if backend.IsCopy(path) && salvage.KindOf(source) == salvage.Archive {
 			withGuard(c, path, func(guard *takeover.Guard) {
 				found := guard.Compare(ctx, source)
 				if isNewer = found.Behind(); !isNewer && found.Err != nil {
-					warnTo(c)(fmt.Sprintf("%s is not updated from %s, and may lack entries: %v",
-						path, salvage.NameOf(source), found.Err))
+					unread = fmt.Errorf("%s is not updated from %s, and may lack entries: %w. "+
+						"Repeat the command when that archive can be read, or without it",
+						path, salvage.NameOf(source), found.Err)
 				}
 			})
 		}
 		return isNewer
 	})
+	if newer < 0 && unread != nil {
+		return unread
+	}
 	if newer < 0 {
 		fmt.Fprintf(c.Out, "%s has this ledger already, and is not restored again\n", path)
 		return nil
@@ -157,7 +167,7 @@ func updateBook(ctx context.Context, c cli.Console, path string, o restore.Optio
 		warnTo(c)("an update holds no deadlines: give --hold-deadlines to juno promote")
 	}
 	o.Sources, o.Import.Update, o.HoldDeadlines = o.Sources[newer:newer+1], true, false
-	return runBookRestore(ctx, c, path, o)
+	return cmp.Or(runBookRestore(ctx, c, path, o), unread)
 }
 
 // runBookRestore restores or updates the ledger of one book, and prints its last entry.
