@@ -32,8 +32,7 @@ docs/BACKUP.md.
 func setupContinue(set *flag.FlagSet) cli.Action {
 	keysPath := set.String("keys", "",
 		"take keys and settings from this `directory`, not from COPY")
-	var mode recoveryMode
-	set.BoolVar(&mode.hold, "hold-deadlines", false, holdUsage)
+	mode := recoveryModeFlags(set)
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		keys, err := datadir.Open(cmp.Or(*keysPath, words[0]))
 		if err != nil {

@@ -47,8 +47,8 @@ func (m *recoveryMode) choose(
 		return err
 	})
 	// The recovery asks for a halt if the newest halt or resume that the sources have noted is a
-	// halt, unless --resume is given or the rules are too old (see below). A halt in the log needs
-	// no flag, because the successor inherits it with the entries.
+	// halt, unless --resume is given. A halt in the log needs no flag, because the successor
+	// inherits it with the entries.
 	newest := successor.HaltOf(all)
 	mode.Halted = newest.Halted && !m.resume
 	if warning := newest.Warning(); warning != "" {
@@ -63,10 +63,10 @@ func (m *recoveryMode) choose(
 			"are not listed, and a freeze or a hold applies only if the ledger has rules version "+
 			"%d: %v\n", best.Source, juno.RulesHold, err)
 	case mode.Halted && o.rules < juno.RulesHold:
-		mode.Halted = false
-		fmt.Fprintf(c.Err, "warning: the ledger is frozen, and only rules version %d recovers it "+
-			"frozen: it ends its overdue entries at its start; freeze it again then\n",
-			juno.RulesHold)
+		o.print(c.Out)
+		return o, fmt.Errorf("the ledger is frozen, and only rules version %d recovers it frozen. "+
+			"It would accept commands, and end its overdue entries, from its start until you "+
+			"freeze it again. To accept that, add --resume", juno.RulesHold)
 	}
 	o.print(c.Out)
 	o.warnOfContracts(c.Err, mode.HoldDeadlines)
