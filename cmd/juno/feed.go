@@ -58,7 +58,7 @@ func setupFeed(set *flag.FlagSet) cli.Action {
 		if *to == "" || o.Cursor == "" || (len(words) > 0) == (*far != "") {
 			return cli.Usagef("want --to, --cursor, and the URL of a gateway or --connect DIR")
 		}
-		if err := cmp.Or(checkReader(set), refuseEmpty(set, "secret")); err != nil {
+		if err := cmp.Or(checkReader(set), refuseEmpty(set, "secret", "token")); err != nil {
 			return err
 		}
 		if access.JSON = *format == "json"; !access.JSON && *format != "ndjson" {
@@ -70,7 +70,8 @@ func setupFeed(set *flag.FlagSet) cli.Action {
 			return err
 		}
 		if *token != "" && o.Source.Token == "" {
-			o.Warn(*token + " is empty: no token is sent")
+			return fmt.Errorf("%s has no token: write the secret that juno token has printed into "+
+				"it, or leave out --token", *token)
 		}
 		if access.Secret, err = readSigningSecret(*secret, o.Warn); err != nil {
 			return err
