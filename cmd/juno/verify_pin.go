@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"os"
 	"path/filepath"
 
 	"juno"
@@ -53,7 +54,12 @@ func hasOwnKeys(path string) bool {
 		return false
 	}
 	dir, err := datadir.Open(path)
-	return err == nil && dir.HasKeys()
+	if err != nil {
+		// The genesis may be damaged, which the verification must get to report.
+		keys, _ := os.ReadDir(filepath.Join(path, "keys"))
+		return len(keys) > 0
+	}
+	return dir.HasKeys()
 }
 
 // printCheck prints the command that verifies what a subcommand has written. words are its paths
