@@ -172,14 +172,15 @@ class Unavailable(Problem):
 
 class NumberUsed(Problem):
     """The command is not in the log and never will be: a verified receipt shows another command
-    under its request number. It is safe to sign it again."""
+    under its request number, or that the ledger has passed that number.
+    It is safe to sign it again."""
 
     status = 409
 
 
 class NumberTooOld(Problem):
-    """The gateway says that the request number is too old to be used. No receipt can prove that, so
-    a dishonest gateway may have executed the command."""
+    """The gateway says that the request number is too old to be used. No receipt has proven that,
+    so a dishonest gateway may have executed the command."""
 
     status = 409
 
@@ -5238,6 +5239,89 @@ class RequestNumbers:
             self.next = max(self.next, number)
 
 
+# --- query_binding --------------------------------------------------------------------------------
+# Checks that a query receipt is for the statement that was sent.
+
+
+def argument_value(arg: Any) -> tuple[str, object]:
+    """Returns the type and value of an argument, as it is sent or as a receipt has it."""
+    if isinstance(arg, bool):
+        return "boolean", str(arg).lower()
+    if isinstance(arg, int | float):
+        integer = isinstance(arg, int) and -(2**63) <= arg < 2**63
+        return "integer" if integer else "amount", Fraction(str(arg))
+    if not isinstance(arg, dict):
+        return "null" if arg is None else "text", arg
+    kind, text = arg["type"], arg.get("value")
+    if kind in ("null", "any") or text is None:
+        return kind.replace("any", "null"), arg.get("hex")
+    if kind in ("integer", "index", "amount"):
+        return kind, Fraction(text.replace(",", "").replace("%", "/"))
+    return kind, float(text) if kind == "real" else text.lower() if kind == "bytes" else text
+
+
+def fetch_query_receipt(
+    gateway: Gateway, ledger: bytes, body: dict[str, Any], limited: bool
+) -> bytes:
+    """Returns the verified receipt of the question in the body of a request."""
+    times = re.match(r"SET STATEMENT parameters = '([a-z,]*)' FOR ", body["sql"])  # declare_times
+    sql = body["sql"][times.end() :] if times else body["sql"]
+    if HAS_SETTINGS.match(sql):
+        raise ValueError("pass settings as dialect and timezone, and not in the statement")
+    with gateway.open("/v1/query/receipt", body) as response:
+        text = response.read()
+        for warning in cast(Any, response).headers.get_all("Juno-Warning", ()):
+            warn_caller(warning)
+    q = verify_query(text, ledger)
+    settings = {name: body[name] for name in ("dialect", "timezone") if name in body}
+    if settings.get("dialect") == "juno":
+        del settings["dialect"]
+    if times:
+        settings["parameters"] = times[1]
+    if "scope" in q.settings:
+        want(limited, "the receipt is limited to some accounts; pass limited=True to accept that")
+        settings["scope"] = q.settings["scope"]
+    blanks = " \t\r\n"
+    want(q.sql.lstrip(blanks) == sql.lstrip(blanks), "the receipt is of another statement")
+    want(q.settings == settings, "the receipt has other settings")
+    want(q.at == body.get("at", q.at), f"the receipt was asked at entry {q.at}")
+    try:
+        same = list(map(argument_value, q.args)) == list(map(argument_value, body["args"]))
+    except (ValueError, ZeroDivisionError):
+        same = False
+    want(same and not any("name" in arg for arg in q.args), "the receipt has other arguments")
+    return text
+
+
+# --- passed_numbers -------------------------------------------------------------------------------
+# Proves that a command with a number that is too old was never executed.
+
+
+NUMBERS_WINDOW = 4096  # how far a usable number may lie below the client's highest one
+PASSED_SQL = (
+    "SELECT subject FROM keys WHERE key_id = ?1 AND subject = ?2"
+    " AND EXISTS (SELECT 1 FROM commands WHERE client = ?2 AND request_id = ?3)"
+    " AND NOT EXISTS (SELECT 1 FROM commands WHERE client = ?2 AND request_id = ?4)"
+)
+
+
+def is_passed(gateway: Gateway, ledger: bytes, payload: bytes) -> bool:
+    """Says whether a query receipt proves that the log has no command under the payload's number,
+    and one so far ahead that it never will. A failover causes that, because the new primary skips
+    the numbers of the old one."""
+    try:
+        sent = whole(payload, read_command)
+        known = gateway.ask(f"/v1/keys/{sent.key.hex()}")
+        highest = int(known["highest_request"])
+        if highest <= sent.request + NUMBERS_WINDOW:
+            return False
+        args = [sent.key.hex(), known["client"], highest, sent.request]
+        text = fetch_query_receipt(gateway, ledger, {"sql": PASSED_SQL, "args": args}, False)
+        return bool(verify_query(text, ledger).rows)
+    except (Problem, Refused, *LOST):
+        return False
+
+
 # --- pending --------------------------------------------------------------------------------------
 # Pending entries, as Ledger.lookup_pending returns them.
 
@@ -5296,60 +5380,6 @@ def pending_entry_of(e: Any) -> PendingEntry:
         postings=[pending_posting_of(p) for p in e["postings"]],
         life=[payment_event_of(event) for event in e.get("life", ())],
     )
-
-
-# --- query_binding --------------------------------------------------------------------------------
-# Checks that a query receipt is for the statement that was sent.
-
-
-def argument_value(arg: Any) -> tuple[str, object]:
-    """Returns the type and value of an argument, as it is sent or as a receipt has it."""
-    if isinstance(arg, bool):
-        return "boolean", str(arg).lower()
-    if isinstance(arg, int | float):
-        integer = isinstance(arg, int) and -(2**63) <= arg < 2**63
-        return "integer" if integer else "amount", Fraction(str(arg))
-    if not isinstance(arg, dict):
-        return "null" if arg is None else "text", arg
-    kind, text = arg["type"], arg.get("value")
-    if kind in ("null", "any") or text is None:
-        return kind.replace("any", "null"), arg.get("hex")
-    if kind in ("integer", "index", "amount"):
-        return kind, Fraction(text.replace(",", "").replace("%", "/"))
-    return kind, float(text) if kind == "real" else text.lower() if kind == "bytes" else text
-
-
-def fetch_query_receipt(
-    gateway: Gateway, ledger: bytes, body: dict[str, Any], limited: bool
-) -> bytes:
-    """Returns the verified receipt of the question in the body of a request."""
-    times = re.match(r"SET STATEMENT parameters = '([a-z,]*)' FOR ", body["sql"])  # declare_times
-    sql = body["sql"][times.end() :] if times else body["sql"]
-    if HAS_SETTINGS.match(sql):
-        raise ValueError("pass settings as dialect and timezone, and not in the statement")
-    with gateway.open("/v1/query/receipt", body) as response:
-        text = response.read()
-        for warning in cast(Any, response).headers.get_all("Juno-Warning", ()):
-            warn_caller(warning)
-    q = verify_query(text, ledger)
-    settings = {name: body[name] for name in ("dialect", "timezone") if name in body}
-    if settings.get("dialect") == "juno":
-        del settings["dialect"]
-    if times:
-        settings["parameters"] = times[1]
-    if "scope" in q.settings:
-        want(limited, "the receipt is limited to some accounts; pass limited=True to accept that")
-        settings["scope"] = q.settings["scope"]
-    blanks = " \t\r\n"
-    want(q.sql.lstrip(blanks) == sql.lstrip(blanks), "the receipt is of another statement")
-    want(q.settings == settings, "the receipt has other settings")
-    want(q.at == body.get("at", q.at), f"the receipt was asked at entry {q.at}")
-    try:
-        same = list(map(argument_value, q.args)) == list(map(argument_value, body["args"]))
-    except (ValueError, ZeroDivisionError):
-        same = False
-    want(same and not any("name" in arg for arg in q.args), "the receipt has other arguments")
-    return text
 
 
 # --- signed_batches -------------------------------------------------------------------------------
@@ -5733,7 +5763,12 @@ class Ledger(Gateway, Commands[Outcome]):
         if payload.startswith(ATOMIC_HEAD):
             attempt = functools.partial(submit_batch_once, self, payload)
         with deadline_after(self._timeout):
-            outcome = until_known(attempt, tries, Unknown(payload))
+            try:
+                outcome = until_known(attempt, tries, Unknown(payload))
+            except NumberTooOld as err:
+                if is_passed(self, self.hash, payload):
+                    raise NumberUsed("409: the request number can never be used") from err
+                raise
         self._outcomes.append(outcome.copy())
         return outcome
 

@@ -272,11 +272,11 @@ export declare class Declined extends Problem {
 export declare class Unavailable extends Problem {
 }
 /** The command is not in the log and never will be: a verified receipt shows another command under
- * its request number. It is safe to sign it again. */
+ * its request number, or that the ledger has passed that number. It is safe to sign it again. */
 export declare class NumberUsed extends Problem {
 	status: number;
 }
-/** The gateway says that the request number is too old to be used. No receipt can prove that, so a
+/** The gateway says that the request number is too old to be used. No receipt has proven that, so a
  * dishonest gateway may have executed the command. */
 export declare class NumberTooOld extends Problem {
 	status: number;

@@ -26,12 +26,12 @@ export class Declined extends Problem {
 export class Unavailable extends Problem {}
 
 /** The command is not in the log and never will be: a verified receipt shows another command under
- * its request number. It is safe to sign it again. */
+ * its request number, or that the ledger has passed that number. It is safe to sign it again. */
 export class NumberUsed extends Problem {
   override status = 409;
 }
 
-/** The gateway says that the request number is too old to be used. No receipt can prove that, so a
+/** The gateway says that the request number is too old to be used. No receipt has proven that, so a
  * dishonest gateway may have executed the command. */
 export class NumberTooOld extends Problem {
   override status = 409;

@@ -1,238 +1,238 @@
 // Built of src by: npm run build
-var Rs=Object.defineProperty;var a=(t,e)=>Rs(t,"name",{value:e,configurable:!0});var mc=(t,e)=>{for(var n in e)Rs(t,n,{get:e[n],enumerable:!0})};var yc=a(t=>t/2**32|0,"fromNumH"),wc=a(t=>t>>>0,"fromNumL");function ks(t,e,n,r){let o=yc(n),s=wc(n);
-t.setUint32(e,r?s:o,r),t.setUint32(e+4,r?o:s,r)}a(ks,"setU64FromNum");function _n(t){return t instanceof Uint8Array||ArrayBuffer.isView(t)&&t.constructor.name==="Uint8Arr\
+var ks=Object.defineProperty;var a=(t,e)=>ks(t,"name",{value:e,configurable:!0});var yc=(t,e)=>{for(var n in e)ks(t,n,{get:e[n],enumerable:!0})};var wc=a(t=>t/2**32|0,"fromNumH"),xc=a(t=>t>>>0,"fromNumL");function Ss(t,e,n,r){let o=wc(n),s=xc(n);
+t.setUint32(e,r?s:o,r),t.setUint32(e+4,r?o:s,r)}a(Ss,"setU64FromNum");function _n(t){return t instanceof Uint8Array||ArrayBuffer.isView(t)&&t.constructor.name==="Uint8Arr\
 ay"&&"BYTES_PER_ELEMENT"in t&&t.BYTES_PER_ELEMENT===1}a(_n,"isBytes");var Nn=a(t=>t?`"${t}" `:"","at\
-itle");function De(t,e=""){if(typeof t!="number")throw new TypeError(Nn(e)+"expected number, got "+typeof t);
+itle");function Le(t,e=""){if(typeof t!="number")throw new TypeError(Nn(e)+"expected number, got "+typeof t);
 if(!Number.isSafeInteger(t)||t<0)throw new RangeError(Nn(e)+"expected integer >= 0, got "+t);return t}
-a(De,"anumber");function $s(t,e=""){if(typeof t!="boolean")throw new TypeError(Nn(e)+"expected boolean, got type="+typeof t);
-return t}a($s,"abool");function Se(t,e,n=""){if(_n(t)&&(e===void 0||t.length===e))return t;e!==void 0&&
-De(e,"length");let r=_n(t),o=e!==void 0?` of length ${e}`:"",s=r?`length=${t.length}`:`type=${typeof t}`,
-i=Nn(n)+"expected Uint8Array"+o+", got "+s;throw r?new RangeError(i):new TypeError(i)}a(Se,"abytes");function Yr(t,e=!0){if(e!==!0&&e!==!1)throw new TypeError('"checkFinished" expected boolean, got typ\
+a(Le,"anumber");function Bs(t,e=""){if(typeof t!="boolean")throw new TypeError(Nn(e)+"expected boolean, got type="+typeof t);
+return t}a(Bs,"abool");function $e(t,e,n=""){if(_n(t)&&(e===void 0||t.length===e))return t;e!==void 0&&
+Le(e,"length");let r=_n(t),o=e!==void 0?` of length ${e}`:"",s=r?`length=${t.length}`:`type=${typeof t}`,
+i=Nn(n)+"expected Uint8Array"+o+", got "+s;throw r?new RangeError(i):new TypeError(i)}a($e,"abytes");function Zr(t,e=!0){if(e!==!0&&e!==!1)throw new TypeError('"checkFinished" expected boolean, got typ\
 e='+typeof e);if(t.destroyed)throw new Error("hash was destroyed");if(e&&t.finished)throw new Error(
-"digest() was already called")}a(Yr,"aexists");function Bs(t,e){Se(t,void 0,"output");let n=e.outputLen;
-if(!(t.length>=n))throw new RangeError('"output" expected length >= '+n)}a(Bs,"aoutput");function Pn(...t){for(let e=0;e<t.length;e++)t[e].fill(0)}a(Pn,"clean");function Zr(t){return new DataView(
-t.buffer,t.byteOffset,t.byteLength)}a(Zr,"createView");var _s=typeof Uint8Array.from([]).toHex=="function"&&typeof Uint8Array.fromHex=="function",xc=Array.
-from({length:256},(t,e)=>e.toString(16).padStart(2,"0"));function M(t){if(Se(t),_s)return t.toHex();
-let e=[],n="";for(let r of t)e.push(xc[r]),e.length===4096&&(n+=e.join(""),e.length=0);return n+e.join(
-"")}a(M,"bytesToHex");function Ss(t){return t>=48&&t<=57?t-48:t>=65&&t<=70?t-55:t>=97&&t<=102?t-87:void 0}
-a(Ss,"asciiToBase16");function Ze(t){if(typeof t!="string")throw new TypeError("hex string expected,\
- got "+typeof t);if(_s)try{return Uint8Array.fromHex(t)}catch(o){throw o instanceof SyntaxError?new RangeError(
+"digest() was already called")}a(Zr,"aexists");function _s(t,e){$e(t,void 0,"output");let n=e.outputLen;
+if(!(t.length>=n))throw new RangeError('"output" expected length >= '+n)}a(_s,"aoutput");function Pn(...t){for(let e=0;e<t.length;e++)t[e].fill(0)}a(Pn,"clean");function Xr(t){return new DataView(
+t.buffer,t.byteOffset,t.byteLength)}a(Xr,"createView");var Ns=typeof Uint8Array.from([]).toHex=="function"&&typeof Uint8Array.fromHex=="function",bc=Array.
+from({length:256},(t,e)=>e.toString(16).padStart(2,"0"));function M(t){if($e(t),Ns)return t.toHex();
+let e=[],n="";for(let r of t)e.push(bc[r]),e.length===4096&&(n+=e.join(""),e.length=0);return n+e.join(
+"")}a(M,"bytesToHex");function $s(t){return t>=48&&t<=57?t-48:t>=65&&t<=70?t-55:t>=97&&t<=102?t-87:void 0}
+a($s,"asciiToBase16");function Ze(t){if(typeof t!="string")throw new TypeError("hex string expected,\
+ got "+typeof t);if(Ns)try{return Uint8Array.fromHex(t)}catch(o){throw o instanceof SyntaxError?new RangeError(
 o.message):o}let e=t.length,n=e/2;if(e%2)throw new RangeError("hex string expected, got unpadded hex\
- of length "+e);let r=new Uint8Array(n);for(let o=0,s=0;o<n;o++,s+=2){let i=Ss(t.charCodeAt(s)),c=Ss(
+ of length "+e);let r=new Uint8Array(n);for(let o=0,s=0;o<n;o++,s+=2){let i=$s(t.charCodeAt(s)),c=$s(
 t.charCodeAt(s+1));if(i===void 0||c===void 0){let u=t[s]+t[s+1];throw new RangeError('hex string exp\
-ected, got non-hex character "'+u+'" at index '+s)}r[o]=i*16+c}return r}a(Ze,"hexToBytes");function k(...t){let e=0;for(let r=0;r<t.length;r++){let o=t[r];Se(o),e+=o.length}let n=new Uint8Array(
-e);for(let r=0,o=0;r<t.length;r++){let s=t[r];n.set(s,o),o+=s.length}return n}a(k,"concatBytes");function Xr(t,e,n,r=!1){let o=Uint8Array.prototype,s=Object.getPrototypeOf,i=ArrayBuffer.isView,c=Object.
+ected, got non-hex character "'+u+'" at index '+s)}r[o]=i*16+c}return r}a(Ze,"hexToBytes");function k(...t){let e=0;for(let r=0;r<t.length;r++){let o=t[r];$e(o),e+=o.length}let n=new Uint8Array(
+e);for(let r=0,o=0;r<t.length;r++){let s=t[r];n.set(s,o),o+=s.length}return n}a(k,"concatBytes");function Jr(t,e,n,r=!1){let o=Uint8Array.prototype,s=Object.getPrototypeOf,i=ArrayBuffer.isView,c=Object.
 prototype.hasOwnProperty,u=Object.getOwnPropertyDescriptor(s(o),Symbol.toStringTag).get;return Object.
 freeze(Object.assign(a((f,l)=>r&&l!==void 0||!i(f)||s(f)!==o||u.call(f)!=="Uint8Array"||c.call(f,"le\
 ngth")||c.call(f,"buffer")||c.call(f,"byteOffset")||c.call(f,"byteLength")||f.length>e?t(f,l):n(f,f.
-length),"oneShot"),t))}a(Xr,"_wrapShortHash");function bc(t,e,n){let r=e(void 0);return t.outputLen=
+length),"oneShot"),t))}a(Jr,"_wrapShortHash");function vc(t,e,n){let r=e(void 0);return t.outputLen=
 r.outputLen,t.blockLen=r.blockLen,t.canXOF=r.canXOF,t.create=o=>e(o),n&&Object.assign(t,n),Object.freeze(
-t)}a(bc,"_initHasher");function Jr(t,e){return bc(a((r,o)=>{let s=t(o);try{return s.update(r).digest()}catch(i){
-throw s.destroy(),i}},"hashC"),t,e)}a(Jr,"_createHasher");function Ns(t=32){De(t,"bytesLength");let e=typeof globalThis=="object"?globalThis.crypto:null;if(typeof e?.
+t)}a(vc,"_initHasher");function Qr(t,e){return vc(a((r,o)=>{let s=t(o);try{return s.update(r).digest()}catch(i){
+throw s.destroy(),i}},"hashC"),t,e)}a(Qr,"_createHasher");function Ps(t=32){Le(t,"bytesLength");let e=typeof globalThis=="object"?globalThis.crypto:null;if(typeof e?.
 getRandomValues!="function")throw new Error("crypto.getRandomValues must be defined");if(t>65536)throw new RangeError(
-`"bytesLength" expected <= 65536, got ${t}`);return e.getRandomValues(new Uint8Array(t))}a(Ns,"rando\
-mBytes");var Qr=a(t=>({oid:Uint8Array.from([6,9,96,134,72,1,101,3,4,2,t])}),"oidNist");var Lt=class{static{a(this,"HashMD")}blockLen;outputLen;canXOF=!1;padOffset;isLE;buffer;view;finished=!1;length=0;pos=0;destroyed=!1;constructor(e,n,r,o){
-De(e,"blockLen"),De(n,"outputLen"),De(r,"padOffset"),$s(o,"isLE"),this.blockLen=e,this.outputLen=n,this.
-padOffset=r,this.isLE=o,this.buffer=new Uint8Array(e),this.view=Zr(this.buffer)}update(e){Yr(this),Se(
+`"bytesLength" expected <= 65536, got ${t}`);return e.getRandomValues(new Uint8Array(t))}a(Ps,"rando\
+mBytes");var eo=a(t=>({oid:Uint8Array.from([6,9,96,134,72,1,101,3,4,2,t])}),"oidNist");var qt=class{static{a(this,"HashMD")}blockLen;outputLen;canXOF=!1;padOffset;isLE;buffer;view;finished=!1;length=0;pos=0;destroyed=!1;constructor(e,n,r,o){
+Le(e,"blockLen"),Le(n,"outputLen"),Le(r,"padOffset"),Bs(o,"isLE"),this.blockLen=e,this.outputLen=n,this.
+padOffset=r,this.isLE=o,this.buffer=new Uint8Array(e),this.view=Xr(this.buffer)}update(e){Zr(this),$e(
 e);let{view:n,buffer:r,blockLen:o}=this,s=e.length,i=!1;for(let c=0;c<s;){let u=Math.min(o-this.pos,
 s-c);if(u===o){if(s-c<2*o&&e.byteLength-c>=o){r.set(s===o?e:e.subarray(c,c+o)),this.process(n,0),r.fill(
-0),c+=o,i=!0;continue}let d=Zr(e);for(;o<=s-c;c+=o)this.process(d,c);i=!0;continue}r.set(c===0&&u===
+0),c+=o,i=!0;continue}let d=Xr(e);for(;o<=s-c;c+=o)this.process(d,c);i=!0;continue}r.set(c===0&&u===
 s?e:e.subarray(c,c+u),this.pos),this.pos+=u,c+=u,this.pos===o&&(this.process(n,0),this.pos=0,i=!0)}return this.
-length+=e.length,i&&this.roundClean(),this}digestInto(e){Yr(this),Bs(e,this),this.finished=!0;let{buffer:n,
+length+=e.length,i&&this.roundClean(),this}digestInto(e){Zr(this),_s(e,this),this.finished=!0;let{buffer:n,
 view:r,blockLen:o,isLE:s}=this,{pos:i}=this;n[i++]=128,n.fill(0,i),this.padOffset>o-i&&(this.process(
-r,0),n.fill(0)),ks(r,o-8,this.length*8,s),this.process(r,0),this.roundClean();let c=this.outputLen,u=c/
+r,0),n.fill(0)),Ss(r,o-8,this.length*8,s),this.process(r,0),this.roundClean();let c=this.outputLen,u=c/
 4,d=this.get();if(c%4||u>d.length)throw new Error("invalid outputLen");for(let f=0,l=0;f<u;f++,l+=4){
 let p=d[f];s?(e[l]=p,e[l+1]=p>>>8,e[l+2]=p>>>16,e[l+3]=p>>>24):(e[l]=p>>>24,e[l+1]=p>>>16,e[l+2]=p>>>
 8,e[l+3]=p)}}digest(){let{buffer:e,outputLen:n}=this;this.digestInto(e);let r=e.slice(0,n);return this.
 destroy(),r}_cloneIntoMeta(e){let{buffer:n,length:r,finished:o,destroyed:s,pos:i}=this;return e.destroyed=
-s,e.finished=o,e.length=r,e.pos=i,i&&e.buffer.set(n),e}clone(){return this._cloneInto()}};function eo(t,e,n){
+s,e.finished=o,e.length=r,e.pos=i,i&&e.buffer.set(n),e}clone(){return this._cloneInto()}};function to(t,e,n){
 let r=0;for(let o=2,s=0;s<t.length;o++){let i=2;for(;o%i;)i++;if(i===o){let c=e(o)%1*4294967296|0;t[s++]=
-c,r=(r<<5)-r+c|0}}if(r!==n)throw new Error("invalid SHA2 constants");return t}a(eo,"_primeRoots");var to=eo(
-new Uint32Array(8),Math.sqrt,-1516613119);var no=Uint32Array.from([1779033703,4089235720,3144134277,2227873595,1013904242,4271175723,2773480762,
-1595750129,1359893119,2917565137,2600822924,725511199,528734635,4215389547,1541459225,327033209]);var Ps=eo(new Int32Array(64),Math.cbrt,-366505483),In=new Int32Array(new ArrayBuffer(64)),ro=!1;function Us(t,e,n){
-t[e]=n>>>24,t[e+1]=n>>>16,t[e+2]=n>>>8,t[e+3]=n}a(Us,"setBig32");var vc=new Int32Array(8);function Ms(t,e){
-let n=t[0],r=t[1],o=t[2],s=t[3],i=t[4],c=t[5],u=t[6],d=t[7],f=0,l=0;for(let p=0;p<64;p+=2){let g=p&15,
-y=e[g];if(p>=16){let T=e[g+1&15],w=e[g+14&15];y=(y+((T>>>7|T<<25)^(T>>>18|T<<14)^T>>>3)|0)+(e[g+9&15]+
-((w>>>17|w<<15)^(w>>>19|w<<13)^w>>>10)|0)|0,e[g]=y}f=((d+Ps[p]|0)+y|0)+(u^i&(c^u))|0,f=f+((i>>>6|i<<
+c,r=(r<<5)-r+c|0}}if(r!==n)throw new Error("invalid SHA2 constants");return t}a(to,"_primeRoots");var no=to(
+new Uint32Array(8),Math.sqrt,-1516613119);var ro=Uint32Array.from([1779033703,4089235720,3144134277,2227873595,1013904242,4271175723,2773480762,
+1595750129,1359893119,2917565137,2600822924,725511199,528734635,4215389547,1541459225,327033209]);var Is=to(new Int32Array(64),Math.cbrt,-366505483),In=new Int32Array(new ArrayBuffer(64)),oo=!1;function Ms(t,e,n){
+t[e]=n>>>24,t[e+1]=n>>>16,t[e+2]=n>>>8,t[e+3]=n}a(Ms,"setBig32");var Ec=new Int32Array(8);function Hs(t,e){
+let n=t[0],r=t[1],o=t[2],s=t[3],i=t[4],c=t[5],u=t[6],d=t[7],f=0,l=0;for(let p=0;p<64;p+=2){let m=p&15,
+y=e[m];if(p>=16){let T=e[m+1&15],w=e[m+14&15];y=(y+((T>>>7|T<<25)^(T>>>18|T<<14)^T>>>3)|0)+(e[m+9&15]+
+((w>>>17|w<<15)^(w>>>19|w<<13)^w>>>10)|0)|0,e[m]=y}f=((d+Is[p]|0)+y|0)+(u^i&(c^u))|0,f=f+((i>>>6|i<<
 26)^(i>>>11|i<<21)^(i>>>25|i<<7))|0,l=((n>>>2|n<<30)^(n>>>13|n<<19)^(n>>>22|n<<10))+(n&r^o&(n^r))|0,
-d=u,u=c,c=i,i=s+f|0,s=o,o=r,r=n,n=f+l|0;let m=p+1&15,x=e[m];if(p>=16){let T=e[m+1&15],w=e[m+14&15];x=
-(x+((T>>>7|T<<25)^(T>>>18|T<<14)^T>>>3)|0)+(e[m+9&15]+((w>>>17|w<<15)^(w>>>19|w<<13)^w>>>10)|0)|0,e[m]=
-x}f=((d+Ps[p+1]|0)+x|0)+(u^i&(c^u))|0,f=f+((i>>>6|i<<26)^(i>>>11|i<<21)^(i>>>25|i<<7))|0,l=((n>>>2|n<<
+d=u,u=c,c=i,i=s+f|0,s=o,o=r,r=n,n=f+l|0;let g=p+1&15,x=e[g];if(p>=16){let T=e[g+1&15],w=e[g+14&15];x=
+(x+((T>>>7|T<<25)^(T>>>18|T<<14)^T>>>3)|0)+(e[g+9&15]+((w>>>17|w<<15)^(w>>>19|w<<13)^w>>>10)|0)|0,e[g]=
+x}f=((d+Is[p+1]|0)+x|0)+(u^i&(c^u))|0,f=f+((i>>>6|i<<26)^(i>>>11|i<<21)^(i>>>25|i<<7))|0,l=((n>>>2|n<<
 30)^(n>>>13|n<<19)^(n>>>22|n<<10))+(n&r^o&(n^r))|0,d=u,u=c,c=i,i=s+f|0,s=o,o=r,r=n,n=f+l|0}t[0]=n+t[0]|
 0,t[1]=r+t[1]|0,t[2]=o+t[2]|0,t[3]=s+t[3]|0,t[4]=i+t[4]|0,t[5]=c+t[5]|0,t[6]=u+t[6]|0,t[7]=d+t[7]|0}
-a(Ms,"sha256Compress");function Ec(t,e,n,r,o,s){s.set(n);for(let c=0;;c+=64){let u=Math.min(64,Math.
-max(0,e-c)),d=0;for(;d+4<=u;d+=4){let g=c+d;o[d>>>2]=t[g]<<24|t[g+1]<<16|t[g+2]<<8|t[g+3]}for(let g=d>>>
-2;g<16;g++)o[g]=0;let f=0,l=24;for(;d<u;d++,l-=8)f|=t[c+d]<<l;e>=c&&u<64&&(o[d>>>2]=f|128<<l);let p=e-
-c<56;if(p&&(o[15]=e*8),Ms(s,o),p)break}let i=new Uint8Array(r);for(let c=0;c<r;c+=4)Us(i,c,s[c>>>2]);
-return i}a(Ec,"sha256OneShotCore");function Oc(t,e,n,r){let o=!ro,s=o?In:new Int32Array(16),i=o?vc:new Int32Array(
-8);o&&(ro=!0);try{return Ec(t,e,n,r,s,i)}finally{for(let c=0;c<16;c++)s[c]=0;for(let c=0;c<8;c++)i[c]=
-0;o&&(ro=!1)}}a(Oc,"sha256HashOneShot");function Ac(t,e){let n=t.outputLen;return Xr(t,119,(r,o)=>Oc(
-r,o,e,n))}a(Ac,"sha256Wrap");var so=class extends Lt{static{a(this,"SHA2_32B")}S;constructor(e,n){super(
+a(Hs,"sha256Compress");function Oc(t,e,n,r,o,s){s.set(n);for(let c=0;;c+=64){let u=Math.min(64,Math.
+max(0,e-c)),d=0;for(;d+4<=u;d+=4){let m=c+d;o[d>>>2]=t[m]<<24|t[m+1]<<16|t[m+2]<<8|t[m+3]}for(let m=d>>>
+2;m<16;m++)o[m]=0;let f=0,l=24;for(;d<u;d++,l-=8)f|=t[c+d]<<l;e>=c&&u<64&&(o[d>>>2]=f|128<<l);let p=e-
+c<56;if(p&&(o[15]=e*8),Hs(s,o),p)break}let i=new Uint8Array(r);for(let c=0;c<r;c+=4)Ms(i,c,s[c>>>2]);
+return i}a(Oc,"sha256OneShotCore");function Ac(t,e,n,r){let o=!oo,s=o?In:new Int32Array(16),i=o?Ec:new Int32Array(
+8);o&&(oo=!0);try{return Oc(t,e,n,r,s,i)}finally{for(let c=0;c<16;c++)s[c]=0;for(let c=0;c<8;c++)i[c]=
+0;o&&(oo=!1)}}a(Ac,"sha256HashOneShot");function Tc(t,e){let n=t.outputLen;return Jr(t,119,(r,o)=>Ac(
+r,o,e,n))}a(Tc,"sha256Wrap");var io=class extends qt{static{a(this,"SHA2_32B")}S;constructor(e,n){super(
 64,e,8,!1);let r=new Int32Array(8);r.set(n),this.S=r}get(){return this.S}_cloneInto(e){return(e||=new this.
 constructor).S.set(this.S),this._cloneIntoMeta(e)}process(e,n){for(let r=0;r<16;r++,n+=4)In[r]=e.getInt32(
-n,!1);Ms(this.S,In)}roundClean(){for(let e=0;e<16;e++)In[e]=0}destroy(){this.destroyed=!0,this.buffer.
-fill(0);for(let e=0;e<8;e++)this.S[e]=0}},io=class extends so{static{a(this,"_SHA256")}constructor(){
-super(32,to)}};var Is=(()=>{let t=new Uint32Array(160),e=BigInt,n=e(2),r=e(3),o=e(2**32);for(let s=2,i=0;i<160;s++){
+n,!1);Hs(this.S,In)}roundClean(){for(let e=0;e<16;e++)In[e]=0}destroy(){this.destroyed=!0,this.buffer.
+fill(0);for(let e=0;e<8;e++)this.S[e]=0}},ao=class extends io{static{a(this,"_SHA256")}constructor(){
+super(32,no)}};var Cs=(()=>{let t=new Uint32Array(160),e=BigInt,n=e(2),r=e(3),o=e(2**32);for(let s=2,i=0;i<160;s++){
 let c=2;for(;s%c;)c++;if(c<s)continue;let u=e(s)<<e(192),d=e(Math.ceil(Math.cbrt(s)*2**40))<<e(24),f;
 do f=d,d=(n*f+u/(f*f))/r;while(d<f);t[i++]=Number(f/o),t[i++]=Number(f%o)}return t})(),Cn=new Uint32Array(
-16),Un=new Uint32Array(16),Tc=new Int32Array(16),oo=!1;function Hs(t,e,n){let r=t[0]|0,o=t[1]|0,s=t[2]|
-0,i=t[3]|0,c=t[4]|0,u=t[5]|0,d=t[6]|0,f=t[7]|0,l=t[8]|0,p=t[9]|0,g=t[10]|0,y=t[11]|0,m=t[12]|0,x=t[13]|
+16),Un=new Uint32Array(16),Rc=new Int32Array(16),so=!1;function js(t,e,n){let r=t[0]|0,o=t[1]|0,s=t[2]|
+0,i=t[3]|0,c=t[4]|0,u=t[5]|0,d=t[6]|0,f=t[7]|0,l=t[8]|0,p=t[9]|0,m=t[10]|0,y=t[11]|0,g=t[12]|0,x=t[13]|
 0,T=t[14]|0,w=t[15]|0;for(let E=0;E<80;E++){let v=E&15;if(E>=16){let A=e[v+1&15],_=n[v+1&15],H=e[v+14&
-15],D=n[v+14&15],re=A>>>1^_<<31^A>>>8^_<<24^A>>>7,ce=A<<31^_>>>1^A<<24^_>>>8^A<<25^_>>>7,le=H>>>19^D<<
-13^H<<3^D>>>29^H>>>6,me=H<<13^D>>>19^H>>>29^D<<3^H<<26^D>>>6,ye=n[v+9&15]+n[v]+(ce>>>0)+(me>>>0);e[v]=
+15],D=n[v+14&15],re=A>>>1^_<<31^A>>>8^_<<24^A>>>7,ue=A<<31^_>>>1^A<<24^_>>>8^A<<25^_>>>7,le=H>>>19^D<<
+13^H<<3^D>>>29^H>>>6,ge=H<<13^D>>>19^H>>>29^D<<3^H<<26^D>>>6,ye=n[v+9&15]+n[v]+(ue>>>0)+(ge>>>0);e[v]=
 e[v+9&15]+e[v]+re+le+(ye/2**32|0),n[v]=ye}let b=l>>>14^p<<18^l>>>18^p<<14^l<<23^p>>>9,I=l<<18^p>>>14^
-l<<14^p>>>18^l>>>9^p<<23,S=(w>>>0)+Is[2*E+1]+n[v]+((x^p&(y^x))>>>0)+(I>>>0),L=T+Is[2*E]+e[v]+(m^l&(g^
-m))+b,U=r>>>28^o<<4^r<<30^o>>>2^r<<25^o>>>7,P=r<<4^o>>>28^r>>>2^o<<30^r>>>7^o<<25,G=r&s^c&(r^s),q=o&
-i^u&(o^i);T=m,w=x,m=g,x=y,g=l,y=p;let C=(f>>>0)+S;l=d+L+(C/2**32|0)|0,p=C|0,d=c,f=u,c=s,u=i,s=r,i=o;
-let R=S+(P>>>0)+(q>>>0);r=L+U+G+(R/2**32|0)|0,o=R|0}let O=(t[1]>>>0)+(o>>>0);t[0]+=r+(O/2**32|0),t[1]=
+l<<14^p>>>18^l>>>9^p<<23,$=(w>>>0)+Cs[2*E+1]+n[v]+((x^p&(y^x))>>>0)+(I>>>0),L=T+Cs[2*E]+e[v]+(g^l&(m^
+g))+b,U=r>>>28^o<<4^r<<30^o>>>2^r<<25^o>>>7,P=r<<4^o>>>28^r>>>2^o<<30^r>>>7^o<<25,G=r&s^c&(r^s),q=o&
+i^u&(o^i);T=g,w=x,g=m,x=y,m=l,y=p;let C=(f>>>0)+$;l=d+L+(C/2**32|0)|0,p=C|0,d=c,f=u,c=s,u=i,s=r,i=o;
+let R=$+(P>>>0)+(q>>>0);r=L+U+G+(R/2**32|0)|0,o=R|0}let O=(t[1]>>>0)+(o>>>0);t[0]+=r+(O/2**32|0),t[1]=
 O,O=(t[3]>>>0)+(i>>>0),t[2]+=s+(O/2**32|0),t[3]=O,O=(t[5]>>>0)+(u>>>0),t[4]+=c+(O/2**32|0),t[5]=O,O=
 (t[7]>>>0)+(f>>>0),t[6]+=d+(O/2**32|0),t[7]=O,O=(t[9]>>>0)+(p>>>0),t[8]+=l+(O/2**32|0),t[9]=O,O=(t[11]>>>
-0)+(y>>>0),t[10]+=g+(O/2**32|0),t[11]=O,O=(t[13]>>>0)+(x>>>0),t[12]+=m+(O/2**32|0),t[13]=O,O=(t[15]>>>
-0)+(w>>>0),t[14]+=T+(O/2**32|0),t[15]=O}a(Hs,"sha512Compress");function Cs(t,e,n){if(n+4<=e)return t[n]<<
+0)+(y>>>0),t[10]+=m+(O/2**32|0),t[11]=O,O=(t[13]>>>0)+(x>>>0),t[12]+=g+(O/2**32|0),t[13]=O,O=(t[15]>>>
+0)+(w>>>0),t[14]+=T+(O/2**32|0),t[15]=O}a(js,"sha512Compress");function Us(t,e,n){if(n+4<=e)return t[n]<<
 24|t[n+1]<<16|t[n+2]<<8|t[n+3];let r=0;for(let o=0;o<4&&n+o<=e;o++)r|=(n+o<e?t[n+o]:128)<<24-8*o;return r}
-a(Cs,"sha512PaddedWord");function Rc(t,e,n,r,o,s,i){o.set(n);let c=e<112?128:256;for(let d=0;d<c;d+=
-128){for(let f=0;f<16;f++)s[f]=Cs(t,e,d+f*8),i[f]=Cs(t,e,d+f*8+4);d+128===c&&(i[15]=e*8),Hs(o,s,i)}let u=new Uint8Array(
-r);for(let d=0;d<r;d+=4)Us(u,d,o[d>>>2]);return u}a(Rc,"sha512OneShotCore");function kc(t,e,n,r){let o=!oo,
-s=o?Tc:new Int32Array(16),i=o?Cn:new Uint32Array(16),c=o?Un:new Uint32Array(16);o&&(oo=!0);try{return Rc(
-t,e,n,r,s,i,c)}finally{Pn(s,i,c),o&&(oo=!1)}}a(kc,"sha512HashOneShot");function Sc(t,e){let n=t.outputLen;
-return Xr(t,239,(r,o)=>kc(r,o,e,n))}a(Sc,"sha512Wrap");var ao=class extends Lt{static{a(this,"SHA2_6\
+a(Us,"sha512PaddedWord");function kc(t,e,n,r,o,s,i){o.set(n);let c=e<112?128:256;for(let d=0;d<c;d+=
+128){for(let f=0;f<16;f++)s[f]=Us(t,e,d+f*8),i[f]=Us(t,e,d+f*8+4);d+128===c&&(i[15]=e*8),js(o,s,i)}let u=new Uint8Array(
+r);for(let d=0;d<r;d+=4)Ms(u,d,o[d>>>2]);return u}a(kc,"sha512OneShotCore");function Sc(t,e,n,r){let o=!so,
+s=o?Rc:new Int32Array(16),i=o?Cn:new Uint32Array(16),c=o?Un:new Uint32Array(16);o&&(so=!0);try{return kc(
+t,e,n,r,s,i,c)}finally{Pn(s,i,c),o&&(so=!1)}}a(Sc,"sha512HashOneShot");function $c(t,e){let n=t.outputLen;
+return Jr(t,239,(r,o)=>Sc(r,o,e,n))}a($c,"sha512Wrap");var co=class extends qt{static{a(this,"SHA2_6\
 4B")}S;constructor(e,n){super(128,e,16,!1),this.S=new Int32Array(n)}get(){return this.S}_cloneInto(e){
 return(e||=new this.constructor).S.set(this.S),this._cloneIntoMeta(e)}process(e,n){for(let r=0;r<16;r++,
-n+=8)Cn[r]=e.getUint32(n),Un[r]=e.getUint32(n+4);Hs(this.S,Cn,Un)}roundClean(){Pn(Cn,Un)}destroy(){this.
-destroyed=!0,Pn(this.buffer,this.S)}},co=class extends ao{static{a(this,"_SHA512")}constructor(){super(
-64,no)}};var qt=Ac(Jr(()=>new io,Qr(1)),to);var uo=Sc(Jr(()=>new co,Qr(3)),no);var Y=class extends Error{static{a(this,"Refused")}constructor(e,n){super(e&&$e(e),n)}},Le=class extends Y{static{
-a(this,"Newer")}constructor(e){super(`${e} is newer than this program: upgrade it`)}};function Tt(t,e,n){
-let r=typeof t=="string"&&new RegExp(`^${e} ([1-9]\\d{0,8})$`).exec(t);if(r&&Number(r[1])>n)throw new Le(
-`the format "${t}"`)}a(Tt,"refuseNewerFormat");var $c=" -~\xA3\xA5\xA7\xB0\u20AC\xC0-\xD6\xD8-\xF6\xF8-\u0130\u0134-\u0137\u0139-\u013E\u0141-\u0148\u014A-\u017E\u0218-\u021B\u3041-\u3096\u30A1-\u30FA\u4E00-\u9FFF\uAC00-\uD7A3",
-js="\u0386\u0388-\u038A\u038C\u038E-\u03A1\u03A3-\u03CE\u0400-\u045F\u0490\u0491",Bc=/[ΔΘΛΞΣΨΩάέήίδζθλξπςφψωόύώБГДЖИЙЛПФЦЧШЩЪЫЭЮЯбвджзийлмнтфцчшщъыэюя]/,
-_c=new RegExp(`[A-Za-z${js}]+|[^${$c}]`,"g"),Nc=new RegExp(`^[${js}]+$`);function $e(t){let e=a(n=>"\
-\\u"+n.charCodeAt(0).toString(16).padStart(4,"0"),"escape");return t.replace(_c,n=>Nc.test(n)&&Bc.test(
-n)?n:n.replace(/[^ -~]/g,e))}a($e,"visible");function h(t,e){if(!t)throw new Y(e)}a(h,"want");function B(t,e){
+n+=8)Cn[r]=e.getUint32(n),Un[r]=e.getUint32(n+4);js(this.S,Cn,Un)}roundClean(){Pn(Cn,Un)}destroy(){this.
+destroyed=!0,Pn(this.buffer,this.S)}},uo=class extends co{static{a(this,"_SHA512")}constructor(){super(
+64,ro)}};var Ft=Tc(Qr(()=>new ao,eo(1)),no);var fo=$c(Qr(()=>new uo,eo(3)),ro);var Y=class extends Error{static{a(this,"Refused")}constructor(e,n){super(e&&Be(e),n)}},qe=class extends Y{static{
+a(this,"Newer")}constructor(e){super(`${e} is newer than this program: upgrade it`)}};function Rt(t,e,n){
+let r=typeof t=="string"&&new RegExp(`^${e} ([1-9]\\d{0,8})$`).exec(t);if(r&&Number(r[1])>n)throw new qe(
+`the format "${t}"`)}a(Rt,"refuseNewerFormat");var Bc=" -~\xA3\xA5\xA7\xB0\u20AC\xC0-\xD6\xD8-\xF6\xF8-\u0130\u0134-\u0137\u0139-\u013E\u0141-\u0148\u014A-\u017E\u0218-\u021B\u3041-\u3096\u30A1-\u30FA\u4E00-\u9FFF\uAC00-\uD7A3",
+Ds="\u0386\u0388-\u038A\u038C\u038E-\u03A1\u03A3-\u03CE\u0400-\u045F\u0490\u0491",_c=/[ΔΘΛΞΣΨΩάέήίδζθλξπςφψωόύώБГДЖИЙЛПФЦЧШЩЪЫЭЮЯбвджзийлмнтфцчшщъыэюя]/,
+Nc=new RegExp(`[A-Za-z${Ds}]+|[^${Bc}]`,"g"),Pc=new RegExp(`^[${Ds}]+$`);function Be(t){let e=a(n=>"\
+\\u"+n.charCodeAt(0).toString(16).padStart(4,"0"),"escape");return t.replace(Nc,n=>Pc.test(n)&&_c.test(
+n)?n:n.replace(/[^ -~]/g,e))}a(Be,"visible");function h(t,e){if(!t)throw new Y(e)}a(h,"want");function B(t,e){
 let n=typeof t=="string"&&t.length%2===0&&/^[0-9a-f]*$/.test(t);return h(n&&(e??t.length/2)*2===t.length,
-"bad hexadecimal digits"),Ze(t)}a(B,"unhex");var N=a(t=>new TextEncoder().encode(t),"utf8"),Pc=new TextDecoder(
-"utf-8",{fatal:!0,ignoreBOM:!0});function fo(t){try{return Pc.decode(t)}catch{throw new Y("a text th\
-at is not UTF-8")}}a(fo,"fromUTF8");function j(t,...e){let n=e.map(r=>typeof r=="string"?Ze(r):r);return M(
-qt(k(N(t),...n)))}a(j,"hash");function W(t,e){return Ze(BigInt(t).toString(16).padStart(2*e,"0"))}a(
+"bad hexadecimal digits"),Ze(t)}a(B,"unhex");var N=a(t=>new TextEncoder().encode(t),"utf8"),Ic=new TextDecoder(
+"utf-8",{fatal:!0,ignoreBOM:!0});function ho(t){try{return Ic.decode(t)}catch{throw new Y("a text th\
+at is not UTF-8")}}a(ho,"fromUTF8");function j(t,...e){let n=e.map(r=>typeof r=="string"?Ze(r):r);return M(
+Ft(k(N(t),...n)))}a(j,"hash");function W(t,e){return Ze(BigInt(t).toString(16).padStart(2*e,"0"))}a(
 W,"fixed");function z(t){let e=[],n=BigInt(t);for(;n>=128n;n>>=7n)e.push(Number(n&127n)|128);return Uint8Array.
-from([...e,Number(n)])}a(z,"uvarint");var ie=a(t=>k(z(t.length),t),"sized"),ge=2n**64n-1n,Ft=2n**63n-
+from([...e,Number(n)])}a(z,"uvarint");var ie=a(t=>k(z(t.length),t),"sized"),me=2n**64n-1n,Gt=2n**63n-
 1n,pe=a((t,e)=>t.index===e.index&&t.hash===e.hash,"same"),Xe=class{constructor(e){this.data=e}data;static{
 a(this,"Reader")}at=0;bytes(e){return h(e<=this.data.length-this.at,`${e} bytes wanted at ${this.at}\
-, fewer are left`),this.at+=e,this.data.subarray(this.at-e,this.at)}hex(e){return M(this.bytes(e))}u64(e=ge){
+, fewer are left`),this.at+=e,this.data.subarray(this.at-e,this.at)}hex(e){return M(this.bytes(e))}u64(e=me){
 let n=BigInt("0x"+this.hex(8));return h(n<=e,`${n} at ${this.at}, at most ${e}`),n}u32(){return parseInt(
 this.hex(4),16)}byte(...e){let n=this.bytes(1)[0];return h(e.includes(n),`${n} at ${this.at}, this p\
-rogram knows ${e}`),n}version(...e){let[n,r]=[this.data[this.at]??0,Math.max(...e)];if(n>r)throw new Le(
-`version ${n} at ${this.at+1}, after ${r},`);return this.byte(...e)}uvarint(e=ge){let n=0n;for(let r=0n;;r+=
+rogram knows ${e}`),n}version(...e){let[n,r]=[this.data[this.at]??0,Math.max(...e)];if(n>r)throw new qe(
+`version ${n} at ${this.at+1}, after ${r},`);return this.byte(...e)}uvarint(e=me){let n=0n;for(let r=0n;;r+=
 7n){h(r<70n,"a number that never ends");let o=this.bytes(1)[0];if(n|=BigInt(o&127)<<r,!(o>127))return h(
 n<=e,`${n} at ${this.at}, at most ${e}`),h(o>0||r===0n,"a number that is longer than it has to be"),
-n}}sized(e){return this.bytes(Number(this.uvarint(BigInt(e))))}text(e){return fo(this.sized(e))}line(){
+n}}sized(e){return this.bytes(Number(this.uvarint(BigInt(e))))}text(e){return ho(this.sized(e))}line(){
 let e=this.text(256);return h(!/[\0-\x1f\x7f-\x9f]/.test(e),"a name with control characters"),e}name(){
 let e=this.line();return h(e,"an empty name"),e}position(){return{index:this.u64(),hash:this.hex(32)}}list(e,n){
 let r=[];for(let o=this.uvarint(BigInt(e));o>0n;o--)r.push(n(this));return r}since(e){return this.data.
-subarray(e,this.at)}};function $(t,e){let n=new Xe(t),r=e(n);return h(n.at===t.length,`${t.length-n.
-at} bytes left over`),r}a($,"whole");function Mn(t){let e=t.map(n=>M(N(n)));return e.every((n,r)=>r===
-0||e[r-1]<n)}a(Mn,"ascend");var Ic=/^(-?\d+)(?:\.(\d+)|%(0*[1-9]\d*))?$/;var Ds=a((t,e)=>e?Ds(e,t%e):t,"gcd");function Ae(t){if(typeof t!="string"&&typeof t!="bigint")throw new TypeError(
-`an amount is a string or a bigint, not the ${typeof t} ${t}`);let e=String(t),n=e.length<=1e3&&Ic.exec(
+subarray(e,this.at)}};function S(t,e){let n=new Xe(t),r=e(n);return h(n.at===t.length,`${t.length-n.
+at} bytes left over`),r}a(S,"whole");function Mn(t){let e=t.map(n=>M(N(n)));return e.every((n,r)=>r===
+0||e[r-1]<n)}a(Mn,"ascend");var Cc=/^(-?\d+)(?:\.(\d+)|%(0*[1-9]\d*))?$/;var Ls=a((t,e)=>e?Ls(e,t%e):t,"gcd");function Ae(t){if(typeof t!="string"&&typeof t!="bigint")throw new TypeError(
+`an amount is a string or a bigint, not the ${typeof t} ${t}`);let e=String(t),n=e.length<=1e3&&Cc.exec(
 e);if(!n)throw new RangeError(`"${e.slice(0,80)}" is not an amount such as 12.50 or 1%3`);let[,r="",
 o="",s]=n,i=BigInt(r.replace("-","")+o),c=s?BigInt(s):10n**BigInt(o.length),[u,d]=[i&&e[0]==="-"?"-":
-"",Ds(i,c)];[i,c]=[i/d,c/d];for(let f=0,l=1n;1n<<BigInt(f)<=c;f++,l*=10n){if(l%c)continue;let p=String(
+"",Ls(i,c)];[i,c]=[i/d,c/d];for(let f=0,l=1n;1n<<BigInt(f)<=c;f++,l*=10n){if(l%c)continue;let p=String(
 i*l/c).padStart(f+1,"0");return u+(f?`${p.slice(0,-f)}.${p.slice(-f)}`:p)}return`${u}${i}%${c}`}a(Ae,
-"amountText");var Cc=/^(\d{4}-\d\d-\d\d)[T ]((?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d)(?:\.(\d{1,9}))?(?:Z|([+-](?:[01]\d|2[0-3]))(?::?([0-5]\d))?)$/;var ho={day:86400,hour:3600,minute:60,second:1};function Uc(t){let[,e,n,r="",o="+00",s="00"]=Cc.exec(
+"amountText");var Uc=/^(\d{4}-\d\d-\d\d)[T ]((?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d)(?:\.(\d{1,9}))?(?:Z|([+-](?:[01]\d|2[0-3]))(?::?([0-5]\d))?)$/;var lo={day:86400,hour:3600,minute:60,second:1};function Mc(t){let[,e,n,r="",o="+00",s="00"]=Uc.exec(
 t)??[];if(!e||!new Date(e).toJSON()?.startsWith(e))throw new RangeError(`"${t.slice(0,80)}" is no ti\
 me with its zone: want 2027-01-08T12:00:00Z`);let i=Number(r.padEnd(9,"0"));return Date.parse(`${e}T${n}${o}\
-:${s}`)+Math.ceil(i/1e6)}a(Uc,"parseTime");function Rt(t){if(typeof t!="string"&&!(t instanceof Date))
-throw new TypeError(`a deadline is a Date or a string, not ${t}`);let e=typeof t=="string"?Uc(t):t.getTime();
+:${s}`)+Math.ceil(i/1e6)}a(Mc,"parseTime");function kt(t){if(typeof t!="string"&&!(t instanceof Date))
+throw new TypeError(`a deadline is a Date or a string, not ${t}`);let e=typeof t=="string"?Mc(t):t.getTime();
 if(e>0&&e<=0xe677d21fdbff)return new Date(e).toISOString().replace(/\.?0*Z/,"Z");throw new RangeError(
-`${t} is not in the years 1970 to 9999`)}a(Rt,"untilText");function Hn(t){let e=typeof t=="string"&&
+`${t} is not in the years 1970 to 9999`)}a(kt,"untilText");function Hn(t){let e=typeof t=="string"&&
 /^(\d+) +(day|hour|minute|second)s?$/.exec(t);if(!e)throw new RangeError(`"${String(t).slice(0,80)}"\
- is not a duration such as "7 days"`);let n=Number(e[1])*ho[e[2]];if(n===0||n>36500*ho.day)throw new RangeError(
-`${t}: want a duration from 1 second to 36500 days`);let[r,o]=Object.entries(ho).find(([,s])=>n%s===
-0);return`${n/o} ${r}s`}a(Hn,"durationText");var at="##CODE",Mc=/^(Create(Account|Currency)|AdjustAccount|ObserveAccounts?|CommandInputQuery|EnableContracts)([ \t\r\n]|$)/,
-po=/^(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag|Price|Assert)([ \t\r\n"{]|$)/,
-Hc=/"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)/gs;function Be(t){let e=t.replace(/^[ \t\r\n]+/,""),
-n=e.includes(at);if(po.test(e)&&(!n||Ls(e,!1)))return 3;if(n&&/^[(;]/.test(e)&&Ls(e,!0))return 2;if(Mc.
-test(e))return 0;let r=[...e.matchAll(Hc)].some(o=>o[1]);return e.startsWith("transfer(")||n||r?1:2}
-a(Be,"languageOf");var jc=/^[ \t\r\n]*(?:(;|\((?![A-Z0-9]))|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag|Price|Assert)(?:["{]|[ \t\r\n]+(?:force[ \t\r\n]+)?(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect|pending)[ \t\r\n"{(])))/,
-Dc=/^[ \t\r\n]*(?:transfer\((?:"(?:[^"\\]|\\.)*"|[^"()])*\)[ \t\r\n]*$|AdjustAccount[ \t\r\n]+(?:"(?:[^"\\]|\\.)*"|[^" \t\r\n]+[ \t\r\n])[^"]*$|(?:;[^\n]*\n[ \t\r\n]*)*(\())/s;
-function jn(t){let e=Be(t),[n,r]=[t.indexOf(at),t.lastIndexOf(at)];if(n<0)return e;let o=/^(\ntransfer\(|transfer\(.*\n\)$)/s.
-test(t.slice(n+at.length));if(e===1&&!o&&Lc(t.slice(0,n))||(e!==1||r>n)&&qc(t.slice(r+at.length)))throw new TypeError(
+ is not a duration such as "7 days"`);let n=Number(e[1])*lo[e[2]];if(n===0||n>36500*lo.day)throw new RangeError(
+`${t}: want a duration from 1 second to 36500 days`);let[r,o]=Object.entries(lo).find(([,s])=>n%s===
+0);return`${n/o} ${r}s`}a(Hn,"durationText");var at="##CODE",Hc=/^(Create(Account|Currency)|AdjustAccount|ObserveAccounts?|CommandInputQuery|EnableContracts)([ \t\r\n]|$)/,
+mo=/^(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag|Price|Assert)([ \t\r\n"{]|$)/,
+jc=/"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)/gs;function _e(t){let e=t.replace(/^[ \t\r\n]+/,""),
+n=e.includes(at);if(mo.test(e)&&(!n||qs(e,!1)))return 3;if(n&&/^[(;]/.test(e)&&qs(e,!0))return 2;if(Hc.
+test(e))return 0;let r=[...e.matchAll(jc)].some(o=>o[1]);return e.startsWith("transfer(")||n||r?1:2}
+a(_e,"languageOf");var Dc=/^[ \t\r\n]*(?:(;|\((?![A-Z0-9]))|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag|Price|Assert)(?:["{]|[ \t\r\n]+(?:force[ \t\r\n]+)?(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect|pending)[ \t\r\n"{(])))/,
+Lc=/^[ \t\r\n]*(?:transfer\((?:"(?:[^"\\]|\\.)*"|[^"()])*\)[ \t\r\n]*$|AdjustAccount[ \t\r\n]+(?:"(?:[^"\\]|\\.)*"|[^" \t\r\n]+[ \t\r\n])[^"]*$|(?:;[^\n]*\n[ \t\r\n]*)*(\())/s;
+function jn(t){let e=_e(t),[n,r]=[t.indexOf(at),t.lastIndexOf(at)];if(n<0)return e;let o=/^(\ntransfer\(|transfer\(.*\n\)$)/s.
+test(t.slice(n+at.length));if(e===1&&!o&&qc(t.slice(0,n))||(e!==1||r>n)&&Fc(t.slice(r+at.length)))throw new TypeError(
 `the text has two readings: ${at} may end a memo, or be part of a comment or a string; write such a \
-memo with post()`);return e}a(jn,"onlyLanguageOf");function Lc(t){let e=jc.exec(t);if(!e)return!1;let{
-quoted:n,comment:r,loose:o}=lo(t,e[1]?-1/0:1);return e[1]&&o?!1:n||r&&!lo(t,1/0).closed}a(Lc,"opensC\
-ode");function qc(t){let e=Dc.exec(t);return e!==null&&(!e[1]||lo(t,-1/0).closed)}a(qc,"isWhole");function lo(t,e){
+memo with post()`);return e}a(jn,"onlyLanguageOf");function qc(t){let e=Dc.exec(t);if(!e)return!1;let{
+quoted:n,comment:r,loose:o}=po(t,e[1]?-1/0:1);return e[1]&&o?!1:n||r&&!po(t,1/0).closed}a(qc,"opensC\
+ode");function Fc(t){let e=Lc.exec(t);return e!==null&&(!e[1]||po(t,-1/0).closed)}a(Fc,"isWhole");function po(t,e){
 let[n,r,o,s]=[0,!1,!1,!1];for(let i=0;i<t.length;i++){let c=t[i];o?o=c!==`
 `:r&&c==="\\"?i++:r?r=c!=='"':c===";"?o=n>=e:c==="("?n++:c===")"?n--:` 	\r
-`.includes(c)||([r,s]=[c==='"',s||n<=0])}return{closed:n===0&&!r,quoted:r,comment:o,loose:s}}a(lo,"o\
-penAtEnd");function Ls(t,e){let[n,r,o]=[0,!1,!1];for(let s=0;s<t.length;s++){let i=t[s];if(o)o=i!==`\
+`.includes(c)||([r,s]=[c==='"',s||n<=0])}return{closed:n===0&&!r,quoted:r,comment:o,loose:s}}a(po,"o\
+penAtEnd");function qs(t,e){let[n,r,o]=[0,!1,!1];for(let s=0;s<t.length;s++){let i=t[s];if(o)o=i!==`\
 
 `;else if(r&&i==="\\")s++;else if(i==='"')r=!r;else{if(r)continue;if(i===";")o=e||n>0;else if(i==="(")
-n++;else if(i===")")n--;else if(i==="\\"||t.startsWith(at,s))return!1}}return!r&&n===0}a(Ls,"marksAr\
-eText");var Fc=/^[ \t\r\n]*(Group( +expect +"([^"\\]|\\.)*" +[0-9A-Z]+ +version +[0-9]+)* +\{ +)?(Post|Group|(Reverse( +id)?|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2}( +cleared)? +on +[0-9-]+( +cleared)?)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/,
-kt=a(t=>Fc.test(t)&&Be(t)===3,"isIdempotent");var F=class extends Error{static{a(this,"Problem")}status=0;details={};retryAfter=0},St=class extends F{constructor(n){
+n++;else if(i===")")n--;else if(i==="\\"||t.startsWith(at,s))return!1}}return!r&&n===0}a(qs,"marksAr\
+eText");var Gc=/^[ \t\r\n]*(Group( +expect +"([^"\\]|\\.)*" +[0-9A-Z]+ +version +[0-9]+)* +\{ +)?(Post|Group|(Reverse( +id)?|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2}( +cleared)? +on +[0-9-]+( +cleared)?)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/,
+St=a(t=>Gc.test(t)&&_e(t)===3,"isIdempotent");var F=class extends Error{static{a(this,"Problem")}status=0;details={};retryAfter=0},$t=class extends F{constructor(n){
 super(`${n.code} ${n.message??n.title??""}`);this.details=n;this.code=String(n.code)}details;static{
-a(this,"Declined")}status=422;code},oe=class extends F{static{a(this,"Unavailable")}},qe=class extends F{static{
-a(this,"NumberUsed")}status=409},_e=class extends F{static{a(this,"NumberTooOld")}status=409},Gt=class extends F{static{
+a(this,"Declined")}status=422;code},oe=class extends F{static{a(this,"Unavailable")}},Ne=class extends F{static{
+a(this,"NumberUsed")}status=409},Te=class extends F{static{a(this,"NumberTooOld")}status=409},Kt=class extends F{static{
 a(this,"PendingReference")}status=409},Fe=class extends Error{constructor(n,r,o){let i=`call again w\
 ith the same reference, or if it has none, ${o?`repeat the call with the idempotency key ${JSON.stringify(
 o)}`:"submit the same payload again"}`;super(`the command may be in the ledger: ${i}`,{cause:r});this.
-payload=n;this.idempotencyKey=o}payload;idempotencyKey;static{a(this,"Unknown")}};function qs(t,e){let n=[
+payload=n;this.idempotencyKey=o}payload;idempotencyKey;static{a(this,"Unknown")}};function Fs(t,e){let n=[
 408,429].includes(t)||t>=500?oe:F,r=new n(`${t}: ${e}`);r.status=t;try{r.details={...JSON.parse(e)}}catch{}
-return r}a(qs,"problemOf");var Dn=a(t=>t instanceof F&&t.status===422&&"index"in t.details,"isLogged\
-Refusal");function Kt(t,e,n){return Object.assign(new F(`${t}: ${n}`),{status:t,details:{title:n,code:e}})}
-a(Kt,"codedProblem");function Ne(t){return t instanceof DOMException&&t.name==="TimeoutError"||t instanceof
-TypeError||t instanceof oe}a(Ne,"isLost");var Fs=3,Gs=4,$t=5,Je=6,Gc=Je;async function Ks(t){let e="SELECT value FROM settings WHERE name = 'r\
-ules_version'";try{let[n]=(await t.run(e,[])).rows;return n&&Number(n[0])}catch{return}}a(Ks,"rulesO\
-f");async function Ws(t,e){let n=await Ks(t);if(n&&n>Gc)throw new Le(`entry ${e} cannot be checked: \
-rules version ${n}`)}a(Ws,"refuseNewerRules");async function zs(t,e,n){let r=await Ks(t);if(r===void 0||
-r>=n)return r!==void 0;throw Kt(422,"E-LANG",`${e} needs rules version ${n}: run juno upgrade`)}a(zs,
+return r}a(Fs,"problemOf");var Dn=a(t=>t instanceof F&&t.status===422&&"index"in t.details,"isLogged\
+Refusal");function Wt(t,e,n){return Object.assign(new F(`${t}: ${n}`),{status:t,details:{title:n,code:e}})}
+a(Wt,"codedProblem");function Pe(t){return t instanceof DOMException&&t.name==="TimeoutError"||t instanceof
+TypeError||t instanceof oe}a(Pe,"isLost");var Gs=3,Ks=4,Bt=5,Je=6,Kc=Je;async function Ws(t){let e="SELECT value FROM settings WHERE name = 'r\
+ules_version'";try{let[n]=(await t.run(e,[])).rows;return n&&Number(n[0])}catch{return}}a(Ws,"rulesO\
+f");async function zs(t,e){let n=await Ws(t);if(n&&n>Kc)throw new qe(`entry ${e} cannot be checked: \
+rules version ${n}`)}a(zs,"refuseNewerRules");async function Vs(t,e,n){let r=await Ws(t);if(r===void 0||
+r>=n)return r!==void 0;throw Wt(422,"E-LANG",`${e} needs rules version ${n}: run juno upgrade`)}a(Vs,
 "requireRules");var ct="[A-Z][A-Z0-9]{0,31}",qn="asset|liability|equity|income|expense",Fn="open|blocked|frozen|clos\
-ed",Kc={'"':'\\"',"\\":"\\\\","\n":"\\n"};function K(t){if(typeof t!="string")throw new TypeError(`w\
+ed",Wc={'"':'\\"',"\\":"\\\\","\n":"\\n"};function K(t){if(typeof t!="string")throw new TypeError(`w\
 ant a string, not ${t}`);if(/\p{Surrogate}/u.test(t))throw new RangeError("a text has an unpaired su\
-rrogate");if(t.includes("\0"))throw new RangeError("a text contains a zero byte");let e=a(n=>Kc[n]??
+rrogate");if(t.includes("\0"))throw new RangeError("a text contains a zero byte");let e=a(n=>Wc[n]??
 `\\u{${n.charCodeAt(0).toString(16)}}`,"escape");return`"${t.replace(/["\\]|[^ -\uffff]|#(?=#CODE)/g,
-e)}"`}a(K,"quote");var mo=a(t=>t.startsWith("Group")&&Be(t)===3,"isGroup"),yo=a(t=>Be(t)===3?t:`Do ${K(
-t)}`,"asStatement");function wo(t,e){return mo(e)?t+e.slice(5):`${t} { ${yo(e)} }`}a(wo,"inGroup");var Gn=a(
-(t,e)=>wo(`Group key ${K(e)}`,t),"withKey");function de(t,e){if(Object.prototype.toString.call(t)!==
+e)}"`}a(K,"quote");var yo=a(t=>t.startsWith("Group")&&_e(t)===3,"isGroup"),wo=a(t=>_e(t)===3?t:`Do ${K(
+t)}`,"asStatement");function xo(t,e){return yo(e)?t+e.slice(5):`${t} { ${wo(e)} }`}a(xo,"inGroup");var Gn=a(
+(t,e)=>xo(`Group key ${K(e)}`,t),"withKey");function fe(t,e){if(Object.prototype.toString.call(t)!==
 "[object Object]")throw new TypeError(`want an object of options, not ${t}`);for(let n of Object.keys(
-t))if(!e.includes(n))throw new TypeError(`there is no option ${n}`)}a(de,"checkNames");var ut=a((t,e)=>de(
-t,[...e,"idempotencyKey"]),"checkOptions");function Wt(t,e){let n=t.idempotencyKey,r="an idempotency\
- key: 1 to 200 visible ASCII characters";if(n!==void 0)return ue(n,"[!-~]{1,200}",r);let o=e.find(i=>i.
+t))if(!e.includes(n))throw new TypeError(`there is no option ${n}`)}a(fe,"checkNames");var ut=a((t,e)=>fe(
+t,[...e,"idempotencyKey"]),"checkOptions");function zt(t,e){let n=t.idempotencyKey,r="an idempotency\
+ key: 1 to 200 visible ASCII characters";if(n!==void 0)return de(n,"[!-~]{1,200}",r);let o=e.find(i=>i.
 paysAgain&&(i.unset||"idempotencyKey"in t));if(!o)return;let s=o.unset??"idempotencyKey";throw new TypeError(
-`${s} has no value, so a retry would pay again: set it, or leave it out`)}a(Wt,"keyOf");function Ge(t,e,n){
+`${s} has no value, so a retry would pay again: set it, or leave it out`)}a(zt,"keyOf");function Ge(t,e,n){
 let r=t[e];if(e in t&&r==null)throw new TypeError(`${e} is ${r}: set it, or leave it out ${n}`)}a(Ge,
-"refuseUnset");var Vs=256;function Pe(t,e){let n=K(t);if(t==="")throw new RangeError(`${e} is empty`);
-if(N(t).length>Vs)throw new RangeError(`${e} has more than ${Vs} bytes`);if(/\p{Cc}/u.test(t))throw new RangeError(
-`${e} has a control character`);return n}a(Pe,"quoteName");function ue(t,e,n){if(typeof t=="string"&&
+"refuseUnset");var Ys=256;function Ie(t,e){let n=K(t);if(t==="")throw new RangeError(`${e} is empty`);
+if(N(t).length>Ys)throw new RangeError(`${e} has more than ${Ys} bytes`);if(/\p{Cc}/u.test(t))throw new RangeError(
+`${e} has a control character`);return n}a(Ie,"quoteName");function de(t,e,n){if(typeof t=="string"&&
 new RegExp(`^(${e})$`).test(t))return t;throw new RangeError(`"${String(t).slice(0,80)}" is not ${n}`)}
-a(ue,"bareWord");function zt(t){if(ue(t,"(?!0000)\\d{4}-\\d\\d-\\d\\d","a date such as 2026-01-31"),
-new Date(t).toJSON()?.startsWith(t))return t;throw new RangeError(`there is no day ${t}`)}a(zt,"date\
-Text");function Ys(t){if(Object.prototype.toString.call(t)!=="[object Object]")throw new TypeError(`\
-want a plain object, not ${t}`);return Object.entries(t).sort(([e],[n])=>M(N(e))<M(N(n))?-1:1)}a(Ys,
+a(de,"bareWord");function Vt(t){if(de(t,"(?!0000)\\d{4}-\\d\\d-\\d\\d","a date such as 2026-01-31"),
+new Date(t).toJSON()?.startsWith(t))return t;throw new RangeError(`there is no day ${t}`)}a(Vt,"date\
+Text");function Zs(t){if(Object.prototype.toString.call(t)!=="[object Object]")throw new TypeError(`\
+want a plain object, not ${t}`);return Object.entries(t).sort(([e],[n])=>M(N(e))<M(N(n))?-1:1)}a(Zs,
 "sorted");var Ke=class{static{a(this,"Clauses")}words;body={};needs;rules;constructor(e,n,r){this.words=
 [e],ut(n,r)}write(e,n){let{words:r,body:o,needs:s,rules:i}=this;return{text:r.join(" "),method:e,path:n,
 body:o,needs:s,rules:i}}payment(e,n){let r=n.reference===void 0&&n.id===void 0,o=r?["reference","id"].
 find(s=>s in n):void 0;return{...this.write("POST",e),paysAgain:r,unset:o}}laterFlag(e,n,r,o){this.flag(
-e,n,r),r&&([this.needs,this.rules]=[e,o])}force(e,n=$t){this.laterFlag("force","force",e,n)}index(e){
+e,n,r),r&&([this.needs,this.rules]=[e,o])}force(e,n=Bt){this.laterFlag("force","force",e,n)}index(e){
 if(typeof e!="number"||"payment_id"in this.body)throw new TypeError("index is a number, and goes wit\
-h the entry's reference");this.words.push("index",ue(String(e),"[1-9]\\d{0,14}","a log index")),this.
+h the entry's reference");this.words.push("index",de(String(e),"[1-9]\\d{0,14}","a log index")),this.
 body.index=e,[this.needs,this.rules]=["naming an entry by its index",Je]}reversal(e,n,r){let[o,s]=[typeof n==
 "object",r.of!==void 0];if(o&&s)throw new TypeError("a payment id names an entry without of");(o||s)&&
-([this.needs,this.rules]=["Reverse with of or a payment id",$t]),typeof n=="object"?(de(n,["paymentI\
+([this.needs,this.rules]=["Reverse with of or a payment id",Bt]),typeof n=="object"?(fe(n,["paymentI\
 d"]),this.name("id","payment_id",n.paymentId)):this.name("",e,n),this.amendment(r)}name(e,n,r){this.
-words.push(`${e} ${Pe(r,n)}`.trimStart()),this.body[n]=r}choice(e,n,r){n!==void 0&&(this.words.push(
-e,ue(n,r,`one of ${r}`)),this.body[e]=n)}money(e,n){let r=Ae(e);return this.words.push(r,ue(n,ct,"a \
+words.push(`${e} ${Ie(r,n)}`.trimStart()),this.body[n]=r}choice(e,n,r){n!==void 0&&(this.words.push(
+e,de(n,r,`one of ${r}`)),this.body[e]=n)}money(e,n){let r=Ae(e);return this.words.push(r,de(n,ct,"a \
 currency such as USD")),r}limit(e,n,r){if(n===void 0||typeof n=="string")return this.choice(e,n,r);let o={};
-for(let[s,i]of Ys(n))this.words.push(e),o[s]=this.money(i,s),this.body[e]=o}tags(e={}){for(let[n,r]of Ys(
-e))this.words.push("tag",Pe(n,"the key of a tag"),K(r)),this.body.tags={...e}}header({id:e,reference:n,
+for(let[s,i]of Zs(n))this.words.push(e),o[s]=this.money(i,s),this.body[e]=o}tags(e={}){for(let[n,r]of Zs(
+e))this.words.push("tag",Ie(n,"the key of a tag"),K(r)),this.body.tags={...e}}header({id:e,reference:n,
 date:r,memo:o,tags:s}){e!==void 0&&this.name("id","id",e),n!==void 0&&this.name("ref","reference",n),
-r!==void 0&&this.words.push("date",this.body.date=zt(r)),o!==void 0&&o!==""&&this.words.push("memo",
+r!==void 0&&this.words.push("date",this.body.date=Vt(r)),o!==void 0&&o!==""&&this.words.push("memo",
 K(this.body.memo=o)),this.tags(s)}postings(e){if(!e.length)throw new RangeError("an entry has no pos\
 tings");this.body.postings=e.map(({account:n,side:r,amount:o,currency:s},i)=>{i&&this.words.push(`${this.
-words.pop()},`),this.words.push(ue(r,"debit|credit","debit or credit")),this.words.push(Pe(n,"accoun\
+words.pop()},`),this.words.push(de(r,"debit|credit","debit or credit")),this.words.push(Ie(n,"accoun\
 t"));let c=this.money(o,s);if(c[0]!=="-")return{account:n,[r]:c,currency:s};throw new RangeError(`${c}\
 : a posting has no sign; swap debit and credit instead`)})}word(e){this.words.push(e)}flag(e,n,r=!1){
 if(typeof r!="boolean")throw new TypeError(`${n} is true or false, not ${r}`);r&&(this.words.push(e),
 this.body[n]=!0)}deadline({until:e,duration:n}){if(e!==void 0&&n!==void 0)throw new RangeError("want\
- until or duration, not both");return e!==void 0&&this.name("until","until",Rt(e)),n!==void 0&&this.
+ until or duration, not both");return e!==void 0&&this.name("until","until",kt(e)),n!==void 0&&this.
 words.push("for",this.body.for=Hn(n)),e!==void 0||n!==void 0}amendment(e){e.of!==void 0&&this.name("\
 of","of",e.of),e.index!==void 0&&this.index(e.index),this.header(e)}part({amount:e,currency:n,postings:r}){
 if(e===void 0&&n===void 0)return r!==void 0&&this.postings(r),r!==void 0;if(e===void 0||n===void 0||
@@ -241,466 +241,466 @@ r!==void 0)throw new RangeError("want an amount with its currency, or else posti
 assign(this.body,{amount:o,currency:n}),!0}currencies(e){if(e===void 0)return;if(this.needs="the set\
 ting currencies",e==="any")return this.choice("currencies",e,"any");if(!Array.isArray(e)||!e.length||
 new Set(e).size<e.length)throw new RangeError('currencies: want "any", or a list of one or more diff\
-erent currencies');let n=e.map(r=>ue(r,ct,"a currency such as USD")).sort();this.words.push("currenc\
+erent currencies');let n=e.map(r=>de(r,ct,"a currency such as USD")).sort();this.words.push("currenc\
 ies",n.join(", ")),this.body.currencies=n}settings({kind:e,floor:n,ceiling:r,currencies:o,tags:s}){this.
 choice("kind",e,qn),this.limit("floor",n,"none|0"),this.limit("ceiling",r,"none"),this.currencies(o),
-this.tags(s)}},Kn=["id","reference","date","memo","tags"],Zs=["kind","floor","ceiling","currencies",
-"tags"],xo=["of","reference","memo"],Ln=["amount","currency","postings"],go=["until","duration"];function Wn(t,e){
+this.tags(s)}},Kn=["id","reference","date","memo","tags"],Xs=["kind","floor","ceiling","currencies",
+"tags"],bo=["of","reference","memo"],Ln=["amount","currency","postings"],go=["until","duration"];function Wn(t,e){
 let n=new Ke("Post",e,[...Kn,"force","expect"]);return n.header(e),n.force(e.force),n.postings(t),n.
-payment("/v1/journal",e)}a(Wn,"post");function zn(t){let e=!kt(t);return{text:t,method:"POST",path:"\
-/v1/commands",body:{text:t},paysAgain:e}}a(zn,"command");function Xs(t,e){let n=new Ke("Reverse",e,[
+payment("/v1/journal",e)}a(Wn,"post");function zn(t){let e=!St(t);return{text:t,method:"POST",path:"\
+/v1/commands",body:{text:t},paysAgain:e}}a(zn,"command");function Js(t,e){let n=new Ke("Reverse",e,[
 ...Kn,"of","index","force","expect"]);return n.reversal("reverses",t,e),n.force(e.force,Je),n.write(
-"POST","/v1/journal/reversals")}a(Xs,"reverse");function Vn(t,e,n,r){let o=new Ke(t,n,r);return o.name(
-"","entry",e),o.needs=t,o}a(Vn,"about");function Js(t,e){let n=[...Kn,...Ln,"of","index","force","ex\
+"POST","/v1/journal/reversals")}a(Js,"reverse");function Vn(t,e,n,r){let o=new Ke(t,n,r);return o.name(
+"","entry",e),o.needs=t,o}a(Vn,"about");function Qs(t,e){let n=[...Kn,...Ln,"of","index","force","ex\
 pect"],r=new Ke("Reverse",e,n);if(r.needs="reversing a part of an entry",r.reversal("entry",t,e),!r.
 part(e))throw new RangeError("a refund has an amount or postings; reverse takes back all");return r.
-force(e.force,Je),r.payment("/v1/journal/refunds",e)}a(Js,"refund");function Qs(t,e,n,r){let o=Vn("T\
-ag",t,r,xo);return o.name("","key",e),o.word(K(o.body.value=n)),o.amendment(r),o.write("POST","/v1/j\
-ournal/tags")}a(Qs,"tag");function ei(t,e){if(e?.reference===void 0)throw new RangeError("a pending \
+force(e.force,Je),r.payment("/v1/journal/refunds",e)}a(Qs,"refund");function ei(t,e,n,r){let o=Vn("T\
+ag",t,r,bo);return o.name("","key",e),o.word(K(o.body.value=n)),o.amendment(r),o.write("POST","/v1/j\
+ournal/tags")}a(ei,"tag");function ti(t,e){if(e?.reference===void 0)throw new RangeError("a pending \
 entry needs a reference");let n=["reference","memo","tags",...go,"holder","scheduled","expect"],r=new Ke(
 "Post",e,n);if(r.needs="a pending entry",r.header(e),r.word("pending"),!r.deadline(e)){if(e.scheduled)
 throw new RangeError("a scheduled payment needs until or duration");for(let o of go)Ge(e,o,"to reser\
 ve the money without a deadline")}return e.holder!==void 0&&r.name("holder","holder",e.holder),r.flag(
-"then capture","scheduled",e.scheduled),r.postings(t),r.write("POST","/v1/pending")}a(ei,"postPendin\
-g");function ti(t,e){let n=[...Kn,...Ln,"of","keep","force","expect"],r=Vn("Capture",t,e,n);r.amendment(
+"then capture","scheduled",e.scheduled),r.postings(t),r.write("POST","/v1/pending")}a(ti,"postPendin\
+g");function ni(t,e){let n=[...Kn,...Ln,"of","keep","force","expect"],r=Vn("Capture",t,e,n);r.amendment(
 e);let o=!r.part(e),s=Ln.find(c=>c in e);if(o&&s)throw new TypeError(`${s} is undefined: set it, or \
 leave it out to capture everything. For an optional amount, write { ...(amount !== undefined && { am\
 ount, currency }) }`);if(o&&e.keep)throw new RangeError("keep needs an amount or postings: without t\
 hem nothing is left");r.flag("keep","keep",e.keep),r.force(e.force);let i="/v1/pending/captures";return e.
-keep||e.force?r.payment(i,e):r.write("POST",i)}a(ti,"capture");function ni(t,e){let n=Vn("Adjust",t,
-e,[...xo,...Ln,...go,"expect"]);n.amendment(e);let r=n.part(e);if(!n.deadline(e)&&!r)throw new RangeError(
+keep||e.force?r.payment(i,e):r.write("POST",i)}a(ni,"capture");function ri(t,e){let n=Vn("Adjust",t,
+e,[...bo,...Ln,...go,"expect"]);n.amendment(e);let r=n.part(e);if(!n.deadline(e)&&!r)throw new RangeError(
 "adjust needs an amount, postings or a deadline");return n.write("POST","/v1/pending/adjustments")}a(
-ni,"adjust");function ri(t,e){let n=Vn("Void",t,e,[...xo,"index","expect"]);return n.amendment(e),n.
-write("POST","/v1/pending/voids")}a(ri,"voidEntry");function oi(t,e){let n=new Ke("Open",e,[...Zs,"o\
+ri,"adjust");function oi(t,e){let n=Vn("Void",t,e,[...bo,"index","expect"]);return n.amendment(e),n.
+write("POST","/v1/pending/voids")}a(oi,"voidEntry");function si(t,e){let n=new Ke("Open",e,[...Xs,"o\
 wner","ifNotExists"]);return n.name("","name",t),e.owner!==void 0&&n.name("owner","owner",e.owner),Ge(
 e,"ceiling","for an account without one"),Ge(e,"currencies","for an account that takes any"),n.settings(
-e),n.laterFlag("if not exists","if_not_exists",e.ifNotExists,Je),n.write("POST","/v1/accounts")}a(oi,
-"openAccount");function si(t,e){let n=`SetAccount ${Pe(t,"name")}`,r=new Ke(n,e,[...Zs,"status"]);if(r.
+e),n.laterFlag("if not exists","if_not_exists",e.ifNotExists,Je),n.write("POST","/v1/accounts")}a(si,
+"openAccount");function ii(t,e){let n=`SetAccount ${Ie(t,"name")}`,r=new Ke(n,e,[...Xs,"status"]);if(r.
 choice("status",e.status,Fn),e.status==="blocked"&&(r.needs="the status blocked"),r.settings(e),!Object.
 keys(r.body).length)throw new RangeError("no setting to change");let o=r.write("PATCH",`/v1/accounts\
 /${encodeURIComponent(t)}`);return t!=="."&&t!==".."?o:{...o,method:"POST",path:"/v1/commands",body:{
-text:o.text}}}a(si,"setAccount");var Wc=/"(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|[^\s"'(){},;?][^\s"'(){},;]*|\S/s,zc=/"(?:[^"\\]|\\.)*"|;[^\n]*|[()]/gs,
-Vc=["id","ref","date","memo","kind","owner","status","of","holder","until"],Yc={"\n":"\\n","#":"\\u{2\
-3}"},bo=a(t=>t==="?"||t.length>1&&t[0]==="'","isValue"),vo=class{constructor(e,n){this.rest=e;this.args=
-n}rest;args;static{a(this,"Template")}unset;peek(){return Wc.exec(this.rest)?.[0]??""}take(){let e=this.
+text:o.text}}}a(ii,"setAccount");var zc=/"(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|[^\s"'(){},;?][^\s"'(){},;]*|\S/s,Vc=/"(?:[^"\\]|\\.)*"|;[^\n]*|[()]/gs,
+Yc=["id","ref","date","memo","kind","owner","status","of","holder","until"],Zc={"\n":"\\n","#":"\\u{2\
+3}"},vo=a(t=>t==="?"||t.length>1&&t[0]==="'","isValue"),Eo=class{constructor(e,n){this.rest=e;this.args=
+n}rest;args;static{a(this,"Template")}unset;peek(){return zc.exec(this.rest)?.[0]??""}take(){let e=this.
 peek();return this.rest=this.rest.trimStart().slice(e.length),e}value(e){if(e!=="?")return e.slice(1,
 -1).replaceAll("''","'");if(!this.args.length)throw new RangeError("there are more parameters than a\
-rguments");return this.args.shift()}journal(){let e=[],n=[];for(let o=this.take();o;o=this.take()){if(bo(
-o)){let s=this.value(o),i=Vc.includes(e.at(-1))&&e.at(-2)!=="Reverse";if(s===null&&i){let c=e.pop();
+rguments");return this.args.shift()}journal(){let e=[],n=[];for(let o=this.take();o;o=this.take()){if(vo(
+o)){let s=this.value(o),i=Yc.includes(e.at(-1))&&e.at(-2)!=="Reverse";if(s===null&&i){let c=e.pop();
 if(n.pop(),c==="until"&&e.includes("pending"))throw new TypeError("until is null: set it, or leave i\
-t out for no deadline");(c==="id"||c==="ref")&&(this.unset=c);continue}e.push(Zc(n.slice(-4).join(" "),
+t out for no deadline");(c==="id"||c==="ref")&&(this.unset=c);continue}e.push(Xc(n.slice(-4).join(" "),
 s))}else if(/^(".*"|[{},;]|[A-Za-z0-9.%-]+)$/s.test(o))e.push(o==="run"?`run ${this.program()}`:o);else
-throw new RangeError(`syntax error near ${o.slice(0,80)}; a parameter is ?`);n.push(bo(o)||o[0]==='"'?
+throw new RangeError(`syntax error near ${o.slice(0,80)}; a parameter is ?`);n.push(vo(o)||o[0]==='"'?
 "?":o)}let r=a((o,s)=>["id","ref","key"].includes(o)&&e[s-1]!=="Reverse","identifies");return e.some(
 r)&&(this.unset=void 0),e.reduce((o,s)=>o+(",;".includes(s)?"":" ")+s)}program(){if(this.peek()!=="("){
 let r=this.argument();if(r[0]!=="(")throw new RangeError("want a call such as module.function!(?, 12\
-.50)");return r}let e=this.rest.trimStart(),n=0;for(let{0:r,index:o}of e.matchAll(zc))if(n+=+(r==="(")-
+.50)");return r}let e=this.rest.trimStart(),n=0;for(let{0:r,index:o}of e.matchAll(Vc))if(n+=+(r==="(")-
 +(r===")"),!n)return this.rest=e.slice(o+1),e.slice(0,o+1);throw new RangeError("a parenthesis is no\
-t closed")}argument(){let e=this.take();if(bo(e))return Xc(this.value(e));if(/^-?\d/.test(e))return Ae(
-e);if(ue(e,"[A-Za-z_][\\w.!?>-]*","a function, a number, a 'text' or a parameter ?"),this.peek()!=="\
+t closed")}argument(){let e=this.take();if(vo(e))return Jc(this.value(e));if(/^-?\d/.test(e))return Ae(
+e);if(de(e,"[A-Za-z_][\\w.!?>-]*","a function, a number, a 'text' or a parameter ?"),this.peek()!=="\
 (")return/^(null|true|false)$/i.test(e)?e.toLowerCase().replace("null","none"):e;this.take();let n=[
 e];for(;this.peek()!==")";){if(n.length>1&&this.take()!==",")throw new RangeError(`want a comma or )\
- after an argument of ${e}`);n.push(this.argument())}return this.take(),`(${n.join(" ")})`}};function ai(t,e){
-let n=new vo(t,[...e]),r=po.test(n.peek())?n.journal():n.program();if(n.peek())throw new RangeError(
+ after an argument of ${e}`);n.push(this.argument())}return this.take(),`(${n.join(" ")})`}};function ci(t,e){
+let n=new Eo(t,[...e]),r=mo.test(n.peek())?n.journal():n.program();if(n.peek())throw new RangeError(
 `syntax error near ${n.peek().slice(0,80)}`);if(n.args.length)throw new RangeError("there are more a\
-rguments than parameters; none is inside (\u2026) or quotes");return{...zn(r),unset:n.unset}}a(ai,"b\
-indCommand");function Eo(t){if(Number.isSafeInteger(t))return String(t);let e=typeof t=="object"&&t&&
-"type"in t&&t.type==="amount";return Ae(e?t.value:t)}a(Eo,"numberText");function Zc(t,e){let n=a(o=>new RegExp(
-`(^| )(${o.source})$`).test(t),"follows"),r=e;return n(/date|CloseBooks|Price|on/)?zt(r):n(/until/)?
-K(Rt(r)):n(/kind/)?ue(r,qn,`one of ${qn}`):n(/status/)?ue(r,Fn,`one of ${Fn}`):n(/floor|ceiling|batch|SetQuota \?/)&&
-e==="none"?e:n(/Price [^ ]+ [^ ]+|Assert \?/)?Eo(e):n(/Price [^ ]+( [^ ]+ [^ ]+)?|Assert \? [^ ]+/)?
-ue(r,ct,"a currency such as USD"):n(/floor|ceiling|batch|version|since|index|amount|for|(SetQuota|debit|credit) \?/)?
-Eo(e):n(/(floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,/)?ue(r,ct,"a curre\
-ncy such as USD"):n(/SetQuota \? [^ ]+/)?ue(r,"[KMGT]iB","KiB, MiB, GiB or TiB"):K(r)}a(Zc,"fieldTex\
-t");function Xc(t){return t===null?"none":typeof t=="boolean"?String(t):t instanceof Uint8Array?`0h${M(
-t)}`:t instanceof Date?`@${t.toISOString()}`:typeof t!="string"?Eo(t):(K(t),`"${t.replace(/["\\\n#]/g,
-e=>Yc[e]??`\\${e}`)}"`)}a(Xc,"programText");var ci=[["balanceMin","balance_min",">= (balance","less than",""],["balanceMax","balance_max","<= (b\
-alance","more than",""],["availableMin","available_min",">= (available","less than"," available"]];function Jc(t,e){
-de(t,["account","currency","version",...ci.map(([s])=>s)]);let n=Pe(t.account,"account"),r=ue(t.currency,
+rguments than parameters; none is inside (\u2026) or quotes");return{...zn(r),unset:n.unset}}a(ci,"b\
+indCommand");function Oo(t){if(Number.isSafeInteger(t))return String(t);let e=typeof t=="object"&&t&&
+"type"in t&&t.type==="amount";return Ae(e?t.value:t)}a(Oo,"numberText");function Xc(t,e){let n=a(o=>new RegExp(
+`(^| )(${o.source})$`).test(t),"follows"),r=e;return n(/date|CloseBooks|Price|on/)?Vt(r):n(/until/)?
+K(kt(r)):n(/kind/)?de(r,qn,`one of ${qn}`):n(/status/)?de(r,Fn,`one of ${Fn}`):n(/floor|ceiling|batch|SetQuota \?/)&&
+e==="none"?e:n(/Price [^ ]+ [^ ]+|Assert \?/)?Oo(e):n(/Price [^ ]+( [^ ]+ [^ ]+)?|Assert \? [^ ]+/)?
+de(r,ct,"a currency such as USD"):n(/floor|ceiling|batch|version|since|index|amount|for|(SetQuota|debit|credit) \?/)?
+Oo(e):n(/(floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,/)?de(r,ct,"a curre\
+ncy such as USD"):n(/SetQuota \? [^ ]+/)?de(r,"[KMGT]iB","KiB, MiB, GiB or TiB"):K(r)}a(Xc,"fieldTex\
+t");function Jc(t){return t===null?"none":typeof t=="boolean"?String(t):t instanceof Uint8Array?`0h${M(
+t)}`:t instanceof Date?`@${t.toISOString()}`:typeof t!="string"?Oo(t):(K(t),`"${t.replace(/["\\\n#]/g,
+e=>Zc[e]??`\\${e}`)}"`)}a(Jc,"programText");var ui=[["balanceMin","balance_min",">= (balance","less than",""],["balanceMax","balance_max","<= (b\
+alance","more than",""],["availableMin","available_min",">= (available","less than"," available"]];function Qc(t,e){
+fe(t,["account","currency","version",...ui.map(([s])=>s)]);let n=Ie(t.account,"account"),r=de(t.currency,
 ct,"a currency such as USD"),o={json:{account:t.account,currency:r},precondition:"",forms:[]};if("ve\
 rsion"in t){if(!Number.isSafeInteger(t.version)||t.version<0)throw new RangeError(`version is a whol\
 e number from 0, not ${t.version}`);o.json.version=t.version,o.precondition=` expect ${n} ${r} versi\
-on ${t.version}`}for(let[s,i,c,u,d]of ci){if(!(s in t))continue;let f=Ae(t[s]),l=`${e}.${i}: ${t.account}\
+on ${t.version}`}for(let[s,i,c,u,d]of ui){if(!(s in t))continue;let f=Ae(t[s]),l=`${e}.${i}: ${t.account}\
  would have ${u} ${f} ${r}${d}`;o.json[i]=f,o.forms.push(`(require (${c} ${n} "${r}") ${f}) ${K(l)})`)}
 if(o.precondition||o.forms.length)return o;throw new RangeError("want version, balanceMin, balanceMa\
-x or availableMin")}a(Jc,"check");function Qc(t){let e=j("juno1/key-state",ie(N(`id	${t}`)),ie(N("fa\
-lse")));return` expect ${K(t)} state "id:${e.slice(0,40)}"`}a(Qc,"unusedID");function Ie(t,e){Ge(e,"\
+x or availableMin")}a(Qc,"check");function eu(t){let e=j("juno1/key-state",ie(N(`id	${t}`)),ie(N("fa\
+lse")));return` expect ${K(t)} state "id:${e.slice(0,40)}"`}a(eu,"unusedID");function Ce(t,e){Ge(e,"\
 expect","for a write without conditions");let{expect:n=[]}=e;if(!Array.isArray(n))throw new TypeError(
-"expect is a list of conditions");let r=Array.from(n,(f,l)=>{try{return Jc(f,`expect[${l}]`)}catch(p){
+"expect is a list of conditions");let r=Array.from(n,(f,l)=>{try{return Qc(f,`expect[${l}]`)}catch(p){
 throw p instanceof Error&&(p.message=`expect[${l}]: ${p.message}`),p}});if(!r.length)return t;let o=r.
 flatMap(f=>f.forms),s=o.length?`; Do ${K(o.join(`
-`))}`:"",i=r.map(f=>f.precondition).join("");i&&"id"in t.body&&(i=Qc(String(t.body.id))+i,(t.rules??
-0)<$t&&(t={...t,needs:"an id beside a version",rules:$t}));let c=`Group${i} { ${t.text}${s} }`,u=r.some(
+`))}`:"",i=r.map(f=>f.precondition).join("");i&&"id"in t.body&&(i=eu(String(t.body.id))+i,(t.rules??
+0)<Bt&&(t={...t,needs:"an id beside a version",rules:Bt}));let c=`Group${i} { ${t.text}${s} }`,u=r.some(
 f=>"available_min"in f.json)?"available_min":void 0,d={...t.body,expect:r.map(f=>f.json)};return{...t,
-text:c,body:d,needs:t.needs??u}}a(Ie,"withConditions");var dt=class{static{a(this,"Commands")}post(e,n={}){return this.write(n,()=>Ie(Wn(e,n),n))}call(e,...n){
-let r=typeof e=="string"?{text:e}:e;return this.write(r,()=>(ut(r,["text"]),ai(r.text,n)))}command(e,n={}){
+text:c,body:d,needs:t.needs??u}}a(Ce,"withConditions");var dt=class{static{a(this,"Commands")}post(e,n={}){return this.write(n,()=>Ce(Wn(e,n),n))}call(e,...n){
+let r=typeof e=="string"?{text:e}:e;return this.write(r,()=>(ut(r,["text"]),ci(r.text,n)))}command(e,n={}){
 return this.write(n,()=>(ut(n,[]),K(e),zn(jn(e)===3?e.trimStart():e)))}reverse(e,n={}){return this.write(
-n,()=>Ie(Xs(e,n),n))}refund(e,n){return this.write(n,()=>Ie(Js(e,n),n))}tag(e,n,r,o={}){return this.
-write(o,()=>Qs(e,n,r,o))}postPending(e,n){return this.write(n,()=>Ie(ei(e,n),n))}capture(e,n={}){return this.
-write(n,()=>Ie(ti(e,n),n))}adjust(e,n){return this.write(n,()=>Ie(ni(e,n),n))}void(e,n={}){return this.
-write(n,()=>Ie(ri(e,n),n))}openAccount(e,n={}){return this.write(n,()=>oi(e,n))}setAccount(e,n){return this.
-write(n,()=>si(e,n))}},Yn=class extends dt{constructor(n){super();this.write=n}write;static{a(this,"\
-ForwardedCommands")}};var ui=11e4,Oo=1e4,eu=15<<20,tu=65e3;function nu(t,e){try{let{postings:n,...r}=t;if(!n)throw new TypeError(
+n,()=>Ce(Js(e,n),n))}refund(e,n){return this.write(n,()=>Ce(Qs(e,n),n))}tag(e,n,r,o={}){return this.
+write(o,()=>ei(e,n,r,o))}postPending(e,n){return this.write(n,()=>Ce(ti(e,n),n))}capture(e,n={}){return this.
+write(n,()=>Ce(ni(e,n),n))}adjust(e,n){return this.write(n,()=>Ce(ri(e,n),n))}void(e,n={}){return this.
+write(n,()=>Ce(oi(e,n),n))}openAccount(e,n={}){return this.write(n,()=>si(e,n))}setAccount(e,n){return this.
+write(n,()=>ii(e,n))}},Yn=class extends dt{constructor(n){super();this.write=n}write;static{a(this,"\
+ForwardedCommands")}};var di=11e4,Ao=1e4,tu=15<<20,nu=65e3;function ru(t,e){try{let{postings:n,...r}=t;if(!n)throw new TypeError(
 "want an object with postings");if("idempotencyKey"in r)throw new TypeError("only the batch has an i\
-dempotencyKey");return Ie(Wn(n,r),r)}catch(n){throw n instanceof Error&&(n.message=`entries[${e}]: ${n.
-message}`),n}}a(nu,"entryWrite");var Zn=class{static{a(this,"WriteList")}all=[];size=0;add(e){let n=this.
-size+N(e.text).length;if(this.all.length===ui||n>eu)throw new RangeError(`a batch holds at most ${ui}\
+dempotencyKey");return Ce(Wn(n,r),r)}catch(n){throw n instanceof Error&&(n.message=`entries[${e}]: ${n.
+message}`),n}}a(ru,"entryWrite");var Zn=class{static{a(this,"WriteList")}all=[];size=0;add(e){let n=this.
+size+N(e.text).length;if(this.all.length===di||n>tu)throw new RangeError(`a batch holds at most ${di}\
  entries, 15 MiB of text`);this.all.push(e),this.size=n}},Xn=class extends dt{static{a(this,"Batch")}list=new Zn;get length(){
 return this.list.all.length}write(e,n){let r=n();if("idempotencyKey"in e)throw new TypeError("only t\
-he batch has an idempotencyKey");this.list.add(r)}};function Vt(t){if(!(t instanceof Xn))throw new TypeError(
-"want a Batch");return[...t.list.all]}a(Vt,"writesOf");function di(t){let e=new Zn;for(let[n,r]of t.
-entries())e.add(nu(r,n));return e.all}a(di,"entryWrites");var fi=a(t=>t.map(e=>yo(e.text)).join("; "),
-"statements"),Jn=a(t=>!t.some(e=>mo(e.text))&&N(fi(t)).length<=tu,"fitsGroup"),Ao=a(t=>({entries:t.map(
-e=>e.path==="/v1/journal"?e.body:{type:"command",text:e.text})}),"batchBody");function Yt(t){return{
-text:`Group { ${fi(t)} }`,method:"POST",path:"/v1/batches",body:Ao(t)}}a(Yt,"batchWrite");function hi(t,e){
+he batch has an idempotencyKey");this.list.add(r)}};function Yt(t){if(!(t instanceof Xn))throw new TypeError(
+"want a Batch");return[...t.list.all]}a(Yt,"writesOf");function fi(t){let e=new Zn;for(let[n,r]of t.
+entries())e.add(ru(r,n));return e.all}a(fi,"entryWrites");var hi=a(t=>t.map(e=>wo(e.text)).join("; "),
+"statements"),Jn=a(t=>!t.some(e=>yo(e.text))&&N(hi(t)).length<=nu,"fitsGroup"),To=a(t=>({entries:t.map(
+e=>e.path==="/v1/journal"?e.body:{type:"command",text:e.text})}),"batchBody");function Zt(t){return{
+text:`Group { ${hi(t)} }`,method:"POST",path:"/v1/batches",body:To(t)}}a(Zt,"batchWrite");function li(t,e){
 let{status:n,message:r=""}=t,[o="",s=1]=/^statement (\d+) of the group: /.exec(r)??[];if(n!=="refuse\
 d"||!o&&e>1)return t;let i=Number(s)-1;return{...t,entry:i,message:`entries[${i}]: ${r.slice(o.length)}`}}
-a(hi,"nameRefusedEntry");var ru=ArrayBuffer,Q=Uint8Array,Qn=Uint16Array,ou=Int16Array;var er=Int32Array,To=a(function(t,e,n){if(Q.prototype.slice)return Q.prototype.slice.call(t,e,n);(e==
+a(li,"nameRefusedEntry");var ou=ArrayBuffer,Q=Uint8Array,Qn=Uint16Array,su=Int16Array;var er=Int32Array,Ro=a(function(t,e,n){if(Q.prototype.slice)return Q.prototype.slice.call(t,e,n);(e==
 null||e<0)&&(e=0),(n==null||n>t.length)&&(n=t.length);var r=new Q(n-e);return r.set(t.subarray(e,n)),
-r},"slc"),Xt=a(function(t,e,n,r){if(Q.prototype.fill)return Q.prototype.fill.call(t,e,n,r);for((n==null||
-n<0)&&(n=0),(r==null||r>t.length)&&(r=t.length);n<r;++n)t[n]=e;return t},"fill"),su=a(function(t,e,n,r){
+r},"slc"),Jt=a(function(t,e,n,r){if(Q.prototype.fill)return Q.prototype.fill.call(t,e,n,r);for((n==null||
+n<0)&&(n=0),(r==null||r>t.length)&&(r=t.length);n<r;++n)t[n]=e;return t},"fill"),iu=a(function(t,e,n,r){
 if(Q.prototype.copyWithin)return Q.prototype.copyWithin.call(t,e,n,r);for((n==null||n<0)&&(n=0),(r==
-null||r>t.length)&&(r=t.length);n<r;)t[e++]=t[n++]},"cpw");var iu=["invalid zstd data","window size too large (>2046MB)","invalid block type","FSE accuracy too\
- high","match distance too far back","unexpected EOF"],X=a(function(t,e,n){var r=new Error(e||iu[t]);
-if(r.code=t,Error.captureStackTrace&&Error.captureStackTrace(r,X),!n)throw r;return r},"err"),li=a(function(t,e,n){
-for(var r=0,o=0;r<n;++r)o|=t[e++]<<(r<<3);return o},"rb"),au=a(function(t,e){return(t[e]|t[e+1]<<8|t[e+
-2]<<16|t[e+3]<<24)>>>0},"b4"),cu=a(function(t,e){var n=t[0]|t[1]<<8|t[2]<<16;if(n==3126568&&t[3]==253){
-var r=t[4],o=r>>5&1,s=r>>2&1,i=r&3,c=r>>6;r&8&&X(0);var u=6-o,d=i==3?4:i,f=li(t,u,d);u+=d;var l=c?1<<
-c:o,p=li(t,u,l)+(c==1&&256),g=p;if(!o){var y=1<<10+(t[5]>>3);g=y+(y>>3)*(t[5]&7)}g>2145386496&&X(1);
-var m=new Q((e==1?p||g:e?0:g)+12);return m[0]=1,m[4]=4,m[8]=8,{b:u+l,y:0,l:0,d:f,w:e&&e!=1?e:m.subarray(
-12),e:g,o:new er(m.buffer,0,3),u:p,c:s,m:Math.min(131072,g)}}else if((n>>4|t[3]<<20)==25481893)return au(
-t,4)+8;X(0)},"rzfh"),ft=a(function(t){for(var e=0;1<<e<=t;++e);return e-1},"msb"),Jt=a(function(t,e,n){
-var r=(e<<3)+4,o=(t[e]&15)+5;o>n&&X(3);for(var s=1<<o,i=s,c=-1,u=-1,d=-1,f=s,l=new ru(512+(s<<2)),p=new ou(
-l,0,256),g=new Qn(l,0,256),y=new Qn(l,512,s),m=512+(s<<1),x=new Q(l,m,s),T=new Q(l,m+s);c<255&&i>0;){
-var w=ft(i+1),O=r>>3,E=(1<<w+1)-1,v=(t[O]|t[O+1]<<8|t[O+2]<<16)>>(r&7)&E,b=(1<<w)-1,I=E-i-1,S=v&b;if(S<
-I?(r+=w,v=S):(r+=w+1,v>b&&(v-=I)),p[++c]=--v,v==-1?(i+=v,x[--f]=c):i-=v,!v)do{var L=r>>3;u=(t[L]|t[L+
+null||r>t.length)&&(r=t.length);n<r;)t[e++]=t[n++]},"cpw");var au=["invalid zstd data","window size too large (>2046MB)","invalid block type","FSE accuracy too\
+ high","match distance too far back","unexpected EOF"],X=a(function(t,e,n){var r=new Error(e||au[t]);
+if(r.code=t,Error.captureStackTrace&&Error.captureStackTrace(r,X),!n)throw r;return r},"err"),pi=a(function(t,e,n){
+for(var r=0,o=0;r<n;++r)o|=t[e++]<<(r<<3);return o},"rb"),cu=a(function(t,e){return(t[e]|t[e+1]<<8|t[e+
+2]<<16|t[e+3]<<24)>>>0},"b4"),uu=a(function(t,e){var n=t[0]|t[1]<<8|t[2]<<16;if(n==3126568&&t[3]==253){
+var r=t[4],o=r>>5&1,s=r>>2&1,i=r&3,c=r>>6;r&8&&X(0);var u=6-o,d=i==3?4:i,f=pi(t,u,d);u+=d;var l=c?1<<
+c:o,p=pi(t,u,l)+(c==1&&256),m=p;if(!o){var y=1<<10+(t[5]>>3);m=y+(y>>3)*(t[5]&7)}m>2145386496&&X(1);
+var g=new Q((e==1?p||m:e?0:m)+12);return g[0]=1,g[4]=4,g[8]=8,{b:u+l,y:0,l:0,d:f,w:e&&e!=1?e:g.subarray(
+12),e:m,o:new er(g.buffer,0,3),u:p,c:s,m:Math.min(131072,m)}}else if((n>>4|t[3]<<20)==25481893)return cu(
+t,4)+8;X(0)},"rzfh"),ft=a(function(t){for(var e=0;1<<e<=t;++e);return e-1},"msb"),Qt=a(function(t,e,n){
+var r=(e<<3)+4,o=(t[e]&15)+5;o>n&&X(3);for(var s=1<<o,i=s,c=-1,u=-1,d=-1,f=s,l=new ou(512+(s<<2)),p=new su(
+l,0,256),m=new Qn(l,0,256),y=new Qn(l,512,s),g=512+(s<<1),x=new Q(l,g,s),T=new Q(l,g+s);c<255&&i>0;){
+var w=ft(i+1),O=r>>3,E=(1<<w+1)-1,v=(t[O]|t[O+1]<<8|t[O+2]<<16)>>(r&7)&E,b=(1<<w)-1,I=E-i-1,$=v&b;if($<
+I?(r+=w,v=$):(r+=w+1,v>b&&(v-=I)),p[++c]=--v,v==-1?(i+=v,x[--f]=c):i-=v,!v)do{var L=r>>3;u=(t[L]|t[L+
 1]<<8)>>(r&7)&3,r+=2,c+=u}while(u==3)}(c>255||i)&&X(0);for(var U=0,P=(s>>1)+(s>>3)+3,G=s-1,q=0;q<=c;++q){
-var C=p[q];if(C<1){g[q]=-C;continue}for(d=0;d<C;++d){x[U]=q;do U=U+P&G;while(U>=f)}}for(U&&X(0),d=0;d<
-s;++d){var R=g[x[d]]++,A=T[d]=o-ft(R);y[d]=(R<<A)-s}return[r+7>>3,{b:o,s:x,n:T,t:y}]},"rfse"),uu=a(function(t,e){
+var C=p[q];if(C<1){m[q]=-C;continue}for(d=0;d<C;++d){x[U]=q;do U=U+P&G;while(U>=f)}}for(U&&X(0),d=0;d<
+s;++d){var R=m[x[d]]++,A=T[d]=o-ft(R);y[d]=(R<<A)-s}return[r+7>>3,{b:o,s:x,n:T,t:y}]},"rfse"),du=a(function(t,e){
 var n=0,r=-1,o=new Q(292),s=t[e],i=o.subarray(0,256),c=o.subarray(256,268),u=new Qn(o.buffer,268);if(s<
-128){var d=Jt(t,e+1,6),f=d[0],l=d[1];e+=s;var p=f<<3,g=t[e];g||X(0);for(var y=0,m=0,x=l.b,T=x,w=(++e<<
-3)-8+ft(g);w-=x,!(w<p);){var O=w>>3;if(y+=(t[O]|t[O+1]<<8)>>(w&7)&(1<<x)-1,i[++r]=l.s[y],w-=T,w<p)break;
-O=w>>3,m+=(t[O]|t[O+1]<<8)>>(w&7)&(1<<T)-1,i[++r]=l.s[m],x=l.n[y],y=l.t[y],T=l.n[m],m=l.t[m]}++r>255&&
+128){var d=Qt(t,e+1,6),f=d[0],l=d[1];e+=s;var p=f<<3,m=t[e];m||X(0);for(var y=0,g=0,x=l.b,T=x,w=(++e<<
+3)-8+ft(m);w-=x,!(w<p);){var O=w>>3;if(y+=(t[O]|t[O+1]<<8)>>(w&7)&(1<<x)-1,i[++r]=l.s[y],w-=T,w<p)break;
+O=w>>3,g+=(t[O]|t[O+1]<<8)>>(w&7)&(1<<T)-1,i[++r]=l.s[g],x=l.n[y],y=l.t[y],T=l.n[g],g=l.t[g]}++r>255&&
 X(0)}else{for(r=s-127;n<r;n+=2){var E=t[++e];i[n]=E>>4,i[n+1]=E&15}++e}var v=0;for(n=0;n<r;++n){var b=i[n];
-b>11&&X(0),v+=b&&1<<b-1}var I=ft(v)+1,S=1<<I,L=S-v;for(L&L-1&&X(0),i[r++]=ft(L)+1,n=0;n<r;++n){var b=i[n];
-++c[i[n]=b&&I+1-b]}var U=new Q(S<<1),P=U.subarray(0,S),G=U.subarray(S);for(u[I]=0,n=I;n>0;--n){var q=u[n];
-Xt(G,n,q,u[n-1]=q+c[n]*(1<<I-n))}for(u[0]!=S&&X(0),n=0;n<r;++n){var C=i[n];if(C){var R=u[C];Xt(P,n,R,
-u[C]=R+(1<<I-C))}}return[e,{n:G,b:I,s:P}]},"rhu"),du=Jt(new Q([81,16,99,140,49,198,24,99,12,33,196,24,
-99,102,102,134,70,146,4]),0,6)[1],fu=Jt(new Q([33,20,196,24,99,140,33,132,16,66,8,33,132,16,66,8,33,
-68,68,68,68,68,68,68,68,36,9]),0,6)[1],hu=Jt(new Q([32,132,16,66,102,70,68,68,68,68,36,73,2]),0,5)[1],
-gi=a(function(t,e){for(var n=t.length,r=new er(n),o=0;o<n;++o)r[o]=e,e+=1<<t[o];return r},"b2bl"),Ro=new Q(
-new er([0,0,0,0,16843009,50528770,134678020,202050057,269422093]).buffer,0,36),lu=gi(Ro,0),ko=new Q(
-new er([0,0,0,0,0,0,0,0,16843009,50528770,117769220,185207048,252579084,16]).buffer,0,53),pu=gi(ko,3),
-Zt=a(function(t,e,n){var r=t.length,o=e.length,s=t[r-1],i=(1<<n.b)-1,c=-n.b;s||X(0);for(var u=0,d=n.
-b,f=(r<<3)-8+ft(s)-d,l=-1;f>c&&l<o;){var p=f>>3,g=(t[p]|t[p+1]<<8|t[p+2]<<16)>>(f&7);u=(u<<d|g)&i,e[++l]=
+b>11&&X(0),v+=b&&1<<b-1}var I=ft(v)+1,$=1<<I,L=$-v;for(L&L-1&&X(0),i[r++]=ft(L)+1,n=0;n<r;++n){var b=i[n];
+++c[i[n]=b&&I+1-b]}var U=new Q($<<1),P=U.subarray(0,$),G=U.subarray($);for(u[I]=0,n=I;n>0;--n){var q=u[n];
+Jt(G,n,q,u[n-1]=q+c[n]*(1<<I-n))}for(u[0]!=$&&X(0),n=0;n<r;++n){var C=i[n];if(C){var R=u[C];Jt(P,n,R,
+u[C]=R+(1<<I-C))}}return[e,{n:G,b:I,s:P}]},"rhu"),fu=Qt(new Q([81,16,99,140,49,198,24,99,12,33,196,24,
+99,102,102,134,70,146,4]),0,6)[1],hu=Qt(new Q([33,20,196,24,99,140,33,132,16,66,8,33,132,16,66,8,33,
+68,68,68,68,68,68,68,68,36,9]),0,6)[1],lu=Qt(new Q([32,132,16,66,102,70,68,68,68,68,36,73,2]),0,5)[1],
+gi=a(function(t,e){for(var n=t.length,r=new er(n),o=0;o<n;++o)r[o]=e,e+=1<<t[o];return r},"b2bl"),ko=new Q(
+new er([0,0,0,0,16843009,50528770,134678020,202050057,269422093]).buffer,0,36),pu=gi(ko,0),So=new Q(
+new er([0,0,0,0,0,0,0,0,16843009,50528770,117769220,185207048,252579084,16]).buffer,0,53),mu=gi(So,3),
+Xt=a(function(t,e,n){var r=t.length,o=e.length,s=t[r-1],i=(1<<n.b)-1,c=-n.b;s||X(0);for(var u=0,d=n.
+b,f=(r<<3)-8+ft(s)-d,l=-1;f>c&&l<o;){var p=f>>3,m=(t[p]|t[p+1]<<8|t[p+2]<<16)>>(f&7);u=(u<<d|m)&i,e[++l]=
 n.s[u],f-=d=n.n[u]}(f!=c||l+1!=o)&&X(0)},"dhu"),gu=a(function(t,e,n){var r=6,o=e.length,s=o+3>>2,i=s<<
-1,c=s+i;Zt(t.subarray(r,r+=t[0]|t[1]<<8),e.subarray(0,s),n),Zt(t.subarray(r,r+=t[2]|t[3]<<8),e.subarray(
-s,i),n),Zt(t.subarray(r,r+=t[4]|t[5]<<8),e.subarray(i,c),n),Zt(t.subarray(r),e.subarray(c),n)},"dhu4"),
-mu=a(function(t,e,n){var r,o=e.b,s=t[o],i=s>>1&3;e.l=s&1;var c=s>>3|t[o+1]<<5|t[o+2]<<13,u=(o+=3)+c;
-if(i==1)return o>=t.length?void 0:(e.b=o+1,n?(Xt(n,t[o],e.y,e.y+=c),n):Xt(new Q(c),t[o]));if(!(u>t.length)){
-if(i==0)return e.b=u,n?(n.set(t.subarray(o,u),e.y),e.y+=c,n):To(t,o,u);if(i==2){var d=t[o],f=d&3,l=d>>
-2&3,p=d>>4,g=0,y=0;f<2?l&1?p|=t[++o]<<4|(l&2&&t[++o]<<12):p=d>>3:(y=l,l<2?(p|=(t[++o]&63)<<4,g=t[o]>>
-6|t[++o]<<2):l==2?(p|=t[++o]<<4|(t[++o]&3)<<12,g=t[o]>>2|t[++o]<<6):(p|=t[++o]<<4|(t[++o]&63)<<12,g=
-t[o]>>6|t[++o]<<2|t[++o]<<10)),++o;var m=n?n.subarray(e.y,e.y+e.m):new Q(e.m),x=m.length-p;if(f==0)m.
-set(t.subarray(o,o+=p),x);else if(f==1)Xt(m,t[o++],x);else{var T=e.h;if(f==2){var w=uu(t,o);g+=o-(o=
-w[0]),e.h=T=w[1]}else T||X(0);(y?gu:Zt)(t.subarray(o,o+=g),m.subarray(x),T)}var O=t[o++];if(O){O==255?
-O=(t[o++]|t[o++]<<8)+32512:O>127&&(O=O-128<<8|t[o++]);var E=t[o++];E&3&&X(0);for(var v=[fu,hu,du],b=2;b>
--1;--b){var I=E>>(b<<1)+2&3;if(I==1){var S=new Q([0,0,t[o++]]);v[b]={s:S.subarray(2,3),n:S.subarray(
-0,1),t:new Qn(S.buffer,0,1),b:0}}else I==2?(r=Jt(t,o,9-(b&1)),o=r[0],v[b]=r[1]):I==3&&(e.t||X(0),v[b]=
+1,c=s+i;Xt(t.subarray(r,r+=t[0]|t[1]<<8),e.subarray(0,s),n),Xt(t.subarray(r,r+=t[2]|t[3]<<8),e.subarray(
+s,i),n),Xt(t.subarray(r,r+=t[4]|t[5]<<8),e.subarray(i,c),n),Xt(t.subarray(r),e.subarray(c),n)},"dhu4"),
+yu=a(function(t,e,n){var r,o=e.b,s=t[o],i=s>>1&3;e.l=s&1;var c=s>>3|t[o+1]<<5|t[o+2]<<13,u=(o+=3)+c;
+if(i==1)return o>=t.length?void 0:(e.b=o+1,n?(Jt(n,t[o],e.y,e.y+=c),n):Jt(new Q(c),t[o]));if(!(u>t.length)){
+if(i==0)return e.b=u,n?(n.set(t.subarray(o,u),e.y),e.y+=c,n):Ro(t,o,u);if(i==2){var d=t[o],f=d&3,l=d>>
+2&3,p=d>>4,m=0,y=0;f<2?l&1?p|=t[++o]<<4|(l&2&&t[++o]<<12):p=d>>3:(y=l,l<2?(p|=(t[++o]&63)<<4,m=t[o]>>
+6|t[++o]<<2):l==2?(p|=t[++o]<<4|(t[++o]&3)<<12,m=t[o]>>2|t[++o]<<6):(p|=t[++o]<<4|(t[++o]&63)<<12,m=
+t[o]>>6|t[++o]<<2|t[++o]<<10)),++o;var g=n?n.subarray(e.y,e.y+e.m):new Q(e.m),x=g.length-p;if(f==0)g.
+set(t.subarray(o,o+=p),x);else if(f==1)Jt(g,t[o++],x);else{var T=e.h;if(f==2){var w=du(t,o);m+=o-(o=
+w[0]),e.h=T=w[1]}else T||X(0);(y?gu:Xt)(t.subarray(o,o+=m),g.subarray(x),T)}var O=t[o++];if(O){O==255?
+O=(t[o++]|t[o++]<<8)+32512:O>127&&(O=O-128<<8|t[o++]);var E=t[o++];E&3&&X(0);for(var v=[hu,lu,fu],b=2;b>
+-1;--b){var I=E>>(b<<1)+2&3;if(I==1){var $=new Q([0,0,t[o++]]);v[b]={s:$.subarray(2,3),n:$.subarray(
+0,1),t:new Qn($.buffer,0,1),b:0}}else I==2?(r=Qt(t,o,9-(b&1)),o=r[0],v[b]=r[1]):I==3&&(e.t||X(0),v[b]=
 e.t[b])}var L=e.t=v,U=L[0],P=L[1],G=L[2],q=t[u-1];q||X(0);var C=(u<<3)-8+ft(q)-G.b,R=C>>3,A=0,_=(t[R]|
 t[R+1]<<8)>>(C&7)&(1<<G.b)-1;R=(C-=P.b)>>3;var H=(t[R]|t[R+1]<<8)>>(C&7)&(1<<P.b)-1;R=(C-=U.b)>>3;var D=(t[R]|
-t[R+1]<<8)>>(C&7)&(1<<U.b)-1;for(++O;--O;){var re=G.s[_],ce=G.n[_],le=U.s[D],me=U.n[D],ye=P.s[H],je=P.
-n[H];R=(C-=ye)>>3;var st=1<<ye,we=st+((t[R]|t[R+1]<<8|t[R+2]<<16|t[R+3]<<24)>>>(C&7)&st-1);R=(C-=ko[le])>>
-3;var Ye=pu[le]+((t[R]|t[R+1]<<8|t[R+2]<<16)>>(C&7)&(1<<ko[le])-1);R=(C-=Ro[re])>>3;var it=lu[re]+((t[R]|
-t[R+1]<<8|t[R+2]<<16)>>(C&7)&(1<<Ro[re])-1);if(R=(C-=ce)>>3,_=G.t[_]+((t[R]|t[R+1]<<8)>>(C&7)&(1<<ce)-
-1),R=(C-=me)>>3,D=U.t[D]+((t[R]|t[R+1]<<8)>>(C&7)&(1<<me)-1),R=(C-=je)>>3,H=P.t[H]+((t[R]|t[R+1]<<8)>>
-(C&7)&(1<<je)-1),we>3)e.o[2]=e.o[1],e.o[1]=e.o[0],e.o[0]=we-=3;else{var Et=we-(it!=0);Et?(we=Et==3?e.
-o[0]-1:e.o[Et],Et>1&&(e.o[2]=e.o[1]),e.o[1]=e.o[0],e.o[0]=we):we=e.o[0]}for(var b=0;b<it;++b)m[A+b]=
-m[x+b];A+=it,x+=it;var Ot=A-we;if(Ot<0){var At=-Ot,gc=e.e+Ot;At>Ye&&(At=Ye);for(var b=0;b<At;++b)m[A+
-b]=e.w[gc+b];A+=At,Ye-=At,Ot=0}for(var b=0;b<Ye;++b)m[A+b]=m[Ot+b];A+=Ye}if(A!=x)for(;x<m.length;)m[A++]=
-m[x++];else A=m.length;n?e.y+=A:m=To(m,0,A)}else if(n){if(e.y+=p,x)for(var b=0;b<p;++b)m[b]=m[x+b]}else
-x&&(m=To(m,x));return e.b=u,m}X(2)}},"rzb"),pi=a(function(t,e){if(t.length==1)return t[0];for(var n=new Q(
-e),r=0,o=0;r<t.length;++r){var s=t[r];n.set(s,o),o+=s.length}return n},"cct");var mi=(function(){function t(e){this.ondata=e,this.c=[],this.l=0,this.z=0}return a(t,"Decompress"),
+t[R+1]<<8)>>(C&7)&(1<<U.b)-1;for(++O;--O;){var re=G.s[_],ue=G.n[_],le=U.s[D],ge=U.n[D],ye=P.s[H],De=P.
+n[H];R=(C-=ye)>>3;var st=1<<ye,we=st+((t[R]|t[R+1]<<8|t[R+2]<<16|t[R+3]<<24)>>>(C&7)&st-1);R=(C-=So[le])>>
+3;var Ye=mu[le]+((t[R]|t[R+1]<<8|t[R+2]<<16)>>(C&7)&(1<<So[le])-1);R=(C-=ko[re])>>3;var it=pu[re]+((t[R]|
+t[R+1]<<8|t[R+2]<<16)>>(C&7)&(1<<ko[re])-1);if(R=(C-=ue)>>3,_=G.t[_]+((t[R]|t[R+1]<<8)>>(C&7)&(1<<ue)-
+1),R=(C-=ge)>>3,D=U.t[D]+((t[R]|t[R+1]<<8)>>(C&7)&(1<<ge)-1),R=(C-=De)>>3,H=P.t[H]+((t[R]|t[R+1]<<8)>>
+(C&7)&(1<<De)-1),we>3)e.o[2]=e.o[1],e.o[1]=e.o[0],e.o[0]=we-=3;else{var Ot=we-(it!=0);Ot?(we=Ot==3?e.
+o[0]-1:e.o[Ot],Ot>1&&(e.o[2]=e.o[1]),e.o[1]=e.o[0],e.o[0]=we):we=e.o[0]}for(var b=0;b<it;++b)g[A+b]=
+g[x+b];A+=it,x+=it;var At=A-we;if(At<0){var Tt=-At,gc=e.e+At;Tt>Ye&&(Tt=Ye);for(var b=0;b<Tt;++b)g[A+
+b]=e.w[gc+b];A+=Tt,Ye-=Tt,At=0}for(var b=0;b<Ye;++b)g[A+b]=g[At+b];A+=Ye}if(A!=x)for(;x<g.length;)g[A++]=
+g[x++];else A=g.length;n?e.y+=A:g=Ro(g,0,A)}else if(n){if(e.y+=p,x)for(var b=0;b<p;++b)g[b]=g[x+b]}else
+x&&(g=Ro(g,x));return e.b=u,g}X(2)}},"rzb"),mi=a(function(t,e){if(t.length==1)return t[0];for(var n=new Q(
+e),r=0,o=0;r<t.length;++r){var s=t[r];n.set(s,o),o+=s.length}return n},"cct");var yi=(function(){function t(e){this.ondata=e,this.c=[],this.l=0,this.z=0}return a(t,"Decompress"),
 t.prototype.push=function(e,n){if(typeof this.s=="number"){var r=Math.min(e.length,this.s);e=e.subarray(
 r),this.s-=r}var o=e.length,s=o+this.l;if(!this.s){if(n){if(!s){this.ondata(new Q(0),!0);return}s<5&&
-X(5)}else if(s<18){this.c.push(e),this.l=s;return}if(this.l&&(this.c.push(e),e=pi(this.c,s),this.c=[],
-this.l=0),typeof(this.s=cu(e))=="number")return this.push(e,n)}if(typeof this.s!="number"){if(s<(this.
-z||3)){n&&X(5),this.c.push(e),this.l=s;return}if(this.l&&(this.c.push(e),e=pi(this.c,s),this.c=[],this.
+X(5)}else if(s<18){this.c.push(e),this.l=s;return}if(this.l&&(this.c.push(e),e=mi(this.c,s),this.c=[],
+this.l=0),typeof(this.s=uu(e))=="number")return this.push(e,n)}if(typeof this.s!="number"){if(s<(this.
+z||3)){n&&X(5),this.c.push(e),this.l=s;return}if(this.l&&(this.c.push(e),e=mi(this.c,s),this.c=[],this.
 l=0),!this.z&&s<(this.z=e[this.s.b]&2?4:3+(e[this.s.b]>>3|e[this.s.b+1]<<5|e[this.s.b+2]<<13))){n&&X(
-5),this.c.push(e),this.l=s;return}else this.z=0;for(;;){var i=mu(e,this.s);if(i)this.ondata(i,!1),su(
+5),this.c.push(e),this.l=s;return}else this.z=0;for(;;){var i=yu(e,this.s);if(i)this.ondata(i,!1),iu(
 this.s.w,0,i.length),this.s.w.set(i,this.s.w.length-i.length);else{n&&X(5);var c=e.subarray(this.s.b);
 this.s.b=0,this.c.push(c),this.l+=c.length;return}if(this.s.l){var u=e.subarray(this.s.b);this.s=this.
-s.c*4,this.push(u,n);return}}}else n&&X(5)},t})();var yr={};mc(yr,{CONFIG:()=>Re,TYPES:()=>Oe,chainHash:()=>ee,readAnswer:()=>Vo,readBatchHead:()=>nt,
-readCertificate:()=>We,readChange:()=>dn,readCommand:()=>he,readEntry:()=>Ue,readGenesis:()=>ke,readHeader:()=>mt,
-readKeyChange:()=>fn,readMembership:()=>pr,readModeChange:()=>zo,readProof:()=>gr,readResult:()=>mr});var Bt=5n<<48n,Qt=a(t=>t>Bt&&t-Bt<253402300800000n,"isDealTag");function en(t,e,n,r){return k(W(258,
-2),B(t),z(e),z(n),r)}a(en,"cosignedBody");function nr(t,e,n=()=>{}){if(!Array.isArray(t))throw new TypeError(`"${e}" expected array, got type=${typeof t}`);
-for(let r=0;r<t.length;r++)n(t[r],`${e}[${r}]`);return t}a(nr,"aarray");var fe=a((t,e,n)=>Se(t,e,n),
-"abytes"),_t=De;function Qe(t,e="object"){if(t===null||typeof t!="object"||Array.isArray(t)||ArrayBuffer.isView(t)||
+s.c*4,this.push(u,n);return}}}else n&&X(5)},t})();var yr={};yc(yr,{CONFIG:()=>ke,TYPES:()=>Oe,chainHash:()=>ee,readAnswer:()=>Yo,readBatchHead:()=>nt,
+readCertificate:()=>We,readChange:()=>fn,readCommand:()=>ce,readEntry:()=>Me,readGenesis:()=>Se,readHeader:()=>gt,
+readKeyChange:()=>hn,readMembership:()=>pr,readModeChange:()=>Vo,readProof:()=>mr,readResult:()=>gr});var _t=5n<<48n,en=a(t=>t>_t&&t-_t<253402300800000n,"isDealTag");function tn(t,e,n,r){return k(W(258,
+2),B(t),z(e),z(n),r)}a(tn,"cosignedBody");function nr(t,e,n=()=>{}){if(!Array.isArray(t))throw new TypeError(`"${e}" expected array, got type=${typeof t}`);
+for(let r=0;r<t.length;r++)n(t[r],`${e}[${r}]`);return t}a(nr,"aarray");var he=a((t,e,n)=>$e(t,e,n),
+"abytes"),Nt=Le;function Qe(t,e="object"){if(t===null||typeof t!="object"||Array.isArray(t)||ArrayBuffer.isView(t)||
 Object.prototype.toString.call(t)!=="[object Object]")throw new TypeError(e==="object"?"expected val\
-id options object":`"${e}" expected object, got type=${typeof t}`);return t}a(Qe,"aobject");var yi=a(
-(t,e)=>Object.prototype.hasOwnProperty.call(t,e),"hasOwn");function Z(t,e){let n=t;if(yi(n,e))return t[e];
-if(e in n){for(let r=Object.getPrototypeOf(n);r!==null;r=Object.getPrototypeOf(r))if(yi(r,e)){if(r===
+id options object":`"${e}" expected object, got type=${typeof t}`);return t}a(Qe,"aobject");var wi=a(
+(t,e)=>Object.prototype.hasOwnProperty.call(t,e),"hasOwn");function Z(t,e){let n=t;if(wi(n,e))return t[e];
+if(e in n){for(let r=Object.getPrototypeOf(n);r!==null;r=Object.getPrototypeOf(r))if(wi(r,e)){if(r===
 Object.prototype)return;throw new TypeError(`param "${String(e)}" is invalid: expected own property`)}}}
 a(Z,"_getOwnOption");function ht(t,e){if(typeof t!="function")throw new TypeError(`"${e}" is invalid\
-: expected function, got ${typeof t}`);return t}a(ht,"afunction");var xi=M,So=a((...t)=>k(...t),"con\
-catBytes"),bi=a(t=>Ze(t),"hexToBytes"),tn=_n,$o=a(t=>Ns(t),"randomBytes"),tr=BigInt(0),wi=BigInt(1),
-yu=a(t=>t?`"${t}" `:"","atitle");function Ee(t,e=""){if(typeof t!="boolean")throw new TypeError(yu(e)+
-"expected boolean, got type="+typeof t);return t}a(Ee,"abool");function wu(t){if(typeof t=="bigint"){
-if(!et(t))throw new RangeError("positive bigint expected, got "+t)}else _t(t);return t}a(wu,"abignum\
-ber");function nn(t,e=""){if(typeof t!="number"){let n=e&&`"${e}" `;throw new TypeError(n+"expected \
+: expected function, got ${typeof t}`);return t}a(ht,"afunction");var bi=M,$o=a((...t)=>k(...t),"con\
+catBytes"),vi=a(t=>Ze(t),"hexToBytes"),nn=_n,Bo=a(t=>Ps(t),"randomBytes"),tr=BigInt(0),xi=BigInt(1),
+wu=a(t=>t?`"${t}" `:"","atitle");function Ee(t,e=""){if(typeof t!="boolean")throw new TypeError(wu(e)+
+"expected boolean, got type="+typeof t);return t}a(Ee,"abool");function xu(t){if(typeof t=="bigint"){
+if(!et(t))throw new RangeError("positive bigint expected, got "+t)}else Nt(t);return t}a(xu,"abignum\
+ber");function rn(t,e=""){if(typeof t!="number"){let n=e&&`"${e}" `;throw new TypeError(n+"expected \
 number, got type="+typeof t)}if(!Number.isSafeInteger(t)){let n=e&&`"${e}" `;throw new RangeError(n+
-"expected safe integer, got "+t)}}a(nn,"asafenumber");function vi(t){if(typeof t!="string")throw new TypeError("hex string expected, got "+typeof t);return t===
-""?tr:BigInt("0x"+t)}a(vi,"hexToNumber");function rr(t){return vi(M(t))}a(rr,"bytesToNumberBE");function Nt(t){
-return vi(M(tt(Se(t)).reverse()))}a(Nt,"bytesToNumberLE");function Bo(t,e){if(De(e),e===0)throw new Error(
-"zero output length is invalid");t=wu(t);let n=e*2,r=t.toString(16);if(r.length>n)throw new RangeError(
-"number is too large");return Ze(r.padStart(n,"0"))}a(Bo,"numberToBytesBE");function Ei(t,e){return Bo(
-t,e).reverse()}a(Ei,"numberToBytesLE");function tt(t){return Uint8Array.from(fe(t))}a(tt,"copyBytes");function et(t){return typeof t=="bigint"&&tr<=t}a(et,"isPosBig");function _o(t,e,n){return et(t)&&et(
-e)&&et(n)&&e<=t&&t<n}a(_o,"inRange");function No(t,e,n,r){if(!_o(e,n,r))throw new RangeError("expect\
-ed valid "+t+": "+n+" <= n < "+r+", got "+e)}a(No,"aInRange");function Po(t){if(t<tr)throw new Error(
-"expected non-negative bigint, got "+t);return t===tr?0:t.toString(2).length}a(Po,"bitLen");var Oi=a(t=>(_t(t,"n"),(wi<<BigInt(t))-wi),"bitMask");function Ce(t,e={},n={},r="object"){Qe(t,r),Qe(e,"fields"),Qe(n,"optFields");function o(i,c,u){let d=r===
+"expected safe integer, got "+t)}}a(rn,"asafenumber");function Ei(t){if(typeof t!="string")throw new TypeError("hex string expected, got "+typeof t);return t===
+""?tr:BigInt("0x"+t)}a(Ei,"hexToNumber");function rr(t){return Ei(M(t))}a(rr,"bytesToNumberBE");function Pt(t){
+return Ei(M(tt($e(t)).reverse()))}a(Pt,"bytesToNumberLE");function _o(t,e){if(Le(e),e===0)throw new Error(
+"zero output length is invalid");t=xu(t);let n=e*2,r=t.toString(16);if(r.length>n)throw new RangeError(
+"number is too large");return Ze(r.padStart(n,"0"))}a(_o,"numberToBytesBE");function Oi(t,e){return _o(
+t,e).reverse()}a(Oi,"numberToBytesLE");function tt(t){return Uint8Array.from(he(t))}a(tt,"copyBytes");function et(t){return typeof t=="bigint"&&tr<=t}a(et,"isPosBig");function No(t,e,n){return et(t)&&et(
+e)&&et(n)&&e<=t&&t<n}a(No,"inRange");function Po(t,e,n,r){if(!No(e,n,r))throw new RangeError("expect\
+ed valid "+t+": "+n+" <= n < "+r+", got "+e)}a(Po,"aInRange");function Io(t){if(t<tr)throw new Error(
+"expected non-negative bigint, got "+t);return t===tr?0:t.toString(2).length}a(Io,"bitLen");var Ai=a(t=>(Nt(t,"n"),(xi<<BigInt(t))-xi),"bitMask");function Ue(t,e={},n={},r="object"){Qe(t,r),Qe(e,"fields"),Qe(n,"optFields");function o(i,c,u){let d=r===
 "object"?`param "${String(i)}"`:`"${r}.${String(i)}"`,f;if(!u&&c==="function")f=t[i];else try{f=Z(t,
 i)}catch{throw new TypeError(`${d} is invalid: expected own property`)}if(u&&f===void 0)return;let l=typeof f;
 if(l!==c||f===null)throw new TypeError(`${d} is invalid: expected ${c}, got ${l}`)}a(o,"checkField");
-let s=a((i,c)=>Object.entries(i).forEach(([u,d])=>o(u,d,c)),"iter");s(e,!1),s(n,!0)}a(Ce,"validateOb\
-ject");var ae=BigInt(0),J=BigInt(1),lt=BigInt(2),Ri=BigInt(3),Io=BigInt(4),ki=BigInt(5),xu=BigInt(7),Si=BigInt(
-8),bu=BigInt(9),vu=BigInt(15),$i=BigInt(16),Eu=BigInt("0x10000000000000000");function ne(t,e){if(e<=
+let s=a((i,c)=>Object.entries(i).forEach(([u,d])=>o(u,d,c)),"iter");s(e,!1),s(n,!0)}a(Ue,"validateOb\
+ject");var ae=BigInt(0),J=BigInt(1),lt=BigInt(2),ki=BigInt(3),Co=BigInt(4),Si=BigInt(5),bu=BigInt(7),$i=BigInt(
+8),vu=BigInt(9),Eu=BigInt(15),Bi=BigInt(16),Ou=BigInt("0x10000000000000000");function ne(t,e){if(e<=
 ae)throw new Error("mod: expected positive modulus, got "+e);let n=t%e;return n>=ae?n:e+n}a(ne,"mod");
-function Ou(t,e,n){if(n<=J)throw new Error("pow: expected modulus > 1, got "+n);if(typeof e!="bigint")
+function Au(t,e,n){if(n<=J)throw new Error("pow: expected modulus > 1, got "+n);if(typeof e!="bigint")
 throw new TypeError("invalid exponent: expected bigint, got "+typeof e);if(e<ae)throw new Error("inv\
 alid exponent, negatives unsupported");if(e===ae)return J;if(e===J)return t;let r=t%n;if(r<ae&&(r+=n),
-e<Eu){let c=J;for(;e>ae;)e&J&&(c=c*r%n),r=r*r%n,e>>=J;return c}let o=[];for(;e>ae;)o.push(Number(e&vu)),
-e>>=Io;let s=new Array(16);s[0]=J,s[1]=r;for(let c=2;c<16;c++)s[c]=s[c-1]*r%n;let i=s[o[o.length-1]];
+e<Ou){let c=J;for(;e>ae;)e&J&&(c=c*r%n),r=r*r%n,e>>=J;return c}let o=[];for(;e>ae;)o.push(Number(e&Eu)),
+e>>=Co;let s=new Array(16);s[0]=J,s[1]=r;for(let c=2;c<16;c++)s[c]=s[c-1]*r%n;let i=s[o[o.length-1]];
 for(let c=o.length-2;c>=0;c--){i=i*i%n,i=i*i%n,i=i*i%n,i=i*i%n;let u=o[c];u!==0&&(i=i*s[u]%n)}return i}
-a(Ou,"pow");function Te(t,e,n){if(n<=J)throw new Error("pow2: expected modulus > 1, got "+n);if(e<ae)
+a(Au,"pow");function Re(t,e,n){if(n<=J)throw new Error("pow2: expected modulus > 1, got "+n);if(e<ae)
 throw new Error("pow2: expected non-negative exponent, got "+e);let r=t;for(;e-- >ae;)r*=r,r%=n;return r}
-a(Te,"pow2");function Ai(t,e){if(t===ae)throw new Error("invert: expected non-zero number");if(e<=J)
+a(Re,"pow2");function Ti(t,e){if(t===ae)throw new Error("invert: expected non-zero number");if(e<=J)
 throw new Error("invert: expected modulus > 1, got "+e);let n=ne(t,e),r=e,o=ae,s=J;for(;n!==ae;){let c=r/
 n,u=r-n*c,d=o-s*c;r=n,n=u,o=s,s=d}if(r!==J)throw new Error("invert: does not exist");return ne(o,e)}
-a(Ai,"invert");function Co(t,e,n){let r=t;if(!r.eql(r.sqr(e),n))throw new Error("Cannot find square root")}a(Co,"as\
-sertIsSquare");function Uo(t,e){if((t&J)===ae)throw new Error(e+": expected odd modulus, got "+t)}a(
-Uo,"aoddModulus");function Bi(t,e){let n=t,r=(n.ORDER+J)/Io,o=n.pow(e,r);return Co(n,o,e),o}a(Bi,"sq\
-rt3mod4");function Au(t,e){let n=t,r=(n.ORDER-ki)/Si,o=n.mul(e,lt),s=n.pow(o,r),i=n.mul(e,s),c=n.mul(
-n.mul(i,lt),s),u=n.mul(i,n.sub(c,n.ONE));return Co(n,u,e),u}a(Au,"sqrt5mod8");function Tu(t){let e=ir(
-t),n=_i(t),r=n(e,e.neg(e.ONE)),o=n(e,r),s=n(e,e.neg(r)),i=(t+xu)/$i;return((c,u)=>{let d=c,f=d.pow(u,
-i),l=d.mul(f,r),p=d.mul(f,o),g=d.mul(f,s),y=d.eql(d.sqr(l),u),m=d.eql(d.sqr(p),u);f=d.cmov(f,l,y),l=
-d.cmov(g,p,m);let x=d.eql(d.sqr(l),u),T=d.cmov(f,l,x);return Co(d,T,u),T})}a(Tu,"sqrt9mod16");function _i(t){
-if(t<Ri)throw new Error("sqrt is not defined for small field");Uo(t,"tonelliShanks");let e=t-J,n=0;for(;e%
-lt===ae;)e/=lt,n++;let r=lt,o=ir(t);for(;rn(o,r)===1;)if(r++>1e3)throw new Error("Cannot find square\
- root: probably non-prime P");if(n===1)return Bi;let s=o.pow(r,e),i=(e+J)/lt;return a(function(u,d){
-let f=u;if(f.is0(d))return d;if(rn(f,d)!==1)throw new Error("Cannot find square root");let l=n,p=f.mul(
-f.ONE,s),g=f.pow(d,e),y=f.pow(d,i);for(;!f.eql(g,f.ONE);){if(f.is0(g))throw new Error("Cannot find s\
-quare root: probably non-prime P");let m=1,x=f.sqr(g);for(;!f.eql(x,f.ONE);)if(m++,x=f.sqr(x),m===l)
-throw new Error("Cannot find square root");let T=J<<BigInt(l-m-1),w=f.pow(p,T);l=m,p=f.sqr(w),g=f.mul(
-g,p),y=f.mul(y,w)}return y},"tonelliSlow")}a(_i,"tonelliShanks");function Ru(t){return Uo(t,"Fp.sqrt"),
-t%Io===Ri?Bi:t%Si===ki?Au:t%$i===bu?Tu(t):_i(t)}a(Ru,"FpSqrt");var Ni=a((t,e)=>(ne(t,e)&J)===J,"isNe\
-gativeLE"),ku=["create","isValid","is0","neg","inv","sqrt","sqr","eql","add","sub","mul","pow","div",
-"addN","subN","mulN","sqrN"];function Pt(t){if(Qe(t,"field"),typeof t.ORDER!="bigint")throw new TypeError(
-'param "ORDER" is invalid: expected bigint, got '+typeof t.ORDER);nn(t.BYTES,"BYTES"),nn(t.BITS,"BIT\
-S");for(let e of ku)ht(t[e],"field."+e);if(t.BYTES<1||t.BITS<1)throw new Error("invalid field: expec\
+a(Ti,"invert");function Uo(t,e,n){let r=t;if(!r.eql(r.sqr(e),n))throw new Error("Cannot find square root")}a(Uo,"as\
+sertIsSquare");function Mo(t,e){if((t&J)===ae)throw new Error(e+": expected odd modulus, got "+t)}a(
+Mo,"aoddModulus");function _i(t,e){let n=t,r=(n.ORDER+J)/Co,o=n.pow(e,r);return Uo(n,o,e),o}a(_i,"sq\
+rt3mod4");function Tu(t,e){let n=t,r=(n.ORDER-Si)/$i,o=n.mul(e,lt),s=n.pow(o,r),i=n.mul(e,s),c=n.mul(
+n.mul(i,lt),s),u=n.mul(i,n.sub(c,n.ONE));return Uo(n,u,e),u}a(Tu,"sqrt5mod8");function Ru(t){let e=ir(
+t),n=Ni(t),r=n(e,e.neg(e.ONE)),o=n(e,r),s=n(e,e.neg(r)),i=(t+bu)/Bi;return((c,u)=>{let d=c,f=d.pow(u,
+i),l=d.mul(f,r),p=d.mul(f,o),m=d.mul(f,s),y=d.eql(d.sqr(l),u),g=d.eql(d.sqr(p),u);f=d.cmov(f,l,y),l=
+d.cmov(m,p,g);let x=d.eql(d.sqr(l),u),T=d.cmov(f,l,x);return Uo(d,T,u),T})}a(Ru,"sqrt9mod16");function Ni(t){
+if(t<ki)throw new Error("sqrt is not defined for small field");Mo(t,"tonelliShanks");let e=t-J,n=0;for(;e%
+lt===ae;)e/=lt,n++;let r=lt,o=ir(t);for(;on(o,r)===1;)if(r++>1e3)throw new Error("Cannot find square\
+ root: probably non-prime P");if(n===1)return _i;let s=o.pow(r,e),i=(e+J)/lt;return a(function(u,d){
+let f=u;if(f.is0(d))return d;if(on(f,d)!==1)throw new Error("Cannot find square root");let l=n,p=f.mul(
+f.ONE,s),m=f.pow(d,e),y=f.pow(d,i);for(;!f.eql(m,f.ONE);){if(f.is0(m))throw new Error("Cannot find s\
+quare root: probably non-prime P");let g=1,x=f.sqr(m);for(;!f.eql(x,f.ONE);)if(g++,x=f.sqr(x),g===l)
+throw new Error("Cannot find square root");let T=J<<BigInt(l-g-1),w=f.pow(p,T);l=g,p=f.sqr(w),m=f.mul(
+m,p),y=f.mul(y,w)}return y},"tonelliSlow")}a(Ni,"tonelliShanks");function ku(t){return Mo(t,"Fp.sqrt"),
+t%Co===ki?_i:t%$i===Si?Tu:t%Bi===vu?Ru(t):Ni(t)}a(ku,"FpSqrt");var Pi=a((t,e)=>(ne(t,e)&J)===J,"isNe\
+gativeLE"),Su=["create","isValid","is0","neg","inv","sqrt","sqr","eql","add","sub","mul","pow","div",
+"addN","subN","mulN","sqrN"];function It(t){if(Qe(t,"field"),typeof t.ORDER!="bigint")throw new TypeError(
+'param "ORDER" is invalid: expected bigint, got '+typeof t.ORDER);rn(t.BYTES,"BYTES"),rn(t.BITS,"BIT\
+S");for(let e of Su)ht(t[e],"field."+e);if(t.BYTES<1||t.BITS<1)throw new Error("invalid field: expec\
 ted BYTES/BITS > 0");if(t.ORDER<=J)throw new Error("invalid field: expected ORDER > 1, got "+t.ORDER);
-return t}a(Pt,"validateField");function sr(t,e,n=!1){Pt(t),nr(e,"nums"),Ee(n,"passZero");let r=t,o=new Array(e.length).fill(n?r.ZERO:
+return t}a(It,"validateField");function sr(t,e,n=!1){It(t),nr(e,"nums"),Ee(n,"passZero");let r=t,o=new Array(e.length).fill(n?r.ZERO:
 void 0),s=e.reduce((c,u,d)=>r.is0(u)?c:(o[d]=c,r.mul(c,u)),r.ONE),i=r.inv(s);return e.reduceRight((c,u,d)=>r.
-is0(u)?c:(o[d]=r.mul(c,o[d]),r.mul(c,u)),i),o}a(sr,"FpInvertBatch");function rn(t,e){Pt(t);let n=t;Uo(n.ORDER,"FpLegendre");let r=(n.ORDER-J)/lt,o=n.pow(e,r),s=n.eql(o,
+is0(u)?c:(o[d]=r.mul(c,o[d]),r.mul(c,u)),i),o}a(sr,"FpInvertBatch");function on(t,e){It(t);let n=t;Mo(n.ORDER,"FpLegendre");let r=(n.ORDER-J)/lt,o=n.pow(e,r),s=n.eql(o,
 n.ONE),i=n.eql(o,n.ZERO),c=n.eql(o,n.neg(n.ONE));if(!s&&!i&&!c)throw new Error("invalid Legendre sym\
-bol result");return s?1:i?0:-1}a(rn,"FpLegendre");function Su(t,e){if(e!==void 0&&_t(e),t<=ae)throw new Error("invalid n length: expected positive n, \
+bol result");return s?1:i?0:-1}a(on,"FpLegendre");function $u(t,e){if(e!==void 0&&Nt(e),t<=ae)throw new Error("invalid n length: expected positive n, \
 got "+t);if(e!==void 0&&e<1)throw new Error("invalid n length: expected positive bit length, got "+e);
-let n=Po(t);if(e!==void 0&&e<n)throw new Error(`invalid n length: expected nBitLength (${e}) >= bitL\
-en(n) (${n})`);let r=e!==void 0?e:n,o=Math.ceil(r/8);return{nBitLength:r,nByteLength:o}}a(Su,"nLengt\
-h");var Ti=new WeakMap,or=class{static{a(this,"_Field")}ORDER;BITS;BYTES;isLE;ZERO=ae;ONE=J;_lengths;_mod;constructor(e,n={}){
-if(e<=J)throw new Error("invalid field: expected ORDER > 1, got "+e);let r;this.isLE=!1,Ce(n,{},{BITS:"\
+let n=Io(t);if(e!==void 0&&e<n)throw new Error(`invalid n length: expected nBitLength (${e}) >= bitL\
+en(n) (${n})`);let r=e!==void 0?e:n,o=Math.ceil(r/8);return{nBitLength:r,nByteLength:o}}a($u,"nLengt\
+h");var Ri=new WeakMap,or=class{static{a(this,"_Field")}ORDER;BITS;BYTES;isLE;ZERO=ae;ONE=J;_lengths;_mod;constructor(e,n={}){
+if(e<=J)throw new Error("invalid field: expected ORDER > 1, got "+e);let r;this.isLE=!1,Ue(n,{},{BITS:"\
 number",sqrt:"function",isLE:"boolean",allowedLengths:"object",modFromBytes:"boolean"});let o=Z(n,"B\
 ITS"),s=Z(n,"sqrt"),i=Z(n,"isLE"),c=Z(n,"allowedLengths"),u=Z(n,"modFromBytes");typeof o=="number"&&
 (r=o),typeof s=="function"&&Object.defineProperty(this,"sqrt",{value:s,enumerable:!0}),typeof i=="bo\
 olean"&&(this.isLE=i),c&&(this._lengths=Object.freeze(c.slice())),typeof u=="boolean"&&(this._mod=u);
-let{nBitLength:d,nByteLength:f}=Su(e,r);if(f>2048)throw new Error("invalid field: expected ORDER of \
+let{nBitLength:d,nByteLength:f}=$u(e,r);if(f>2048)throw new Error("invalid field: expected ORDER of \
 <= 2048 bytes");this.ORDER=e,this.BITS=d,this.BYTES=f,Object.freeze(this)}create(e){return ne(e,this.
 ORDER)}isValid(e){if(typeof e!="bigint")throw new TypeError("invalid field element: expected bigint,\
  got "+typeof e);return ae<=e&&e<this.ORDER}is0(e){return e===ae}isValidNot0(e){return!this.is0(e)&&
 this.isValid(e)}isOdd(e){return(e&J)===J}neg(e){return ne(-e,this.ORDER)}eql(e,n){return e===n}sqr(e){
 return ne(e*e,this.ORDER)}add(e,n){return ne(e+n,this.ORDER)}sub(e,n){return ne(e-n,this.ORDER)}mul(e,n){
-return ne(e*n,this.ORDER)}pow(e,n){return Ou(e,n,this.ORDER)}div(e,n){return ne(e*Ai(n,this.ORDER),this.
-ORDER)}sqrN(e){return e*e}addN(e,n){return e+n}subN(e,n){return e-n}mulN(e,n){return e*n}inv(e){return Ai(
-e,this.ORDER)}sqrt(e){let n=Ti.get(this);return n||Ti.set(this,n=Ru(this.ORDER)),n(this,e)}toBytes(e){
-return this.isLE?Ei(e,this.BYTES):Bo(e,this.BYTES)}fromBytes(e,n=!1){fe(e),Ee(n,"skipValidation");let{
+return ne(e*n,this.ORDER)}pow(e,n){return Au(e,n,this.ORDER)}div(e,n){return ne(e*Ti(n,this.ORDER),this.
+ORDER)}sqrN(e){return e*e}addN(e,n){return e+n}subN(e,n){return e-n}mulN(e,n){return e*n}inv(e){return Ti(
+e,this.ORDER)}sqrt(e){let n=Ri.get(this);return n||Ri.set(this,n=ku(this.ORDER)),n(this,e)}toBytes(e){
+return this.isLE?Oi(e,this.BYTES):_o(e,this.BYTES)}fromBytes(e,n=!1){he(e),Ee(n,"skipValidation");let{
 _lengths:r,BYTES:o,isLE:s,ORDER:i,_mod:c}=this;if(r){if(e.length<1||!r.includes(e.length)||e.length>
 o)throw new Error("Field.fromBytes: expected "+r+" bytes, got "+e.length);let d=new Uint8Array(o);d.
 set(e,s?0:d.length-e.length),e=d}if(e.length!==o)throw new Error("Field.fromBytes: expected "+o+" by\
-tes, got "+e.length);let u=s?Nt(e):rr(e);if(c&&(u=ne(u,i)),!n&&!this.isValid(u))throw new Error("inv\
+tes, got "+e.length);let u=s?Pt(e):rr(e);if(c&&(u=ne(u,i)),!n&&!this.isValid(u))throw new Error("inv\
 alid field element: outside of range 0..ORDER");return u}invertBatch(e){return sr(this,e,!0)}cmov(e,n,r){
 return Ee(r,"condition"),r?n:e}};function ir(t,e={}){return Object.freeze(or.prototype),new or(t,e)}
-a(ir,"Field");var jo=BigInt(0),on=BigInt(1),$u=BigInt(4),Mo=16,Pi=128,Bu=5,Ii=2**31;function sn(t){let e=t;if(typeof e!=
+a(ir,"Field");var Do=BigInt(0),sn=BigInt(1),Bu=BigInt(4),Ho=16,Ii=128,_u=5,Ci=2**31;function an(t){let e=t;if(typeof e!=
 "function")throw new TypeError('"Point" expected constructor, got type='+typeof t);ht(e.fromAffine,"\
 Point.fromAffine"),ht(e.fromBytes,"Point.fromBytes"),ht(e.fromHex,"Point.fromHex"),Qe(e.BASE,"Point.\
-BASE"),Qe(e.ZERO,"Point.ZERO"),Pt(e.Fp),Pt(e.Fn)}a(sn,"validatePointCons");function Ui(t,e){sn(t),Mi(
-e,t);let n=sr(t.Fp,e.map(r=>r.Z));return e.map((r,o)=>t.fromAffine(r.toAffine(n[o])))}a(Ui,"normaliz\
-eZ");function _u(t,e,n=1){if(_t(t,"windowSize"),t<n||t>e)throw new RangeError("invalid window size, \
-expected ["+n+".."+e+"], got W="+t)}a(_u,"validateW");function Nu(t,e){let n=t*(4*e+128);if(n>Ii)throw new RangeError(
-"invalid window size: table would need ~"+Math.ceil(n/2**20)+" MiB, max "+Ii/2**20+" MiB")}a(Nu,"val\
-idateTableBytes");function Pu(t,e){if(t!==void 0){ht(t,"randomBytes");try{let n=t(e);if(!tn(n)||n.length!==
-e)return}catch{return}return t}}a(Pu,"probeRandomBytes");function Mi(t,e){nr(t,"points"),t.forEach((n,r)=>{
-if(!(n instanceof e))throw new Error("invalid point at index "+r)})}a(Mi,"validateMSMPoints");function Iu(t,e,n){
+BASE"),Qe(e.ZERO,"Point.ZERO"),It(e.Fp),It(e.Fn)}a(an,"validatePointCons");function Mi(t,e){an(t),Hi(
+e,t);let n=sr(t.Fp,e.map(r=>r.Z));return e.map((r,o)=>t.fromAffine(r.toAffine(n[o])))}a(Mi,"normaliz\
+eZ");function Nu(t,e,n=1){if(Nt(t,"windowSize"),t<n||t>e)throw new RangeError("invalid window size, \
+expected ["+n+".."+e+"], got W="+t)}a(Nu,"validateW");function Pu(t,e){let n=t*(4*e+128);if(n>Ci)throw new RangeError(
+"invalid window size: table would need ~"+Math.ceil(n/2**20)+" MiB, max "+Ci/2**20+" MiB")}a(Pu,"val\
+idateTableBytes");function Iu(t,e){if(t!==void 0){ht(t,"randomBytes");try{let n=t(e);if(!nn(n)||n.length!==
+e)return}catch{return}return t}}a(Iu,"probeRandomBytes");function Hi(t,e){nr(t,"points"),t.forEach((n,r)=>{
+if(!(n instanceof e))throw new Error("invalid point at index "+r)})}a(Hi,"validateMSMPoints");function Cu(t,e,n){
 if(!Array.isArray(t))throw new Error("array of scalars expected");t.forEach((r,o)=>{if(!(n===void 0?
-e.isValid(r):et(r)&&r<n))throw new Error("invalid scalar at index "+o)})}a(Iu,"validateMSMScalars");
-var Hi=new WeakMap;function Ho(t){return Hi.get(t)||1}a(Ho,"getWindowSize");function Cu(t,e){let n=t.
-double(),r=[t];for(let o=1;o<e;o++)r.push(r[o-1].add(n));return r}a(Cu,"oddMultiples");function Uu(t,e){
-let n=2**e,r=n/2,o=BigInt(n-1),s=[];for(;t>jo;){let i=0;t&on&&(i=Number(t&o),i>=r&&(i-=n),t-=BigInt(
-i)),s.push(i),t>>=on}return s}a(Uu,"wnafDigits");function Mu(t,e,n){let r=2**e,o=r/2,s=BigInt(r-1),i=BigInt(
-e),c=[];for(let u=0;u<n;u++){let d=Number(t&s);t>>=i,d>o&&(d-=r,t+=on),c.push(d)}if(t!==jo)throw new Error(
-"invalid wnaf");return c}a(Mu,"signedWindowDigits");function Hu(t,e,n){let r=0;for(let s of n)r=Math.
+e.isValid(r):et(r)&&r<n))throw new Error("invalid scalar at index "+o)})}a(Cu,"validateMSMScalars");
+var ji=new WeakMap;function jo(t){return ji.get(t)||1}a(jo,"getWindowSize");function Uu(t,e){let n=t.
+double(),r=[t];for(let o=1;o<e;o++)r.push(r[o-1].add(n));return r}a(Uu,"oddMultiples");function Mu(t,e){
+let n=2**e,r=n/2,o=BigInt(n-1),s=[];for(;t>Do;){let i=0;t&sn&&(i=Number(t&o),i>=r&&(i-=n),t-=BigInt(
+i)),s.push(i),t>>=sn}return s}a(Mu,"wnafDigits");function Hu(t,e,n){let r=2**e,o=r/2,s=BigInt(r-1),i=BigInt(
+e),c=[];for(let u=0;u<n;u++){let d=Number(t&s);t>>=i,d>o&&(d-=r,t+=sn),c.push(d)}if(t!==Do)throw new Error(
+"invalid wnaf");return c}a(Hu,"signedWindowDigits");function ju(t,e,n){let r=0;for(let s of n)r=Math.
 max(r,s.length);let o=t;for(let s=r-1;s>=0;s--){s!==r-1&&(o=o.double());for(let i=0;i<n.length;i++){
-let c=n[i][s];if(c){let u=e[i][Math.abs(c)-1>>1];o=o.add(c<0?u.negate():u)}}}return o}a(Hu,"wnafWalk");
+let c=n[i][s];if(c){let u=e[i][Math.abs(c)-1>>1];o=o.add(c<0?u.negate():u)}}}return o}a(ju,"wnafWalk");
 var ar=class{static{a(this,"ScalarMultiplier")}Point;BASE;ZERO;randomBytes;wnafPrecomputes=new WeakMap;baseCanBeBlinded;bits;constructor(e,n){
-sn(e),this.randomBytes=Pu(n,Mo),this.Point=e,this.BASE=e.BASE,this.ZERO=e.ZERO,this.bits=e.Fn.BITS}buildWnafTable(e,n,r){
+an(e),this.randomBytes=Iu(n,Ho),this.Point=e,this.BASE=e.BASE,this.ZERO=e.ZERO,this.bits=e.Fn.BITS}buildWnafTable(e,n,r){
 let o=Math.ceil(r/n)+1,s=2**(n-1),i=[],c=e;for(let u=0;u<o;u++){let d=c;for(let f=0;f<s;f++)i.push(d),
 d=d.add(c);c=i[i.length-1].double()}return{W:n,bits:r,windows:o,comp:i}}wnafCachedCT(e,n){let{W:r,windows:o,
-comp:s}=e,i=2**(r-1),c=Mu(n,r,o),u=this.ZERO,d=this.BASE;for(let f=0;f<o;f++){let l=c[f],p=f*i,g=Math.
-abs(l)-1,y=s[p];for(let x=1;x<i;x++)y=x===g?s[p+x]:y;let m=y.negate();l===0?d=d.add(s[p]):u=u.add(l<
-0?m:y)}return{p:u,f:d}}getWnafPrecomputes(e,n,r,o){let s=this.wnafPrecomputes.get(n),i=s?.find(c=>c.
+comp:s}=e,i=2**(r-1),c=Hu(n,r,o),u=this.ZERO,d=this.BASE;for(let f=0;f<o;f++){let l=c[f],p=f*i,m=Math.
+abs(l)-1,y=s[p];for(let x=1;x<i;x++)y=x===m?s[p+x]:y;let g=y.negate();l===0?d=d.add(s[p]):u=u.add(l<
+0?g:y)}return{p:u,f:d}}getWnafPrecomputes(e,n,r,o){let s=this.wnafPrecomputes.get(n),i=s?.find(c=>c.
 W===e&&c.bits===r);return i||(i=this.buildWnafTable(n,e,r),typeof o=="function"&&(i={...i,comp:o(i.comp)}),
 s||(s=[],this.wnafPrecomputes.set(n,s)),s.push(i)),i}assertPoint(e){if(!(e instanceof this.Point))throw new TypeError(
 '"point" expected Point instance, got type='+typeof e)}validateMulInput(e,n){if(this.assertPoint(e),
-!_o(n,on,this.Point.Fn.ORDER))throw new Error("invalid scalar")}runCT(e,n,r,o){let s=Ho(e);return s===
+!No(n,sn,this.Point.Fn.ORDER))throw new Error("invalid scalar")}runCT(e,n,r,o){let s=jo(e);return s===
 1?this.fixedWindowCT(e,n,r):this.wnafCachedCT(this.getWnafPrecomputes(s,e,r,o),n)}mulCT(e,n,r){return this.
 validateMulInput(e,n),this.runCT(e,n,this.bits,r)}mulCTBlinded(e,n,r){if(this.validateMulInput(e,n),
 this.randomBytes===void 0)throw new Error("randomBytes is required for scalar blinding");let o=this.
-Point.Fn.BITS+Pi,s=this.randomBytes(Mo);if(!tn(s)||s.length!==Mo)throw new Error("randomBytes return\
+Point.Fn.BITS+Ii,s=this.randomBytes(Ho);if(!nn(s)||s.length!==Ho)throw new Error("randomBytes return\
 ed invalid byte array");s[0]=s[0]&63|128;let i=n+rr(s)*this.Point.Fn.ORDER;return this.runCT(e,i,o,r)}fixedWindowCT(e,n,r){
-let o=Bu,s=1<<o,i=Oi(o),c=new Array(s);c[0]=this.ZERO;for(let f=1;f<s;f++)c[f]=c[f-1].add(e);let u=Math.
-ceil(r/o),d=this.ZERO;for(let f=u-1;f>=0;f--){if(f!==u-1)for(let g=0;g<o;g++)d=d.double();let l=Number(
-n>>BigInt(f*o)&i),p=c[0];for(let g=1;g<s;g++)p=g===l?c[g]:p;d=d.add(p)}return{p:d,f:d}}shouldBlind(e,n){
-return this.randomBytes===void 0?!1:n===on?!0:e!==this.BASE?!1:(this.baseCanBeBlinded===void 0&&(this.
+let o=_u,s=1<<o,i=Ai(o),c=new Array(s);c[0]=this.ZERO;for(let f=1;f<s;f++)c[f]=c[f-1].add(e);let u=Math.
+ceil(r/o),d=this.ZERO;for(let f=u-1;f>=0;f--){if(f!==u-1)for(let m=0;m<o;m++)d=d.double();let l=Number(
+n>>BigInt(f*o)&i),p=c[0];for(let m=1;m<s;m++)p=m===l?c[m]:p;d=d.add(p)}return{p:d,f:d}}shouldBlind(e,n){
+return this.randomBytes===void 0?!1:n===sn?!0:e!==this.BASE?!1:(this.baseCanBeBlinded===void 0&&(this.
 baseCanBeBlinded=this.mulUnsafe(this.BASE,this.Point.Fn.ORDER).is0()),this.baseCanBeBlinded)}mulSecret(e,n,r,o){
 return this.shouldBlind(e,r)?this.mulCTBlinded(e,n,o):this.mulCT(e,n,o)}mulUnsafe(e,n,r){if(this.assertPoint(
-e),!et(n))throw new Error("invalid scalar");let o=Ho(e);if(o===1||n>=this.Point.Fn.ORDER)return ju(this.
+e),!et(n))throw new Error("invalid scalar");let o=jo(e);if(o===1||n>=this.Point.Fn.ORDER)return Du(this.
 Point,[e],[n],!0);let s=this.getWnafPrecomputes(o,e,this.bits,r);return this.wnafCachedCT(s,n).p}setWindowSize(e,n){
-this.assertPoint(e),_u(n,this.bits);let r=Math.ceil((this.bits+Pi)/n)+1;Nu(r*2**(n-1),this.Point.Fp.
-BYTES),Hi.set(e,n),this.wnafPrecomputes.delete(e)}hasWindowSize(e){return Ho(e)!==1}};function ju(t,e,n,r=!1){
-if(sn(t),Mi(e,t),Ee(r,"allowOversized"),Iu(n,t.Fn,r?t.Fn.ORDER**$u:void 0),e.length!==n.length)throw new Error(
-"arrays of points and scalars must have equal length");let o=e.map(i=>Cu(i,4)),s=n.map(i=>Uu(i,4));return Hu(
-t.ZERO,o,s)}a(ju,"mulAddUnsafe");function Ci(t,e,n){if(e){if(e.ORDER!==t)throw new Error("Field.ORDER must match order: Fp == p, Fn =\
-= n");return Pt(e),e}else return ir(t,{isLE:n})}a(Ci,"createField");function ji(t,e,n={},r){if(t!=="\
+this.assertPoint(e),Nu(n,this.bits);let r=Math.ceil((this.bits+Ii)/n)+1;Pu(r*2**(n-1),this.Point.Fp.
+BYTES),ji.set(e,n),this.wnafPrecomputes.delete(e)}hasWindowSize(e){return jo(e)!==1}};function Du(t,e,n,r=!1){
+if(an(t),Hi(e,t),Ee(r,"allowOversized"),Cu(n,t.Fn,r?t.Fn.ORDER**Bu:void 0),e.length!==n.length)throw new Error(
+"arrays of points and scalars must have equal length");let o=e.map(i=>Uu(i,4)),s=n.map(i=>Mu(i,4));return ju(
+t.ZERO,o,s)}a(Du,"mulAddUnsafe");function Ui(t,e,n){if(e){if(e.ORDER!==t)throw new Error("Field.ORDER must match order: Fp == p, Fn =\
+= n");return It(e),e}else return ir(t,{isLE:n})}a(Ui,"createField");function Di(t,e,n={},r){if(t!=="\
 weierstrass"&&t!=="edwards")throw new Error('expected curve type "weierstrass" or "edwards"');if(r===
 void 0&&(r=t==="edwards"),!e||typeof e!="object")throw new Error(`expected valid ${t} CURVE object`);
-Ce(n);let o=t==="weierstrass"?"b":"d",s={};for(let u of["p","n","h","Gx","Gy","a",o]){let d=Z(e,u);d!==
-void 0&&(s[u]=d)}for(let u of["p","n","h"]){let d=s[u];if(!(et(d)&&d!==jo))throw new Error(`CURVE.${u}\
- must be positive bigint`)}let i=Ci(s.p,Z(n,"Fp"),r),c=Ci(s.n,Z(n,"Fn"),r);for(let u of["Gx","Gy","a",
+Ue(n);let o=t==="weierstrass"?"b":"d",s={};for(let u of["p","n","h","Gx","Gy","a",o]){let d=Z(e,u);d!==
+void 0&&(s[u]=d)}for(let u of["p","n","h"]){let d=s[u];if(!(et(d)&&d!==Do))throw new Error(`CURVE.${u}\
+ must be positive bigint`)}let i=Ui(s.p,Z(n,"Fp"),r),c=Ui(s.n,Z(n,"Fn"),r);for(let u of["Gx","Gy","a",
 o])if(!i.isValid(s[u]))throw new Error(`CURVE.${u} must be valid field element of CURVE.Fp`);return e=
-Object.freeze({...e,...s}),{CURVE:e,Fp:i,Fn:c}}a(ji,"createCurveFields");function Di(t,e){return a(function(r){
-let o=t(r);return{secretKey:o,publicKey:e(o)}},"keygen")}a(Di,"createKeygen");var cr=BigInt(0),an=BigInt(1),ur=BigInt(2),Du=BigInt(4),Li=BigInt(8);function Lu(t,e,n,r){let o=t.sqr(
-n),s=t.sqr(r),i=t.add(t.mul(e.a,o),s),c=t.add(t.ONE,t.mul(e.d,t.mul(o,s)));return t.eql(i,c)}a(Lu,"i\
-sEdValidXY");function qi(t,e={}){Ce(e,{},{FpFnLE:"boolean"},"extraOpts");let n=e,r=ji("edwards",t,n,
-Z(n,"FpFnLE")),{Fp:o,Fn:s}=r,i=r.CURVE,{h:c}=i;if(rn(o,i.a)!==1)throw new Error("edwards: CURVE.a mu\
-st be a square in Fp for complete addition formulas");if(rn(o,i.d)!==-1)throw new Error("edwards: CU\
-RVE.d must be a non-square in Fp for complete addition formulas");Ce(n,{},{uvRatio:"function",randomBytes:"\
-function"});let u=Z(n,"randomBytes")??$o,d=Z(n,"uvRatio"),f=ur<<BigInt(o.BYTES*8)-an;if(!o.isLE)throw new RangeError(
-"edwards: Fp must be little-endian");if(o.ORDER>=f>>an)throw new RangeError("edwards: Fp needs a spa\
+Object.freeze({...e,...s}),{CURVE:e,Fp:i,Fn:c}}a(Di,"createCurveFields");function Li(t,e){return a(function(r){
+let o=t(r);return{secretKey:o,publicKey:e(o)}},"keygen")}a(Li,"createKeygen");var cr=BigInt(0),cn=BigInt(1),ur=BigInt(2),Lu=BigInt(4),qi=BigInt(8);function qu(t,e,n,r){let o=t.sqr(
+n),s=t.sqr(r),i=t.add(t.mul(e.a,o),s),c=t.add(t.ONE,t.mul(e.d,t.mul(o,s)));return t.eql(i,c)}a(qu,"i\
+sEdValidXY");function Fi(t,e={}){Ue(e,{},{FpFnLE:"boolean"},"extraOpts");let n=e,r=Di("edwards",t,n,
+Z(n,"FpFnLE")),{Fp:o,Fn:s}=r,i=r.CURVE,{h:c}=i;if(on(o,i.a)!==1)throw new Error("edwards: CURVE.a mu\
+st be a square in Fp for complete addition formulas");if(on(o,i.d)!==-1)throw new Error("edwards: CU\
+RVE.d must be a non-square in Fp for complete addition formulas");Ue(n,{},{uvRatio:"function",randomBytes:"\
+function"});let u=Z(n,"randomBytes")??Bo,d=Z(n,"uvRatio"),f=ur<<BigInt(o.BYTES*8)-cn;if(!o.isLE)throw new RangeError(
+"edwards: Fp must be little-endian");if(o.ORDER>=f>>cn)throw new RangeError("edwards: Fp needs a spa\
 re top bit for the sign of x, use wider Fp");function l(O){if(!o.isOdd)throw new Error("Field does n\
 ot have .isOdd()");return o.isOdd(O)}a(l,"isOdd");let p=d===void 0?(O,E)=>{try{return{isValid:!0,value:o.
-sqrt(o.div(O,E))}}catch{return{isValid:!1,value:cr}}}:d;if(!Lu(o,i,i.Gx,i.Gy))throw new Error("bad c\
-urve params: generator point");let g=o.eql(i.a,o.neg(o.ONE))?O=>o.neg(O):o.eql(i.a,o.ONE)?O=>O:O=>o.
-mul(i.a,O);function y(O,E,v=!1){let b=v?an:cr;return No("coordinate "+O,E,b,o.ORDER),E}a(y,"acoord");
-function m(O){if(!(O instanceof x))throw new Error("EdwardsPoint expected")}a(m,"aedpoint");class x{static{
+sqrt(o.div(O,E))}}catch{return{isValid:!1,value:cr}}}:d;if(!qu(o,i,i.Gx,i.Gy))throw new Error("bad c\
+urve params: generator point");let m=o.eql(i.a,o.neg(o.ONE))?O=>o.neg(O):o.eql(i.a,o.ONE)?O=>O:O=>o.
+mul(i.a,O);function y(O,E,v=!1){let b=v?cn:cr;return Po("coordinate "+O,E,b,o.ORDER),E}a(y,"acoord");
+function g(O){if(!(O instanceof x))throw new Error("EdwardsPoint expected")}a(g,"aedpoint");class x{static{
 a(this,"Point")}static BASE=new x(i.Gx,i.Gy,o.ONE,o.mul(i.Gx,i.Gy));static ZERO=new x(o.ZERO,o.ONE,o.
 ONE,o.ZERO);static Fp=o;static Fn=s;X;Y;Z;T;constructor(E,v,b,I){this.X=y("x",E),this.Y=y("y",v),this.
 Z=y("z",b,!0),this.T=y("t",I),Object.freeze(this)}static CURVE(){return i}static fromAffine(E){if(E instanceof
 x)throw new Error("extended point not allowed");let{x:v,y:b}=E||{};return y("x",v),y("y",b),new x(v,
-b,o.ONE,o.mul(v,b))}static fromBytes(E,v=!1){let b=o.BYTES,{a:I,d:S}=i;E=tt(fe(E,b,"point")),Ee(v,"z\
-ip215");let L=tt(E),U=E[b-1];L[b-1]=U&-129;let P=Nt(L),G=v?f:o.ORDER;No("point.y",P,cr,G);let q=o.sqr(
-P),C=o.sub(q,o.ONE),R=o.sub(o.mulN(S,q),I),{isValid:A,value:_}=p(C,R);if(!A)throw new RangeError("ba\
+b,o.ONE,o.mul(v,b))}static fromBytes(E,v=!1){let b=o.BYTES,{a:I,d:$}=i;E=tt(he(E,b,"point")),Ee(v,"z\
+ip215");let L=tt(E),U=E[b-1];L[b-1]=U&-129;let P=Pt(L),G=v?f:o.ORDER;Po("point.y",P,cr,G);let q=o.sqr(
+P),C=o.sub(q,o.ONE),R=o.sub(o.mulN($,q),I),{isValid:A,value:_}=p(C,R);if(!A)throw new RangeError("ba\
 d point: invalid y coordinate");let H=l(_),D=(U&128)!==0;if(!v&&o.is0(_)&&D)throw new RangeError("ba\
 d point: x=0 and x_0=1");return D!==H&&(_=o.neg(_)),x.fromAffine({x:_,y:v?o.create(P):P})}static fromHex(E,v=!1){
-return x.fromBytes(bi(E),v)}get x(){return this.toAffine().x}get y(){return this.toAffine().y}precompute(E=6,v=!0){
+return x.fromBytes(vi(E),v)}get x(){return this.toAffine().x}get y(){return this.toAffine().y}precompute(E=6,v=!0){
 return Ee(v,"isLazy"),w.setWindowSize(this,E),v||this.multiply(ur),this}assertValidity(){let E=this,
-{a:v,d:b}=i;if(E.is0())throw new RangeError("bad point: ZERO");let{X:I,Y:S,Z:L,T:U}=E,P=o.sqr(I),G=o.
-sqr(S),q=o.sqr(L),C=o.sqr(q),R=o.mul(P,v),A=o.mul(o.add(R,G),q),_=o.add(C,o.mul(b,o.mul(P,G)));if(!o.
-eql(A,_))throw new RangeError("bad point: equation left != right (1)");let H=o.mul(I,S),D=o.mul(L,U);
-if(!o.eql(H,D))throw new RangeError("bad point: equation left != right (2)")}equals(E){m(E);let{X:v,
-Y:b,Z:I}=this,{X:S,Y:L,Z:U}=E,P=o.mul(v,U),G=o.mul(S,I),q=o.mul(b,U),C=o.mul(L,I);return o.eql(P,G)&&
+{a:v,d:b}=i;if(E.is0())throw new RangeError("bad point: ZERO");let{X:I,Y:$,Z:L,T:U}=E,P=o.sqr(I),G=o.
+sqr($),q=o.sqr(L),C=o.sqr(q),R=o.mul(P,v),A=o.mul(o.add(R,G),q),_=o.add(C,o.mul(b,o.mul(P,G)));if(!o.
+eql(A,_))throw new RangeError("bad point: equation left != right (1)");let H=o.mul(I,$),D=o.mul(L,U);
+if(!o.eql(H,D))throw new RangeError("bad point: equation left != right (2)")}equals(E){g(E);let{X:v,
+Y:b,Z:I}=this,{X:$,Y:L,Z:U}=E,P=o.mul(v,U),G=o.mul($,I),q=o.mul(b,U),C=o.mul(L,I);return o.eql(P,G)&&
 o.eql(q,C)}is0(){return this.equals(x.ZERO)}negate(){return new x(o.neg(this.X),this.Y,this.Z,o.neg(
-this.T))}double(){let{X:E,Y:v,Z:b}=this,I=o.sqr(E),S=o.sqr(v),L=o.mul(o.sqr(b),ur),U=g(I),P=o.addN(E,
-v),G=o.sub(o.subN(o.sqr(P),I),S),q=o.addN(U,S),C=o.subN(q,L),R=o.subN(U,S),A=o.mul(G,C),_=o.mul(q,R),
-H=o.mul(G,R),D=o.mul(C,q);return new x(A,_,D,H)}add(E){m(E);let{d:v}=i,{X:b,Y:I,Z:S,T:L}=this,{X:U,Y:P,
-Z:G,T:q}=E,C=o.mul(b,U),R=o.mul(I,P),A=o.mul(o.mulN(L,v),q),_=o.mul(S,G),H=o.sub(o.subN(o.mulN(o.addN(
-b,I),o.addN(U,P)),C),R),D=o.subN(_,A),re=o.addN(_,A),ce=o.sub(R,g(C)),le=o.mul(H,D),me=o.mul(re,ce),
-ye=o.mul(H,ce),je=o.mul(D,re);return new x(le,me,je,ye)}subtract(E){return m(E),this.add(E.negate())}multiply(E){
+this.T))}double(){let{X:E,Y:v,Z:b}=this,I=o.sqr(E),$=o.sqr(v),L=o.mul(o.sqr(b),ur),U=m(I),P=o.addN(E,
+v),G=o.sub(o.subN(o.sqr(P),I),$),q=o.addN(U,$),C=o.subN(q,L),R=o.subN(U,$),A=o.mul(G,C),_=o.mul(q,R),
+H=o.mul(G,R),D=o.mul(C,q);return new x(A,_,D,H)}add(E){g(E);let{d:v}=i,{X:b,Y:I,Z:$,T:L}=this,{X:U,Y:P,
+Z:G,T:q}=E,C=o.mul(b,U),R=o.mul(I,P),A=o.mul(o.mulN(L,v),q),_=o.mul($,G),H=o.sub(o.subN(o.mulN(o.addN(
+b,I),o.addN(U,P)),C),R),D=o.subN(_,A),re=o.addN(_,A),ue=o.sub(R,m(C)),le=o.mul(H,D),ge=o.mul(re,ue),
+ye=o.mul(H,ue),De=o.mul(D,re);return new x(le,ge,De,ye)}subtract(E){return g(E),this.add(E.negate())}multiply(E){
 if(!s.isValidNot0(E))throw new RangeError("invalid scalar: expected 1 <= sc < curve.n");let{p:v,f:b}=w.
 mulSecret(this,E,c,T);return T([v,b])[0]}multiplyUnsafe(E){if(!s.isValid(E))throw new RangeError("in\
-valid scalar: expected 0 <= sc < curve.n");return E===cr?x.ZERO:this.is0()||E===an?this:w.mulUnsafe(
+valid scalar: expected 0 <= sc < curve.n");return E===cr?x.ZERO:this.is0()||E===cn?this:w.mulUnsafe(
 this,E,T)}isSmallOrder(){return this.clearCofactor().is0()}isTorsionFree(){return w.mulUnsafe(this,i.
 n).is0()}toAffine(E){let v=this,b=E;if(b!=null&&typeof b!="bigint")throw new TypeError('"invertedZ" \
-expected bigint, got type='+typeof b);let{X:I,Y:S,Z:L}=v,U=v.is0();b==null&&(b=U?o.create(Li):o.inv(
-L));let P=o.mul(I,b),G=o.mul(S,b),q=o.mul(L,b);if(U)return{x:o.ZERO,y:o.ONE};if(!o.eql(q,o.ONE))throw new Error(
-"invZ was invalid");return{x:P,y:G}}clearCofactor(){return c===an?this:c===ur?this.double():c===Du?this.
-double().double():c===Li?this.double().double().double():this.multiplyUnsafe(c)}toBytes(){let{x:E,y:v}=this.
-toAffine(),b=o.toBytes(v);return b[b.length-1]|=l(E)?128:0,b}toHex(){return xi(this.toBytes())}toString(){
-return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let T=a(O=>Ui(x,O),"normalize"),w=new ar(x,u);return w.
-bits>=6&&x.BASE.precompute(6),Object.freeze(x.prototype),Object.freeze(x),x}a(qi,"edwards");function Fi(t,e,n={}){if(sn(t),typeof e!="function")throw new Error('"hash" function param is requir\
-ed');let r=e,o=n;Ce(o,{},{adjustScalarBytes:"function",randomBytes:"function",domain:"function",prehash:"\
+expected bigint, got type='+typeof b);let{X:I,Y:$,Z:L}=v,U=v.is0();b==null&&(b=U?o.create(qi):o.inv(
+L));let P=o.mul(I,b),G=o.mul($,b),q=o.mul(L,b);if(U)return{x:o.ZERO,y:o.ONE};if(!o.eql(q,o.ONE))throw new Error(
+"invZ was invalid");return{x:P,y:G}}clearCofactor(){return c===cn?this:c===ur?this.double():c===Lu?this.
+double().double():c===qi?this.double().double().double():this.multiplyUnsafe(c)}toBytes(){let{x:E,y:v}=this.
+toAffine(),b=o.toBytes(v);return b[b.length-1]|=l(E)?128:0,b}toHex(){return bi(this.toBytes())}toString(){
+return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let T=a(O=>Mi(x,O),"normalize"),w=new ar(x,u);return w.
+bits>=6&&x.BASE.precompute(6),Object.freeze(x.prototype),Object.freeze(x),x}a(Fi,"edwards");function Gi(t,e,n={}){if(an(t),typeof e!="function")throw new Error('"hash" function param is requir\
+ed');let r=e,o=n;Ue(o,{},{adjustScalarBytes:"function",randomBytes:"function",domain:"function",prehash:"\
 function",zip215:"boolean",mapToCurve:"function",toMontgomery:"function",toMontgomerySecret:"functio\
 n"});let s=Z(o,"prehash"),{BASE:i,Fp:c,Fn:u}=t;if(!u.isLE)throw new RangeError("eddsa: Fn must be li\
-ttle-endian");let d=r.outputLen,f=2*c.BYTES;if(d!==void 0&&(nn(d,"hash.outputLen"),d!==f))throw new Error(
-`hash.outputLen must be ${f}, got ${d}`);let l=Z(o,"randomBytes")??$o,p=Z(o,"toMontgomery"),g=Z(o,"t\
-oMontgomerySecret"),y=Z(o,"adjustScalarBytes"),m=y===void 0?A=>A:y,x=Z(o,"domain"),T=x===void 0?(A,_,H)=>{
+ttle-endian");let d=r.outputLen,f=2*c.BYTES;if(d!==void 0&&(rn(d,"hash.outputLen"),d!==f))throw new Error(
+`hash.outputLen must be ${f}, got ${d}`);let l=Z(o,"randomBytes")??Bo,p=Z(o,"toMontgomery"),m=Z(o,"t\
+oMontgomerySecret"),y=Z(o,"adjustScalarBytes"),g=y===void 0?A=>A:y,x=Z(o,"domain"),T=x===void 0?(A,_,H)=>{
 if(Ee(H,"phflag"),_.length||H)throw new Error("Contexts/pre-hash are not supported");return A}:x;function w(A){
-return u.create(Nt(A))}a(w,"modN_LE");function O(A){let _=P.secretKey;fe(A,P.secretKey,"secretKey");
-let H=fe(r(A),2*_,"hashedSecretKey"),D=m(H.slice(0,_)),re=H.slice(_,2*_),ce=w(D);return{head:D,prefix:re,
-scalar:ce}}a(O,"getPrivateScalar");function E(A){let{head:_,prefix:H,scalar:D}=O(A),re=i.multiply(D),
-ce=re.toBytes();return{head:_,prefix:H,scalar:D,point:re,pointBytes:ce}}a(E,"getExtendedPublicKey");
-function v(A){return E(A).pointBytes}a(v,"getPublicKey");function b(A=Uint8Array.of(),..._){let H=So(
-..._);return w(r(T(H,fe(A,void 0,"context"),!!s)))}a(b,"hashDomainToScalar");function I(A,_,H={}){Ce(
-H,{},{},"options"),A=tt(fe(A,void 0,"message"));let D=Z(H,"context");D!==void 0&&(D=tt(fe(D,void 0,"\
-context"))),s&&(A=s(A));let{prefix:re,scalar:ce,pointBytes:le}=E(_),me=b(D,re,A),ye=i.multiply(me).toBytes(),
-je=b(D,ye,le,A),st=u.create(me+je*ce);if(!u.isValid(st))throw new Error("sign failed: invalid s");let we=So(
-ye,u.toBytes(st));return fe(we,P.signature,"result")}a(I,"sign");let S={zip215:Z(o,"zip215")};function L(A,_,H,D=S){
-Ce(D);let re=Z(D,"context"),ce=Z(D,"zip215"),le=ce===void 0?!!S.zip215:ce,me=P.signature;A=tt(fe(A,me,
-"signature")),_=fe(_,void 0,"message"),H=tt(fe(H,P.publicKey,"publicKey")),le!==void 0&&Ee(le,"zip21\
-5"),T(Uint8Array.of(),re===void 0?Uint8Array.of():fe(re,void 0,"context"),!!s),s&&(_=s(_));let ye=me/
-2,je=A.subarray(0,ye),st=Nt(A.subarray(ye,me)),we,Ye,it;try{we=t.fromBytes(H,le),Ye=t.fromBytes(je,le),
-it=i.multiplyUnsafe(st)}catch{return!1}if(!le&&we.isSmallOrder())return!1;let Et=b(re,je,H,_);return Ye.
-add(we.multiplyUnsafe(Et)).subtract(it).clearCofactor().is0()}a(L,"verify");let U=c.BYTES,P={secretKey:U,
-publicKey:U,signature:2*U,seed:U};function G(A){return A=A===void 0?l(P.seed):A,fe(A,P.seed,"seed")}
-a(G,"randomSecretKey");function q(A){return tn(A)&&A.length===P.secretKey}a(q,"isValidSecretKey");function C(A,_){
-_!==void 0&&Ee(_,"zip215");try{return!!t.fromBytes(A,_===void 0?S.zip215:_)}catch{return!1}}a(C,"isV\
+return u.create(Pt(A))}a(w,"modN_LE");function O(A){let _=P.secretKey;he(A,P.secretKey,"secretKey");
+let H=he(r(A),2*_,"hashedSecretKey"),D=g(H.slice(0,_)),re=H.slice(_,2*_),ue=w(D);return{head:D,prefix:re,
+scalar:ue}}a(O,"getPrivateScalar");function E(A){let{head:_,prefix:H,scalar:D}=O(A),re=i.multiply(D),
+ue=re.toBytes();return{head:_,prefix:H,scalar:D,point:re,pointBytes:ue}}a(E,"getExtendedPublicKey");
+function v(A){return E(A).pointBytes}a(v,"getPublicKey");function b(A=Uint8Array.of(),..._){let H=$o(
+..._);return w(r(T(H,he(A,void 0,"context"),!!s)))}a(b,"hashDomainToScalar");function I(A,_,H={}){Ue(
+H,{},{},"options"),A=tt(he(A,void 0,"message"));let D=Z(H,"context");D!==void 0&&(D=tt(he(D,void 0,"\
+context"))),s&&(A=s(A));let{prefix:re,scalar:ue,pointBytes:le}=E(_),ge=b(D,re,A),ye=i.multiply(ge).toBytes(),
+De=b(D,ye,le,A),st=u.create(ge+De*ue);if(!u.isValid(st))throw new Error("sign failed: invalid s");let we=$o(
+ye,u.toBytes(st));return he(we,P.signature,"result")}a(I,"sign");let $={zip215:Z(o,"zip215")};function L(A,_,H,D=$){
+Ue(D);let re=Z(D,"context"),ue=Z(D,"zip215"),le=ue===void 0?!!$.zip215:ue,ge=P.signature;A=tt(he(A,ge,
+"signature")),_=he(_,void 0,"message"),H=tt(he(H,P.publicKey,"publicKey")),le!==void 0&&Ee(le,"zip21\
+5"),T(Uint8Array.of(),re===void 0?Uint8Array.of():he(re,void 0,"context"),!!s),s&&(_=s(_));let ye=ge/
+2,De=A.subarray(0,ye),st=Pt(A.subarray(ye,ge)),we,Ye,it;try{we=t.fromBytes(H,le),Ye=t.fromBytes(De,le),
+it=i.multiplyUnsafe(st)}catch{return!1}if(!le&&we.isSmallOrder())return!1;let Ot=b(re,De,H,_);return Ye.
+add(we.multiplyUnsafe(Ot)).subtract(it).clearCofactor().is0()}a(L,"verify");let U=c.BYTES,P={secretKey:U,
+publicKey:U,signature:2*U,seed:U};function G(A){return A=A===void 0?l(P.seed):A,he(A,P.seed,"seed")}
+a(G,"randomSecretKey");function q(A){return nn(A)&&A.length===P.secretKey}a(q,"isValidSecretKey");function C(A,_){
+_!==void 0&&Ee(_,"zip215");try{return!!t.fromBytes(A,_===void 0?$.zip215:_)}catch{return!1}}a(C,"isV\
 alidPublicKey");let R={getExtendedPublicKey:E,randomSecretKey:G,isValidSecretKey:q,isValidPublicKey:C,
 toMontgomery(A){if(p===void 0)throw new Error("Montgomery conversion is not supported for this curve");
-return p(t.fromBytes(A))},toMontgomerySecret(A){if(g===void 0)throw new Error("Montgomery conversion\
- is not supported for this curve");return g(A)}};return Object.freeze(P),Object.freeze(R),Object.freeze(
-{keygen:Di(G,v),getPublicKey:v,sign:I,verify:L,utils:R,Point:t,lengths:P})}a(Fi,"eddsa");var Do=BigInt(1),Gi=BigInt(2);var qu=BigInt(5),Fu=BigInt(8),Lo=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
-fffffed"),Gu={p:Lo,n:BigInt("0x1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed"),h:Fu,
+return p(t.fromBytes(A))},toMontgomerySecret(A){if(m===void 0)throw new Error("Montgomery conversion\
+ is not supported for this curve");return m(A)}};return Object.freeze(P),Object.freeze(R),Object.freeze(
+{keygen:Li(G,v),getPublicKey:v,sign:I,verify:L,utils:R,Point:t,lengths:P})}a(Gi,"eddsa");var Lo=BigInt(1),Ki=BigInt(2);var Fu=BigInt(5),Gu=BigInt(8),qo=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
+fffffed"),Ku={p:qo,n:BigInt("0x1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed"),h:Gu,
 a:BigInt("0x7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffec"),d:BigInt("0x52036cee2\
 b6ffe738cc740797779e89800700a4d4141d8ab75eb4dca135978a3"),Gx:BigInt("0x216936d3cd6e53fec0a4e231fdd6d\
 c5c692cc7609525a7b2c9562d608f25d51a"),Gy:BigInt("0x6666666666666666666666666666666666666666666666666\
-666666666666658")};function Ku(t){let e=BigInt(10),n=BigInt(20),r=BigInt(40),o=BigInt(80),s=Lo,c=t*t%
-s*t%s,u=Te(c,Gi,s)*c%s,d=Te(u,Do,s)*t%s,f=Te(d,qu,s)*d%s,l=Te(f,e,s)*f%s,p=Te(l,n,s)*l%s,g=Te(p,r,s)*
-p%s,y=Te(g,o,s)*g%s,m=Te(y,o,s)*g%s,x=Te(m,e,s)*f%s;return{pow_p_5_8:Te(x,Gi,s)*t%s,b2:c}}a(Ku,"ed25\
-519_pow_2_252_3");function zi(t){return t[0]&=248,t[31]&=127,t[31]|=64,t}a(zi,"adjustScalarBytes");var Ki=BigInt(
-"19681161376707505956807079304988542015446066515923890162744021073123829784752");function Wu(t,e){let n=Lo,
-r=ne(e*e*e,n),o=ne(r*r*e,n),s=Ku(t*o).pow_p_5_8,i=ne(t*r*s,n),c=ne(e*i*i,n),u=i,d=ne(i*Ki,n),f=c===t,
-l=c===ne(-t,n),p=c===ne(-t*Ki,n);return f&&(i=u),(l||p)&&(i=d),Ni(i,n)&&(i=ne(-i,n)),{isValid:f||l,value:i}}
-a(Wu,"uvRatio");var qo=qi(Gu,{uvRatio:Wu}),Wi=qo.Fp;function zu(t){let{y:e}=t;return Wi.toBytes(Wi.div(
-Do+e,Do-e))}a(zu,"toMontgomery");function Vu(t){let e=qo.Fp.BYTES;return Se(t,e),zi(uo(t.subarray(0,
-e))).slice(0,e)}a(Vu,"toMontgomerySecret");function Yu(t){return Fi(qo,uo,Object.assign({adjustScalarBytes:zi,toMontgomery:zu,toMontgomerySecret:Vu,
-zip215:!0},t))}a(Yu,"ed");var cn=Yu({});var It=globalThis.process?.versions?.node?await import("node:crypto"):void 0,Go=a(t=>crypto.getRandomValues(
-new Uint8Array(t)),"randomBytes");function Ct(t,e,n){if(It){let o={kty:"OKP",crv:"Ed25519",x:Buffer.
-from(t,"hex").toString("base64url")};try{let s=It.createPublicKey({key:o,format:"jwk"});if(It.verify(
-null,e,s,n))return!0}catch{}}return cn.verify(n,e,B(t,32),{zip215:!0})}a(Ct,"goodSignature");function xe(t){
-let e=!1;try{e=!cn.Point.fromHex(t,!1).isSmallOrder()}catch{}h(e,`${t} is no public key, or a weak o\
-ne`)}a(xe,"checkKey");var V=a(t=>j("",t).slice(0,16),"keyID"),dr="0".repeat(16),te=1,pt=2,Vi=3,Yi=7,
-fr=9,Zi=10,un=11,hr=15;function lr(t,e,n){return k(N("juno1"),W(t,1),B(e),n)}a(lr,"toBeSigned");function be(t,e,n,r,o,s){
-let i=Ct(t,lr(e,n,r),o);h(i,`the signature of ${s} is not one of key ${V(t)}`)}a(be,"checkSignature");
-function Ko(t){let e="this client reads plain key files only";h(!t.includes("BEGIN OPENSSH PRIVATE K\
+666666666666658")};function Wu(t){let e=BigInt(10),n=BigInt(20),r=BigInt(40),o=BigInt(80),s=qo,c=t*t%
+s*t%s,u=Re(c,Ki,s)*c%s,d=Re(u,Lo,s)*t%s,f=Re(d,Fu,s)*d%s,l=Re(f,e,s)*f%s,p=Re(l,n,s)*l%s,m=Re(p,r,s)*
+p%s,y=Re(m,o,s)*m%s,g=Re(y,o,s)*m%s,x=Re(g,e,s)*f%s;return{pow_p_5_8:Re(x,Ki,s)*t%s,b2:c}}a(Wu,"ed25\
+519_pow_2_252_3");function Vi(t){return t[0]&=248,t[31]&=127,t[31]|=64,t}a(Vi,"adjustScalarBytes");var Wi=BigInt(
+"19681161376707505956807079304988542015446066515923890162744021073123829784752");function zu(t,e){let n=qo,
+r=ne(e*e*e,n),o=ne(r*r*e,n),s=Wu(t*o).pow_p_5_8,i=ne(t*r*s,n),c=ne(e*i*i,n),u=i,d=ne(i*Wi,n),f=c===t,
+l=c===ne(-t,n),p=c===ne(-t*Wi,n);return f&&(i=u),(l||p)&&(i=d),Pi(i,n)&&(i=ne(-i,n)),{isValid:f||l,value:i}}
+a(zu,"uvRatio");var Fo=Fi(Ku,{uvRatio:zu}),zi=Fo.Fp;function Vu(t){let{y:e}=t;return zi.toBytes(zi.div(
+Lo+e,Lo-e))}a(Vu,"toMontgomery");function Yu(t){let e=Fo.Fp.BYTES;return $e(t,e),Vi(fo(t.subarray(0,
+e))).slice(0,e)}a(Yu,"toMontgomerySecret");function Zu(t){return Gi(Fo,fo,Object.assign({adjustScalarBytes:Vi,toMontgomery:Vu,toMontgomerySecret:Yu,
+zip215:!0},t))}a(Zu,"ed");var un=Zu({});var Ct=globalThis.process?.versions?.node?await import("node:crypto"):void 0,Ko=a(t=>crypto.getRandomValues(
+new Uint8Array(t)),"randomBytes");function Ut(t,e,n){if(Ct){let o={kty:"OKP",crv:"Ed25519",x:Buffer.
+from(t,"hex").toString("base64url")};try{let s=Ct.createPublicKey({key:o,format:"jwk"});if(Ct.verify(
+null,e,s,n))return!0}catch{}}return un.verify(n,e,B(t,32),{zip215:!0})}a(Ut,"goodSignature");function xe(t){
+let e=!1;try{e=!un.Point.fromHex(t,!1).isSmallOrder()}catch{}h(e,`${t} is no public key, or a weak o\
+ne`)}a(xe,"checkKey");var V=a(t=>j("",t).slice(0,16),"keyID"),dr="0".repeat(16),te=1,pt=2,Yi=3,Zi=7,
+fr=9,Xi=10,dn=11,hr=15;function lr(t,e,n){return k(N("juno1"),W(t,1),B(e),n)}a(lr,"toBeSigned");function be(t,e,n,r,o,s){
+let i=Ut(t,lr(e,n,r),o);h(i,`the signature of ${s} is not one of key ${V(t)}`)}a(be,"checkSignature");
+function Wo(t){let e="this client reads plain key files only";h(!t.includes("BEGIN OPENSSH PRIVATE K\
 EY"),`this is an encrypted or OpenSSH key; ${e}: see juno key decrypt`),h(!t.includes("signer ssh-ag\
 ent"),`this file names a key in an SSH agent; ${e}`);let n=/^juno key 1\npublic ([0-9a-f]{64})\nsecret ([0-9a-f]{64})\n$/.
-exec(t);h(n,"this is no key file");let r=B(n[2]),o=M(cn.getPublicKey(r));return h(o===n[1],"the publ\
-ic key in the file is not that of the secret"),{secret:r,id:V(o)}}a(Ko,"readKey");var Zu="302e020100\
-300506032b657004220420",Fo=new WeakMap;function gt(t,e,n,r){let o=lr(e,n,r);if(!It)return cn.sign(o,
-t.secret);if(!Fo.has(t.secret)){let s=Buffer.from(Zu+M(t.secret),"hex");Fo.set(t.secret,It.createPrivateKey(
-{key:s,format:"der",type:"pkcs8"}))}return new Uint8Array(It.sign(null,o,Fo.get(t.secret)))}a(gt,"si\
-gn");var Oe=["","term-start","command","batch","config","key","mode","noop"],Re=4;function mt(t){let[e,n,
-r]=[t.u64(),t.u64(Ft),t.version(1,2,3,4,5,6,7)];return{term:e,time:n,type:r,payloadHash:t.hex(32)}}a(
-mt,"readHeader");function Ue(t){let[e,n,r]=[t.u64(),t.u64(),t.u64(Ft)],[o,s]=[t.version(1,2,3,4,5,6,
+exec(t);h(n,"this is no key file");let r=B(n[2]),o=M(un.getPublicKey(r));return h(o===n[1],"the publ\
+ic key in the file is not that of the secret"),{secret:r,id:V(o)}}a(Wo,"readKey");var Xu="302e020100\
+300506032b657004220420",Go=new WeakMap;function mt(t,e,n,r){let o=lr(e,n,r);if(!Ct)return un.sign(o,
+t.secret);if(!Go.has(t.secret)){let s=Buffer.from(Xu+M(t.secret),"hex");Go.set(t.secret,Ct.createPrivateKey(
+{key:s,format:"der",type:"pkcs8"}))}return new Uint8Array(Ct.sign(null,o,Go.get(t.secret)))}a(mt,"si\
+gn");var Oe=["","term-start","command","batch","config","key","mode","noop"],ke=4;function gt(t){let[e,n,
+r]=[t.u64(),t.u64(Gt),t.version(1,2,3,4,5,6,7)];return{term:e,time:n,type:r,payloadHash:t.hex(32)}}a(
+gt,"readHeader");function Me(t){let[e,n,r]=[t.u64(),t.u64(),t.u64(Gt)],[o,s]=[t.version(1,2,3,4,5,6,
 7),t.sized(524288)];return h(e,"entry 0"),{index:e,term:n,time:r,type:o,payload:s,payloadHash:j("",s)}}
-a(Ue,"readEntry");function ee(t,e,n){let r=k(W(e,8),W(n.term,8),W(n.time,8),W(n.type,1));return j("j\
+a(Me,"readEntry");function ee(t,e,n){let r=k(W(e,8),W(n.term,8),W(n.time,8),W(n.type,1));return j("j\
 uno1/entry",t,r,n.payloadHash)}a(ee,"chainHash");function pr(t){let e=t.at;t.version(1);let n=t.u32(),
 r=a(w=>({node:w.u32(),address:w.line(),key:w.hex(32)}),"member"),[o,s]=[t.list(100,r),t.list(1e3,r)],
 i=t.list(100,w=>({name:w.name(),key:w.hex(32)})),[c,u]=[Number(t.uvarint(100n)),t.u32()];h(t.uvarint(),
@@ -709,215 +709,215 @@ w=>[w.node,w.key])),p=[...o,...s].map(w=>w.node);for(let w of[o,s]){let O=w.ever
 1].node<E.node);h(O,"nodes that are not in order")}h(Mn(i.map(w=>w.name)),"administrators that are n\
 ot in order"),h(!p.includes(0)&&new Set(p).size===p.length,"a node twice, or node 0"),h(f.size===d.length&&
 !f.has(dr),"a key that is there twice"),h(c<=i.length,"more approvals wanted than there are administ\
-rators"),h(l.has(u),"a first leader who does not vote");let g=new Map(i.map(w=>[V(w.key),w.key])),y=new Map(
-i.map(w=>[V(w.key),w.name])),m=Math.floor((o.length-1)/3),x=Math.ceil((o.length+m+1)/2),T=j("juno1/c\
-onfig",t.since(e));return{epoch:n,voters:l,admins:g,names:y,keys:f,threshold:c,faulty:m,quorum:x,hash:T}}
-a(pr,"readMembership");function ke(t){let e=t.version(1,2,3),n=e===3?t.at:t.at-1,r=e===3?t.byte(1,2):
-e;t.u64(Ft);let o=t.bytes(32),s=t.byte(0,1)===1,i=pr(t),c=Xi(t),u=r===2?t.byte(1,2):0,d=a((w,O)=>String.
+rators"),h(l.has(u),"a first leader who does not vote");let m=new Map(i.map(w=>[V(w.key),w.key])),y=new Map(
+i.map(w=>[V(w.key),w.name])),g=Math.floor((o.length-1)/3),x=Math.ceil((o.length+g+1)/2),T=j("juno1/c\
+onfig",t.since(e));return{epoch:n,voters:l,admins:m,names:y,keys:f,threshold:c,faulty:g,quorum:x,hash:T}}
+a(pr,"readMembership");function Se(t){let e=t.version(1,2,3),n=e===3?t.at:t.at-1,r=e===3?t.byte(1,2):
+e;t.u64(Gt);let o=t.bytes(32),s=t.byte(0,1)===1,i=pr(t),c=Ji(t),u=r===2?t.byte(1,2):0,d=a((w,O)=>String.
 fromCharCode(...o.subarray(w,O)),"tag"),f=u===2&&d(0,11)==="juno1/rules"&&o[11]>=3,l=f?o[11]:0,p=f&&
 d(12,20)==="/protect";h(!p||i.threshold,"client protection without administrators"),h(i.epoch===0,"a\
- genesis of a later epoch");let g=new Set(c.map(w=>V(w.key)));h(g.size===c.length&&!g.has(dr),"a cli\
+ genesis of a later epoch");let m=new Set(c.map(w=>V(w.key)));h(m.size===c.length&&!m.has(dr),"a cli\
 ent's key that is there twice");for(let w of i.keys.values())xe(w);let y=j("juno1/genesis",t.since(n)),
-m=e===3?t.list(64,Xu):[];h(e!==3||m.length,"a recovered ledger without a recovery");let[x,T]=[y,0];for(let{
-ends:w,predecessor:O,term:E,next:v,at:b}of m)T+=w.length+1,h(O===x,"a recovery of another ledger"),h(
+g=e===3?t.list(64,Ju):[];h(e!==3||g.length,"a recovered ledger without a recovery");let[x,T]=[y,0];for(let{
+ends:w,predecessor:O,term:E,next:v,at:b}of g)T+=w.length+1,h(O===x,"a recovery of another ledger"),h(
 Number(E>>32n)+1===T&&v.epoch===T,"a recovery of another epoch"),x=b.hash;return{ledger:x,open:s,membership:i,
-clients:c,upgraded:f,rules:l,protects:p,origin:y,recoveries:m}}a(ke,"readGenesis");function Xi(t){let e=t.
+clients:c,upgraded:f,rules:l,protects:p,origin:y,recoveries:g}}a(Se,"readGenesis");function Ji(t){let e=t.
 list(1e4,n=>({name:n.name(),role:n.byte(1,2),key:n.hex(32)}));h(new Set(e.map(n=>n.name)).size===e.length,
-"a client twice");for(let{key:n}of e)xe(n);return e}a(Xi,"readClients");function Xu(t){let e=a(w=>({
-before:w.hex(32),entry:Ue(w),certificate:Wo(w)}),"end"),n=t.list(65536,e),[r,o,s]=[t.u64(),t.u64(Ft),
-t.sized(524288)],i=t.byte(0,1)?Wo(t):void 0,[c,u]=[Ut(t,100),Ut(t,100)],d=$(s,w=>{let O=w.version(2,
-3)===3,[E,v]=[w.hex(32),pr(w)],[b,I]=[w.hex(32),w.position()],S=O?w.byte(...Array.from({length:15},(G,q)=>q+
-1)):0,[L,U,P]=[!!(S&1),!!(S&4),!!(S&8)];return P&&Xi(w),{previous:E,next:v,predecessor:b,head:I,halted:L,
+"a client twice");for(let{key:n}of e)xe(n);return e}a(Ji,"readClients");function Ju(t){let e=a(w=>({
+before:w.hex(32),entry:Me(w),certificate:zo(w)}),"end"),n=t.list(65536,e),[r,o,s]=[t.u64(),t.u64(Gt),
+t.sized(524288)],i=t.byte(0,1)?zo(t):void 0,[c,u]=[Mt(t,100),Mt(t,100)],d=S(s,w=>{let O=w.version(2,
+3)===3,[E,v]=[w.hex(32),pr(w)],[b,I]=[w.hex(32),w.position()],$=O?w.byte(...Array.from({length:15},(G,q)=>q+
+1)):0,[L,U,P]=[!!($&1),!!($&4),!!($&8)];return P&&Ji(w),{previous:E,next:v,predecessor:b,head:I,halted:L,
 rewound:U,sandbox:P}}),{head:f,next:l}=d;h(f.index<2n**63n-1n,"a recovery after too many entries");for(let w of l.
-keys.values())xe(w);let[p,g]=[f.index+1n,j("",s)],y={index:p,hash:ee(f.hash,p,{term:r,time:o,type:Re,
-payloadHash:g})},m=a(w=>M(W(w,8)),"u64"),x=`${m(r)}${m(o)}04${g}`,T=`010201${m(r)}${m(p)}${y.hash}00${f.
-hash}${x}00`;return{ends:n,term:r,time:o,certificate:i,approvals:c,halts:u,...d,at:y,end:T}}a(Xu,"re\
-adRecovery");function Ju(t){let e=t.at;t.version(1);let[n,r,o]=[t.u64(),t.u32(),t.byte(0,1,2,3)],s=o&
+keys.values())xe(w);let[p,m]=[f.index+1n,j("",s)],y={index:p,hash:ee(f.hash,p,{term:r,time:o,type:ke,
+payloadHash:m})},g=a(w=>M(W(w,8)),"u64"),x=`${g(r)}${g(o)}04${m}`,T=`010201${g(r)}${g(p)}${y.hash}00${f.
+hash}${x}00`;return{ends:n,term:r,time:o,certificate:i,approvals:c,halts:u,...d,at:y,end:T}}a(Ju,"re\
+adRecovery");function Qu(t){let e=t.at;t.version(1);let[n,r,o]=[t.u64(),t.u32(),t.byte(0,1,2,3)],s=o&
 1?t.position():void 0,i=o&2?t.position():void 0,c=t.position();h(r,"a vote of node 0");let u=t.since(
 e);return{term:n,node:r,accepted:s,prepared:i,committed:c,body:u,key:t.hex(8),signature:t.bytes(64)}}
-a(Ju,"readVote");function We(t){let e=gr(t);return h(e.before&&e.first,"a certificate that does not \
-stand alone"),{...e,before:e.before,first:e.first}}a(We,"readCertificate");function gr(t){let e=Wo(t);
-return h(!e.prepare,"no commit certificate"),e}a(gr,"readProof");function Wo(t){let e=t.at;t.version(
-1);let[n,r]=[t.byte(1,2)===1,t.byte(0,1)],[o,s,i]=[t.u64(),t.position(),t.list(100,Ju)];if(!r)return{
-term:o,at:s,votes:i,headers:[],prepare:n,bytes:t.since(e)};let[c,u]=[t.hex(32),mt(t)],d=[u,...t.list(
-65536,mt)];return{term:o,at:s,votes:i,before:c,first:u,headers:d,prepare:n,bytes:t.since(e)}}a(Wo,"r\
-eadAny");function Ut(t,e=1200){let n=t.list(e,r=>({id:r.hex(8),signature:r.bytes(64)}));return h(Mn(
-n.map(r=>r.id)),"approvals that are not in order"),n}a(Ut,"readApprovals");function dn(t){t.version(
-1);let[e,n]=[t.hex(32),pr(t)],r=t.since(0);return{previous:e,next:n,body:r,possessed:Ut(t),approvals:Ut(
-t)}}a(dn,"readChange");function zo(t){let e=t.version(1,2,3,4),[n,r]=[e===2,e===4],o=n?t.version(3,4,
+a(Qu,"readVote");function We(t){let e=mr(t);return h(e.before&&e.first,"a certificate that does not \
+stand alone"),{...e,before:e.before,first:e.first}}a(We,"readCertificate");function mr(t){let e=zo(t);
+return h(!e.prepare,"no commit certificate"),e}a(mr,"readProof");function zo(t){let e=t.at;t.version(
+1);let[n,r]=[t.byte(1,2)===1,t.byte(0,1)],[o,s,i]=[t.u64(),t.position(),t.list(100,Qu)];if(!r)return{
+term:o,at:s,votes:i,headers:[],prepare:n,bytes:t.since(e)};let[c,u]=[t.hex(32),gt(t)],d=[u,...t.list(
+65536,gt)];return{term:o,at:s,votes:i,before:c,first:u,headers:d,prepare:n,bytes:t.since(e)}}a(zo,"r\
+eadAny");function Mt(t,e=1200){let n=t.list(e,r=>({id:r.hex(8),signature:r.bytes(64)}));return h(Mn(
+n.map(r=>r.id)),"approvals that are not in order"),n}a(Mt,"readApprovals");function fn(t){t.version(
+1);let[e,n]=[t.hex(32),pr(t)],r=t.since(0);return{previous:e,next:n,body:r,possessed:Mt(t),approvals:Mt(
+t)}}a(fn,"readChange");function Vo(t){let e=t.version(1,2,3,4),[n,r]=[e===2,e===4],o=n?t.version(3,4,
 5,6):0,[s,i]=[!n&&!r&&t.byte(0,1)===1,t.uvarint()],[c,u]=e===3?[!1,s]:[s,void 0];t.text(1024);let d=t.
-since(0);return{upgrade:n,rules:o,halted:c,holds:r,protects:u,nonce:i,body:d,approvals:Ut(t,100)}}a(
-zo,"readModeChange");function he(t){t.version(1);let[e,n,r,o]=[t.byte(0,1,2),t.hex(8),t.uvarint(),t.
+since(0);return{upgrade:n,rules:o,halted:c,holds:r,protects:u,nonce:i,body:d,approvals:Mt(t,100)}}a(
+Vo,"readModeChange");function ce(t){t.version(1);let[e,n,r,o]=[t.byte(0,1,2),t.hex(8),t.uvarint(),t.
 uvarint()],[s,i,c]=[t.at,t.bytes(1)[0],t.text(65536)],u=e===2?t.uvarint():0n,d=e===2?t.list(63,w=>w.
 hex(8)):[];h(e!==2||u||d.length,"a long form without a reason"),h(Mn(d)&&!d.includes(n),"cosigners t\
-hat are not in order"),h(r,"request 0");let[f,l]=[t.since(0),t.since(s)],p=d.length>0&&Qt(o),g=p?en(
-n,o,1n,l):f,y=e===1?new Uint8Array:t.bytes(64),m=d.map(()=>t.bytes(64)),x=k(f,...m);return{kind:te,...{
-form:e,key:n,request:r,expires:o,language:i,text:c,gas:u,cosigners:d},cosigned:g,cosignatures:m,body:x,
-signature:y,terms:l,deal:p}}a(he,"readCommand");function nt(t){let e=t.version(1,2)===2,[n,r,o]=[t.hex(
-8),t.uvarint(),t.uvarint(e?110000n:4095n)];h(o&&r&&r+o<=ge,"a batch without commands or numbers");let[
+hat are not in order"),h(r,"request 0");let[f,l]=[t.since(0),t.since(s)],p=d.length>0&&en(o),m=p?tn(
+n,o,1n,l):f,y=e===1?new Uint8Array:t.bytes(64),g=d.map(()=>t.bytes(64)),x=k(f,...g);return{kind:te,...{
+form:e,key:n,request:r,expires:o,language:i,text:c,gas:u,cosigners:d},cosigned:m,cosignatures:g,body:x,
+signature:y,terms:l,deal:p}}a(ce,"readCommand");function nt(t){let e=t.version(1,2)===2,[n,r,o]=[t.hex(
+8),t.uvarint(),t.uvarint(e?110000n:4095n)];h(o&&r&&r+o<=me,"a batch without commands or numbers");let[
 s,i]=[t.hex(32),t.since(0)];return{kind:pt,atomic:e,key:n,first:r,count:o,root:s,body:i,signature:t.
-bytes(64)}}a(nt,"readBatchHead");function fn(t){let e=t.version(1,2),[n,r,o]=[t.byte(1,3,e===1?2:4),
+bytes(64)}}a(nt,"readBatchHead");function hn(t){let e=t.version(1,2),[n,r,o]=[t.byte(1,3,e===1?2:4),
 t.hex(8),t.uvarint()],s=t.at,[i,c,u]=[t.name(),t.byte(1,2),t.hex(32)],d=k(N("juno1/request"),t.since(
-s),W(0,1)),f=t.hex(8),l=k(N("juno1/key-approval"),W(n,1),t.since(s)),p=t.since(0),g=t.bytes(64),y=e===
-2?Ut(t,100):[];h(o,"request 0"),h(/[^0]/.test(u)===(n!==3),"with or without a new key"),h(g.some(Boolean)===
+s),W(0,1)),f=t.hex(8),l=k(N("juno1/key-approval"),W(n,1),t.since(s)),p=t.since(0),m=t.bytes(64),y=e===
+2?Mt(t,100):[];h(o,"request 0"),h(/[^0]/.test(u)===(n!==3),"with or without a new key"),h(m.some(Boolean)===
 (n!==3),"with or without a proof of possession"),h(f!==dr==(n!==1),"with or without a key that ends");
-let m=t.since(0);return{kind:Zi,key:r,request:o,...{action:n,client:i,role:c,fresh:u,ends:f,unsigned:p,
-possessed:g},...{version:e,requested:d,approved:l,approvals:y},body:m,signature:t.bytes(64)}}a(fn,"r\
-eadKeyChange");function mr(t){let e=t.at,n=t.version(1,2),[r,o,s]=[t.byte(1,2),t.text(32),t.text(65536)];
+let g=t.since(0);return{kind:Xi,key:r,request:o,...{action:n,client:i,role:c,fresh:u,ends:f,unsigned:p,
+possessed:m},...{version:e,requested:d,approved:l,approvals:y},body:g,signature:t.bytes(64)}}a(hn,"r\
+eadKeyChange");function gr(t){let e=t.at,n=t.version(1,2),[r,o,s]=[t.byte(1,2),t.text(32),t.text(65536)];
 n===2&&(h(t.uvarint(),"a program that cost nothing"),t.text(128),t.bytes(32));let i=j("juno1/result",
 t.since(e)),c=t.text(65536);return h((r===1?/^$/:/^E(-[A-Z0-9]+)+$/).test(o),`status ${r}, code ${o}`),
-{code:o,value:s,message:c,hash:i}}a(mr,"readResult");function Vo(t){t.version(1);let[e,n,r,o]=[t.u32(),
+{code:o,value:s,message:c,hash:i}}a(gr,"readResult");function Yo(t){t.version(1);let[e,n,r,o]=[t.u32(),
 t.name(),t.u64(),t.hex(32)],s=t.position();h(e&&r&&s.index,"an answer of nobody or to nothing");let i=t.
-since(0),c=mr(t),u={node:e,client:n,request:r,command:o,at:s,result:c},d=k(i,B(c.hash));return{...u,
-body:d,key:t.hex(8),signature:t.bytes(64)}}a(Vo,"readAnswer");var wr="assumed: nobody has the keys of a third or more of the voters of any epoch, however old: who\
+since(0),c=gr(t),u={node:e,client:n,request:r,command:o,at:s,result:c},d=k(i,B(c.hash));return{...u,
+body:d,key:t.hex(8),signature:t.bytes(64)}}a(Yo,"readAnswer");var wr="assumed: nobody has the keys of a third or more of the voters of any epoch, however old: who\
 ever has can write another history from there on, and only an entry that you know shows it",ve=a(t=>Number(
-t>>32n),"epochOf");function hn(t){t.slice(1).forEach((e,n)=>{let r=t[n],o=ve(r.term)+(r.type===Re?1:
+t>>32n),"epochOf");function ln(t){t.slice(1).forEach((e,n)=>{let r=t[n],o=ve(r.term)+(r.type===ke?1:
 0);h(ve(e.term)===o,"an entry of another epoch"),h(e.term>=r.term&&e.time>=r.time,"a term or a time \
-that goes back")})}a(hn,"checkOrder");function xr(t,e,n){let r=[];for(let i of n.headers){let c=n.at.
+that goes back")})}a(ln,"checkOrder");function xr(t,e,n){let r=[];for(let i of n.headers){let c=n.at.
 index+BigInt(r.length);if(c>>64n)break;r.push(ee(r.at(-1)??n.before,c,i))}h(n.at.index&&r[0]===n.at.
-hash,"a certificate of another entry than it brings"),hn(n.headers);let o=n.first.type===Re&&ve(n.first.
+hash,"a certificate of another entry than it brings"),ln(n.headers);let o=n.first.type===ke&&ve(n.first.
 term)===ve(n.term);h(n.first.term===n.term||o,"a certificate of another term than its entry"),h(ve(n.
 term)===e.epoch,`a certificate not of epoch ${e.epoch}`);let s=[];for(let i of n.votes){let[c,u]=[`n\
 ode${i.node}`,e.voters.get(i.node)],d=u&&!s.includes(i.node)&&i.term===n.term;h(d,`a vote of ${c} th\
 at does not count`),s.push(i.node);let f=a(l=>l&&r[Number(l.index-n.at.index)]===l.hash,"on");h(f(i.
 prepared)||n.prepare&&f(i.accepted),`a vote of ${c} for something else`),h(i.key===V(u),`a vote unde\
-r a key that is not that of ${c}`),be(u,Vi,t,i.body,i.signature,c)}return h(s.length>=e.quorum,`${s.
-length} votes, ${e.quorum} are a quorum`),s}a(xr,"checkCertificate");function Ji(t){return{members:t.
-membership,begin:{index:0n,hash:t.origin},time:0n}}a(Ji,"firstEpoch");function ln(t,e,n){let{entry:r,
-before:o,certificate:s}=n,i=e.members,c={index:r.index,hash:ee(o,r.index,r)};h(r.type===Re&&pe(c,s.at),
+r a key that is not that of ${c}`),be(u,Yi,t,i.body,i.signature,c)}return h(s.length>=e.quorum,`${s.
+length} votes, ${e.quorum} are a quorum`),s}a(xr,"checkCertificate");function Qi(t){return{members:t.
+membership,begin:{index:0n,hash:t.origin},time:0n}}a(Qi,"firstEpoch");function pn(t,e,n){let{entry:r,
+before:o,certificate:s}=n,i=e.members,c={index:r.index,hash:ee(o,r.index,r)};h(r.type===ke&&pe(c,s.at),
 "an epoch that ends with another entry");let u=r.index>e.begin.index&&r.time>=e.time;h(u,"an epoch t\
 hat ends too early"),h(r.index>1n||o===e.begin.hash,"a first entry that follows no genesis"),h(!s.prepare,
-"an epoch whose end is not committed"),xr(t,i,s);let d=$(r.payload,dn);return Yo(t,i,d),{members:d.next,
-begin:c,time:r.time}}a(ln,"nextEpoch");function Yo(t,e,n){let{next:r,approvals:o,possessed:s,body:i}=n;
+"an epoch whose end is not committed"),xr(t,i,s);let d=S(r.payload,fn);return Zo(t,i,d),{members:d.next,
+begin:c,time:r.time}}a(pn,"nextEpoch");function Zo(t,e,n){let{next:r,approvals:o,possessed:s,body:i}=n;
 h(n.previous===e.hash,"a change of other members"),h(r.epoch===e.epoch+1,"an epoch that is not the n\
 ext one"),rt(t,e,fr,i,o);let c=[...r.keys.keys()].filter(u=>!e.keys.has(u));h(c.length===s.length,"n\
 ot one proof of possession for each new key");for(let{id:u,signature:d}of s){let f=r.keys.get(u);h(f&&
 c.includes(u),"a proof of possession of a key that is not new"),xe(f),be(f,hr,t,i,d,"a proof of poss\
-ession")}}a(Yo,"checkChange");function rt(t,e,n,r,o){let s=e.threshold>0&&o.length>=e.threshold;h(s,
+ession")}}a(Zo,"checkChange");function rt(t,e,n,r,o){let s=e.threshold>0&&o.length>=e.threshold;h(s,
 "a change that too few approved");for(let{id:i,signature:c}of o){let u=e.admins.get(i);h(u,`an appro\
 val by ${i}, who is no administrator`),be(u,n,t,r,c,"an approval")}}a(rt,"checkApprovals");function br(t,e,n){
 let r=ot(e,n.term,n.at),o=e[r.members.epoch+1];if(o?.recovery){if(M(n.bytes)===o.recovery.end)return{
 members:r.members,voted:[]};h(n.term<=o.recovery.term,"a certificate of a later term than the ledger\
- was recovered from")}let s=xr(t,r.members,n),i=!o||n.first.type!==Re||pe(n.at,o.begin);return h(i,"\
+ was recovered from")}let s=xr(t,r.members,n),i=!o||n.first.type!==ke||pe(n.at,o.begin);return h(i,"\
 an epoch with two ends"),h(n.first.time>=r.time,"an entry older than its epoch"),{members:r.members,
 voted:s}}a(br,"checkFinal");function ot(t,e,n){let r=ve(e),[o,s]=[t[r],t[r+1]];h(o,`epoch ${r}, whos\
 e members are not proven`),h(n.index>o.begin.index,`an entry of epoch ${r} before it began`);let i=!s||
 n.index<s.begin.index||pe(n,s.begin);return h(i,`an entry of epoch ${r} after it ended`),o}a(ot,"inF\
 orce");function vr(t,e,n,r){let[o,s]=[t,0];for(;n>1n;e/=2n,n=(n+1n)/2n){if((e^1n)>=n)continue;let i=r[s++];
 h(i!==void 0,"a path that is too short"),o=e%2n===0n?j("",o,i):j("",i,o)}return h(s===r.length,"a \
-path that is too long"),o}a(vr,"merkleRoot");function Mt(t){if(t!=="unpinned"){if(typeof t!="string"||!t)throw new TypeError('ledger: want the ha\
-sh of the ledger that you mean, or "unpinned" to accept any ledger');return t}}a(Mt,"readPin");function Me(t){let e=146097n*86400000n,n=new Date(Number(t%e)).toISOString();return(BigInt(n.slice(0,
-4))+400n*(t/e)).toString().padStart(4,"0")+n.slice(4)}a(Me,"timeText");var yt=a(t=>`${t>>32n}.${t&0xffffffffn}`,
-"termText");function Zo(t){if(t.threshold)return t;let e=new Map([...t.voters.values()].map(n=>[V(n),n]));return{
-...t,admins:e,threshold:e.size}}a(Zo,"adminsOrVoters");function pn(t,e){return t.recoveries.find(r=>ve(
-e)<=ve(r.term))?.predecessor??t.ledger}a(pn,"idOf");function wt(t,e=[]){let n=[Ji(t)],r=a(s=>ee(s.before,
+path that is too long"),o}a(vr,"merkleRoot");function Ht(t){if(t!=="unpinned"){if(typeof t!="string"||!t)throw new TypeError('ledger: want the ha\
+sh of the ledger that you mean, or "unpinned" to accept any ledger');return t}}a(Ht,"readPin");function He(t){let e=146097n*86400000n,n=new Date(Number(t%e)).toISOString();return(BigInt(n.slice(0,
+4))+400n*(t/e)).toString().padStart(4,"0")+n.slice(4)}a(He,"timeText");var yt=a(t=>`${t>>32n}.${t&0xffffffffn}`,
+"termText");function Xo(t){if(t.threshold)return t;let e=new Map([...t.voters.values()].map(n=>[V(n),n]));return{
+...t,admins:e,threshold:e.size}}a(Xo,"adminsOrVoters");function mn(t,e){return t.recoveries.find(r=>ve(
+e)<=ve(r.term))?.predecessor??t.ledger}a(mn,"idOf");function wt(t,e=[]){let n=[Qi(t)],r=a(s=>ee(s.before,
 s.entry.index,s.entry)+M(s.certificate.bytes),"name"),o=[];for(let s of t.recoveries){for(let{before:i,
 entry:c,certificate:u}of s.ends){h(u.before&&u.first,"a certificate that does not stand alone");let d={
-before:i,entry:c,certificate:{...u,before:u.before,first:u.first}};n.push(ln(s.predecessor,n.at(-1),
-d)),o.push(r(d))}n.push(Qu(n,s)),o.push(s.at.hash+s.end)}return e.forEach((s,i)=>{i>=o.length?n.push(
-ln(t.ledger,n.at(-1),s)):h(r(s)===o[i],"an end of an epoch that is not the genesis's")}),n}a(wt,"pro\
-veEpochs");function Qu(t,e){let[{members:n,begin:r,time:o},s]=[t.at(-1),e.certificate],[i,c,u]=[r,BigInt(
-n.epoch)<<32n,o];if(s){let{before:y,first:m}=s;h(y&&m,"a certificate that does not stand alone"),ot(
-t,s.term,s.at),xr(e.predecessor,n,{...s,before:y,first:m}),i=m.type===Re?{index:s.at.index-1n,hash:y}:
-s.at,[c,u]=[s.term,m.time>u?m.time:u]}h(pe(e.head,i),"a recovery after another entry than the certif\
+before:i,entry:c,certificate:{...u,before:u.before,first:u.first}};n.push(pn(s.predecessor,n.at(-1),
+d)),o.push(r(d))}n.push(ed(n,s)),o.push(s.at.hash+s.end)}return e.forEach((s,i)=>{i>=o.length?n.push(
+pn(t.ledger,n.at(-1),s)):h(r(s)===o[i],"an end of an epoch that is not the genesis's")}),n}a(wt,"pro\
+veEpochs");function ed(t,e){let[{members:n,begin:r,time:o},s]=[t.at(-1),e.certificate],[i,c,u]=[r,BigInt(
+n.epoch)<<32n,o];if(s){let{before:y,first:g}=s;h(y&&g,"a certificate that does not stand alone"),ot(
+t,s.term,s.at),xr(e.predecessor,n,{...s,before:y,first:g}),i=g.type===ke?{index:s.at.index-1n,hash:y}:
+s.at,[c,u]=[s.term,g.time>u?g.time:u]}h(pe(e.head,i),"a recovery after another entry than the certif\
 ied one"),h(e.term===c&&e.time>=u,"a recovery of another term, or before its head"),h(e.previous===n.
-hash,"a recovery of other members");let d=e.rewound?Zo(n):n,f=k(B("0101"),z(ge),ie(N(`superseded by \
+hash,"a recovery of other members");let d=e.rewound?Xo(n):n,f=k(B("0101"),z(me),ie(N(`superseded by \
 ledger ${e.at.hash}`)));e.sandbox||(rt(e.predecessor,d,fr,B("02"+e.at.hash),e.approvals),rt(e.predecessor,
-d,un,f,e.halts));let l=i.index;if(s?.prepare){let y=s.votes.map(x=>x.committed.index).sort((x,T)=>x>
-T?-1:+(x<T)),m=y[n.faulty]>r.index?y[n.faulty]:r.index;m<l&&(l=m)}let p=[...n.names].filter(([y])=>e.
-approvals.some(m=>m.id===y)),g={...e,committed:l,names:p.map(([,y])=>y)};return{members:e.next,begin:e.
-at,time:e.time,recovery:g}}a(Qu,"recoveredEpoch");function Qi(t){let e=t.flatMap(n=>n.recovery??[]);
-return e.slice(e.map(n=>n.sandbox).lastIndexOf(!0)+1)}a(Qi,"recoveriesOf");function ed(t){let e=t.filter(
+d,dn,f,e.halts));let l=i.index;if(s?.prepare){let y=s.votes.map(x=>x.committed.index).sort((x,T)=>x>
+T?-1:+(x<T)),g=y[n.faulty]>r.index?y[n.faulty]:r.index;g<l&&(l=g)}let p=[...n.names].filter(([y])=>e.
+approvals.some(g=>g.id===y)),m={...e,committed:l,names:p.map(([,y])=>y)};return{members:e.next,begin:e.
+at,time:e.time,recovery:m}}a(ed,"recoveredEpoch");function ea(t){let e=t.flatMap(n=>n.recovery??[]);
+return e.slice(e.map(n=>n.sandbox).lastIndexOf(!0)+1)}a(ea,"recoveriesOf");function td(t){let e=t.filter(
 n=>n.recovery?.sandbox).at(-1)?.recovery;return e?[`proven: ledger ${e.at.hash} is a SANDBOX, which \
 anybody can make: a copy for tests of ledger ${e.predecessor} up to entry ${e.head.index}, and not i\
-ts successor`]:[]}a(ed,"sandboxSentences");function Er(t){let e=Qi(t).map(r=>`proven: ledger ${r.at.
+ts successor`]:[]}a(td,"sandboxSentences");function Er(t){let e=ea(t).map(r=>`proven: ledger ${r.at.
 hash} continues ledger ${r.predecessor} after entry ${r.head.index}/${r.head.hash}, by a recovery da\
-ted ${Me(r.time)} that `+(r.names.length?`these administrators of epoch ${ve(r.term)} approved: ${$e(
+ted ${He(r.time)} that `+(r.names.length?`these administrators of epoch ${ve(r.term)} approved: ${Be(
 r.names.join(", "))}`:"every voter approved")+(r.rewound?"; a point-in-time restore left any later e\
 ntries behind":""));return e.length&&e.push("not proven: that a recovery lost no entries, or that no\
- other ledger continues the same one"),[...ed(t),...e]}a(Er,"recoverySentences");function Or(t,e,n){
-let r=e&&$(e,ke),o=[void 0,t.ledger,r?.ledger].includes(n);return h(o,`it is of ledger ${t.ledger}`),
+ other ledger continues the same one"),[...td(t),...e]}a(Er,"recoverySentences");function Or(t,e,n){
+let r=e&&S(e,Se),o=[void 0,t.ledger,r?.ledger].includes(n);return h(o,`it is of ledger ${t.ledger}`),
 r}a(Or,"readSuccessor");function Ar(t,e,n){if(!e)return Er(t.epochs);let r=wt(e);if(e.ledger!==t.ledger){
-let s=Qi(r).find(u=>u.predecessor===t.ledger);h(s,`it is of ledger ${t.ledger}, which the successor \
+let s=ea(r).find(u=>u.predecessor===t.ledger);h(s,`it is of ledger ${t.ledger}, which the successor \
 does not continue`);let c=t.epochs.slice(0,ve(s.term)+1).every((u,d)=>pe(u.begin,r[d].begin));h(c,"t\
-wo histories: an epoch with two ends"),td(t,s)}let o=[`proven: entry ${t.index} is in the history of\
+wo histories: an epoch with two ends"),nd(t,s)}let o=[`proven: entry ${t.index} is in the history of\
  ledger ${e.ledger}`];return n!==e.ledger&&o.push("not proven: that this is the successor you mean; \
-compare its hash"),[...o,...Er(r)]}a(Ar,"lineage");function td(t,e){let n=t.chain[Number(e.head.index-
+compare its hash"),[...o,...Er(r)]}a(Ar,"lineage");function nd(t,e){let n=t.chain[Number(e.head.index-
 t.index)];n!==e.head.hash&&(h(t.index<e.head.index&&t.term<=e.term,`lost in the recovery: the receip\
 t proves entry ${t.index} of ledger ${t.ledger}, and ledger ${e.at.hash} does not have it: that one \
 continues after entry ${e.head.index}/${e.head.hash}`),h(t.index<=e.committed||!n&&t.committedIn<=e.
 term,`the genesis does not show whether the entry is inherited: the entries after ${e.committed} wer\
 e only prepared when ledger ${t.ledger} was recovered; verify the successor's directory or export wi\
-th --known ${t.index}/${t.chain[0]}`))}a(td,"checkInherited");function nd(t,e){let n=Mt(e),r=new TextDecoder().decode(t.subarray(0,16));Tt(r.split(`
-`)[0],"juno carrier",3);let o=/^juno carrier ([123])\n\0$/.exec(r);h(o,"this is no export");let s=sd(
-od(t.subarray(16)),o[1]!=="1",n),{ledger:i,tip:c}=s;s.settle(!0),h(pe(s.proven,c),`nothing proves th\
+th --known ${t.index}/${t.chain[0]}`))}a(nd,"checkInherited");function rd(t,e){let n=Ht(e),r=new TextDecoder().decode(t.subarray(0,16));Rt(r.split(`
+`)[0],"juno carrier",3);let o=/^juno carrier ([123])\n\0$/.exec(r);h(o,"this is no export");let s=id(
+sd(t.subarray(16)),o[1]!=="1",n),{ledger:i,tip:c}=s;s.settle(!0),h(pe(s.proven,c),`nothing proves th\
 e entries behind ${s.proven.index}`);let u=[`proven: entries 1 to ${c.index} are in ledger ${i}, and\
  none is missing`,`proven: the chain hash of the last one is ${c.hash}`,`proven: clients signed ${s.
 signed} commands and changes of keys, each there once`,"not checked: what came of them; juno verify \
 executes them again",...Er(s.epochs),wr];return n||u.push("not proven: that this is the ledger you m\
-ean; compare its hash"),u}a(nd,"verifyExport");var rd=1<<29;function od(t){let e=[],n=0,r=new mi(o=>{
-n+=o.length,h(n<=rd,"more than 512 MiB of contents, which juno verify can check"),e.push(o)});try{return r.
-push(t,!0),k(...e)}catch(o){throw o instanceof Y?o:new Y(`this export is damaged: ${o}`)}}a(od,"unpa\
-ck");var[Tr,Xo,Jo,Qo,ea]=[1,4,5,6,7];function sd(t,e,n){let r=new Xe(t),o=e?[Tr,ea,Xo,Qo]:[Tr,Xo,Jo,
-Qo],s,i=-1;for(;;){let c=r.at,u=r.byte(1,2,3,4,5,6,7);h(u!==2&&u!==3,"it begins with a state: only w\
-hole ledgers are checked here");let d=new Xe(r.bytes(r.u32()));r.bytes(4);let f=o.indexOf(e&&u===Jo?
-Xo:u),l=f>i||f===i&&u!==Tr;if(h(d.data.length&&l,`a frame of type ${u} in the wrong place`),i=f,u===
-Tr){let p=$(d.data,ke);h((n??p.ledger)===p.ledger,`it is of ledger ${p.ledger}`),s=new ts(p);continue}
-if(h(s,"an export without a genesis"),u===Qo){let[p,g,y]=[d.u64(),d.u64(),d.hex(32)],m=!p&&g===s.tip.
-index&&d.at===d.data.length;return h(m&&y===j("",t.subarray(0,c)),"an export that was changed"),h(r.
-at===t.length,"something behind the end"),s}if(u===ea)s.end($(d.data,id));else if(u===Jo)s.record(d,
-e);else for(;d.at<d.data.length;)s.append(Ue(d))}}a(sd,"readFrames");function id(t){let[e,n]=[t.hex(
-32),Ue(t)];return{before:e,entry:n,certificate:We(t)}}a(id,"readEnd");var es=2,ta=4096n,ts=class{constructor(e){
+ean; compare its hash"),u}a(rd,"verifyExport");var od=1<<29;function sd(t){let e=[],n=0,r=new yi(o=>{
+n+=o.length,h(n<=od,"more than 512 MiB of contents, which juno verify can check"),e.push(o)});try{return r.
+push(t,!0),k(...e)}catch(o){throw o instanceof Y?o:new Y(`this export is damaged: ${o}`)}}a(sd,"unpa\
+ck");var[Tr,Jo,Qo,es,ta]=[1,4,5,6,7];function id(t,e,n){let r=new Xe(t),o=e?[Tr,ta,Jo,es]:[Tr,Jo,Qo,
+es],s,i=-1;for(;;){let c=r.at,u=r.byte(1,2,3,4,5,6,7);h(u!==2&&u!==3,"it begins with a state: only w\
+hole ledgers are checked here");let d=new Xe(r.bytes(r.u32()));r.bytes(4);let f=o.indexOf(e&&u===Qo?
+Jo:u),l=f>i||f===i&&u!==Tr;if(h(d.data.length&&l,`a frame of type ${u} in the wrong place`),i=f,u===
+Tr){let p=S(d.data,Se);h((n??p.ledger)===p.ledger,`it is of ledger ${p.ledger}`),s=new ns(p);continue}
+if(h(s,"an export without a genesis"),u===es){let[p,m,y]=[d.u64(),d.u64(),d.hex(32)],g=!p&&m===s.tip.
+index&&d.at===d.data.length;return h(g&&y===j("",t.subarray(0,c)),"an export that was changed"),h(r.
+at===t.length,"something behind the end"),s}if(u===ta)s.end(S(d.data,ad));else if(u===Qo)s.record(d,
+e);else for(;d.at<d.data.length;)s.append(Me(d))}}a(id,"readFrames");function ad(t){let[e,n]=[t.hex(
+32),Me(t)];return{before:e,entry:n,certificate:We(t)}}a(ad,"readEnd");var ts=2,na=4096n,ns=class{constructor(e){
 this.genesis=e;this.ledger=e.ledger,this.signing=e.origin,this.epochs=wt(e),this.tip=this.proven={index:0n,
 hash:e.origin},this.hashes=[e.origin],this.members=e.membership,this.upgraded=e.upgraded,this.rules=
 e.rules,this.protection={on:e.protects,nonce:0n};for(let{name:n,role:r,key:o}of e.clients)this.keys.
 set(V(o),{client:n,role:r,key:o}),this.lines.set(n,[V(o)])}genesis;static{a(this,"Log")}ledger;epochs;tip;proven;signed=0;hashes;headers=[
 void 0];waiting=[];keys=new Map;requests=new Map;members;mode={halted:!1,nonce:0n};upgraded;rules;protection;lines=new Map;batch;signing;end(e){
-let n=Number(e.certificate.term>>32n),r=this.epochs[n+1];if(!r){this.epochs.push(ln(this.ledger,this.
+let n=Number(e.certificate.term>>32n),r=this.epochs[n+1];if(!r){this.epochs.push(pn(this.ledger,this.
 epochs.at(-1),e));return}let{index:o}=e.entry,s={index:o,hash:ee(e.before,o,e.entry)};h(pe(r.begin,s),
 `epoch ${n} with two ends`)}record(e,n){let[r,o]=[e.bytes(1)[0],e.u64()],s=e.bytes(e.data.length-e.at);
-if(h(!n||o<=this.tip.index,"a record before its entry"),r===32){let i=$(s,gr);h(i.at.index===o,"a re\
-cord that speaks of another entry"),this.waiting.push(i),this.settle(!1)}else if(r===33){let[i,c]=$(
-s,l=>(l.version(1),[l.sized(524288),We(l)])),{first:u,before:d}=c,f=u.type===Re&&u.payloadHash===j("",
+if(h(!n||o<=this.tip.index,"a record before its entry"),r===32){let i=S(s,mr);h(i.at.index===o,"a re\
+cord that speaks of another entry"),this.waiting.push(i),this.settle(!1)}else if(r===33){let[i,c]=S(
+s,l=>(l.version(1),[l.sized(524288),We(l)])),{first:u,before:d}=c,f=u.type===ke&&u.payloadHash===j("",
 i);h(f&&c.at.index===o,"a record that speaks of another entry"),this.end({before:d,certificate:c,entry:{
 index:o,payload:i,...u}})}}settle(e){for(;this.waiting.length;){let n=this.waiting[0],o=n.votes.map(
 l=>l.prepared?.index??0n).reduce((l,p)=>l>p?l:p,n.at.index);if(!(o<=this.tip.index&&Number(n.term>>32n)<
 this.epochs.length)&&!e)return;this.waiting.shift();let i=Number(n.at.index);h(this.hashes[i]===n.at.
 hash&&i,`a certificate of an entry ${i} that is not there`);let c=n.before??this.hashes[i-1],u=n.first??
-this.headers[i],d=this.headers.slice(i,Number(o)+1),f=n.first?n.headers:d;br(pn(this.genesis,n.term),
+this.headers[i],d=this.headers.slice(i,Number(o)+1),f=n.first?n.headers:d;br(mn(this.genesis,n.term),
 this.epochs,{...n,before:c,first:u,headers:f}),n.at.index>this.proven.index&&(this.proven=n.at)}if(e){
 h(!this.batch?.head.atomic,"an atomic batch that is not complete");for(let{begin:n}of this.epochs){let r=this.
 hashes[Number(n.index)];h((r??n.hash)===n.hash,"an epoch that ended with another entry")}}}append(e){
 h(e.index===this.tip.index+1n,`entry ${e.index} behind entry ${this.tip.index}`);let n=this.headers.
-at(-1);n&&hn([n,e]);let r=this.genesis.recoveries.find(i=>i.at.index===e.index);r?this.recover(e,r):
+at(-1);n&&ln([n,e]);let r=this.genesis.recoveries.find(i=>i.at.index===e.index);r?this.recover(e,r):
 this.judge(e);let{payload:o,...s}=e;this.headers.push(s),this.tip={index:e.index,hash:ee(this.tip.hash,
 e.index,e)},this.hashes.push(this.tip.hash)}recover(e,n){h(!this.batch,"a batch that is not complete"),
 h(ee(this.tip.hash,e.index,e)===n.at.hash,"another entry than the recovery"),h(!n.sandbox,"a sandbox\
 , whose exports only juno verify checks"),[this.signing,this.members]=[n.at.hash,n.next],this.mode.nonce===
-ge&&(this.mode={halted:!1,nonce:0n}),n.halted&&this.rules>=5&&(this.mode={halted:!0,nonce:this.mode.
+me&&(this.mode={halted:!1,nonce:0n}),n.halted&&this.rules>=5&&(this.mode={halted:!0,nonce:this.mode.
 nonce||1n})}judge(e){let n=Oe[e.type];if(n==="command")return this.command(e);if(h(!this.batch,"a ba\
-tch that is not complete"),n==="batch"){let r=$(e.payload,nt);h(!this.mode.halted,"a batch while the\
+tch that is not complete"),n==="batch"){let r=S(e.payload,nt);h(!this.mode.halted,"a batch while the\
  ledger is halted"),h(this.rules>=4||!r.atomic,"an atomic batch before rules version 4"),this.check(
 this.signer(r.key,e),r),this.batch={head:r,leaves:[]}}else if(n==="key")this.changeKey(e);else if(n===
-"config"){let r=$(e.payload,dn);Yo(this.signing,this.members,r),this.members=r.next}else if(n==="mod\
-e"){let r=$(e.payload,zo);if(r.protects!==void 0){h(this.upgraded,"client protection before rules ve\
+"config"){let r=S(e.payload,fn);Zo(this.signing,this.members,r),this.members=r.next}else if(n==="mod\
+e"){let r=S(e.payload,Vo);if(r.protects!==void 0){h(this.upgraded,"client protection before rules ve\
 rsion 3"),h(r.nonce>this.protection.nonce,"a change of protection that was there before"),rt(this.signing,
-this.members,un,r.body,r.approvals),this.protection={on:r.protects,nonce:r.nonce};return}h(r.nonce>this.
+this.members,dn,r.body,r.approvals),this.protection={on:r.protects,nonce:r.nonce};return}h(r.nonce>this.
 mode.nonce,"a halt or resume that was there before"),h(this.rules>=5||!r.holds,"held deadlines befor\
-e rules version 5");let s=r.upgrade||this.rules>=5&&!r.halted?Zo(this.members):this.members;rt(this.
-signing,s,un,r.body,r.approvals),this.mode=r,this.upgraded||=r.upgrade,this.rules=Math.max(this.rules,
-r.rules)}else h(e.payload.length===(n==="noop"?0:32),`${n} with another payload`)}command(e){let n=$(
-e.payload,he);h(!this.mode.halted,"a command while the ledger is halted");let r=this.signer(n.key,e);
+e rules version 5");let s=r.upgrade||this.rules>=5&&!r.halted?Xo(this.members):this.members;rt(this.
+signing,s,dn,r.body,r.approvals),this.mode=r,this.upgraded||=r.upgrade,this.rules=Math.max(this.rules,
+r.rules)}else h(e.payload.length===(n==="noop"?0:32),`${n} with another payload`)}command(e){let n=S(
+e.payload,ce);h(!this.mode.halted,"a command while the ledger is halted");let r=this.signer(n.key,e);
 if(h(!n.expires||n.expires>=e.index,"a command that came too late"),this.use(r.client,n.request),h(n.
 form===1==!!this.batch,"a command in no batch, or in that of others"),!this.batch)return this.check(
 r,n);let{head:o,leaves:s}=this.batch,i=n.key===o.key&&n.request===o.first+BigInt(s.length);h(i,"a co\
 mmand that is not the next one of its batch"),h(!o.atomic||e.time===this.headers.at(-1)?.time,"an at\
-omic batch of two times"),s.push(j("\0",e.payload)),!(s.length<o.count)&&(h(ad(s)===o.root,"a batch \
+omic batch of two times"),s.push(j("\0",e.payload)),!(s.length<o.count)&&(h(cd(s)===o.root,"a batch \
 of other commands than were signed"),this.batch=void 0)}signer(e,n){let r=this.keys.get(e);return h(
 r&&n.index<=(r.until??n.index),`entry ${n.index} by key ${e}`),r}check(e,n){be(e.key,n.kind,this.signing,
-n.body,n.signature,e.client)}use(e,n){let r=this.requests.get(e)??{highest:0n,used:[]},o=Number(n%ta),
-s=r.highest-n<ta&&r.used[o]!==n;h(n>r.highest||s,`request ${n} of ${e} is there twice`),r.used[o]=n,
-n>r.highest&&(r.highest=n),this.requests.set(e,r),this.signed++}changeKey(e){let n=$(e.payload,fn),r=this.
+n.body,n.signature,e.client)}use(e,n){let r=this.requests.get(e)??{highest:0n,used:[]},o=Number(n%na),
+s=r.highest-n<na&&r.used[o]!==n;h(n>r.highest||s,`request ${n} of ${e} is there twice`),r.used[o]=n,
+n>r.highest&&(r.highest=n),this.requests.set(e,r),this.signed++}changeKey(e){let n=S(e.payload,hn),r=this.
 signer(n.key,e);this.check(r,n),h(n.version===1||this.upgraded,"a key change of version 2 before rul\
 es version 3");let o=this.lines.get(n.client)??[],s=this.keys.get(o.at(-1)??""),i=s&&s.until===void 0;
 if(n.action===1)h(!s||n.version===1&&!i,"a name that is taken");else{let f=n.version===2?o.includes(
@@ -928,70 +928,70 @@ h(!this.keys.has(c),"a new key that is not new");let[u,d]=n.version===1?[this.si
 role:n.role,key:n.fresh}),n.action===2?o.push(c):this.lines.set(n.client,[c])}checkAuthority(e,n,r){
 let o=n.client===e.client;if(h(!(o&&e.action===4),"a key that its own client replaced"),e.approvals.
 length)rt(this.signing,this.members,e.kind,e.approved,e.approvals);else if(e.action===2)h(o&&n.role===
-e.role,"a key that somebody else rotated");else if(!(o&&e.action===3)){h(n.role===es,"a key that a c\
-lient changed for another");let s=e.action===3?r?.role===es:r||e.role===es;h(!(this.protection.on&&s),
-"a key change that administrators must approve")}}};function ad(t){for(;t.length>1;){let e=[];for(let n=0;n<
-t.length;n+=2){let[r,o]=[t[n],t[n+1]];e.push(o===void 0?r:j("",r,o))}t=e}return t[0]}a(ad,"rootOf");function cd(t,e,n){return{account:t,side:"debit",amount:e,currency:n}}a(cd,"debit");function ud(t,e,n){
-return{account:t,side:"credit",amount:e,currency:n}}a(ud,"credit");function na(t){let e=typeof t.debit==
-"string"?"debit":"credit";return{account:t.account,side:e,amount:t[e],currency:t.currency}}a(na,"pos\
-tingOf");function ns(t){return t?{life:t.map(e=>({...e,postings:e.postings.map(na)}))}:{}}a(ns,"life\
-Of");function ra({life:t,...e}){return{...e,tags:e.tags??{},postings:e.postings.map(na),...ns(t)}}a(
-ra,"postedEntry");var rs=class{static{a(this,"Health")}answeredAt=-1/0;probedAt=-1/0;downAt=-1/0;unfitAt=-1/0;cancellations=0;countedAt=-1/0;answered(){
+e.role,"a key that somebody else rotated");else if(!(o&&e.action===3)){h(n.role===ts,"a key that a c\
+lient changed for another");let s=e.action===3?r?.role===ts:r||e.role===ts;h(!(this.protection.on&&s),
+"a key change that administrators must approve")}}};function cd(t){for(;t.length>1;){let e=[];for(let n=0;n<
+t.length;n+=2){let[r,o]=[t[n],t[n+1]];e.push(o===void 0?r:j("",r,o))}t=e}return t[0]}a(cd,"rootOf");function ud(t,e,n){return{account:t,side:"debit",amount:e,currency:n}}a(ud,"debit");function dd(t,e,n){
+return{account:t,side:"credit",amount:e,currency:n}}a(dd,"credit");function ra(t){let e=typeof t.debit==
+"string"?"debit":"credit";return{account:t.account,side:e,amount:t[e],currency:t.currency}}a(ra,"pos\
+tingOf");function rs(t){return t?{life:t.map(e=>({...e,postings:e.postings.map(ra)}))}:{}}a(rs,"life\
+Of");function oa({life:t,...e}){return{...e,tags:e.tags??{},postings:e.postings.map(ra),...rs(t)}}a(
+oa,"postedEntry");var os=class{static{a(this,"Health")}answeredAt=-1/0;probedAt=-1/0;downAt=-1/0;unfitAt=-1/0;cancellations=0;countedAt=-1/0;answered(){
 this.answeredAt=performance.now(),this.cancellations=0}},Rr=class{static{a(this,"Addresses")}urls;current;identities=new Map;healths;ledger;signer;constructor(e){
 if(this.urls=Array.isArray(e)?[...new Set(e)]:[e],!this.urls.length||this.urls.some(n=>n==null))throw new TypeError(
 "want the URL of a gateway, or a list of them");this.current=this.urls[0],this.healths=new Map(this.
-urls.map(n=>[n,new rs]))}health(e){return this.healths.get(e)}after(e){let n=this.urls.indexOf(e);return[
+urls.map(n=>[n,new os]))}health(e){return this.healths.get(e)}after(e){let n=this.urls.indexOf(e);return[
 ...this.urls.slice(n+1),...this.urls.slice(0,n)]}failed(e){this.health(e).cancellations=0,this.identities.
 delete(e),this.current===e&&(this.current=this.urls[(this.urls.indexOf(e)+1)%this.urls.length])}check(e,n,r){
 let o=n.get("Juno-Ledger")??"";if(this.ledger??=o,o!==this.ledger)throw new oe(`${e} serves another \
 ledger, ${o}`);if(!r)return;let s=n.get("Juno-Signer")??`the unnamed signer of ${e}`;if(this.signer??=
-s,s!==this.signer)throw new oe(`${e} could pay again: it signs as ${s}, not as ${this.signer}`)}};var dd=18,fd=864e5,os=6e4;function ia(t){if(t===null)return 0;let e=/^\d+$/.test(t)?Number(t)*1e3:Date.
-parse(t)-Date.now();return e>0?e:0}a(ia,"retryAfterOf");var bt=a(t=>t instanceof F&&t.status===429,"\
-isOverload");function Ht(t){return bt(t)?t.retryAfter:t instanceof Error?Ht(t.cause):0}a(Ht,"request\
-edPause");var oa=a(()=>new DOMException("the call has timed out","TimeoutError"),"timedOut"),sa=new WeakMap;
-function hd(t){let e=sa.get(t);if(e)return e;let n=new Set;return t.addEventListener("abort",()=>n.forEach(
-r=>r())),sa.set(t,n),n}a(hd,"waitersOf");var xt=class t{constructor(e,n,r=1/0){this.timeout=e;this.signal=
-n;this.deadline=r;if(e!==void 0&&(typeof e!="number"||!(e>0&&e<=fd)))throw new RangeError(`timeout i\
+s,s!==this.signer)throw new oe(`${e} could pay again: it signs as ${s}, not as ${this.signer}`)}};var fd=18,hd=864e5,ss=6e4;function aa(t){if(t===null)return 0;let e=/^\d+$/.test(t)?Number(t)*1e3:Date.
+parse(t)-Date.now();return e>0?e:0}a(aa,"retryAfterOf");var bt=a(t=>t instanceof F&&t.status===429,"\
+isOverload");function jt(t){return bt(t)?t.retryAfter:t instanceof Error?jt(t.cause):0}a(jt,"request\
+edPause");var sa=a(()=>new DOMException("the call has timed out","TimeoutError"),"timedOut"),ia=new WeakMap;
+function ld(t){let e=ia.get(t);if(e)return e;let n=new Set;return t.addEventListener("abort",()=>n.forEach(
+r=>r())),ia.set(t,n),n}a(ld,"waitersOf");var xt=class t{constructor(e,n,r=1/0){this.timeout=e;this.signal=
+n;this.deadline=r;if(e!==void 0&&(typeof e!="number"||!(e>0&&e<=hd)))throw new RangeError(`timeout i\
 s ${e}: want more than 0 ms, and at most a day`)}timeout;signal;deadline;static{a(this,"Limit")}started(){
 let e=performance.now()+(this.timeout??1/0);return new t(this.timeout,this.signal,Math.min(this.deadline,
 e))}get left(){return this.deadline-performance.now()}check(){if(this.signal?.throwIfAborted(),this.
-left<=0)throw oa()}async wait(e,n=1/0,r){let o=a(()=>{},"fail"),s=new Promise((f,l)=>o=l),i=a(()=>o(
-this.signal?.reason),"aborted"),c=Math.max(Math.min(n,this.left),0),u=c<1/0?setTimeout(()=>o(oa()),c):
-void 0,d=this.signal&&hd(this.signal).add(i);this.signal?.aborted&&i();try{return await Promise.race(
+left<=0)throw sa()}async wait(e,n=1/0,r){let o=a(()=>{},"fail"),s=new Promise((f,l)=>o=l),i=a(()=>o(
+this.signal?.reason),"aborted"),c=Math.max(Math.min(n,this.left),0),u=c<1/0?setTimeout(()=>o(sa()),c):
+void 0,d=this.signal&&ld(this.signal).add(i);this.signal?.aborted&&i();try{return await Promise.race(
 [s,e])}catch(f){throw r?.(),f}finally{clearTimeout(u),d?.delete(i)}}async pause(e){let n,r=new Promise(
 o=>n=setTimeout(o,e));await this.wait(r,1/0,()=>clearTimeout(n))}async backOff(e,n,r){let{left:o}=this,
-s=o===1/0;if(n>=(r??(s?dd:1/0)))return!1;let i=Math.max(50*2**Math.min(n,5),Ht(e));if(i>(s?os:o))return!1;
-let c=Math.min(i/4,(o-i)/2)*Math.random();return this.pause(i+c).then(()=>!0,()=>!1)}};var kr=500,aa=2e3,ld=45e3,pd=3,ua=6e4,gn=class{constructor(e,n,r){this.url=e;this.patience=r.started().
-left/2;let[o,s]=[n(e,this.controller.signal),r.timeout];this.result=r.wait(o,s??ua,()=>this.controller.
+s=o===1/0;if(n>=(r??(s?fd:1/0)))return!1;let i=Math.max(50*2**Math.min(n,5),jt(e));if(i>(s?ss:o))return!1;
+let c=Math.min(i/4,(o-i)/2)*Math.random();return this.pause(i+c).then(()=>!0,()=>!1)}};var kr=500,ca=2e3,pd=45e3,md=3,da=6e4,gn=class{constructor(e,n,r){this.url=e;this.patience=r.started().
+left/2;let[o,s]=[n(e,this.controller.signal),r.timeout];this.result=r.wait(o,s??da,()=>this.controller.
 abort()),this.ended=this.result.then(()=>({attempt:this}),i=>({attempt:this,error:i}))}url;static{a(
 this,"Attempt")}began=performance.now();controller=new AbortController;patience;result;ended},Sr=class{constructor(e,n,r){
 this.addresses=e;this.isFit=n;this.limit=r}addresses;isFit;limit;static{a(this,"Failover")}async send(e,n){
 let{attempt:r,error:o,repeated:s}=await this.answer(e);if(s&&n&&o instanceof F&&!Dn(o)){let i=`${r.url}\
  refuses a write that another may execute`;throw new oe(i,{cause:o})}return r.result}async read(e){let{
 addresses:n,limit:r}=this,o=performance.now(),s;for(let i=n.urls.length;i>0;i--){let c;try{({attempt:c}=
-await this.answer(e))}catch(u){if(r.signal?.throwIfAborted(),!s||!Ne(u)||bt(u))throw u;continue}if(n.
+await this.answer(e))}catch(u){if(r.signal?.throwIfAborted(),!s||!Pe(u)||bt(u))throw u;continue}if(n.
 health(c.url).unfitAt<o)return c.result;if(c.url===s?.url)break;s??=c,n.failed(c.url)}return n.current=
 s.url,s.result}async answer(e){let{addresses:n,limit:r}=this;r.check();let o=new gn(n.current,e,r);if(n.
 urls.length===1)return{attempt:o,error:null,repeated:!1};let s=await this.race(o,e);return n.health(
 s.attempt.url).answered(),s.attempt!==o&&n.failed(o.url),s.repeated&&(n.current=s.attempt.url),s}async race(e,n){
 let{addresses:r,limit:o}=this,s=r.after(e.url).map(u=>({url:u,freeAt:0})),[i,c]=[[e],!1];try{for(;;){
-let u=Math.max(...i.map(m=>this.trust(m.url,m.patience,m.began))),d=s.findIndex(({freeAt:m})=>m<=performance.
+let u=Math.max(...i.map(g=>this.trust(g.url,g.patience,g.began))),d=s.findIndex(({freeAt:g})=>g<=performance.
 now());!u&&i.includes(e)&&d>=0&&(o.check(),i.push(new gn(s.splice(d,1)[0].url,n,o)),c=!0);let f=Promise.
-race(i.map(m=>m.ended)),l=await ca(f,Math.min(u||1/0,kr));if(!l)continue;let{attempt:p,error:g}=l;if(i=
-i.filter(m=>m!==p),"error"in l&&o.signal?.throwIfAborted(),!Ne(g))return{attempt:p,error:g,repeated:c};
-if(!i.length)throw g;bt(g)||r.failed(p.url);let y=Math.max(Ht(g),kr);s.push({url:p.url,freeAt:performance.
-now()+y})}}catch(u){throw Ne(u)?bt(u)||r.failed(e.url):this.countCancellation(e.url,e.began),u}finally{
-for(let u of i)u.controller.abort()}}async readFeed(e,n){let r=this.limit.wait(n,ua);if(this.addresses.
-urls.length===1)return r;let o=performance.now();do{let s=await ca(r,kr);if(s)return s}while(this.trust(
-e,ld,o));throw this.addresses.failed(e),new oe(`the feed of ${e} is silent`)}trust(e,n,r){let o=performance.
+race(i.map(g=>g.ended)),l=await ua(f,Math.min(u||1/0,kr));if(!l)continue;let{attempt:p,error:m}=l;if(i=
+i.filter(g=>g!==p),"error"in l&&o.signal?.throwIfAborted(),!Pe(m))return{attempt:p,error:m,repeated:c};
+if(!i.length)throw m;bt(m)||r.failed(p.url);let y=Math.max(jt(m),kr);s.push({url:p.url,freeAt:performance.
+now()+y})}}catch(u){throw Pe(u)?bt(u)||r.failed(e.url):this.countCancellation(e.url,e.began),u}finally{
+for(let u of i)u.controller.abort()}}async readFeed(e,n){let r=this.limit.wait(n,da);if(this.addresses.
+urls.length===1)return r;let o=performance.now();do{let s=await ua(r,kr);if(s)return s}while(this.trust(
+e,pd,o));throw this.addresses.failed(e),new oe(`the feed of ${e} is silent`)}trust(e,n,r){let o=performance.
 now()-r;return o>=kr&&this.probe(e),this.addresses.health(e).downAt>r?0:Math.max(n-o,0)}countCancellation(e,n){
 let r=this.addresses.health(e);n>=r.countedAt&&(r.cancellations++,r.countedAt=performance.now()),r.cancellations>=
-pd&&this.addresses.failed(e),this.probe(e)}async probe(e){let[n,r]=[this.addresses.health(e),performance.
-now()];r<n.probedAt+aa||(n.probedAt=r,await new gn(e,this.isFit,new xt(aa)).result.catch(s=>s instanceof
+md&&this.addresses.failed(e),this.probe(e)}async probe(e){let[n,r]=[this.addresses.health(e),performance.
+now()];r<n.probedAt+ca||(n.probedAt=r,await new gn(e,this.isFit,new xt(ca)).result.catch(s=>s instanceof
 F&&![502,504].includes(s.status))||n.answeredAt>=r)||(this.addresses.failed(e),n.downAt=performance.
-now())}};function ca(t,e){let n,r=new Promise(o=>{n=setTimeout(()=>o(void 0),e+1)});return Promise.race(
-[t,r]).finally(()=>clearTimeout(n))}a(ca,"within");var jt=a(t=>btoa(Array.from(t,e=>String.fromCharCode(e)).join("")),"toBase64"),mn=a(t=>Uint8Array.from(
-atob(t),e=>e.charCodeAt(0)),"fromBase64"),da=a((t,e)=>t+(t.includes("?")?"&":"?")+e,"withParameter"),
+now())}};function ua(t,e){let n,r=new Promise(o=>{n=setTimeout(()=>o(void 0),e+1)});return Promise.race(
+[t,r]).finally(()=>clearTimeout(n))}a(ua,"within");var Dt=a(t=>btoa(Array.from(t,e=>String.fromCharCode(e)).join("")),"toBase64"),yn=a(t=>Uint8Array.from(
+atob(t),e=>e.charCodeAt(0)),"fromBase64"),fa=a((t,e)=>t+(t.includes("?")?"&":"?")+e,"withParameter"),
 $r=class t{constructor(e,n,r,o={}){this.addresses=e;this.token=n;this.limit=r;this.wishes=o}addresses;token;limit;wishes;static{
 a(this,"Gateway")}withLimit(e,n={}){let{balances:r=this.wishes.balances,read:o=this.wishes.read}=n;return new t(
 this.addresses,this.token,e,{balances:r,read:o})}get failover(){let e=a(async(n,r)=>{let o=await(await this.
@@ -1001,7 +1001,7 @@ request(r,e,{signal:o})}));return this.failover.send(n,!1)}async send(e,n,r="POS
 body:JSON.stringify(n)}:{},i=!!n&&!e.startsWith("/v1/query"),c=this.checked(o!==void 0,async(u,d)=>{
 let f=await this.request(u,e,{...s,signal:d},o);return{headers:f.headers,text:await f.text()}});return i?
 this.failover.send(c,!0):this.failover.read(c)}async ask(e,n,r="POST",o){return JSON.parse((await this.
-send(e,n,r,o)).text)}async askWrite(e,n,r="POST",o){this.wishes.balances&&(e=da(e,"balances=1"));try{
+send(e,n,r,o)).text)}async askWrite(e,n,r="POST",o){this.wishes.balances&&(e=fa(e,"balances=1"));try{
 return await this.ask(e,n,r,o)}catch(s){if(!Dn(s))throw s;let i={...s.details,status:"refused"};return delete i.
 title,i}}checked(e,n){let{addresses:r}=this,o=r.urls.length>1;return async(s,i)=>(o&&r.check(s,await this.
 identity(s,i),e),n(s,i))}async identity(e,n){let r=this.addresses.identities.get(e);if(r)return r;let o=await this.
@@ -1009,34 +1009,34 @@ request(e,"/v1/genesis",{signal:n});return await o.text(),this.addresses.identit
 o.headers}async request(e,n,r,o){let s={"Content-Type":"application/json"};this.token&&(s.Authorization=
 `Bearer ${this.token}`),o&&(s["Idempotency-Key"]=o);let i=await fetch(String(e).replace(/\/+$/,"")+n,
 {headers:s,...r});if(i.headers.has("Juno-Unfit")&&(this.addresses.health(e).unfitAt=performance.now()),
-i.ok)return i;let c=qs(i.status,await i.text());throw c.retryAfter=ia(i.headers.get("Retry-After")),
+i.ok)return i;let c=Fs(i.status,await i.text());throw c.retryAfter=aa(i.headers.get("Retry-After")),
 c}async retryRead(e){let n=this.limit.started();for(let r=0,o=0;;)try{return await e(this.withLimit(
-n))}catch(s){if(!Ne(s))throw s;let i=n.timeout&&!(s instanceof F&&s.status===500),c=bt(s)?await n.backOff(
+n))}catch(s){if(!Pe(s))throw s;let i=n.timeout&&!(s instanceof F&&s.status===500),c=bt(s)?await n.backOff(
 s,++r):++o<this.addresses.urls.length+ +(s instanceof TypeError)||i&&await n.backOff(s,o);if(n.check(),
 !c)throw s}}get(e,n={}){let o=Object.entries(n).filter(([,s])=>s!==void 0).map(([s,i])=>`${s}=${encodeURIComponent(
-i)}`).join("&");return this.read(o?`${e}?${o}`:e)}async run(e,n){return this.read("/v1/query",yn(e,n))}async read(e,n){
-this.wishes.read&&(e=da(e,`read=${this.wishes.read}`));let r=await this.retryRead(i=>i.ask(e,n)),{warnings:o=[],
+i)}`).join("&");return this.read(o?`${e}?${o}`:e)}async run(e,n){return this.read("/v1/query",wn(e,n))}async read(e,n){
+this.wishes.read&&(e=fa(e,`read=${this.wishes.read}`));let r=await this.retryRead(i=>i.ask(e,n)),{warnings:o=[],
 lacks:s}=r;for(let i of o)console.warn(`juno: ${i}`);return s&&console.warn(`juno: the result lacks \
-entries 1 to ${s}, which are not held there`),r}};function yn(t,e){let n=e.map(o=>typeof o=="bigint"?
-gd(o):o),r={...typeof t=="string"?{sql:t}:t,args:n};return delete r.limited,r}a(yn,"questionBody");var gd=a(
-t=>({type:BigInt.asIntN(64,t)===t?"integer":"amount",value:String(t)}),"bigArgument");var fa=4,md=100,yd=/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s,:{}[\]"]+/g;function wd(t){let e=t[0]===255&&
-t[1]===254,n=t[0]===254&&t[1]===255;return!e&&!n?fo(t).replace(/^\ufeff/,""):new TextDecoder(e?"utf-\
-16le":"utf-16be",{fatal:!0}).decode(t)}a(wd,"decode");function xd(t){h(t.length<=md,"a number of mor\
+entries 1 to ${s}, which are not held there`),r}};function wn(t,e){let n=e.map(o=>typeof o=="bigint"?
+gd(o):o),r={...typeof t=="string"?{sql:t}:t,args:n};return delete r.limited,r}a(wn,"questionBody");var gd=a(
+t=>({type:BigInt.asIntN(64,t)===t?"integer":"amount",value:String(t)}),"bigArgument");var ha=4,yd=100,wd=/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s,:{}[\]"]+/g;function xd(t){let e=t[0]===255&&
+t[1]===254,n=t[0]===254&&t[1]===255;return!e&&!n?ho(t).replace(/^\ufeff/,""):new TextDecoder(e?"utf-\
+16le":"utf-16be",{fatal:!0}).decode(t)}a(xd,"decode");function bd(t){h(t.length<=yd,"a number of mor\
 e than 100 characters");let e=/^(-?\d+)\.?(\d*)[eE]?(.*)$/.exec(t);h(e,`${t}, which no receipt has`);
 let[,n="",r="",o]=e,s=(n+r).replace(/0+$/,"");if(s===""||s==="-")return 0n;let i=Number(o)+n.length-
-s.length,c=i>=0&&i<20?BigInt(s+"0".repeat(i)):-1n;return h(c>=0n&&c<=ge,`${t} is not an integer from\
- 0 to 2^64-1`),c}a(xd,"exactInteger");function wn(t,e=!1){let n=wd(t);JSON.parse(n);let r=n.matchAll(
-yd),o=a(()=>r.next().value[0],"next");function s(i,c){if(i[0]==='"'){let d=JSON.parse(i);return h(!/\p{Surrogate}/u.
-test(d),"an unpaired surrogate"),d}if(e&&i==="null")return null;if(i!=="{"&&i!=="[")return xd(i);if(h(
-c<fa,`nested more than ${fa} levels deep`),i==="["){let d=[];for(;(i=o())!=="]";)d.push(s(i,c+1));return d}
+s.length,c=i>=0&&i<20?BigInt(s+"0".repeat(i)):-1n;return h(c>=0n&&c<=me,`${t} is not an integer from\
+ 0 to 2^64-1`),c}a(bd,"exactInteger");function xn(t,e=!1){let n=xd(t);JSON.parse(n);let r=n.matchAll(
+wd),o=a(()=>r.next().value[0],"next");function s(i,c){if(i[0]==='"'){let d=JSON.parse(i);return h(!/\p{Surrogate}/u.
+test(d),"an unpaired surrogate"),d}if(e&&i==="null")return null;if(i!=="{"&&i!=="[")return bd(i);if(h(
+c<ha,`nested more than ${ha} levels deep`),i==="["){let d=[];for(;(i=o())!=="]";)d.push(s(i,c+1));return d}
 let u=Object.create(null);for(;(i=o())!=="}";){let d=s(i,c);h(!(d in u),`duplicate key ${JSON.stringify(
-d.slice(0,40))}`),u[d]=s(o(),c+1)}return u}return a(s,"read"),s(o(),0)}a(wn,"parseJSON");function se(t){
+d.slice(0,40))}`),u[d]=s(o(),c+1)}return u}return a(s,"read"),s(o(),0)}a(xn,"parseJSON");function se(t){
 return typeof t=="string"?JSON.stringify(t):typeof t!="object"||t===null?String(t):Array.isArray(t)?
 `[${t.map(se)}]`:`{${Object.keys(t).filter(n=>t[n]!==void 0).sort().map(n=>`${se(n)}:${se(t[n])}`)}}`}
-a(se,"canonical");var ha="assumed: one of these witnesses is honest, and has forgotten nothing: whoever has the keys o\
-f all of them can show another history",la=/[ +\u0085\u00a0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000]/;
-function ss(t){let e="";try{e=atob(t??"")}catch{}return h(t&&btoa(e)===t,"bad base64"),Uint8Array.from(
-e,n=>n.charCodeAt(0))}a(ss,"unbase64");function Br({checkpoint:t,path:e}){h(N(t).length<=65536,"a ch\
+a(se,"canonical");var la="assumed: one of these witnesses is honest, and has forgotten nothing: whoever has the keys o\
+f all of them can show another history",pa=/[ +\u0085\u00a0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000]/;
+function is(t){let e="";try{e=atob(t??"")}catch{}return h(t&&btoa(e)===t,"bad base64"),Uint8Array.from(
+e,n=>n.charCodeAt(0))}a(is,"unbase64");function Br({checkpoint:t,path:e}){h(N(t).length<=65536,"a ch\
 eckpoint of more than 64 KiB"),h(!/[\0-\x09\x0b-\x1f]/.test(t),"a checkpoint with control characters"),
 h(e.length<=64,"a path that is too long"),e.forEach(d=>B(d,32));let n=t.lastIndexOf(`
 
@@ -1044,11 +1044,11 @@ h(e.length<=64,"a path that is too long"),e.forEach(d=>B(d,32));let n=t.lastInde
 `),o=t.slice(n+2).split(`
 `);h(o.pop()===""&&o.length>0&&o.length<=100,"a note without signatures"),h(r.length>=3&&r.every(Boolean),
 "a checkpoint without origin, size and root"),h(/^(0|[1-9][0-9]{0,18})$/.test(r[1]),"a size that is \
-no number");let[s,i]=[BigInt(r[1]),ss(r[2])];h(s<2n**63n&&i.length===32,"a size or a root that canno\
-t be");let c=o.map(d=>{let[f,l,...p]=d.split(" ");h(f==="\u2014"&&l&&!la.test(l),"a signature of nob\
-ody");let g=ss(p.join(" "));return h(g.length>=5,"a signature that is none"),{name:l,data:g}});return{
+no number");let[s,i]=[BigInt(r[1]),is(r[2])];h(s<2n**63n&&i.length===32,"a size or a root that canno\
+t be");let c=o.map(d=>{let[f,l,...p]=d.split(" ");h(f==="\u2014"&&l&&!pa.test(l),"a signature of nob\
+ody");let m=is(p.join(" "));return h(m.length>=5,"a signature that is none"),{name:l,data:m}});return{
 text:t.slice(0,n+1),origin:r[0],size:s,root:M(i),signatures:c,path:e}}a(Br,"readSeen");function _r(t){
-let[e,n,...r]=t.split("+"),o=ss(r.join("+"));h(e&&!la.test(e)&&o.length===33&&o[0]===4,"no key of a \
+let[e,n,...r]=t.split("+"),o=is(r.join("+"));h(e&&!pa.test(e)&&o.length===33&&o[0]===4,"no key of a \
 witness");let s=M(o.subarray(1));return xe(s),h(j(e+`
 `,o).slice(0,8)===n,`a part of the key of ${e} is wrong`),{name:e,id:n,key:s}}a(_r,"readWitness");function Nr(t,e,n,r,o){
 if(t){h(t.origin==="juno/"+e,"a checkpoint of another ledger"),h(n.index<=t.size,"an entry that witn\
@@ -1059,459 +1059,464 @@ nothing of witnesses");let s=new Map;for(let{name:c,data:u}of t.signatures){let 
 c&&y.id===M(u.subarray(0,4)));if(!d||s.has(d.key))continue;let f=BigInt("0x"+M(u.subarray(4,12)).padStart(
 1,"0")),l=N(`cosignature/v1
 time ${f}
-${t.text}`),p=u.length===76&&f<=253402300799n;h(p&&Ct(d.key,l,u.subarray(12)),`${c} did not sign tha\
-t`);let g=new Date(Number(f)*1e3).toISOString();s.set(d.key,`${c} has seen it in the one history tha\
-t it knows, at ${g} or before`)}let i=new Set(r.map(c=>c.key)).size===r.length;return h(i,"two witne\
+${t.text}`),p=u.length===76&&f<=253402300799n;h(p&&Ut(d.key,l,u.subarray(12)),`${c} did not sign tha\
+t`);let m=new Date(Number(f)*1e3).toISOString();s.set(d.key,`${c} has seen it in the one history tha\
+t it knows, at ${m} or before`)}let i=new Set(r.map(c=>c.key)).size===r.length;return h(i,"two witne\
 sses with the same key"),h(o>=1&&o<=r.length,`${o} of ${r.length} witnesses`),h(s.size>=o,`${s.size}\
  witnesses have cosigned, want ${o}`),[...s.values()].map(c=>`proven: ${c}`)}a(Nr,"checkSeen");function Pr(t,e){if(e===void 0)return[];let n=/^[1-9]\d{0,19}\/[0-9a-f]{64}$/.test(e);h(n,"known: wa\
 nt the index of an entry, a slash and its whole hash");let r=BigInt(e.slice(0,-65)),o=t.index+BigInt(
 t.chain.length-1),s=`the receipt has the chain hashes of entries ${t.index} to ${o}`;h(t.index<=r&&r<=
 o,`${s}, and not of the known entry ${r}`);let i=t.chain[Number(r-t.index)]===e.slice(-64);return h(
 i,`a receipt of another history: its entry ${r} is not the known one`),[`proven: entry ${t.index} is\
- in the history that leads to the entry ${r} that you know`]}a(Pr,"checkKnown");var bd=/--[^\n]*|\/\*.*?(?:\*\/|$)|'[^']*'|"[^"]*"|[eE]'|[uU]&|\$\d+\b|[\w\P{ASCII}]+|[^ \t\r\n]/gsu,
-vd=/^(?:[`[$]$|[eE]'|[uU]&|\/\*.*\/\*|--.*\r.)/s,Ed=`
+ in the history that leads to the entry ${r} that you know`]}a(Pr,"checkKnown");var vd=/--[^\n]*|\/\*.*?(?:\*\/|$)|'[^']*'|"[^"]*"|[eE]'|[uU]&|\$\d+\b|[\w\P{ASCII}]+|[^ \t\r\n]/gsu,
+Ed=/^(?:[`[$]$|[eE]'|[uU]&|\/\*.*\/\*|--.*\r.)/s,Od=`
   account_changes account_statement accounts accounts_history assertions balance
   balance_sheet balance_sheet_by balances commands currencies diffs entry_references events
   guards import_links imports income_statement income_statement_by journal journal_tags keys
   log modules operations pending_changes pending_entries pending_postings postings prices proofs
   settings statement transfers trial_balance trial_balance_for open_items closing_postings
-  restatements conversions`.match(/\w+/g);function Od(t){let e=a(u=>t[u]??"","at"),n=[],r=[],o=[{owner:"",
+  restatements conversions`.match(/\w+/g);function Ad(t){let e=a(u=>t[u]??"","at"),n=[],r=[],o=[{owner:"",
 selects:!1}],[s,i]=[0,0];t.forEach((u,d)=>{let[f,l]=[o.at(-1),e(d-1)];if([".",":","@","#"].includes(
 l)&&u!=="("&&u!==")")return;let p=u==="from"&&f.selects&&l!=="distinct";if(u==="as")i=l===")"?s-1:d-
-1;else if(u==="("&&["as","materialized"].includes(l)){o.push({owner:e(i),selects:!1});let g=e(i).replace(
-/^["']+|["']+$/g,"");["with","recursive",","].includes(e(i-1))&&n.push(g)}else u==="("?(o.push({owner:f.
+1;else if(u==="("&&["as","materialized"].includes(l)){o.push({owner:e(i),selects:!1});let m=e(i).replace(
+/^["']+|["']+$/g,"");["with","recursive",","].includes(e(i-1))&&n.push(m)}else u==="("?(o.push({owner:f.
 owner,selects:!1}),s=d):u===")"&&o.length>1?o.pop():u==="select"?f.selects=!0:u==="balance"&&e(d+1)===
 "("&&["select",","].includes(l)?r.push([f.owner,"balance("]):(p||u==="join"||u==="table")&&r.push([f.
 owner,e(d+1)+(e(d+2)==="("?"(":"")])});let c=new Set([""]);for(let[u,d]of r.reverse())c.has(u)&&c.add(
-d);return{own:n,used:c}}a(Od,"outline");function Ad(t,e){let n=a(r=>[r,`${r}(`,`"${r}"`].some(o=>e.has(
-o))&&!t.includes(r),"isUsed");return new Set(t).size===t.length&&Ed.some(n)}a(Ad,"readsLedger");function pa(t,e){
-let n=t.match(bd)??[],r=n.filter(f=>!/^(?:--|\/\*|[`[\]])/.test(f)).map(f=>f.toLowerCase()),o=r[0]===
-"explain"||n.some(f=>vd.test(f)),{scope:s,timezone:i="UTC"}=e,{own:c,used:u}=Od(r),d=[];return s&&d.
+d);return{own:n,used:c}}a(Ad,"outline");function Td(t,e){let n=a(r=>[r,`${r}(`,`"${r}"`].some(o=>e.has(
+o))&&!t.includes(r),"isUsed");return new Set(t).size===t.length&&Od.some(n)}a(Td,"readsLedger");function ma(t,e){
+let n=t.match(vd)??[],r=n.filter(f=>!/^(?:--|\/\*|[`[\]])/.test(f)).map(f=>f.toLowerCase()),o=r[0]===
+"explain"||n.some(f=>Ed.test(f)),{scope:s,timezone:i="UTC"}=e,{own:c,used:u}=Ad(r),d=[];return s&&d.
 push(`not proven: anything about accounts outside the scope ${JSON.stringify(s)}; the statement was \
-answered as if they did not exist`),(o||!Ad(c,u))&&d.push("not proven: that the rows say anything ab\
+answered as if they did not exist`),(o||!Td(c,u))&&d.push("not proven: that the rows say anything ab\
 out the ledger; the statement does not plainly read one of its tables"),c.length&&d.push(`not proven\
 : that these are tables of the ledger, since the statement defines them itself: ${JSON.stringify(c.join(
 ", "))}`),i!=="UTC"&&!i.includes("@")&&d.push("not proven: which version of the time zone data the n\
-odes used"),d}a(pa,"queryLimits");var is=["any","integer","text","amount","real","bytes","boolean","index","time"],Td=is.slice(1,6),Rd={
-any:"text",index:"integer",time:"text"};function Ir(t){return h(is.includes(t),"an unknown type"),Uint8Array.
-of(is.indexOf(t))}a(Ir,"typeByte");function xn(t){return h(typeof t=="string","a text that is not a \
-string"),ie(N(t))}a(xn,"textBytes");function kd(t){if(!Number.isFinite(t))return String(t);if(t===0)
+odes used"),d}a(ma,"queryLimits");var as=["any","integer","text","amount","real","bytes","boolean","index","time"],Rd=as.slice(1,6),kd={
+any:"text",index:"integer",time:"text"};function Ir(t){return h(as.includes(t),"an unknown type"),Uint8Array.
+of(as.indexOf(t))}a(Ir,"typeByte");function bn(t){return h(typeof t=="string","a text that is not a \
+string"),ie(N(t))}a(bn,"textBytes");function Sd(t){if(!Number.isFinite(t))return String(t);if(t===0)
 return Object.is(t,-0)?"-0.0":"0.0";let e=Math.abs(t);return e<1e-4||e>=1e16?t.toExponential().replace(
-/([+-])(\d)$/,"$10$2"):Number.isInteger(t)?`${t}.0`:String(t)}a(kd,"realText");function Sd(t){let e=new Uint8Array(
+/([+-])(\d)$/,"$10$2"):Number.isInteger(t)?`${t}.0`:String(t)}a(Sd,"realText");function $d(t){let e=new Uint8Array(
 8),n=new DataView(e.buffer);return t.startsWith("NaN:")?(e.set(B(t.slice(4),8)),h(Number.isNaN(n.getFloat64(
-0)),"a NaN that is a number")):(n.setFloat64(0,Number(t)),h(t!=="NaN"&&kd(Number(t))===t,"a value th\
-at is not of type real")),e}a(Sd,"realBytes");function $d(t,e){if(t==="time"){let r=/^\d{4}-/.test(e)?
+0)),"a NaN that is a number")):(n.setFloat64(0,Number(t)),h(t!=="NaN"&&Sd(Number(t))===t,"a value th\
+at is not of type real")),e}a($d,"realBytes");function Bd(t,e){if(t==="time"){let r=/^\d{4}-/.test(e)?
 Date.parse(e):NaN,o=!Number.isNaN(r)&&new Date(r).toISOString()===e;return h(o,"a value that is not \
 of type time"),BigInt(r)}let n=/^(0|-?[1-9]\d{0,18})$/.test(e)&&BigInt.asIntN(64,BigInt(e))===BigInt(
-e);return h(n,`a value that is not of type ${t}`),BigInt(e)}a($d,"integerOf");function ga(t){return h(
-t==="true"||t==="false","a value that is not of type boolean"),+(t==="true")}a(ga,"truth");function as(t,e){
+e);return h(n,`a value that is not of type ${t}`),BigInt(e)}a(Bd,"integerOf");function ga(t){return h(
+t==="true"||t==="false","a value that is not of type boolean"),+(t==="true")}a(ga,"truth");function cs(t,e){
 h(typeof e=="string"&&t!=="any","a value that is not a string, or has no type");let n=Ir(t);return t===
-"text"||t==="amount"?k(n,xn(e)):t==="bytes"?k(n,ie(B(e))):t==="real"?k(n,Sd(e)):t==="boolean"?k(n,W(
-ga(e),1)):k(n,W(BigInt.asUintN(64,$d(t,e)),8))}a(as,"valueBytes");var cs=a(t=>JSON.stringify(Object.
-keys(t).sort()),"fieldsOf");function ma(t){if(cs(t)==='["type","value"]')return as(t.type,t.value);h(
-cs(t)==='["hex","type"]'&&["text","amount"].includes(t.type),"a bad value");let e=B(t.hex),n=new TextDecoder(
+"text"||t==="amount"?k(n,bn(e)):t==="bytes"?k(n,ie(B(e))):t==="real"?k(n,$d(e)):t==="boolean"?k(n,W(
+ga(e),1)):k(n,W(BigInt.asUintN(64,Bd(t,e)),8))}a(cs,"valueBytes");var us=a(t=>JSON.stringify(Object.
+keys(t).sort()),"fieldsOf");function ya(t){if(us(t)==='["type","value"]')return cs(t.type,t.value);h(
+us(t)==='["hex","type"]'&&["text","amount"].includes(t.type),"a bad value");let e=B(t.hex),n=new TextDecoder(
 "utf-8",{ignoreBOM:!0}).decode(e);return h(M(N(n))!==t.hex,"UTF-8 in hexadecimal digits"),k(Ir(t.type),
-ie(e))}a(ma,"typedBytes");function ya({name:t,...e}){let n=t===void 0||t!==null&&/^[A-Za-z_]\w{0,63}$/.
-test(t);h(n,"an argument with a name that no parameter has");let r=e.type==="null"&&cs(e)==='["type"\
-]';return k(xn(t??""),r?Uint8Array.of(0):ma(e))}a(ya,"argumentBytes");function wa(t,e){let n=Rd[t]??
-t;if(e===null)return Uint8Array.of(0);if(typeof e=="string")return n==="boolean"?as("integer",String(
-ga(e))):as(n,e);let o=n==="boolean"&&e.type==="integer"&&/^[01]$/.test(e.value??"")||e.type===n&&e.value!==
-void 0;return h(Td.includes(e.type)&&!o,"a cell with a type that it cannot have"),ma(e)}a(wa,"cellBy\
-tes");var Cr="juno query receipt 1",Bd=18,_d=1e6,xa=["dialect","timezone","quotients","parameters","user",
-"database","scope"],us=/^[ \t\r\n]*set/i,Nd="assumed: nobody has the keys of a third or more of the \
+ie(e))}a(ya,"typedBytes");function wa({name:t,...e}){let n=t===void 0||t!==null&&/^[A-Za-z_]\w{0,63}$/.
+test(t);h(n,"an argument with a name that no parameter has");let r=e.type==="null"&&us(e)==='["type"\
+]';return k(bn(t??""),r?Uint8Array.of(0):ya(e))}a(wa,"argumentBytes");function xa(t,e){let n=kd[t]??
+t;if(e===null)return Uint8Array.of(0);if(typeof e=="string")return n==="boolean"?cs("integer",String(
+ga(e))):cs(n,e);let o=n==="boolean"&&e.type==="integer"&&/^[01]$/.test(e.value??"")||e.type===n&&e.value!==
+void 0;return h(Rd.includes(e.type)&&!o,"a cell with a type that it cannot have"),ya(e)}a(xa,"cellBy\
+tes");var Cr="juno query receipt 1",_d=18,Nd=1e6,ba=["dialect","timezone","quotients","parameters","user",
+"database","scope"],ds=/^[ \t\r\n]*set/i,Pd="assumed: nobody has the keys of a third or more of the \
 voters of any epoch, however old: whoever has can sign any rows, at an entry of that epoch or an inv\
-ented one";function Ur(t){try{let e=typeof t=="string"?N(t):t;return e.length>32<<20?!1:wn(e,!0).format.
-startsWith(Cr.slice(0,-1))}catch{return!1}}a(Ur,"isQueryReceipt");function Pd(t){let e=t.at;t.version(
+ented one";function Ur(t){try{let e=typeof t=="string"?N(t):t;return e.length>32<<20?!1:xn(e,!0).format.
+startsWith(Cr.slice(0,-1))}catch{return!1}}a(Ur,"isQueryReceipt");function Id(t){let e=t.at;t.version(
 1);let n={node:t.u32(),term:t.u64(),asked:t.hex(32),at:t.position()};return h(n.node,"a reading of n\
-o node"),{...n,answer:t.hex(32),body:t.since(e),key:t.hex(8),signature:t.bytes(64)}}a(Pd,"readReadin\
-g");function Id({sql:t,settings:e,args:n,at:r}){let o=a(([u,d])=>xa.includes(u)&&d!=="","known"),s=typeof e==
-"object"&&!Array.isArray(e);h(s&&Object.entries(e).every(o),"a bad setting"),h(typeof t=="string"&&!us.
+o node"),{...n,answer:t.hex(32),body:t.since(e),key:t.hex(8),signature:t.bytes(64)}}a(Id,"readReadin\
+g");function Cd({sql:t,settings:e,args:n,at:r}){let o=a(([u,d])=>ba.includes(u)&&d!=="","known"),s=typeof e==
+"object"&&!Array.isArray(e);h(s&&Object.entries(e).every(o),"a bad setting"),h(typeof t=="string"&&!ds.
 test(t),"a statement with settings in its text"),h(typeof r=="bigint"&&r>0n,"a statement that was no\
-t asked at an entry");let i=xa.filter(u=>u in e).map(u=>`${u} = '${e[u].replaceAll("'","''")}'`).join(
-", "),c=qt.create().update(N("juno1/typed-query"));return c.update(xn(i?`SET STATEMENT ${i} FOR ${t}`:
-t)),c.update(z(0)).update(W(r,8)).update(z(n.length)),n.forEach(u=>c.update(ya(u))),M(c.digest())}a(
-Id,"questionHash");function Cd({columns:t,rows:e}){h(t.length&&e.length*t.length<=_d,"no columns, or\
- too many cells");let n=qt.create().update(N("juno1/rows")).update(z(t.length));return t.forEach(({name:r,
-type:o})=>n.update(xn(r)).update(Ir(o))),e.forEach(r=>{h(Array.isArray(r)&&r.length===t.length,"a ro\
-w of another width"),n.update(Uint8Array.of(1)),r.forEach((o,s)=>n.update(wa(t[s].type,o)))}),M(n.update(
-Uint8Array.of(0)).update(W(e.length,8)).digest())}a(Cd,"rowsHash");function Ud(t){Tt(t.format,"juno \
+t asked at an entry");let i=ba.filter(u=>u in e).map(u=>`${u} = '${e[u].replaceAll("'","''")}'`).join(
+", "),c=Ft.create().update(N("juno1/typed-query"));return c.update(bn(i?`SET STATEMENT ${i} FOR ${t}`:
+t)),c.update(z(0)).update(W(r,8)).update(z(n.length)),n.forEach(u=>c.update(wa(u))),M(c.digest())}a(
+Cd,"questionHash");function Ud({columns:t,rows:e}){h(t.length&&e.length*t.length<=Nd,"no columns, or\
+ too many cells");let n=Ft.create().update(N("juno1/rows")).update(z(t.length));return t.forEach(({name:r,
+type:o})=>n.update(bn(r)).update(Ir(o))),e.forEach(r=>{h(Array.isArray(r)&&r.length===t.length,"a ro\
+w of another width"),n.update(Uint8Array.of(1)),r.forEach((o,s)=>n.update(xa(t[s].type,o)))}),M(n.update(
+Uint8Array.of(0)).update(W(e.length,8)).digest())}a(Ud,"rowsHash");function Md(t){Rt(t.format,"juno \
 query receipt",1),h(t.format===Cr,`this program knows the format "${Cr}"`),h(t.epochs.length<=4096&&
 t.readings.length<=100,"too many epochs or readings");let{index:e,previous_hash:n}=t.position;h(typeof e==
-"bigint","an index that is no number");let r=$(B(t.position.header),mt);return{words:t,genesis:$(B(t.
-genesis),ke),ends:t.epochs.map(o=>({before:M(B(o.previous_hash,32)),entry:$(B(o.entry),Ue),certificate:$(
-B(o.certificate),We)})),header:r,asked:Id(t.query),at:{index:e,hash:ee(M(B(n,32)),e,r)},answer:Cd(t),
-readings:t.readings.map(o=>$(B(o.bytes),Pd)),seen:t.witnessed===void 0?void 0:Br(t.witnessed)}}a(Ud,
-"readParts");function Md(t){let e=t.words,{sql:n,settings:r,args:o,at:s}=e.query,{previous_hash:i,header:c}=e.
-position,[u,d]=[yt(t.header.term),Me(t.header.time)];return{format:Cr,cluster:t.genesis.ledger,query:{
+"bigint","an index that is no number");let r=S(B(t.position.header),gt);return{words:t,genesis:S(B(t.
+genesis),Se),ends:t.epochs.map(o=>({before:M(B(o.previous_hash,32)),entry:S(B(o.entry),Me),certificate:S(
+B(o.certificate),We)})),header:r,asked:Cd(t.query),at:{index:e,hash:ee(M(B(n,32)),e,r)},answer:Ud(t),
+readings:t.readings.map(o=>S(B(o.bytes),Id)),seen:t.witnessed===void 0?void 0:Br(t.witnessed)}}a(Md,
+"readParts");function Hd(t){let e=t.words,{sql:n,settings:r,args:o,at:s}=e.query,{previous_hash:i,header:c}=e.
+position,[u,d]=[yt(t.header.term),He(t.header.time)];return{format:Cr,cluster:t.genesis.ledger,query:{
 sql:n,settings:r,args:o,at:s},columns:e.columns.map(({name:f,type:l})=>({name:f,type:l})),rows:e.rows,
 position:{...t.at,term:u,time:d,previous_hash:i,header:c},readings:t.readings.map((f,l)=>({node:`nod\
-e${f.node}`,bytes:e.readings[l].bytes})),epochs:e.epochs.map(({previous_hash:f,entry:l,certificate:p},g)=>({
-index:t.ends[g].entry.index,previous_hash:f,entry:l,certificate:p})),genesis:e.genesis,witnessed:e.witnessed&&
-{checkpoint:e.witnessed.checkpoint,path:e.witnessed.path}}}a(Md,"inWords");function Hd(t){h(t.length<=
-32<<20,"a receipt of more than 32 MiB");try{let e=wn(t,!0),n=Ud(e);return h(se(e)===se(Md(n)),"words\
+e${f.node}`,bytes:e.readings[l].bytes})),epochs:e.epochs.map(({previous_hash:f,entry:l,certificate:p},m)=>({
+index:t.ends[m].entry.index,previous_hash:f,entry:l,certificate:p})),genesis:e.genesis,witnessed:e.witnessed&&
+{checkpoint:e.witnessed.checkpoint,path:e.witnessed.path}}}a(Hd,"inWords");function jd(t){h(t.length<=
+32<<20,"a receipt of more than 32 MiB");try{let e=xn(t,!0),n=Md(e);return h(se(e)===se(Hd(n)),"words\
  that are not those of its bytes"),n}catch(e){throw e instanceof Y?e:new Y(`this is no query receipt\
-: ${e}`)}}a(Hd,"readQueryReceipt");function jd(t,e){let n=[];for(let o of t.readings){let[s,i]=[`nod\
+: ${e}`)}}a(jd,"readQueryReceipt");function Dd(t,e){let n=[];for(let o of t.readings){let[s,i]=[`nod\
 e${o.node}`,e.voters.get(o.node)];h(i&&!n.includes(s),`a signature of ${s}, who is no voter or twice`),
 h(ve(o.term)===e.epoch,`${s} signed in another epoch`),h(o.key===V(i),`a signature under a key that \
-is not that of ${s}`),be(i,Bd,t.genesis.ledger,o.body,o.signature,s),h(o.asked===t.asked,`${s} signe\
+is not that of ${s}`),be(i,_d,t.genesis.ledger,o.body,o.signature,s),h(o.asked===t.asked,`${s} signe\
 d another statement, setting, argument or index`),h(pe(o.at,t.at),`${s} signed another position`),h(
 o.answer===t.answer,`${s} signed other rows or columns`),n.push(s)}let r=`${n.length} of the ${e.faulty+
-1} voter signatures`;return h(n.length>e.faulty,`the result has ${r} that it needs`),n}a(jd,"checkRe\
-adings");function bn(t,e,n=[],r=n.length,o,s){let i=Mt(e),c=Hd(typeof t=="string"?N(t):t),{query:u,columns:d,
-rows:f,position:l}=c.words,[p,{index:g,hash:y}]=[c.genesis.ledger,c.at],m=Or(c.genesis,o,i),x=wt(c.genesis,
-c.ends);h(g>=u.at,"a position before the entry that was asked for");let T=g>1n||l.previous_hash===c.
+1} voter signatures`;return h(n.length>e.faulty,`the result has ${r} that it needs`),n}a(Dd,"checkRe\
+adings");function vt(t,e,n=[],r=n.length,o,s){let i=Ht(e),c=jd(typeof t=="string"?N(t):t),{query:u,columns:d,
+rows:f,position:l}=c.words,[p,{index:m,hash:y}]=[c.genesis.ledger,c.at],g=Or(c.genesis,o,i),x=wt(c.genesis,
+c.ends);h(m>=u.at,"a position before the entry that was asked for");let T=m>1n||l.previous_hash===c.
 genesis.origin;h(T,"a first entry that follows no genesis"),h(c.header.time>=ot(x,c.header.term,c.at).
-time,"an entry older than its epoch");let[w,O]=[x.at(-1).members,Me(c.header.time)],E=jd(c,w),v=Nr(c.
-seen,p,c.at,n.map(_r),r),b={ledger:p,epochs:x,index:g,term:c.header.term,chain:[y],committedIn:ge},I=[
-`proven: that is the result at entry ${g} of ${O} in ledger ${p}`,`because ${E.length} of the ${w.voters.
+time,"an entry older than its epoch");let[w,O]=[x.at(-1).members,He(c.header.time)],E=Dd(c,w),v=Nr(c.
+seen,p,c.at,n.map(_r),r),b={ledger:p,epochs:x,index:m,term:c.header.term,chain:[y],committedIn:me},I=[
+`proven: that is the result at entry ${m} of ${O} in ledger ${p}`,`because ${E.length} of the ${w.voters.
 size} voters of epoch ${w.epoch} signed that, and it takes ${w.faulty+1}: ${E.join(", ")}`,`proven: \
-the chain hash of entry ${g} is ${y}`,...pa(u.sql,u.settings),...Pr(b,s),...v.map(S=>`${S}; witnesse\
-s check the entry, and not the rows`),...Ar(b,m,i),`assumed: at most ${w.faulty} of those ${w.voters.
-size} voters lie`,Nd,"not proven: that later entries have not changed the result"];return i||I.push(
-"not proven: that this is the ledger you mean; compare its hash"),{ledger:p,...u,index:g,hash:y,time:O,
-columns:d,rows:f,proven:I.map($e)}}a(bn,"verifyQuery");function ba(t){let e=a(r=>$e(se(r)),"json"),n={
+the chain hash of entry ${m} is ${y}`,...ma(u.sql,u.settings),...Pr(b,s),...v.map($=>`${$}; witnesse\
+s check the entry, and not the rows`),...Ar(b,g,i),`assumed: at most ${w.faulty} of those ${w.voters.
+size} voters lie`,Pd,"not proven: that later entries have not changed the result"];return i||I.push(
+"not proven: that this is the ledger you mean; compare its hash"),{ledger:p,...u,index:m,hash:y,time:O,
+columns:d,rows:f,proven:I.map(Be)}}a(vt,"verifyQuery");function va(t){let e=a(r=>Be(se(r)),"json"),n={
 dialect:"juno",timezone:"UTC",...t.settings};return[`proven: the statement ${e(t.sql)}`,`with settin\
 gs ${e(n)} and arguments ${e(t.args)}`,`has the columns ${e(t.columns)}`,`and exactly ${t.rows.length}\
- ${t.rows.length===1?"row":"rows"}:`,...t.rows.map(r=>`    ${e(r)}`),...t.proven]}a(ba,"querySentenc\
+ ${t.rows.length===1?"row":"rows"}:`,...t.rows.map(r=>`    ${e(r)}`),...t.proven]}a(va,"querySentenc\
 es");var ze=class extends Y{static{a(this,"UnprovenResult")}proven;constructor(e,n){super(e),this.proven=
 n}},Hr=class extends Y{static{a(this,"NotApplied")}proven;constructor(e,n){super(e),this.proven=n}};
-function Dd(t){let{status:e,code:n,value:r,message:o}=t,s=k(W(["ok","refused"].indexOf(e)+1,1),Mr(n),
-Mr(r)),i={status:e,code:n,value:r,message:o},c=BigInt(t.gas??0);return c&&(h(c>0n&&c<=ge,"gas that i\
+function Ld(t){let{status:e,code:n,value:r,message:o}=t,s=k(W(["ok","refused"].indexOf(e)+1,1),Mr(n),
+Mr(r)),i={status:e,code:n,value:r,message:o},c=BigInt(t.gas??0);return c&&(h(c>0n&&c<=me,"gas that i\
 s no number"),i={...i,gas:c,at:t.at||void 0,effects:t.effects},s=k(s,z(c),Mr(t.at??""),B(t.effects,32))),
-s=k(W(c?2:1,1),s,Mr(o)),{...$(s,mr),status:e,words:i}}a(Dd,"readClaimed");function Mr(t){return h(typeof t==
-"string","a field of the result that is not a string"),ie(N(t))}a(Mr,"text");function Ld(t,e){switch(Oe[t]){case"\
-command":return $(e,he);case"batch":return $(e,nt);case"key":return $(e,fn)}}a(Ld,"readSigned");function qd(t){
-let{batch:e,answers:n,links:r,certificate:o}=t,s=$(B(t.entry.bytes),Ue),i=a(c=>({before:vn(c.previous_hash),
-entry:$(B(c.entry),Ue),certificate:$(B(c.certificate),We)}),"readEnd");return h(r.length<=131072&&t.
-epochs.length<=4096,"too many links or epochs"),{entry:s,before:vn(t.entry.previous_hash),signed:Ld(
+s=k(W(c?2:1,1),s,Mr(o)),{...S(s,gr),status:e,words:i}}a(Ld,"readClaimed");function Mr(t){return h(typeof t==
+"string","a field of the result that is not a string"),ie(N(t))}a(Mr,"text");function qd(t,e){switch(Oe[t]){case"\
+command":return S(e,ce);case"batch":return S(e,nt);case"key":return S(e,hn)}}a(qd,"readSigned");function Fd(t){
+let{batch:e,answers:n,links:r,certificate:o}=t,s=S(B(t.entry.bytes),Me),i=a(c=>({before:vn(c.previous_hash),
+entry:S(B(c.entry),Me),certificate:S(B(c.certificate),We)}),"readEnd");return h(r.length<=131072&&t.
+epochs.length<=4096,"too many links or epochs"),{entry:s,before:vn(t.entry.previous_hash),signed:qd(
 s.type,s.payload),signer:t.signer===void 0?void 0:vn(t.signer),cosigners:(t.cosigners??[]).map(vn),head:e&&
-$(B(e.head),nt),path:(e?.path??[]).map(vn),result:t.result&&Dd(t.result),answers:n.map(c=>$(B(c.bytes),
-Vo)),links:r.map(c=>$(B(c),mt)),certificate:$(B(o.bytes),We),ends:t.epochs.map(i),genesis:$(B(t.genesis),
-ke),seen:t.witnessed===void 0?void 0:Br(t.witnessed)}}a(qd,"readParts");function vn(t){return B(t,32),
-t}a(vn,"hex32");var va=a(t=>t.length?t:void 0,"unlessEmpty");function Fd(t,e){let{entry:n,certificate:r,
-signed:o,head:s}=t,i;if(o?.kind===te){let{key:f,request:l,expires:p,language:g,text:y}=o;i={key:f,request:l,
-expires:p,language:g,text:y},i={...i,gas:o.gas||void 0,cosigners:va(o.cosigners)}}let c=s&&o?.kind===
+S(B(e.head),nt),path:(e?.path??[]).map(vn),result:t.result&&Ld(t.result),answers:n.map(c=>S(B(c.bytes),
+Yo)),links:r.map(c=>S(B(c),gt)),certificate:S(B(o.bytes),We),ends:t.epochs.map(i),genesis:S(B(t.genesis),
+Se),seen:t.witnessed===void 0?void 0:Br(t.witnessed)}}a(Fd,"readParts");function vn(t){return B(t,32),
+t}a(vn,"hex32");var Ea=a(t=>t.length?t:void 0,"unlessEmpty");function Gd(t,e){let{entry:n,certificate:r,
+signed:o,head:s}=t,i;if(o?.kind===te){let{key:f,request:l,expires:p,language:m,text:y}=o;i={key:f,request:l,
+expires:p,language:m,text:y},i={...i,gas:o.gas||void 0,cosigners:Ea(o.cosigners)}}let c=s&&o?.kind===
 te?o.request-s.first:0n,u=s&&{place:c,count:s.count,head:e.batch.head,path:e.batch.path},d=r.votes.map(
 f=>`node${f.node}`);return{format:`juno receipt ${o?.kind===te&&o.deal?3:t.seen?2:1}`,cluster:t.genesis.
-ledger,entry:{index:n.index,hash:ee(t.before,n.index,n),term:yt(n.term),time:Me(n.time),type:Oe[n.type],
-command:i,previous_hash:e.entry.previous_hash,bytes:e.entry.bytes},signer:e.signer,cosigners:va(t.cosigners),
+ledger,entry:{index:n.index,hash:ee(t.before,n.index,n),term:yt(n.term),time:He(n.time),type:Oe[n.type],
+command:i,previous_hash:e.entry.previous_hash,bytes:e.entry.bytes},signer:e.signer,cosigners:Ea(t.cosigners),
 batch:u,result:t.result?.words,answers:t.answers.map((f,l)=>({node:`node${f.node}`,bytes:e.answers[l].
 bytes})),links:e.links,certificate:{index:r.at.index,term:yt(r.term),nodes:d,bytes:e.certificate.bytes},
-epochs:t.ends.map(({entry:f},l)=>{let{previous_hash:p,entry:g,certificate:y}=e.epochs[l];return{index:f.
-index,previous_hash:p,entry:g,certificate:y}}),genesis:e.genesis,witnessed:t.seen&&{checkpoint:e.witnessed.
-checkpoint,path:e.witnessed.path}}}a(Fd,"inWords");function jr(t){h(t.length<=32<<20,"a receipt of m\
-ore than 32 MiB");try{let e=wn(t);Tt(e.format,"juno receipt",3);let n=qd(e);return h(se(e)===se(Fd(n,
+epochs:t.ends.map(({entry:f},l)=>{let{previous_hash:p,entry:m,certificate:y}=e.epochs[l];return{index:f.
+index,previous_hash:p,entry:m,certificate:y}}),genesis:e.genesis,witnessed:t.seen&&{checkpoint:e.witnessed.
+checkpoint,path:e.witnessed.path}}}a(Gd,"inWords");function jr(t){h(t.length<=32<<20,"a receipt of m\
+ore than 32 MiB");try{let e=xn(t);Rt(e.format,"juno receipt",3);let n=Fd(e);return h(se(e)===se(Gd(n,
 e)),"words that are not those of its bytes"),n}catch(e){throw e instanceof Y?e:new Y(`this is no rec\
-eipt: ${e}`)}}a(jr,"readReceipt");function Gd(t,e,n=[],r=n.length,o,s){let i=Ve(t,e,n,r,o,s);if(Ur(t))
+eipt: ${e}`)}}a(jr,"readReceipt");function Kd(t,e,n=[],r=n.length,o,s){let i=Ve(t,e,n,r,o,s);if(Ur(t))
 return i;let{entry:c,result:u}=jr(typeof t=="string"?N(t):t),d="the receipt does not prove that the \
 command was applied";if(!u&&Oe[c.type]==="command")throw new ze(`${d}: it has no result`,i);if(u&&u.
-status!=="ok")throw new Hr(`${d}: it was refused with ${u.code}`,i);return i}a(Gd,"verify");function Ve(t,e,n=[],r=n.
-length,o,s){let i=Mt(e);if(Ur(t))return ba(bn(t,e,n,r,o,s));let c=jr(typeof t=="string"?N(t):t),{entry:u,
-certificate:d,links:f}=c,l=c.genesis.ledger,p=Or(c.genesis,o,i),g=wt(c.genesis,c.ends),{members:y,voted:m}=br(
-pn(c.genesis,d.term),g,d);h(u.index>1n||c.before===c.genesis.origin,"a first entry that follows no g\
-enesis");let x={index:u.index,hash:ee(c.before,u.index,u)};ot(g,u.term,x);let T=[x.hash];if(pe(x,d.at))
-h(!f.length,"links that lead nowhere");else{let S=x;for(let U of f){let P=S.index+1n;S={index:P,hash:ee(
-S.hash,P,U)},ot(g,U.term,S),T.push(S.hash)}let L=S.index+1n===d.at.index&&S.hash===d.before;h(L,"a c\
-hain that does not lead to the certificate"),hn([u,...f,d.first]),T.push(d.at.hash)}let w=`entry ${u.
-index} (${Oe[u.type]}) of ${Me(u.time)}`,O=Kd(c),{result:E,problem:v}=Wd(c,x,g.at(-1).members),b={ledger:l,
-epochs:g,index:u.index,term:u.term,chain:T,committedIn:d.term},I=[`proven: ${w} is in ledger ${l}`,`\
-proven: its chain hash is ${x.hash}, and with it everything before it`,m.length?`because ${m.length}\
- of the ${y.voters.size} voters of epoch ${y.epoch} signed that entry ${d.at.index} is final: ${m.map(
-S=>`node${S}`).join(", ")}`:`because the chain leads to the recovery at index ${d.at.index}, which t\
+status!=="ok")throw new Hr(`${d}: it was refused with ${u.code}`,i);return i}a(Kd,"verify");function Ve(t,e,n=[],r=n.
+length,o,s){let i=Ht(e);if(Ur(t))return va(vt(t,e,n,r,o,s));let c=jr(typeof t=="string"?N(t):t),{entry:u,
+certificate:d,links:f}=c,l=c.genesis.ledger,p=Or(c.genesis,o,i),m=wt(c.genesis,c.ends),{members:y,voted:g}=br(
+mn(c.genesis,d.term),m,d);h(u.index>1n||c.before===c.genesis.origin,"a first entry that follows no g\
+enesis");let x={index:u.index,hash:ee(c.before,u.index,u)};ot(m,u.term,x);let T=[x.hash];if(pe(x,d.at))
+h(!f.length,"links that lead nowhere");else{let $=x;for(let U of f){let P=$.index+1n;$={index:P,hash:ee(
+$.hash,P,U)},ot(m,U.term,$),T.push($.hash)}let L=$.index+1n===d.at.index&&$.hash===d.before;h(L,"a c\
+hain that does not lead to the certificate"),ln([u,...f,d.first]),T.push(d.at.hash)}let w=`entry ${u.
+index} (${Oe[u.type]}) of ${He(u.time)}`,O=Wd(c),{result:E,problem:v}=zd(c,x,m.at(-1).members),b={ledger:l,
+epochs:m,index:u.index,term:u.term,chain:T,committedIn:d.term},I=[`proven: ${w} is in ledger ${l}`,`\
+proven: its chain hash is ${x.hash}, and with it everything before it`,g.length?`because ${g.length}\
+ of the ${y.voters.size} voters of epoch ${y.epoch} signed that entry ${d.at.index} is final: ${g.map(
+$=>`node${$}`).join(", ")}`:`because the chain leads to the recovery at index ${d.at.index}, which t\
 he ledger's id covers; no voter attests that entry`,...O,...E,...Nr(c.seen,l,x,n.map(_r),r),...Pr(b,
-s),...Ar(b,p,i),`assumed: at most ${y.faulty} of those ${y.voters.size} voters lie`,n.length?ha:wr];
+s),...Ar(b,p,i),`assumed: at most ${y.faulty} of those ${y.voters.size} voters lie`,n.length?la:wr];
 if(i||I.push("not proven: that this is the ledger you mean; compare its hash"),v)throw new ze(v,I.map(
-$e));return I.map($e)}a(Ve,"verifyAnyResult");function Ea(t,e){let n=t.genesis.clients.find(r=>r.key===
+Be));return I.map(Be)}a(Ve,"verifyAnyResult");function Oa(t,e){let n=t.genesis.clients.find(r=>r.key===
 e)?.name;return n?`proven: the genesis says that this is a key of ${JSON.stringify(n)}`:"attested on\
-ly: whose key that is; the genesis does not know it, the voters accepted it"}a(Ea,"owner");function Kd(t){
-let{signed:e,signer:n,head:r}=t,o=pn(t.genesis,t.entry.term);if(!e)return h(!n&&!t.cosigners.length&&
+ly: whose key that is; the genesis does not know it, the voters accepted it"}a(Oa,"owner");function Wd(t){
+let{signed:e,signer:n,head:r}=t,o=mn(t.genesis,t.entry.term);if(!e)return h(!n&&!t.cosigners.length&&
 !r,"a signer, of an entry that has none"),[];let s=e;if(e.kind===te&&e.form===1){h(r&&r.key===e.key,
 "a command of a batch, without the head of its batch");let d=e.request-r.first;h(d>=0n&&d<r.count,"a\
  command that is not in its batch");let f=vr(j("\0",t.entry.payload),d,r.count,t.path);h(f===r.root,
 "a command that is not in its batch"),s=r}else h(!r,"a batch, of an entry that is in none");h(n&&V(n)===
 s.key,"the key of somebody who did not sign"),xe(n),be(n,s.kind,o,s.body,s.signature,"the client");let i=e.
 kind===te?`request ${e.request}, ${JSON.stringify(e.text)}`:"it",c=[`proven: key ${s.key} signed ${i}`,
-Ea(t,n)],u=[...t.cosigners];return e.kind===te&&e.cosigners.forEach((d,f)=>{let l=u[0];if(!l||V(l)!==
+Oa(t,n)],u=[...t.cosigners];return e.kind===te&&e.cosigners.forEach((d,f)=>{let l=u[0];if(!l||V(l)!==
 d){c.push(`not proven: that key ${d} signed it, which it names`);return}xe(l),be(l,te,o,e.cosigned,e.
-cosignatures[f],"a cosigner"),c.push(`proven: key ${d} signed it too`,Ea(t,l)),u.shift()}),h(!u.length,
-"a key of no cosigner"),c}a(Kd,"checkSigner");function Wd(t,e,n){let{signed:r,result:o,answers:s}=t;
+cosignatures[f],"a cosigner"),c.push(`proven: key ${d} signed it too`,Oa(t,l)),u.shift()}),h(!u.length,
+"a key of no cosigner"),c}a(Wd,"checkSigner");function zd(t,e,n){let{signed:r,result:o,answers:s}=t;
 if(!o)return h(!s.length,"answers without a result"),{result:r?["not claimed: what came of it"+(r.kind===
 te?"; the receipt holds no result, and the command may have been refused":"")]:[]};let i=["noop","te\
 rm-start"].includes(Oe[t.entry.type]??"")&&o.words.gas;h(i||r&&r.kind!==pt,"a result of an entry tha\
-t has none");let c=r&&r.kind!==pt?r.request:t.entry.index,u=t.genesis.clients.find(m=>m.key===t.signer)?.
-name??s[0]?.client,d=new Set;for(let m of s){let[x,T]=[`node${m.node}`,n.voters.get(m.node)],w=m.client===
-u&&m.request===c&&pe(m.at,e);h(w&&m.command===t.entry.payloadHash,"an answer about something else"),
-h(m.result.hash===o.hash,"an answer with another result"),h(T&&!d.has(m.node),`an answer of ${x}, wh\
-o is no voter or answered twice`),h(m.key===V(T),`an answer under a key that is not that of ${x}`),be(
-T,Yi,t.genesis.ledger,m.body,m.signature,x),d.add(m.node)}let f=s.some(m=>m.result.message===o.message);
-if(h(f||!s.length,"a message that is not that of any answer"),d.size<=n.faulty){let m=`it has ${d.size}\
+t has none");let c=r&&r.kind!==pt?r.request:t.entry.index,u=t.genesis.clients.find(g=>g.key===t.signer)?.
+name??s[0]?.client,d=new Set;for(let g of s){let[x,T]=[`node${g.node}`,n.voters.get(g.node)],w=g.client===
+u&&g.request===c&&pe(g.at,e);h(w&&g.command===t.entry.payloadHash,"an answer about something else"),
+h(g.result.hash===o.hash,"an answer with another result"),h(T&&!d.has(g.node),`an answer of ${x}, wh\
+o is no voter or answered twice`),h(g.key===V(T),`an answer under a key that is not that of ${x}`),be(
+T,Zi,t.genesis.ledger,g.body,g.signature,x),d.add(g.node)}let f=s.some(g=>g.result.message===o.message);
+if(h(f||!s.length,"a message that is not that of any answer"),d.size<=n.faulty){let g=`it has ${d.size}\
  of the ${n.faulty+1} voter signatures that it needs`;return{result:[],problem:`the result is not pr\
-oven: ${m}; the entry itself is proven`}}let l=o.value&&JSON.stringify(o.value),p=[o.status,o.code,l].
-filter(Boolean).join(" "),g=`${d.size}, it takes ${n.faulty+1}`,y=`voters of epoch ${n.epoch} who si\
-gned that`;return{result:[`proven: its result is ${p}; ${y}: ${g}`]}}a(Wd,"checkResult");var ds=2n**52n,En=a(()=>BigInt("0x"+M(Go(8))),"random64"),Dr=a(()=>ds+En()%ds,"newCallTag"),Lr=a(()=>M(
-Go(16)),"newIdempotencyKey");function On(t){try{let{expires:e,request:n}=$(t,he);return e/ds===1n?n:
-void 0}catch(e){if(e instanceof Y)return;throw e}}a(On,"taggedRequest");async function qr(t,e,n){let o=yn(
+oven: ${g}; the entry itself is proven`}}let l=o.value&&JSON.stringify(o.value),p=[o.status,o.code,l].
+filter(Boolean).join(" "),m=`${d.size}, it takes ${n.faulty+1}`,y=`voters of epoch ${n.epoch} who si\
+gned that`;return{result:[`proven: its result is ${p}; ${y}: ${m}`]}}a(zd,"checkResult");var fs=2n**52n,En=a(()=>BigInt("0x"+M(Ko(8))),"random64"),Dr=a(()=>fs+En()%fs,"newCallTag"),Lr=a(()=>M(
+Ko(16)),"newIdempotencyKey");function On(t){try{let{expires:e,request:n}=S(t,ce);return e/fs===1n?n:
+void 0}catch(e){if(e instanceof Y)return;throw e}}a(On,"taggedRequest");async function qr(t,e,n){let o=wn(
 "SELECT log_index FROM commands WHERE client = ? AND request_id = ?",[e,n]),[s]=(await t.ask("/v1/qu\
 ery",o)).rows;if(!s)throw new oe(`the gateway does not show request ${n} of ${e} yet`);return Number(
-s[0])}a(qr,"findRequest");async function zd(t,e,n,r){async function o(s){return(await t.ask(`/v1/ent\
+s[0])}a(qr,"findRequest");async function Vd(t,e,n,r){async function o(s){return(await t.ask(`/v1/ent\
 ries/${s}`)).payload_hash===j("",r)}return a(o,"isAt"),!e.replayed&&await o(e.index)?!0:o(await qr(t,
-e.client,n))}a(zd,"isOwn");async function Oa(t,e,n){let[r,o]=[jt(e),On(e)],i=await t.askWrite("/v1/c\
+e.client,n))}a(Vd,"isOwn");async function Aa(t,e,n){let[r,o]=[Dt(e),On(e)],i=await t.askWrite("/v1/c\
 ommands?confirm=1",{command:r}).catch(u=>{if(!o||!(u instanceof F)||u.status!==409)throw u;if(u.details.
-reason!=="number_too_old")return;let d=new _e(`409: the gateway says that request ${o} is too old, w\
+reason!=="number_too_old")return;let d=new Te(`409: the gateway says that request ${o} is too old, w\
 hich cannot be verified: check that the command is not in the log before you send it again`);throw d.
-details=u.details,d}),c=i?.payload_hash===j("",e);delete i?.payload_hash;try{if(i&&(!o||c||await zd(
+details=u.details,d}),c=i?.payload_hash===j("",e);delete i?.payload_hash;try{if(i&&(!o||c||await Vd(
 t,i,o,e)))return{...i,command:r};await n()}catch(u){let d=`the outcome of request ${o} cannot be con\
-firmed: ${u}`;throw new oe(d,{cause:u})}throw new qe(`409: request ${o} is that of another command`)}
-a(Oa,"submitOnce");async function Fr(t,e,n,r){for(let o=0;;)try{return await t()}catch(s){let i=s instanceof
-F&&!(s instanceof oe);if(s instanceof qe||s instanceof _e||i&&!o)throw s;if(i||!await e.backOff(s,++o,
+firmed: ${u}`;throw new oe(d,{cause:u})}throw new Ne(`409: request ${o} is that of another command`)}
+a(Aa,"submitOnce");async function Fr(t,e,n,r){for(let o=0;;)try{return await t()}catch(s){let i=s instanceof
+F&&!(s instanceof oe);if(s instanceof Ne||s instanceof Te||i&&!o)throw s;if(i||!await e.backOff(s,++o,
 r))throw n(s)}}a(Fr,"untilKnown");async function An(t,e,n){let{text:r}=await t.send(`/v1/entries/${n}/receipt`),o=jr(N(r));return h(o.
 genesis.ledger===e,`the receipt is of ledger ${o.genesis.ledger}`),h(o.entry.index===BigInt(n),`the \
-receipt is of entry ${o.entry.index}, not ${n}`),{text:r,r:o}}a(An,"fetchReceipt");function Aa({entry:t,
+receipt is of entry ${o.entry.index}, not ${n}`),{text:r,r:o}}a(An,"fetchReceipt");function Ta({entry:t,
 signed:e},n){if(On(n)||e?.kind!==te)return t.payloadHash===j("",n);let r=a(s=>`${s.key} ${s.request}\
- ${s.language} ${s.gas} ${s.cosigners}`,"fields"),o=$(n,he);return r(e)===r(o)&&e.text===o.text}a(Aa,
-"isOfPayload");async function Vd(t,e,n,r){let{head:o,signed:s,entry:i}=n,c=o&&s?.kind===te&&s.request-
+ ${s.language} ${s.gas} ${s.cosigners}`,"fields"),o=S(n,ce);return r(e)===r(o)&&e.text===o.text}a(Ta,
+"isOfPayload");async function Yd(t,e,n,r){let{head:o,signed:s,entry:i}=n,c=o&&s?.kind===te&&s.request-
 o.first===BigInt(r);h(c,`entry ${i.index} is not command ${r} of a batch`);let u=await An(t,e,Number(
-i.index)-r);return Ve(u.text,e),u.r}a(Vd,"firstOfBatch");async function Yd(t,e,n,r){let[o,s]=[mn(r.command),
-n.entry.index],i=`entry ${s} is not the command that was sent`;if(!Aa(n,o)){h(r.replayed,i);let c=await qr(
-t,r.client,$(o,he).request),{text:u,r:d}=await An(t,e,c);Ve(u,e),h(Aa(d,o)&&d.result&&!d.result.words.
-gas,i),h(d.result.value.startsWith(`replay of entry ${s} at `),i)}}a(Yd,"checkSent");async function Ta(t,e,n,r){
-let[o,s]=[n.entry.index,r.entry],c=s&&$(mn(r.command),he).form===1?await Vd(t,e,n,s):n;if(await Yd(t,
-e,c,r),!n.result)return;let{status:u,code:d,value:f,message:l}=n.result,g=(d==="E-CONFLICT"&&r.code===
+i.index)-r);return Ve(u.text,e),u.r}a(Yd,"firstOfBatch");async function Zd(t,e,n,r){let[o,s]=[yn(r.command),
+n.entry.index],i=`entry ${s} is not the command that was sent`;if(!Ta(n,o)){h(r.replayed,i);let c=await qr(
+t,r.client,S(o,ce).request),{text:u,r:d}=await An(t,e,c);Ve(u,e),h(Ta(d,o)&&d.result&&!d.result.words.
+gas,i),h(d.result.value.startsWith(`replay of entry ${s} at `),i)}}a(Zd,"checkSent");async function Ra(t,e,n,r){
+let[o,s]=[n.entry.index,r.entry],c=s&&S(yn(r.command),ce).form===1?await Yd(t,e,n,s):n;if(await Zd(t,
+e,c,r),!n.result)return;let{status:u,code:d,value:f,message:l}=n.result,m=(d==="E-CONFLICT"&&r.code===
 "E-ID"&&/^the payment/.test(l)||d===(r.code??""))&&f===(r.value??""),y=r.status===(u==="ok"?"applied":
-"refused");h(g&&y,`entry ${o} has another result`)}a(Ta,"checkOutcome");async function Ra(t,e,n){let r=$(
-n,he),{client:o}=await t.ask(`/v1/keys/${r.key}`),s=await qr(t,o,r.request),{text:i,r:c}=await An(t,
+"refused");h(m&&y,`entry ${o} has another result`)}a(Ra,"checkOutcome");async function ka(t,e,n){let r=S(
+n,ce),{client:o}=await t.ask(`/v1/keys/${r.key}`),s=await qr(t,o,r.request),{text:i,r:c}=await An(t,
 e,s),{answers:u}=c;try{Ve(i,e)}catch(p){if(!(p instanceof ze))throw p;u=[]}let{signed:d}=c;if(h(d?.kind===
 te,`entry ${s} is not a command`),h(d.request===r.request,`entry ${s} has another request number`),h(
 d.expires!==r.expires,`entry ${s} is the command that was sent`),d.key===r.key)return;let f=a(p=>c.genesis.
-clients.find(g=>V(g.key)===p)?.name,"owner"),l=u[0]?.client??f(d.key);h(l&&l===f(r.key),`entry ${s} \
-is not proven to be this client's`)}a(Ra,"proveTaken");var ka=/"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+/gs,Zd=/^Group(?: (?:key|digest|nonce) "(?:[^"\\]|\\.)*")+ \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}$/s,
-Xd={n:`
-`,r:"\r",t:"	"},Jd=["Do","Post","Reverse","Capture","Adjust","Void"],Rn={pending:"placed",Adjust:"ad\
-justed",Void:"voided"},He=a(t=>t.slice(1,-1).replace(/\\u\{(\w+)\}|\\(.)/g,(e,n,r="")=>n?String.fromCodePoint(
-parseInt(n,16)):Xd[r]??r),"unquote");function Sa(t){let e=t.match(ka)??[];return e[0]==="Group"&&e.slice(
-0,e.indexOf("{")).includes("key")}a(Sa,"hasIdempotencyKey");function $a(t){let[,e,n=t]=Zd.exec(t)??[];
-return e?He(e):n}a($a,"withoutIdempotencyKey");function Ba(t,e,n,r){let o=0;for(let s of Kr(t,r)){if(s.
-verb==="Do")return!0;if(Rn[s.verb])continue;let i=e[o++];if(!i||!Ia(s,i,n))return!1;if(s.runs)return!0}
-return o===e.length}a(Ba,"journalMatches");function _a(t,e,n){let r=0;for(let o of Kr(t,n)){let{verb:s,
+clients.find(m=>V(m.key)===p)?.name,"owner"),l=u[0]?.client??f(d.key);h(l&&l===f(r.key),`entry ${s} \
+is not proven to be this client's`)}a(ka,"proveTaken");var Sa=/"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+/gs,Xd=/^Group(?: (?:key|digest|nonce) "(?:[^"\\]|\\.)*")+ \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}$/s,
+Jd={n:`
+`,r:"\r",t:"	"},Qd=["Do","Post","Reverse","Capture","Adjust","Void"],Rn={pending:"placed",Adjust:"ad\
+justed",Void:"voided"},je=a(t=>t.slice(1,-1).replace(/\\u\{(\w+)\}|\\(.)/g,(e,n,r="")=>n?String.fromCodePoint(
+parseInt(n,16)):Jd[r]??r),"unquote");function $a(t){let e=t.match(Sa)??[];return e[0]==="Group"&&e.slice(
+0,e.indexOf("{")).includes("key")}a($a,"hasIdempotencyKey");function Ba(t){let[,e,n=t]=Xd.exec(t)??[];
+return e?je(e):n}a(Ba,"withoutIdempotencyKey");function _a(t,e,n,r){let o=0;for(let s of Kr(t,r)){if(s.
+verb==="Do")return!0;if(Rn[s.verb])continue;let i=e[o++];if(!i||!Ca(s,i,n))return!1;if(s.runs)return!0}
+return o===e.length}a(_a,"journalMatches");function Na(t,e,n){let r=0;for(let o of Kr(t,n)){let{verb:s,
 target:i,header:c,runs:u}=o;if(u)return!0;let d=Rn[s],f=Gr(o,e[r]?.actor),l={event:d,reference:i??c.
-reference,actor:f};if(d&&se({...e[r++]})!==se(l))return!1}return r===e.length}a(_a,"pendingMatches");
-function Gr(t,e){return(t.verb==="Reverse"||t.hasIndex)&&!t.hasOf?e:t.of}a(Gr,"expectedActor");function Na(t,e){
-let n={...t[0],memo:void 0,postings:void 0};return t.length===1&&se(n)===se({date:e})}a(Na,"isPlainE\
-ntry");function Pa({journal:t,pending:e},n){if(!t)return(e??[]).every(({event:i})=>i==="expired");let[
-r]=t;if(e||t.length!==1||!r?.captures||!r.captures_actor)return!1;let o=Ca("Capture",r.captures,r.captures_actor);
+reference,actor:f};if(d&&se({...e[r++]})!==se(l))return!1}return r===e.length}a(Na,"pendingMatches");
+function Gr(t,e){return(t.verb==="Reverse"||t.hasIndex)&&!t.hasOf?e:t.of}a(Gr,"expectedActor");function Pa(t,e){
+let n={...t[0],memo:void 0,postings:void 0};return t.length===1&&se(n)===se({date:e})}a(Pa,"isPlainE\
+ntry");function Ia({journal:t,pending:e},n){if(!t)return(e??[]).every(({event:i})=>i==="expired");let[
+r]=t;if(e||t.length!==1||!r?.captures||!r.captures_actor)return!1;let o=Ua("Capture",r.captures,r.captures_actor);
 o.header.reference=r.captures;let s=a(i=>r.postings.filter(c=>c.side===i),"side");return Tn(s("debit"),
-s("credit"),"currency")&&Ia(o,r,n)}a(Pa,"isDeadlineStep");function Ia(t,e,n){let r={date:n,...t.header},
+s("credit"),"currency")&&Ca(o,r,n)}a(Ia,"isDeadlineStep");function Ca(t,e,n){let r={date:n,...t.header},
 {tags:o}=t;return t.verb==="Reverse"&&(r.reverses=t.target??e.reverses),t.verb==="Capture"&&([r.captures,
 r.captures_actor]=[t.target,t.of],r.memo??=e.memo,o=[...new Map([...Object.entries(e.tags??{}),...o])].
-filter(([,i])=>i)),o.length&&(r.tags=Object.fromEntries(o)),se({...e,postings:void 0})===se(r)&&Qd(t,
-e.postings)}a(Ia,"entryMatches");function Qd({verb:t,amount:e,postings:n},r){if(e){let s=["debit","c\
+filter(([,i])=>i)),o.length&&(r.tags=Object.fromEntries(o)),se({...e,postings:void 0})===se(r)&&ef(t,
+e.postings)}a(Ca,"entryMatches");function ef({verb:t,amount:e,postings:n},r){if(e){let s=["debit","c\
 redit"].map(i=>({...e,side:i,account:""}));return Tn(r,s,"side","currency")}if(!n.length)return!0;if(t!==
 "Post")return Tn(r,n,"account","side","currency");let o=r.map(s=>({...s,amount:Ae(s.amount)}));return se(
-o)===se(n)}a(Qd,"postingsMatch");function Tn(t,e,...n){let r=new Map;for(let[o,s]of[...t,...e].entries()){
-let i=JSON.stringify(n.map(m=>s[m])),[c,u]=r.get(i)??[0n,1n],[d="",f="1"]=Ae(s.amount).split("%"),[l="",
-p=""]=d.split("."),[g,y]=[BigInt(l+p),BigInt(f)*10n**BigInt(p.length)];r.set(i,[c*y+(o<t.length?g:-g)*
-u,u*y])}return[...r.values()].every(([o])=>o===0n)}a(Tn,"sameTotals");function Ca(t,e,n){return{verb:t,
-target:e,of:n,header:{},tags:[],postings:[]}}a(Ca,"newStatement");function*Kr(t,e){let n=t.matchAll(
-ka),r=a(()=>n.next().value?.[0]??"","next");for(let o=r();o;o=r()){if(!Jd.includes(o))continue;let s=o===
-"Do"||o==="Post"?"":r(),i=s.startsWith('"')?He(s):void 0,c=Ca(o,i,e);for(let u=r();!c.runs&&!["",";",
-"}"].includes(u);u=r())ef(c,u,r);yield c}}a(Kr,"readStatements");function ef(t,e,n){if(e==="run"&&(t.
-runs=!0),e==="force"&&(t.force=!0),e==="pending"&&(t.verb=e),e==="of"&&([t.of,t.hasOf]=[He(n()),!0]),
-e==="index"&&(t.hasIndex=!0),e==="date"&&(t.header.date=n()),e==="ref"&&(t.header.reference=He(n())),
-e==="memo"&&(t.header.memo=He(n())||void 0),e==="tag"&&t.tags.push([He(n()),He(n())]),e==="amount"&&
-(t.amount={amount:n(),currency:n()}),e==="debit"||e==="credit"){let[r,o,s]=[He(n()),Ae(n()),n()];t.postings.
-push({account:r,side:e,amount:o,currency:s})}}a(ef,"readClause");var $n=63,ls="the deal's deadline has passed, but it can execute while deadlines are held";function ps(t){
-if(typeof t=="string")return t;let e=Vt(t);if(e.length===1)return e[0].text;if(!Jn(e))throw new RangeError(
-"a deal is one Group: at most 65,000 bytes, no groups");return Yt(e).text}a(ps,"dealText");function ja(t){
+o)===se(n)}a(ef,"postingsMatch");function Tn(t,e,...n){let r=new Map;for(let[o,s]of[...t,...e].entries()){
+let i=JSON.stringify(n.map(g=>s[g])),[c,u]=r.get(i)??[0n,1n],[d="",f="1"]=Ae(s.amount).split("%"),[l="",
+p=""]=d.split("."),[m,y]=[BigInt(l+p),BigInt(f)*10n**BigInt(p.length)];r.set(i,[c*y+(o<t.length?m:-m)*
+u,u*y])}return[...r.values()].every(([o])=>o===0n)}a(Tn,"sameTotals");function Ua(t,e,n){return{verb:t,
+target:e,of:n,header:{},tags:[],postings:[]}}a(Ua,"newStatement");function*Kr(t,e){let n=t.matchAll(
+Sa),r=a(()=>n.next().value?.[0]??"","next");for(let o=r();o;o=r()){if(!Qd.includes(o))continue;let s=o===
+"Do"||o==="Post"?"":r(),i=s.startsWith('"')?je(s):void 0,c=Ua(o,i,e);for(let u=r();!c.runs&&!["",";",
+"}"].includes(u);u=r())tf(c,u,r);yield c}}a(Kr,"readStatements");function tf(t,e,n){if(e==="run"&&(t.
+runs=!0),e==="force"&&(t.force=!0),e==="pending"&&(t.verb=e),e==="of"&&([t.of,t.hasOf]=[je(n()),!0]),
+e==="index"&&(t.hasIndex=!0),e==="date"&&(t.header.date=n()),e==="ref"&&(t.header.reference=je(n())),
+e==="memo"&&(t.header.memo=je(n())||void 0),e==="tag"&&t.tags.push([je(n()),je(n())]),e==="amount"&&
+(t.amount={amount:n(),currency:n()}),e==="debit"||e==="credit"){let[r,o,s]=[je(n()),Ae(n()),n()];t.postings.
+push({account:r,side:e,amount:o,currency:s})}}a(tf,"readClause");var $n=63,ps="the deal's deadline has passed, but it can execute while deadlines are held";function ms(t){
+if(typeof t=="string")return t;let e=Yt(t);if(e.length===1)return e[0].text;if(!Jn(e))throw new RangeError(
+"a deal is one Group: at most 65,000 bytes, no groups");return Zt(e).text}a(ms,"dealText");function Da(t){
 let e=[{}],n=/"(?:[^"\\]|\\.)*"|[A-Za-z]+|[^ \t\r\n]/gs,r=/"(?:[^"\\]|\\.)*"|;[^\n]*|[()]/gs;for(let o=0,
 s=0,i="";;){let c=Object.assign(s?r:n,{lastIndex:o}),u=c.exec(t)?.[0];if(!u)return e;let d=e.at(-1),
 f="Do"in d&&i!=="id"?"Do":i;!s&&"{;".includes(u)?e.push({}):u[0]!=='"'?d[u]??="":/^[a-z]/i.test(f)&&
-(d[f]=He(u)),[o,i]=[c.lastIndex,i==="Reverse"?"":u],s+=+(u==="(")-+(u===")")}}a(ja,"statementsOf");var Dt=a(
-(t,e)=>ja(t).find(n=>n[e])?.[e],"firstClause");function Wr(t){let e=Be(t)===3&&Dt(t,"ref");if(e)return e;
+(d[f]=je(u)),[o,i]=[c.lastIndex,i==="Reverse"?"":u],s+=+(u==="(")-+(u===")")}}a(Da,"statementsOf");var Lt=a(
+(t,e)=>Da(t).find(n=>n[e])?.[e],"firstClause");function Wr(t){let e=_e(t)===3&&Lt(t,"ref");if(e)return e;
 throw new RangeError('a deal needs a reference: write Post ref "NAME" \u2026, or Group ref "NAME" { \u2026 }')}
-a(Wr,"dealReference");var Sn=a(t=>console.warn(`juno: ${t}`),"warn"),Da=a(t=>t-Bt<Date.now(),"isLate");
-function*Ua(t,e){for(let n of ja(t))n.Open&&!n.owner?yield`the sender will own the account ${K(n.Open)}`:
+a(Wr,"dealReference");var Sn=a(t=>console.warn(`juno: ${t}`),"warn"),La=a(t=>t-_t<Date.now(),"isLate");
+function*Ma(t,e){for(let n of Da(t))n.Open&&!n.owner?yield`the sender will own the account ${K(n.Open)}`:
 n.Do?.trimStart().startsWith("CreateAccount")?yield`the sender will own the account of ${K(n.Do)}`:"\
 pending"in n&&!n.holder&&(yield`the sender will be the holder of ${K(n.ref??"")}, and can capture an\
-y part of it, also after the deal's deadline`);Dt(t,"id")||(yield"the deal has no id: no cosigner ca\
-n withdraw it, and it executes twice if two parties propose it"),Qt(e+1n)?Da(e)&&(yield ls):yield"th\
-e deal has no deadline"}a(Ua,"dealWarnings");function gs(t){/^\s*Group\s+ref\s*"(?:[^"\\]|\\.)*"\s*\{\s*\}/.
+y part of it, also after the deal's deadline`);Lt(t,"id")||(yield"the deal has no id: no cosigner ca\
+n withdraw it, and it executes twice if two parties propose it"),en(e+1n)?La(e)&&(yield ps):yield"th\
+e deal has no deadline"}a(Ma,"dealWarnings");function gs(t){/^\s*Group\s+ref\s*"(?:[^"\\]|\\.)*"\s*\{\s*\}/.
 test(t)&&Sn("an empty group ends no deal that another client has proposed; a cosigner uses withdrawD\
-eal")}a(gs,"warnOfEmptyGroup");var La=a((t="")=>({reference:`withdrawn:${j("",N(t)).slice(0,40)}`,body:`\
-{ Do id ${K(t)} "(do unit)" }`}),"idWithdrawal"),tf={open:"another proposal with its id can still ex\
+eal")}a(gs,"warnOfEmptyGroup");var qa=a((t="")=>({reference:`withdrawn:${j("",N(t)).slice(0,40)}`,body:`\
+{ Do id ${K(t)} "(do unit)" }`}),"idWithdrawal"),nf={open:"another proposal with its id can still ex\
 ecute; cancel the deal to end them all",paid:"it is already paid, by another command with its id",superseded:"\
 another command has used its id, so the agreement may have executed",unknown:"another proposal with \
-its id may have executed, or may still execute"};function Ma(t,e){let n=Dt(t,"id")&&tf[e];return n?[
-`deal ${K(Wr(t))}: ${n}`]:[]}a(Ma,"idWarnings");var qa="1 FROM entry_references WHERE reference = ?",
-hs="item FROM trial WHERE command = ? AND signers = ? AND what = 'code'",Fa="valid_to_index IS NULL",
-Ga=a(t=>async(e,...n)=>(await t.run(`SELECT ${e} LIMIT 1`,n)).rows[0]?.[0],"cellsOf");async function Ka(t,e){
-let n=Ga(t),r=`min(subject) FROM keys WHERE role IN ('client', 'operator') AND ${Fa}`,{reference:o,body:s}=La(
-e);return!e||await n(hs,`Group ${s}`,await n(r))!=="E-ID"?"open":await n("1 FROM transfers WHERE pay\
-ment_id = ?",e)?"paid":await n(qa,o)?"withdrawn":"superseded"}a(Ka,"stateOfID");async function nf(t,e){
-let n=Ga(t),r="subject FROM keys WHERE key_id = ?",o="1 FROM settings WHERE name = 'deadlines_held_a\
-t'",s=await n(r,e.sender.key);if(!s&&!e.id)return["unknown","unknown"];let i=e.warnings.includes(ls)&&
-!await n(o)?"expired":"open";for(let u of[e.sender,...e.cosigners])await n(`${r} AND NOT (${Fa})`,u.
-key)&&(i="revoked");let c=await Ka(t,e.id);return c==="superseded"&&!s?["unknown","unknown"]:(c!=="o\
-pen"&&(i=c),s&&await n(`${qa} AND actor = ?`,e.reference,s)&&(await n(hs,e.text,s)?i!=="paid"&&i!=="\
-superseded"&&(i=await n(hs,`Group ref ${K(e.reference)} { }`,s)?"superseded":"withdrawn"):i="execute\
-d"),[i,c])}a(nf,"dealState");function ms(t){try{let e=$(t,he);return e.cosigners.length&&e.expires===
-1n&&Qt(e.request)?e:void 0}catch(e){if(e instanceof Y)return;throw e}}a(ms,"readProposal");function kn(t){
-if(!(t instanceof Uint8Array))throw new TypeError("want the bytes of a deal's file");let e=ms(t);return h(
+its id may have executed, or may still execute"};function Ha(t,e){let n=Lt(t,"id")&&nf[e];return n?[
+`deal ${K(Wr(t))}: ${n}`]:[]}a(Ha,"idWarnings");var Fa="1 FROM entry_references WHERE reference = ?",
+ls="item FROM trial WHERE command = ? AND signers = ? AND what = 'code'",Ga="valid_to_index IS NULL",
+Ka=a(t=>async(e,...n)=>(await t.run(`SELECT ${e} LIMIT 1`,n)).rows[0]?.[0],"cellsOf");async function Wa(t,e){
+let n=Ka(t),r=`min(subject) FROM keys WHERE role IN ('client', 'operator') AND ${Ga}`,{reference:o,body:s}=qa(
+e);return!e||await n(ls,`Group ${s}`,await n(r))!=="E-ID"?"open":await n("1 FROM transfers WHERE pay\
+ment_id = ?",e)?"paid":await n(Fa,o)?"withdrawn":"superseded"}a(Wa,"stateOfID");async function rf(t,e){
+let n=Ka(t),r="subject FROM keys WHERE key_id = ?",o="1 FROM settings WHERE name = 'deadlines_held_a\
+t'",s=await n(r,e.sender.key);if(!s&&!e.id)return["unknown","unknown"];let i=e.warnings.includes(ps)&&
+!await n(o)?"expired":"open";for(let u of[e.sender,...e.cosigners])await n(`${r} AND NOT (${Ga})`,u.
+key)&&(i="revoked");let c=await Wa(t,e.id);return c==="superseded"&&!s?["unknown","unknown"]:(c!=="o\
+pen"&&(i=c),s&&await n(`${Fa} AND actor = ?`,e.reference,s)&&(await n(ls,e.text,s)?i!=="paid"&&i!=="\
+superseded"&&(i=await n(ls,`Group ref ${K(e.reference)} { }`,s)?"superseded":"withdrawn"):i="execute\
+d"),[i,c])}a(rf,"dealState");function ys(t){try{let e=S(t,ce);return e.cosigners.length&&e.expires===
+1n&&en(e.request)?e:void 0}catch(e){if(e instanceof Y)return;throw e}}a(ys,"readProposal");function kn(t){
+if(!(t instanceof Uint8Array))throw new TypeError("want the bytes of a deal's file");let e=ys(t);return h(
 e,"the file holds no deal: it is damaged, or a command with a request number"),e}a(kn,"wantProposal");
-var fs=a(t=>k(t,N("deal")),"proposed"),Ha=a(t=>t.some(Boolean),"isSigned"),zr=class{constructor(e,n,r){
+var hs=a(t=>k(t,N("deal")),"proposed"),ja=a(t=>t.some(Boolean),"isSigned"),zr=class{constructor(e,n,r){
 this.gateway=e;this.genesis=n;this.key=r}gateway;genesis;key;static{a(this,"Dealer")}get signer(){if(!this.
 key)throw new TypeError("a deal has to be signed: open the ledger with a key");return this.key}sign(e){
-return gt(this.signer,te,this.genesis.ledger,e)}async findKey(e,n){let r=`SELECT subject, public_key\
+return mt(this.signer,te,this.genesis.ledger,e)}async findKey(e,n){let r=`SELECT subject, public_key\
  FROM keys WHERE role IN ('client', 'operator') AND ${e} = ? ORDER BY valid_to_index IS NOT NULL, ke\
 y_id LIMIT 1`,[o]=(await this.gateway.run(r,[n])).rows;return o?{name:String(o[0]),key:String(o[1])}:
 this.genesis.clients.find(s=>n===(e==="subject"?s.name:V(s.key)))}async keyOf(e){if(/^[0-9a-f]{16}$/.
 test(e))return e;let n=await this.findKey("subject",e);if(n)return V(n.key);throw new RangeError(`no\
  client "${e}" is visible; a limited sender gives the key id`)}altered(e){let{ledger:n}=this.genesis;
 return`bad signature of key ${e}: the deal was altered, or is for another ledger than ${n}`}async party(e,n,r){
-let o=await this.findKey("key_id",e);if(o&&r){let s=lr(te,this.genesis.ledger,n);h(Ct(o.key,s,r),this.
+let o=await this.findKey("key_id",e);if(o&&r){let s=lr(te,this.genesis.ledger,n);h(Ut(o.key,s,r),this.
 altered(e))}return{key:e,client:o?.name,signed:!!r}}async own(e){let[n,{id:r}]=[kn(e),this.signer];if(n.
 key!==r){let o=`the deal's state is ${(await this.read(e)).state}`;throw new Y(`the sender of the de\
-al is key ${n.key}, not ${r}; ${o}`)}return h(M(n.signature)===M(this.sign(fs(n.cosigned))),this.altered(
+al is key ${n.key}, not ${r}; ${o}`)}return h(M(n.signature)===M(this.sign(hs(n.cosigned))),this.altered(
 r)),n}async propose(e,{cosigners:n,until:r}){if(!Array.isArray(n)||n.some(d=>typeof d!="string"))throw new TypeError(
 "cosigners is a list of client names or key ids");if(Wr(e),N(e).length>65536)throw new RangeError("t\
-he text of a deal has at most 64 KiB");let[o,{id:s}]=[Bt+BigInt(Date.parse(Rt(r))),this.signer],i=(await Promise.
+he text of a deal has at most 64 KiB");let[o,{id:s}]=[_t+BigInt(Date.parse(kt(r))),this.signer],i=(await Promise.
 all(n.map(d=>this.keyOf(d)))).sort();if(!i.length||i.length>$n||new Set([s,...i]).size<=i.length)throw new RangeError(
-`want 1 to ${$n} different cosigners besides the sender`);let c=k(z(i.length),B(i.join(""))),u=en(s,
-o,1n,k(z(3),ie(N(e)),z(0),c));for(let d of Ua(e,o))Sn(d);return k(u,this.sign(fs(u)),new Uint8Array(
-64*i.length))}async read(e){let n=await this.terms(e);try{let[r,o]=await nf(this.gateway,n);n.state=
-r,["open","executed","paid"].includes(r)||n.warnings.push(...Ma(n.text,o))}catch(r){if(!(r instanceof
+`want 1 to ${$n} different cosigners besides the sender`);let c=k(z(i.length),B(i.join(""))),u=tn(s,
+o,1n,k(z(3),ie(N(e)),z(0),c));for(let d of Ma(e,o))Sn(d);return k(u,this.sign(hs(u)),new Uint8Array(
+64*i.length))}async read(e){let n=await this.terms(e);try{let[r,o]=await rf(this.gateway,n);n.state=
+r,["open","executed","paid"].includes(r)||n.warnings.push(...Ha(n.text,o))}catch(r){if(!(r instanceof
 F)||r instanceof oe)throw r}return n}async terms(e){let n=kn(e),r=a((o,s)=>this.party(n.cosigners[s],
-n.cosigned,Ha(o)?o:void 0),"cosigner");return{ledger:this.genesis.ledger,sender:await this.party(n.key,
-fs(n.cosigned),n.signature),cosigners:await Promise.all(n.cosignatures.map(r)),text:n.text,reference:Wr(
-n.text),until:new Date(Number(n.request-Bt)),gas:Number(n.gas),id:Dt(n.text,"id"),warnings:[...Ua(n.
+n.cosigned,ja(o)?o:void 0),"cosigner");return{ledger:this.genesis.ledger,sender:await this.party(n.key,
+hs(n.cosigned),n.signature),cosigners:await Promise.all(n.cosignatures.map(r)),text:n.text,reference:Wr(
+n.text),until:new Date(Number(n.request-_t)),gas:Number(n.gas),id:Lt(n.text,"id"),warnings:[...Ma(n.
 text,n.request)],state:"unknown"}}async cosign(e,n){let[r,{id:o}]=[kn(e),this.signer],{text:s,warnings:i}=await this.
 terms(e);return h(s===n,`the deal has another text than the agreed one: ${s}`),h(r.cosigners.includes(
 o),`the sender has not named key ${o} as a cosigner`),i.forEach(Sn),r.cosignatures[r.cosigners.indexOf(
 o)]=this.sign(r.cosigned),k(r.cosigned,r.signature,...r.cosignatures)}async numbered(e,n){let r=await this.
-own(e),o=r.cosigners.filter((i,c)=>!Ha(r.cosignatures[c]));h(!o.length,`the deal is not signed yet b\
-y ${o.join(", ")}`),Da(r.request)&&Sn(ls);let s=en(r.key,n,r.request,r.terms);return k(s,this.sign(k(
+own(e),o=r.cosigners.filter((i,c)=>!ja(r.cosignatures[c]));h(!o.length,`the deal is not signed yet b\
+y ${o.join(", ")}`),La(r.request)&&Sn(ps);let s=tn(r.key,n,r.request,r.terms);return k(s,this.sign(k(
 s,...r.cosignatures)),...r.cosignatures)}async warnAfterWithdrawal(e){let{key:n,text:r}=kn(e);if(n!==
-this.signer.id)return;let o=Ka(this.gateway,Dt(r,"id")).catch(()=>"unknown");Ma(r,await o).forEach(Sn)}async withdrawal(e,n){
+this.signer.id)return;let o=Wa(this.gateway,Lt(r,"id")).catch(()=>"unknown");Ha(r,await o).forEach(Sn)}async withdrawal(e,n){
 if(!kn(e).cosigners.includes(this.signer.id)){let{text:u}=await this.own(e);if(!n)return`Group ref ${K(
-Wr(u))} { }`;h(Dt(u,"id"),"not cancelled: a deal without an id can only be withdrawn")}let{id:r,sender:o}=await this.
+Wr(u))} { }`;h(Lt(u,"id"),"not cancelled: a deal without an id can only be withdrawn")}let{id:r,sender:o}=await this.
 terms(e);h(r,`not withdrawn: the sender of the deal is key ${o.key}, and without an id only the send\
-er can withdraw it; ask for that, or rotate your key`);let{reference:i,body:c}=La(r);return`Group re\
-f ${K(i)} ${c}`}};var Wa={...Rn,Capture:"captured"};function za(t){let e=t.time.slice(0,10),n=t.journal?.map(r=>{let o=!t.
+er can withdraw it; ask for that, or rotate your key`);let{reference:i,body:c}=qa(r);return`Group re\
+f ${K(i)} ${c}`}};var za={...Rn,Capture:"captured"};function Va(t){let e=t.time.slice(0,10),n=t.journal?.map(r=>{let o=!t.
 command&&r.date<e?e:r.date;return{...r,date:o,force:void 0,reverses_actor:void 0}});return{...t,journal:n,
-pending_changes:void 0}}a(za,"withoutAdditions");function Va(t,e){let[n,r]=[t.journal??[],t.pending_changes??
+pending_changes:void 0}}a(Va,"withoutAdditions");function Ya(t,e){let[n,r]=[t.journal??[],t.pending_changes??
 []];if(e?.language!==3){let c=(t.pending??[]).map(d=>["expired",d.reference,d.actor]);return e||c.push(
 ...n.map(d=>["captured",d.captures,d.captures_actor])),n.every(d=>!("force"in d||"reverses_actor"in d))&&
-Ya(r.map(Za),c)}if(!n.length&&!t.pending)return!r.length;let{client:o}=t.command,[s,i]=[0,0];for(let c of Kr(
-e.text,o)){if(c.runs||c.verb==="Do")return!0;if(!Rn[c.verb]&&!rf(c,n[s++],o)||Wa[c.verb]&&!of(c,r[i++]))
-return!1}return i===r.length}a(Va,"additionsMatch");var Ya=a((t,e)=>JSON.stringify(t)===JSON.stringify(
-e),"same"),Za=a(t=>[t.event.replace("failed","expired"),t.reference,t.actor],"nameOf");function rf(t,e,n){
-let r=e?.reverses_actor??n,o=t.verb==="Reverse"?Gr(t,r):n;return e?.force===t.force&&r===o}a(rf,"add\
-edFieldsMatch");function of(t,e){let{verb:n,target:r=t.header.reference,postings:o}=t,s=Gr(t,e?.actor);
-return!e||!Ya(Za(e),[Wa[n],r,s])?!1:n!=="pending"?!0:e.postings.every(c=>c.delta===c.amount)&&Tn(e.postings,
-o,"account","side","currency")}a(of,"changeMatches");async function*Xa(t,e,n,r,o,s){let i=Number(n),c=`follow=1&payload=1${r?"&journal=all":""}${o?"&pend\
+Za(r.map(Xa),c)}if(!n.length&&!t.pending)return!r.length;let{client:o}=t.command,[s,i]=[0,0];for(let c of Kr(
+e.text,o)){if(c.runs||c.verb==="Do")return!0;if(!Rn[c.verb]&&!of(c,n[s++],o)||za[c.verb]&&!sf(c,r[i++]))
+return!1}return i===r.length}a(Ya,"additionsMatch");var Za=a((t,e)=>JSON.stringify(t)===JSON.stringify(
+e),"same"),Xa=a(t=>[t.event.replace("failed","expired"),t.reference,t.actor],"nameOf");function of(t,e,n){
+let r=e?.reverses_actor??n,o=t.verb==="Reverse"?Gr(t,r):n;return e?.force===t.force&&r===o}a(of,"add\
+edFieldsMatch");function sf(t,e){let{verb:n,target:r=t.header.reference,postings:o}=t,s=Gr(t,e?.actor);
+return!e||!Za(Xa(e),[za[n],r,s])?!1:n!=="pending"?!0:e.postings.every(c=>c.delta===c.amount)&&Tn(e.postings,
+o,"account","side","currency")}a(sf,"changeMatches");async function*Ja(t,e,n,r,o,s){let i=Number(n),c=`follow=1&payload=1${r?"&journal=all":""}${o?"&pend\
 ing=all":""}`;s&&(c+="&balances=1");for(let u=i===1?e:void 0;;){let d=1e3;try{let{url:f,response:l}=await t.
-open(`/v1/entries?from=${i}&${c}`);for await(let p of uf(l,t,f)){let g=ys(i,()=>sf(JSON.parse(p),i,u)),
-y=ys(i,()=>af(g));try{ys(i,()=>{cf(o?za(g):g,r,y);let m=o?Va(g,y):!g.pending_changes;h(m,`the conten\
-t of entry ${i} was altered`)})}catch(m){throw await Ws(t,i),m}s&&(g.balances??=[]),[u,i]=[g.hash,i+
-1],yield g}}catch(f){if(!Ne(f))throw f;d=Math.min(Math.max(Ht(f),d),os)}await t.limit.pause(d)}}a(Xa,
-"followLog");function ys(t,e){try{return e()}catch(n){throw n instanceof Y?n:new Y(`entry ${t} is ma\
-lformed: ${n}`)}}a(ys,"refuseMalformed");function sf(t,e,n=t.prev_hash){h(t.index===e,`entry ${e} wa\
+open(`/v1/entries?from=${i}&${c}`);for await(let p of df(l,t,f)){let m=ws(i,()=>af(JSON.parse(p),i,u)),
+y=ws(i,()=>cf(m));try{ws(i,()=>{uf(o?Va(m):m,r,y);let g=o?Ya(m,y):!m.pending_changes;h(g,`the conten\
+t of entry ${i} was altered`)})}catch(g){throw await zs(t,i),g}s&&(m.balances??=[]),[u,i]=[m.hash,i+
+1],yield m}}catch(f){if(!Pe(f))throw f;d=Math.min(Math.max(jt(f),d),ss)}await t.limit.pause(d)}}a(Ja,
+"followLog");function ws(t,e){try{return e()}catch(n){throw n instanceof Y?n:new Y(`entry ${t} is ma\
+lformed: ${n}`)}}a(ws,"refuseMalformed");function af(t,e,n=t.prev_hash){h(t.index===e,`entry ${e} wa\
 s left out`);let r=(t.prev_hash??(e===1&&n))===n;h(r,`entry ${e} does not follow the one before it`),
 B(n,32),B(t.payload_hash,32);let[o,s]=t.term.split(".").map(BigInt),[i,c]=[o<<32n|s,BigInt(Date.parse(
 t.time))],u={term:i,time:c,type:Oe.indexOf(t.type),payloadHash:t.payload_hash};for(let l=Oe.length;u.
-type<0&&l<256;l++)if(t.hash===ee(n,BigInt(e),{...u,type:l}))throw new Le(`the type of entry ${e}`);let d=t.
-term===yt(i)&&t.time===Me(c),f=t.hash===ee(n,BigInt(e),u);return h(d&&f,`entry ${e} was altered`),t}
-a(sf,"checkLink");function af(t){let e=`the content of entry ${t.index} was altered`,n=B(t.payload??
+type<0&&l<256;l++)if(t.hash===ee(n,BigInt(e),{...u,type:l}))throw new qe(`the type of entry ${e}`);let d=t.
+term===yt(i)&&t.time===He(c),f=t.hash===ee(n,BigInt(e),u);return h(d&&f,`entry ${e} was altered`),t}
+a(af,"checkLink");function cf(t){let e=`the content of entry ${t.index} was altered`,n=B(t.payload??
 "");if(h(j("",n)===t.payload_hash,e),t.type==="key"&&delete t.command,t.type!=="command"){h(!t.command,
-e);return}let[r,o]=[$(n,he),t.command];return h(o.key===r.key&&BigInt(o.request)===r.request,e),(o.text??
-"")!==r.text&&(h(r.language===3&&Sa(r.text),e),o.text=$a(r.text)),r}a(af,"checkContent");function cf(t,e,n){
+e);return}let[r,o]=[S(n,ce),t.command];return h(o.key===r.key&&BigInt(o.request)===r.request,e),(o.text??
+"")!==r.text&&(h(r.language===3&&$a(r.text),e),o.text=Ba(r.text)),r}a(cf,"checkContent");function uf(t,e,n){
 let r=`the content of entry ${t.index} was altered`,o=t.time.slice(0,10);if(t.type==="noop"||t.type===
-"term-start")return h(Pa(t,o),r);if(!n)return h(!t.journal&&!t.pending,r);let s=t.command;if(t.pending){
-let c=n.language===3&&s.status==="applied";h(c&&_a(n.text,t.pending,s.client),r)}if(!t.journal)return;
-let i=n.language===3?Ba(n.text,t.journal,o,s.client):e&&Na(t.journal,o);h(i&&s.status==="applied",r)}
-a(cf,"checkMovements");async function*uf(t,e,n){let[r,o]=[t.body.getReader(),new TextDecoder];try{for(let s="";;){
+"term-start")return h(Ia(t,o),r);if(!n)return h(!t.journal&&!t.pending,r);let s=t.command;if(t.pending){
+let c=n.language===3&&s.status==="applied";h(c&&Na(n.text,t.pending,s.client),r)}if(!t.journal)return;
+let i=n.language===3?_a(n.text,t.journal,o,s.client):e&&Pa(t.journal,o);h(i&&s.status==="applied",r)}
+a(uf,"checkMovements");async function*df(t,e,n){let[r,o]=[t.body.getReader(),new TextDecoder];try{for(let s="";;){
 let{done:i,value:c}=await e.failover.readFeed(n,r.read());if(i)return;let u=(s+o.decode(c,{stream:!0})).
 split(`
-`);s=u.pop(),yield*u.filter(Boolean)}}finally{await r.cancel()}}a(uf,"lines");var Ja=1e3,ws="SELECT kind FROM accounts WHERE name = ? LIMIT 1",Qa={sql:a(t=>`SELECT log_index, op,\
+`);s=u.pop(),yield*u.filter(Boolean)}}finally{await r.cancel()}}a(df,"lines");var Qa=1e3,xs="SELECT kind FROM accounts WHERE name = ? LIMIT 1",ec={sql:a(t=>`SELECT log_index, op,\
  side, amount, currency, balance_after, actor, reference, date, memo, committed_at FROM postings WHE\
 RE account = ? AND log_index >= ? ${t}`,"sql"),key:["log_index","op"],fields:"index _ side amount cu\
-rrency balance_after client reference date memo committed_at"},ec={sql:a(t=>`SELECT log_index, refer\
+rrency balance_after client reference date memo committed_at"},tc={sql:a(t=>`SELECT log_index, refer\
 ence, side, p.currency, sum(p.amount), p.actor, holder, expires_at FROM pending_postings p JOIN pend\
 ing_entries USING (reference, log_index) WHERE account = ? AND p.state = 'pending' AND log_index >= \
 ? ${t} GROUP BY 1, 2, 3, 4, 6, 7, 8`,"sql"),key:["log_index","reference","side","p.currency"],fields:"\
-index reference side currency amount client holder expires_at"};async function xs(t,e,n){let r=await t.
-run({sql:ws,at:n},[e]);if(r.rows.length)return r;throw Kt(404,"E-NOACCT",`there is no account ${JSON.
-stringify(e)}`)}a(xs,"requireAccount");async function tc(t,e,n){let{rows:r}=await t.run({sql:"SELECT\
- 1 FROM currencies WHERE name = ?",at:n},[e]);if(!r.length)throw Kt(404,"E-CURRENCY",`there is no cu\
-rrency ${JSON.stringify(e)}`)}a(tc,"requireCurrency");async function*bs(t,{sql:e,key:n,fields:r},o,s){
-Pe(o,"account");let i=(await xs(t,o,s.at)).head.index,c=r.split(" ");for(let u=[];;){let d=u.length?
-`AND (${n}) > (${n.map(()=>"?")})`:"",f={sql:`${e(d)} ORDER BY ${n} LIMIT ${Ja}`,at:i},{rows:l}=await t.
-run(f,[o,u[0]??s.start??1,...u]);for(let p of l){let g=Object.fromEntries(c.map((y,m)=>[y,p[m]]));delete g.
-_,yield{...g,side:g.side==="D"?"debit":"credit"}}if(l.length<Ja)return;u=l.at(-1).slice(0,n.length)}}
-a(bs,"accountRows");function df(t){return t===null?{type:"null"}:typeof t=="object"?t:typeof t!="number"?{type:typeof t==
+index reference side currency amount client holder expires_at"};async function bs(t,e,n){let r=await t.
+run({sql:xs,at:n},[e]);if(r.rows.length)return r;throw Wt(404,"E-NOACCT",`there is no account ${JSON.
+stringify(e)}`)}a(bs,"requireAccount");async function nc(t,e,n){let{rows:r}=await t.run({sql:"SELECT\
+ 1 FROM currencies WHERE name = ?",at:n},[e]);if(!r.length)throw Wt(404,"E-CURRENCY",`there is no cu\
+rrency ${JSON.stringify(e)}`)}a(nc,"requireCurrency");async function*vs(t,{sql:e,key:n,fields:r},o,s){
+Ie(o,"account");let i=(await bs(t,o,s.at)).head.index,c=r.split(" ");for(let u=[];;){let d=u.length?
+`AND (${n}) > (${n.map(()=>"?")})`:"",f={sql:`${e(d)} ORDER BY ${n} LIMIT ${Qa}`,at:i},{rows:l}=await t.
+run(f,[o,u[0]??s.start??1,...u]);for(let p of l){let m=Object.fromEntries(c.map((y,g)=>[y,p[g]]));delete m.
+_,yield{...m,side:m.side==="D"?"debit":"credit"}}if(l.length<Qa)return;u=l.at(-1).slice(0,n.length)}}
+a(vs,"accountRows");function ff(t){return t===null?{type:"null"}:typeof t=="object"?t:typeof t!="number"?{type:typeof t==
 "boolean"?"boolean":"text",value:String(t)}:{type:Number.isInteger(t)&&Math.abs(t)<2**63?"integer":"\
-amount",value:`${t}`}}a(df,"typed");function nc(t){let[,e,n="",r="1"]=/^([+-]?\d+)(?:\.(\d+))?(?:%([1-9]\d*))?$/.
-exec(t.replaceAll(",",""))??[];if(e)return[BigInt(e+n),BigInt(r)*10n**BigInt(n.length)]}a(nc,"ratio");
-function ff(t,e){if(t.type==="null"||t.type==="any")return e.type==="null";let[n,r]=[t.value,e.value];
+amount",value:`${t}`}}a(ff,"typed");function rc(t){let[,e,n="",r="1"]=/^([+-]?\d+)(?:\.(\d+))?(?:%([1-9]\d*))?$/.
+exec(t.replaceAll(",",""))??[];if(e)return[BigInt(e+n),BigInt(r)*10n**BigInt(n.length)]}a(rc,"ratio");
+function hf(t,e){if(t.type==="null"||t.type==="any")return e.type==="null";let[n,r]=[t.value,e.value];
 if(t.type!==e.type||n===void 0||r===void 0)return!1;if(t.type==="real")return Number(n)===Number(r);
 if(t.type==="bytes")return n.toLowerCase()===r;if(!["integer","index","amount"].includes(t.type))return n===
-r;let[o,s]=[nc(n),nc(r)];return o!==void 0&&s!==void 0&&o[0]*s[1]===s[0]*o[1]}a(ff,"sameArgument");async function rc(t,e,n,r){
-if(us.test(n.sql))throw new RangeError("pass settings as dialect and timezone, and not in the statem\
+r;let[o,s]=[rc(n),rc(r)];return o!==void 0&&s!==void 0&&o[0]*s[1]===s[0]*o[1]}a(hf,"sameArgument");async function Vr(t,e,n,r){
+if(ds.test(n.sql))throw new RangeError("pass settings as dialect and timezone, and not in the statem\
 ent");let{headers:o,text:s}=await t.send("/v1/query/receipt",n),i=o.get("Juno-Warning");i&&console.warn(
-`juno: ${i}`);let c=bn(s,e),u=a(x=>x.replace(/^[ \t\r\n]+/,""),"trimmed");h(u(c.sql)===u(n.sql),"the\
+`juno: ${i}`);let c=vt(s,e),u=a(x=>x.replace(/^[ \t\r\n]+/,""),"trimmed");h(u(c.sql)===u(n.sql),"the\
  receipt is of another statement");let{dialect:d="juno",timezone:f="",scope:l,...p}=c.settings;h(r||
-!l,"the receipt is limited to some accounts; pass limited: true to accept that");let g=d===(n.dialect||
-"juno")&&f===(n.timezone??"");h(g&&!Object.keys(p).length,"the receipt has other settings"),h(!n.at||
+!l,"the receipt is limited to some accounts; pass limited: true to accept that");let m=d===(n.dialect||
+"juno")&&f===(n.timezone??"");h(m&&!Object.keys(p).length,"the receipt has other settings"),h(!n.at||
 c.at===BigInt(n.at),`the receipt was asked at entry ${c.at}`);let y=JSON.parse(JSON.stringify(n.args)).
-map(df),m=y.length===c.args.length&&c.args.every((x,T)=>x.name===void 0&&ff(y[T],x));return h(m,"the\
- receipt has other arguments"),s}a(rc,"fetchQueryReceipt");var vs=2,Es=1,hf=524288,Os=1025,oc=1n<<22n,sc=a(t=>t+oc+En()%oc,"farAhead");function ic(t,e){let n=j(
+map(ff),g=y.length===c.args.length&&c.args.every((x,T)=>x.name===void 0&&hf(y[T],x));return h(g,"the\
+ receipt has other arguments"),s}a(Vr,"fetchQueryReceipt");var lf=4096n,pf="SELECT subject FROM keys WHERE key_id = ?1 AND subject = ?2 AND EXISTS (SELECT 1 FR\
+OM commands WHERE client = ?2 AND request_id = ?3) AND NOT EXISTS (SELECT 1 FROM commands WHERE clie\
+nt = ?2 AND request_id = ?4)";async function oc(t,e,n){try{let r=S(n,ce),o=await t.ask(`/v1/keys/${r.
+key}`),s=BigInt(o.highest_request);if(s<=r.request+lf)return!1;let i=[s,r.request].map(d=>({type:"in\
+teger",value:`${d}`})),c=[r.key,o.client,...i],u=await Vr(t,e,{sql:pf,args:c},!1);return vt(u,e).rows.
+length>0}catch{return!1}}a(oc,"isPassed");var Es=2,Os=1,mf=524288,As=1025,sc=1n<<22n,ic=a(t=>t+sc+En()%sc,"farAhead");function ac(t,e){let n=j(
 "juno1/client-batch",N(t.join(`
-`))).slice(0,32);return[wo(`Group key ${K(e)} digest "${n}"`,t[0]),...t.slice(1)]}a(ic,"keyedTexts");
-function lf(t){let e=t.map(n=>j("\0",n));for(;e.length>1;){let n=[];for(let r=0;r<e.length;r+=2)n.push(
-r+1<e.length?j("",e[r],e[r+1]):e[r]);e=n}return e[0]}a(lf,"rootOf");function pf(t){let e=new Uint8Array(
-t.reduce((r,o)=>r+o.length,0)),n=0;for(let r of t)e.set(r,n),n+=r.length;return e}a(pf,"joinAll");function As(t,e,n,r,o=vs){
-let s=B(t.id),i=k(W(257,2),s),c=z(Dr()),u=r.map((p,g)=>k(i,z(n+BigInt(g)),c,W(Be(p),1),ie(N(p)))),d=k(
-z(n),z(u.length)),f=k(W(o,1),s,d,B(lf(u))),l=new Uint8Array(o===Es?1:0);return pf([l,f,gt(t,pt,e,f),
-...u.map(ie)])}a(As,"signBatch");function ac(t,e){let n=[],r=0;for(let o of t.slice(0,Math.min(e,Os-
-1))){if(r>hf||r&&/\b(Do|run)\s*"[^A-Za-z]/.test(o))break;n.push(o),r+=N(o).length}return n}a(ac,"fir\
-stTexts");function cc(t,e){let n=new Xe(t[0]?t:t.subarray(1));return nt(n),Array.from({length:e},()=>n.
-sized(524288))}a(cc,"firstCommands");var uc=a(t=>cc(t,1)[0],"firstCommand");async function dc(t,e){return{
-...await hc(t,"/v1/batches",e),command:jt(uc(e))}}a(dc,"submitBatchOnce");async function fc(t,e,n){let r="\
-/v1/batches/each",{outcomes:o}=await hc(t,r,e);if(o.length!==n)throw new oe(`the gateway has ${o.length}\
- outcomes for ${n} commands`);let s=o.findIndex(({code:c},u)=>u>0&&c==="E-BATCH");return cc(e,s<0?n:
-s).map((c,u)=>({...o[u],command:jt(c)}))}a(fc,"submitEachOnce");async function hc(t,e,n){try{return await t.
-askWrite(e,{batch:jt(n)})}catch(r){if(!(r instanceof F)||r.status!==409)throw r;let o=On(uc(n));if(!o)
-throw r;let s=new _e(`409: the gateway says that the requests from ${o} on are used or too old, whic\
+`))).slice(0,32);return[xo(`Group key ${K(e)} digest "${n}"`,t[0]),...t.slice(1)]}a(ac,"keyedTexts");
+function gf(t){let e=t.map(n=>j("\0",n));for(;e.length>1;){let n=[];for(let r=0;r<e.length;r+=2)n.push(
+r+1<e.length?j("",e[r],e[r+1]):e[r]);e=n}return e[0]}a(gf,"rootOf");function yf(t){let e=new Uint8Array(
+t.reduce((r,o)=>r+o.length,0)),n=0;for(let r of t)e.set(r,n),n+=r.length;return e}a(yf,"joinAll");function Ts(t,e,n,r,o=Es){
+let s=B(t.id),i=k(W(257,2),s),c=z(Dr()),u=r.map((p,m)=>k(i,z(n+BigInt(m)),c,W(_e(p),1),ie(N(p)))),d=k(
+z(n),z(u.length)),f=k(W(o,1),s,d,B(gf(u))),l=new Uint8Array(o===Os?1:0);return yf([l,f,mt(t,pt,e,f),
+...u.map(ie)])}a(Ts,"signBatch");function cc(t,e){let n=[],r=0;for(let o of t.slice(0,Math.min(e,As-
+1))){if(r>mf||r&&/\b(Do|run)\s*"[^A-Za-z]/.test(o))break;n.push(o),r+=N(o).length}return n}a(cc,"fir\
+stTexts");function uc(t,e){let n=new Xe(t[0]?t:t.subarray(1));return nt(n),Array.from({length:e},()=>n.
+sized(524288))}a(uc,"firstCommands");var dc=a(t=>uc(t,1)[0],"firstCommand");async function fc(t,e){return{
+...await lc(t,"/v1/batches",e),command:Dt(dc(e))}}a(fc,"submitBatchOnce");async function hc(t,e,n){let r="\
+/v1/batches/each",{outcomes:o}=await lc(t,r,e);if(o.length!==n)throw new oe(`the gateway has ${o.length}\
+ outcomes for ${n} commands`);let s=o.findIndex(({code:c},u)=>u>0&&c==="E-BATCH");return uc(e,s<0?n:
+s).map((c,u)=>({...o[u],command:Dt(c)}))}a(hc,"submitEachOnce");async function lc(t,e,n){try{return await t.
+askWrite(e,{batch:Dt(n)})}catch(r){if(!(r instanceof F)||r.status!==409)throw r;let o=On(dc(n));if(!o)
+throw r;let s=new Te(`409: the gateway says that the requests from ${o} on are used or too old, whic\
 h cannot be verified: check that the batch is not in the log before you send it again`);throw s.details=
-r.details,s}}a(hc,"postBatch");var gf="SELECT what, item, before, after FROM trial WHERE command = ? AND signers = ?",mf=/^the payment (".*") has changed: it is not in the expected state$/,
-yf=/^statement \d+ of the group: cmd:\d+:1: (expect\[\d+\]\.\w+: .*)/,wf=new RegExp(/^statement \d+ of the group: cmd:\d+:14: (.*)\n +\d+ \| /.
-source+/\(require \([<>]= \((?:balance|available) (?:.*?\) "(expect\[\d+\]\.\w+): )?/.source);function xf(t){
-let{code:e,message:n=""}=t,r=e==="E-CONFLICT"&&mf.exec(n);if(r)return{...t,code:"E-ID",message:`the \
-id ${r[1]} is in use`};let o=e==="E-REQUIRE"&&yf.exec(n);if(o)return{...t,message:String(o[1])};let s=wf.
-exec(n);return s?{...t,message:`${s[2]??"a condition"}: ${s[1]}`}:t}a(xf,"restateRefusal");async function bf(t,e){
+r.details,s}}a(lc,"postBatch");var wf="SELECT what, item, before, after FROM trial WHERE command = ? AND signers = ?",xf=/^the payment (".*") has changed: it is not in the expected state$/,
+bf=/^statement \d+ of the group: cmd:\d+:1: (expect\[\d+\]\.\w+: .*)/,vf=new RegExp(/^statement \d+ of the group: cmd:\d+:14: (.*)\n +\d+ \| /.
+source+/\(require \([<>]= \((?:balance|available) (?:.*?\) "(expect\[\d+\]\.\w+): )?/.source);function Ef(t){
+let{code:e,message:n=""}=t,r=e==="E-CONFLICT"&&xf.exec(n);if(r)return{...t,code:"E-ID",message:`the \
+id ${r[1]} is in use`};let o=e==="E-REQUIRE"&&bf.exec(n);if(o)return{...t,message:String(o[1])};let s=vf.
+exec(n);return s?{...t,message:`${s[2]??"a condition"}: ${s[1]}`}:t}a(Ef,"restateRefusal");async function Of(t,e){
 let n=a(async({id:o})=>(await t.ask(`/v1/keys/${o}`)).client,"owner");if(e.length)return Promise.all(
 e.map(n));let r=(await t.send("/v1/genesis")).headers.get("Juno-Signer");if(r)return new URLSearchParams(
 r).getAll("client");throw new F("the gateway names no client that it signs as: open the ledger with \
-a key")}a(bf,"signerNames");async function lc(t,e,n){let r=await t.retryRead(u=>bf(u,e)),{rows:o}=await t.
-run(gf,[n.text,r.join(",")]),s=["status","code","message","value"].flatMap(u=>{let d=o.filter(([f])=>f===
+a key")}a(Of,"signerNames");async function pc(t,e,n){let r=await t.retryRead(u=>Of(u,e)),{rows:o}=await t.
+run(wf,[n.text,r.join(",")]),s=["status","code","message","value"].flatMap(u=>{let d=o.filter(([f])=>f===
 u).map(([,f])=>f);return d.length?[[u,d.join(`
 `)]]:[]}),i=o.filter(([u])=>u==="change").map(([,u,d,f])=>({item:u,before:d,after:f})),c={...Object.
-fromEntries(s),changes:i};return"expect"in n.body?xf(c):c}a(lc,"tryCommand");var Vr=class{static{a(this,"Turns")}waiting=new Set;running=new Set;async take(e,n,r){let o={alone:e,
+fromEntries(s),changes:i};return"expect"in n.body?Ef(c):c}a(pc,"tryCommand");var Yr=class{static{a(this,"Turns")}waiting=new Set;running=new Set;async take(e,n,r){let o={alone:e,
 begin:a(()=>{},"begin")},s=new Promise(i=>o.begin=i);this.waiting.add(o),this.admit();try{return await n.
 wait(s),await r()}finally{this.waiting.delete(o),this.running.delete(o),this.admit()}}admit(){for(let e of this.
 waiting){let[n]=this.running;if(n&&(n.alone||e.alone||this.running.size===256))return;this.waiting.delete(
-e),this.running.add(e),e.begin()}}};var vf=64,Ef=256n,Of=2048n,Af=1024;async function vt(t){let e=await t.catch(n=>{throw n instanceof F&&
-n.details.code?.startsWith("E-")&&!Ne(n)?new St(n.details):n});if(e.status!=="applied")throw new St(
-e);return e}a(vt,"declinable");function pc(t,e){return K(t),de(e,["client","at"]),Ge(e,"client","to \
-search the references of all clients"),{reference:t,...e}}a(pc,"lookupParameters");var Bn=class t extends dt{constructor(n,r,o,s){
+e),this.running.add(e),e.begin()}}};var Af=64,Tf=256n,Rf=2048n,kf=1024;async function Et(t){let e=await t.catch(n=>{throw n instanceof F&&
+n.details.code?.startsWith("E-")&&!Pe(n)?new $t(n.details):n});if(e.status!=="applied")throw new $t(
+e);return e}a(Et,"declinable");function mc(t,e){return K(t),fe(e,["client","at"]),Ge(e,"client","to \
+search the references of all clients"),{reference:t,...e}}a(mc,"lookupParameters");var Bn=class t extends dt{constructor(n,r,o,s){
 super();this.gateway=n;this.key=r;this.hash=o;this.genesis=s}gateway;key;hash;genesis;static{a(this,
-"Ledger")}numbers={next:1n};rules=new Set;outcomes=[];turns=new Vr;cosigners=[];static async open(n,r={}){
-if(de(r,["key","token","ledger","timeout","raiseOnRefusal"]),Ge(r,"ledger","to let the gateway choos\
+"Ledger")}numbers={next:1n};rules=new Set;outcomes=[];turns=new Yr;cosigners=[];static async open(n,r={}){
+if(fe(r,["key","token","ledger","timeout","raiseOnRefusal"]),Ge(r,"ledger","to let the gateway choos\
 e the ledger"),(r.raiseOnRefusal??!0)!==!0)throw new RangeError("a refused write always throws: catc\
 h Declined, or use applyEach");let o=new $r(new Rr(n),r.token,new xt(r.timeout)),s=o.withLimit(o.limit.
-started()),{genesis:i}=await s.get("/v1/genesis"),c=$(mn(i),ke),u=c.ledger,d=new t(o,r.key,u,c);if(h(
+started()),{genesis:i}=await s.get("/v1/genesis"),c=S(yn(i),Se),u=c.ledger,d=new t(o,r.key,u,c);if(h(
 (r.ledger??u)===u,`${d.url} serves ledger ${u}`),!r.key)return d;let f=await s.get(`/v1/keys/${r.key.
 id}`);return d.numbers.next=BigInt(f.next_request),d}get url(){return this.gateway.addresses.current}withOptions(n){
-if(de(n,["timeout","signal","cosigners","balances","read"]),![void 0,"quorum","local"].includes(n.read))
+if(fe(n,["timeout","signal","cosigners","balances","read"]),![void 0,"quorum","local"].includes(n.read))
 throw new RangeError(`read is "quorum" or "local", not ${n.read}`);let{limit:r}=this.gateway,{timeout:o=r.
 timeout,signal:s=r.signal,cosigners:i}=n,c=this.withLimit(new xt(o,s),n);if(i===void 0)return c;if(!this.
 key)throw new TypeError("cosigners need a ledger that is opened with a key");if(!i.every(d=>d?.id))throw new TypeError(
@@ -1520,106 +1525,107 @@ $n)throw new RangeError(`want at most ${$n} different cosigners besides the send
 [...i].sort((d,f)=>d.id<f.id?-1:1),c}withLimit(n,r){let o=this.gateway.withLimit(n,r);return Object.
 assign(Object.create(Object.getPrototypeOf(this)),this,{gateway:o})}started(){return this.withLimit(
 this.gateway.limit.started())}async skipUsedNumbers(n){let{numbers:r}=this,o=await this.gateway.ask(
-`/v1/keys/${this.key.id}`),s=BigInt(o.highest_request);s-r.next>=n&&(r.next=s+1n+En()%Ef)}sign(n,r=jn(
+`/v1/keys/${this.key.id}`),s=BigInt(o.highest_request);s-r.next>=n&&(r.next=s+1n+En()%Tf)}sign(n,r=jn(
 n),...o){let[s]=o,{key:i,cosigners:c}=this;if(!i)throw new Error("a command has to be signed: open t\
-he ledger with a key");if(o.length&&Ge({expires:s},"expires","for a command without expiry"),s&&!kt(
+he ledger with a key");if(o.length&&Ge({expires:s},"expires","for a command without expiry"),s&&!St(
 n))throw new RangeError('a command that expires needs a reference: write Post ref "NAME" \u2026, or Group\
  ref "NAME" { \u2026 }');let u=k(z(this.numbers.next++),z(s||Dr())),d=c.map(({id:y})=>B(y)),f=k(W(d.
-length?258:256,2),B(i.id),u),l=d.length?[z(0),z(d.length),...d]:[],p=k(f,W(r,1),ie(N(n)),...l),g=c.map(
-y=>gt(y,te,this.hash,p));return k(p,gt(i,te,this.hash,k(p,...g)),...g)}async submit(n,r){return vt(this.
-sendPayload(n,r))}async sendPayload(n,r){if(ms(n))return this.started().submitDeal(n,r);let{gateway:o}=this.
-started(),s=a(d=>new Fe(n,d),"unknown"),i=a(()=>Ra(o,this.hash,n),"taken"),c=n[0]===vs?dc:Oa,u=a(()=>c(
-o,n,i),"attempt");return this.remember(await Fr(u,o.limit,s,r))}remember(n){return this.outcomes.push(
-{...n})>Af&&this.outcomes.shift(),n}async send(n,r){return gs(n),vt(this.sendText(n,r))}sendText(n,r){
-let o=this.started(),s=a(()=>o.sendPayload(o.sign(n),r),"attempt"),i=!kt(n);return this.turns.take(!1,
+length?258:256,2),B(i.id),u),l=d.length?[z(0),z(d.length),...d]:[],p=k(f,W(r,1),ie(N(n)),...l),m=c.map(
+y=>mt(y,te,this.hash,p));return k(p,mt(i,te,this.hash,k(p,...m)),...m)}async submit(n,r){return Et(this.
+sendPayload(n,r))}async sendPayload(n,r){if(ys(n))return this.started().submitDeal(n,r);let{gateway:o}=this.
+started(),s=a(d=>new Fe(n,d),"unknown"),i=a(()=>ka(o,this.hash,n),"taken"),c=n[0]===Es?fc:Aa,u=a(()=>c(
+o,n,i),"attempt");try{return this.remember(await Fr(u,o.limit,s,r))}catch(d){throw!(d instanceof Te)||
+!await oc(o,this.hash,n)?d:new Ne("409: the request number can never be used")}}remember(n){return this.
+outcomes.push({...n})>kf&&this.outcomes.shift(),n}async send(n,r){return gs(n),Et(this.sendText(n,r))}sendText(n,r){
+let o=this.started(),s=a(()=>o.sendPayload(o.sign(n),r),"attempt"),i=!St(n);return this.turns.take(!1,
 o.gateway.limit,()=>o.renumbering(n,s,i))}async renumbering(n,r,o=!0){for(let s=1;;s++){let i=s===1?
-Of:0n;this.key&&(o||s>1)&&await this.skipUsedNumbers(i).catch(()=>{});try{return await r()}catch(c){
-if(!(c instanceof qe||c instanceof _e&&kt(n))||s===vf)throw c}}}sendBatch(n,r,o){let{numbers:s}=this,
-i=ic(r,o??Lr()),c=i.length>=Os,u=a(async()=>{let d=c?sc(s.next):s.next,f=d+BigInt(i.length);c||(s.next=
-f);let l=await this.sendPayload(As(n,this.hash,d,i));return s.next<f&&(s.next=f),l},"attempt");return this.
+Rf:0n;this.key&&(o||s>1)&&await this.skipUsedNumbers(i).catch(()=>{});try{return await r()}catch(c){
+if(!(c instanceof Ne||c instanceof Te&&St(n))||s===Af)throw c}}}sendBatch(n,r,o){let{numbers:s}=this,
+i=ac(r,o??Lr()),c=i.length>=As,u=a(async()=>{let d=c?ic(s.next):s.next,f=d+BigInt(i.length);c||(s.next=
+f);let l=await this.sendPayload(Ts(n,this.hash,d,i));return s.next<f&&(s.next=f),l},"attempt");return this.
 turns.take(c,this.gateway.limit,()=>this.renumbering(i[0],u))}get dealer(){return new zr(this.gateway,
-this.genesis,this.key)}async propose(n,r){de(r,["cosigners","until"]);let o=this.started();return await o.
-requireRules([{needs:"a deal",rules:Je}]),o.dealer.propose(ps(n),r)}async readDeal(n){return this.started().
-dealer.read(n)}async cosign(n,r){return this.started().dealer.cosign(n,ps(r))}async withdrawDeal(n){
-let r=this.started(),o=await vt(r.sendText(await r.dealer.withdrawal(n,!1)));return await r.dealer.warnAfterWithdrawal(
-n),o}async cancelDeal(n){let r=this.started();return vt(r.sendText(await r.dealer.withdrawal(n,!0)))}submitDeal(n,r){
+this.genesis,this.key)}async propose(n,r){fe(r,["cosigners","until"]);let o=this.started();return await o.
+requireRules([{needs:"a deal",rules:Je}]),o.dealer.propose(ms(n),r)}async readDeal(n){return this.started().
+dealer.read(n)}async cosign(n,r){return this.started().dealer.cosign(n,ms(r))}async withdrawDeal(n){
+let r=this.started(),o=await Et(r.sendText(await r.dealer.withdrawal(n,!1)));return await r.dealer.warnAfterWithdrawal(
+n),o}async cancelDeal(n){let r=this.started();return Et(r.sendText(await r.dealer.withdrawal(n,!0)))}submitDeal(n,r){
 let o=a(async()=>this.sendPayload(await this.dealer.numbered(n,this.numbers.next++),r).catch(s=>{throw s instanceof
-F&&s.status===409?new qe(s.message):s}),"attempt");return this.turns.take(!1,this.gateway.limit,()=>this.
-renumbering("",o))}sendFirst(n,r){let{gateway:o,numbers:s}=this,i=a(()=>{let c=As(n,this.hash,s.next,
-r,Es);return s.next+=BigInt(r.length),Fr(a(()=>fc(o,c,r.length),"once"),o.limit,d=>new Fe(new Uint8Array,
+F&&s.status===409?new Ne(s.message):s}),"attempt");return this.turns.take(!1,this.gateway.limit,()=>this.
+renumbering("",o))}sendFirst(n,r){let{gateway:o,numbers:s}=this,i=a(()=>{let c=Ts(n,this.hash,s.next,
+r,Os);return s.next+=BigInt(r.length),Fr(a(()=>hc(o,c,r.length),"once"),o.limit,d=>new Fe(new Uint8Array,
 d))},"attempt");return this.turns.take(!1,o.limit,()=>this.renumbering(r[0],i))}async sendEach(n,r){
 let o=this.cosigners.length?void 0:this.key,s=n.length;for(;o&&r.length<n.length;){let i=await this.
-sendFirst(o,ac(n.slice(r.length),s));r.push(...i.map(c=>this.remember(c))),s=2*i.length}for(let i of n.
+sendFirst(o,cc(n.slice(r.length),s));r.push(...i.map(c=>this.remember(c))),s=2*i.length}for(let i of n.
 slice(r.length))r.push(await this.sendText(i))}async requireRules(n){let r=new Map(n.filter(o=>o.needs).
-map(o=>[o.rules,o.needs]));for(let[o=Gs,s]of r)this.rules.has(o)||await zs(this.gateway,s,o)&&this.rules.
-add(o)}async write(n,r){let o=r();return gs(o.text),vt(this.started().sendWrite(o,Wt(n,[o])))}async sendWrite(n,r){
+map(o=>[o.rules,o.needs]));for(let[o=Ks,s]of r)this.rules.has(o)||await Vs(this.gateway,s,o)&&this.rules.
+add(o)}async write(n,r){let o=r();return gs(o.text),Et(this.started().sendWrite(o,zt(n,[o])))}async sendWrite(n,r){
 return await this.requireRules([n]),this.key?this.sendText(r?Gn(n.text,r):n.text):this.haveSigned(n,
 r??Lr())}async haveSigned({method:n,path:r,body:o},s){let{gateway:i}=this;i.addresses.urls.length>1&&
-await this.requireRules([{needs:"an unsigned write through several gateways",rules:Fs}]);let c=a(u=>new Fe(
+await this.requireRules([{needs:"an unsigned write through several gateways",rules:Gs}]);let c=a(u=>new Fe(
 new Uint8Array,u,s),"unknown");return Fr(()=>i.askWrite(r,o,n,s),i.limit,c)}get dryRun(){return new Yn(
-async(n,r)=>{let[o,s]=[r(),this.started()];if(Wt(n,[]))throw new TypeError("a dry run takes no idemp\
-otencyKey");return await s.requireRules([o]),lc(s.gateway,this.key?[this.key,...this.cosigners]:[],o)})}async postAll(n,r={}){
-return vt(this.started().sendAll(di(n),r,!0))}async applyAll(n,r={}){let o=this.cosigners.length>0;return vt(
-this.started().sendAll(Vt(n),r,o))}async sendAll(n,r,o){ut(r,[]);let s=Wt(r,n);if(!n.length)throw new RangeError(
-"a batch has no entries");if(await this.requireRules(n),!this.key)return this.sendWrite(Yt(n),s);if(o&&
-Jn(n))return hi(await this.sendWrite(Yt(n),s),n.length);if(this.cosigners.length)throw new RangeError(
+async(n,r)=>{let[o,s]=[r(),this.started()];if(zt(n,[]))throw new TypeError("a dry run takes no idemp\
+otencyKey");return await s.requireRules([o]),pc(s.gateway,this.key?[this.key,...this.cosigners]:[],o)})}async postAll(n,r={}){
+return Et(this.started().sendAll(fi(n),r,!0))}async applyAll(n,r={}){let o=this.cosigners.length>0;return Et(
+this.started().sendAll(Yt(n),r,o))}async sendAll(n,r,o){ut(r,[]);let s=zt(r,n);if(!n.length)throw new RangeError(
+"a batch has no entries");if(await this.requireRules(n),!this.key)return this.sendWrite(Zt(n),s);if(o&&
+Jn(n))return li(await this.sendWrite(Zt(n),s),n.length);if(this.cosigners.length)throw new RangeError(
 "a cosigned batch is one Group: at most 65,000 bytes, no groups");let i=n.map(c=>c.text);return this.
-sendBatch(this.key,i,s)}async applyEach(n,r={}){ut(r,[]);let[o,s]=[Vt(n),this.started()],i=Wt(r,o)??
-Lr();if(o.length>Oo)throw new RangeError(`applyEach takes at most ${Oo} commands`);if(await s.requireRules(
-o),o.length&&!this.key){let u={method:"POST",path:"/v1/batches/each",body:Ao(o)};return(await s.haveSigned(
+sendBatch(this.key,i,s)}async applyEach(n,r={}){ut(r,[]);let[o,s]=[Yt(n),this.started()],i=zt(r,o)??
+Lr();if(o.length>Ao)throw new RangeError(`applyEach takes at most ${Ao} commands`);if(await s.requireRules(
+o),o.length&&!this.key){let u={method:"POST",path:"/v1/batches/each",body:To(o)};return(await s.haveSigned(
 u,i)).outcomes}let c=[];try{if(o.length){let d=await s.sendText(Gn("(now)",i));if(d.code==="E-IDEMPO\
 TENCY")return o.map(()=>d)}let u=o.map(({text:d},f)=>Gn(d,`${i} ${f}`));await s.sendEach(u,c)}catch(u){
-throw!c.length&&!(u instanceof Fe)?u:new Fe(new Uint8Array,u,i)}return c}async balance(n,r,o={}){de(
-o,["at"]),Pe(n,"account");let{gateway:s}=this.started(),i=await s.get("/v1/balances",{account:n,...o}),
-c=i.balances.find(f=>f.currency===r);if(c)return c;let u=(await xs(s,n,i.index)).rows[0][0];return await tc(
+throw!c.length&&!(u instanceof Fe)?u:new Fe(new Uint8Array,u,i)}return c}async balance(n,r,o={}){fe(
+o,["at"]),Ie(n,"account");let{gateway:s}=this.started(),i=await s.get("/v1/balances",{account:n,...o}),
+c=i.balances.find(f=>f.currency===r);if(c)return c;let u=(await bs(s,n,i.index)).rows[0][0];return await nc(
 s,r,i.index),{account:n,kind:u,currency:r,balance:"0",book_balance:"0",...{pending_debits:"0",pending_credits:"\
 0",available:"0",version:0}}}async balances(...n){if(!n.length)return this.allBalances();let[r,o={}]=n;
 if(typeof r!="string")throw new TypeError(`account is ${r}: set it, or call allBalances for all acco\
 unts`);if(r==="")throw new RangeError("account is empty");return this.readBalances(r,o)}async allBalances(n={}){
-return this.readBalances(void 0,n)}async readBalances(n,r){de(r,["date","at"]);let{gateway:o}=this.started(),
-s=r.date===void 0?void 0:zt(r.date),i=[];for(let c=r.at,u;;){let d=await o.get("/v1/balances",{account:n,
+return this.readBalances(void 0,n)}async readBalances(n,r){fe(r,["date","at"]);let{gateway:o}=this.started(),
+s=r.date===void 0?void 0:Vt(r.date),i=[];for(let c=r.at,u;;){let d=await o.get("/v1/balances",{account:n,
 date:s,at:c,after:u});if(i.push(...d.balances),d.next===null)break;[c,u]=[d.index,d.next]}return n&&
-!i.length&&!(await o.run(ws,[n])).rows.length&&console.warn(`juno: there is no account ${JSON.stringify(
-n)}`),i}postings(n,r={}){return de(r,["start","at"]),bs(this.gateway,Qa,n,r)}openHolds(n,r={}){return de(
-r,["at"]),bs(this.gateway,ec,n,r)}async lookup(n,r={}){let o=pc(n,r);try{let{entries:s}=await this.gateway.
-get("/v1/journal",o);return s.map(ra)}catch(s){if(!(s instanceof F)||s.status!==409)throw s;let i=`4\
-09: ${JSON.stringify(n)} is a pending entry: see lookupPending`;throw Object.assign(new Gt(i),{details:s.
-details})}}async lookupPending(n,r={}){let[o,s]=[pc(n,r),this.started()];await s.requireRules([{needs:"\
+!i.length&&!(await o.run(xs,[n])).rows.length&&console.warn(`juno: there is no account ${JSON.stringify(
+n)}`),i}postings(n,r={}){return fe(r,["start","at"]),vs(this.gateway,ec,n,r)}openHolds(n,r={}){return fe(
+r,["at"]),vs(this.gateway,tc,n,r)}async lookup(n,r={}){let o=mc(n,r);try{let{entries:s}=await this.gateway.
+get("/v1/journal",o);return s.map(oa)}catch(s){if(!(s instanceof F)||s.status!==409)throw s;let i=`4\
+09: ${JSON.stringify(n)} is a pending entry: see lookupPending`;throw Object.assign(new Kt(i),{details:s.
+details})}}async lookupPending(n,r={}){let[o,s]=[mc(n,r),this.started()];await s.requireRules([{needs:"\
 a pending entry"}]);let{entries:i}=await s.gateway.get("/v1/pending",o);return i.map(({life:c,...u})=>({
-...u,tags:u.tags??{},...ns(c)}))}async query(n,...r){return(await this.gateway.run(n,r)).rows}async rows(n,...r){
+...u,tags:u.tags??{},...rs(c)}))}async query(n,...r){return(await this.gateway.run(n,r)).rows}async rows(n,...r){
 let{columns:o,rows:s}=await this.gateway.run(n,r),i=o.map(({name:u})=>u),c=i.find((u,d)=>i.indexOf(u)<
 d);if(c!==void 0)throw new RangeError(`two columns are named ${JSON.stringify(c)}: rename one with A\
 S`);return s.map(u=>Object.fromEntries(i.map((d,f)=>[d,u[f]])))}async queryReceipt(n,...r){let o=typeof n!=
-"string"&&n.limited===!0,s=yn(n,r);return this.gateway.retryRead(i=>rc(i,this.hash,s,o))}async receipt(n){
+"string"&&n.limited===!0,s=wn(n,r);return this.gateway.retryRead(i=>Vr(i,this.hash,s,o))}async receipt(n){
 let r=this.outcomes.filter(o=>Number(o.index)===Number(n));return(await this.agreeingReceipt(n,r)).text}agreeingReceipt(n,r){
-return this.gateway.retryRead(async o=>{let s=await An(o,this.hash,n);for(let i of r)await Ta(o,this.
+return this.gateway.retryRead(async o=>{let s=await An(o,this.hash,n);for(let i of r)await Ra(o,this.
 hash,s.r,i);return s})}async prove(n,r=[],o){if(!n.command)throw new RangeError("the gateway signed \
 this command: verify its receipt instead");let{text:s,r:i}=await this.agreeingReceipt(n.index,[n]),c=Ve(
 s,this.hash,r,o);if(!i.result)throw new ze("the receipt holds no result",c);return c}follow(n=1,r={}){
-de(r,["journal","pending","balances"]);let{journal:o,pending:s,balances:i}=r;if(o!==void 0&&o!=="all")
+fe(r,["journal","pending","balances"]);let{journal:o,pending:s,balances:i}=r;if(o!==void 0&&o!=="all")
 throw new TypeError('journal: want "all"');if(s!==void 0&&s!=="all")throw new TypeError('pending: wa\
-nt "all"');let c=!!(o??s);return Xa(this.gateway,this.hash,n,c,!!s,!!i)}async proveEntry(n,r=[],o){let{
+nt "all"');let c=!!(o??s);return Ja(this.gateway,this.hash,n,c,!!s,!!i)}async proveEntry(n,r=[],o){let{
 text:s,r:i}=await this.agreeingReceipt(n.index,[]),c=ee(i.before,i.entry.index,i.entry)===n.hash;return h(
-c,`entry ${n.index} of the feed is not the ledger's`),Ve(s,this.hash,r,o)}};function Tf(t,e){if(!globalThis.process?.getBuiltinModule)throw new Error("Scratch needs Node.js");let n=process.
+c,`entry ${n.index} of the feed is not the ledger's`),Ve(s,this.hash,r,o)}};function Sf(t,e){if(!globalThis.process?.getBuiltinModule)throw new Error("Scratch needs Node.js");let n=process.
 getBuiltinModule("node:child_process").spawn(t,e),{createInterface:r}=process.getBuiltinModule("node\
 :readline"),o=r({input:n.stdout})[Symbol.asyncIterator](),s="",i=a(u=>s=(s+u).slice(-2e3),"note");n.
 on("error",i),n.stdin.on("error",i),n.stderr.on("data",i);let c=new Promise(u=>n.on("close",u));return{
 send:a(u=>{n.stdin.write(u+`
 `)},"send"),async reply(){let{done:u,value:d}=await o.next();if(!u)return JSON.parse(d);throw await c,
-new Error(`the scratch ledger has stopped: ${s}`)},async stop(){n.stdin.end(),await c}}}a(Tf,"spawnG\
-ateway");var Ts=class t{constructor(e,n,r){this.gateway=e;this.clients=n;this.newest=r}gateway;clients;newest;static{
-a(this,"Scratch")}static async start(e=["operator"],n={}){de(n,["program"]);let{program:r="juno"}=n;
+new Error(`the scratch ledger has stopped: ${s}`)},async stop(){n.stdin.end(),await c}}}a(Sf,"spawnG\
+ateway");var Rs=class t{constructor(e,n,r){this.gateway=e;this.clients=n;this.newest=r}gateway;clients;newest;static{
+a(this,"Scratch")}static async start(e=["operator"],n={}){fe(n,["program"]);let{program:r="juno"}=n;
 if(!Array.isArray(e)||!e.length)throw new TypeError("want a list of clients");let o=["gateway","--sc\
-ratch",e.join(","),"--sign-as",e[0]],s=Tf(r,o);return new t(s,e,await s.reply())}get url(){return this.
+ratch",e.join(","),"--sign-as",e[0]],s=Sf(r,o);return new t(s,e,await s.reply())}get url(){return this.
 newest.url}get token(){return this.newest.token}get now(){return new Date(this.newest.time)}key(e){if(!this.
 clients.includes(e))throw new RangeError(`there is no client ${e}: want one of ${this.clients.join("\
-, ")}`);let{readFileSync:n}=process.getBuiltinModule("node:fs");return Ko(n(`${this.newest.directory}\
+, ")}`);let{readFileSync:n}=process.getBuiltinModule("node:fs");return Wo(n(`${this.newest.directory}\
 /keys/${e}.key`,"utf8"))}async ledger(e,n={}){let r=this.token===void 0?{}:{token:this.token};return Bn.
 open(this.url,{...r,...n,key:this.key(e)})}async advance(e){this.gateway.send(`advance ${Hn(e)}`),this.
-newest=await this.gateway.reply()}close(){return this.gateway.stop()}};export{Xn as Batch,St as Declined,Bn as Ledger,Le as Newer,Hr as NotApplied,_e as NumberTooOld,qe as NumberUsed,
-Gt as PendingReference,F as Problem,Y as Refused,Ts as Scratch,oe as Unavailable,Fe as Unknown,ze as UnprovenResult,
-ud as credit,cd as debit,yr as formats,Ct as goodSignature,Ur as isQueryReceipt,Be as languageOf,Ko as readKey,
-Gd as verify,Ve as verifyAnyResult,nd as verifyExport,bn as verifyQuery,$e as visible,$ as whole};
+newest=await this.gateway.reply()}close(){return this.gateway.stop()}};export{Xn as Batch,$t as Declined,Bn as Ledger,qe as Newer,Hr as NotApplied,Te as NumberTooOld,Ne as NumberUsed,
+Kt as PendingReference,F as Problem,Y as Refused,Rs as Scratch,oe as Unavailable,Fe as Unknown,ze as UnprovenResult,
+dd as credit,ud as debit,yr as formats,Ut as goodSignature,Ur as isQueryReceipt,_e as languageOf,Wo as readKey,
+Kd as verify,Ve as verifyAnyResult,rd as verifyExport,vt as verifyQuery,Be as visible,S as whole};
 /*! Bundled license information:
 
 @noble/curves/utils.js:

@@ -98,14 +98,15 @@ class Unavailable(Problem):
 
 class NumberUsed(Problem):
     """The command is not in the log and never will be: a verified receipt shows another command
-    under its request number. It is safe to sign it again."""
+    under its request number, or that the ledger has passed that number.
+    It is safe to sign it again."""
 
     status = 409
 
 
 class NumberTooOld(Problem):
-    """The gateway says that the request number is too old to be used. No receipt can prove that, so
-    a dishonest gateway may have executed the command."""
+    """The gateway says that the request number is too old to be used. No receipt has proven that,
+    so a dishonest gateway may have executed the command."""
 
     status = 409
 
