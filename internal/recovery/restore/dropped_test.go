@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"juno"
+	"juno/datadir"
 	"juno/internal/test/testenv"
 )
 
@@ -19,7 +21,11 @@ func TestTheArchiveSuppliesWhatABackupHasDropped(t *testing.T) {
 	must(0, os.WriteFile(shortened+"/juno.conf", []byte("archive = "+vault+"\n"), 0o600))
 	b = openBooks(t, shortened)
 	b.pay(2)
-	backup, end := b.backup(), b.Head().Pos
+	// The backup has no state, like those of earlier releases.
+	backup, _, err := datadir.BackupWith(b.path, t.TempDir(), datadir.BackupOptions{
+		AfterLog: func(*datadir.Directory, juno.Index) error { return nil },
+	})
+	end := must(b.Head().Pos, err)
 	b.pay(2)
 	b.archive(vault)
 	must(0, b.Close())
