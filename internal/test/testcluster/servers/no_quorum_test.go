@@ -26,11 +26,11 @@ func TestGatewayWithoutQuorumRefusesInTime(t *testing.T) {
 		for id := range juno.NodeID(2 + (r.seed-1)%3) {
 			f.stop(id + 1)
 		}
-		for path, command := range map[string]string{
-			"/v1/balances": "", "/v1/query?sql=SELECT+1": "", "/v1/commands": oneDollar,
-		} {
-			f.wantStatus(gatewayID, path, command, http.StatusServiceUnavailable)
-		}
+		f.wantStatus(gatewayID, "/v1/balances", "", http.StatusServiceUnavailable)
+		f.wantStatus(gatewayID, "/v1/query?sql=SELECT+1", "", http.StatusServiceUnavailable)
+		// The write comes after the reads, during which the gateway has noticed the outage. Before
+		// that it would send the write, whose outcome is then unknown.
+		f.wantStatus(gatewayID, "/v1/commands", oneDollar, http.StatusServiceUnavailable)
 		for _, text := range []string{"SELECT * FROM accounts", "CALL " + oneDollar} {
 			ctx, cancel := context.WithTimeout(f.Context(), failoverWithin)
 			_, err := conn.Exec(ctx, text).ReadAll()
