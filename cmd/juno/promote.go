@@ -169,6 +169,9 @@ func (p *promotion) run(ctx context.Context) error {
 			if err = p.promoteHere(ctx); !errors.Is(err, datadir.ErrLocked) {
 				return err
 			}
+		} else if backend.IsCopy(p.path) {
+			return fmt.Errorf("%s was promoted, but another copy has taken over since; to replace "+
+				"that one, repeat the command", p.path)
 		}
 		waiting := time.Since(began)
 		if waiting > backend.ConnectWithin && !backend.IsCopy(p.path) {
