@@ -65,10 +65,14 @@ const (
 	// of a deal. It differs from RulesHold by accepting more commands and by corrections;
 	// docs/RULES.md lists them.
 	RulesParties = 6
+	// RulesShares is the rules version since which a command can name its caller, and the ledger
+	// computes the shares of a refund and the amount of a sweep. It also has corrections;
+	// docs/RULES.md lists them.
+	RulesShares = 7
 )
 
 // RulesVersion returns the newest rules version that this program executes.
-func RulesVersion() uint8 { return RulesParties }
+func RulesVersion() uint8 { return RulesShares }
 
 // rulesTag begins the nonce of a genesis of RulesJournal or later, and the rules version follows
 // it. The version is not in a field of its own, so that clients and verifiers of receipts, which
