@@ -34,7 +34,10 @@ func (l *Ledger) fence() error {
 	if err != nil {
 		return err
 	}
-	if rules >= juno.RulesParties {
+	switch {
+	case rules >= juno.RulesShares:
+		return l.store.Raise(held, store.IdentityVersionShares)
+	case rules >= juno.RulesParties:
 		return l.store.Raise(held, store.IdentityVersionParties)
 	}
 	return l.store.Raise(held, store.IdentityVersionHold)

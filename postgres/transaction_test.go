@@ -189,7 +189,7 @@ func TestCopyInTransaction(t *testing.T) {
 func TestPipeline(t *testing.T) {
 	testenv.Slow(t)
 	for _, c := range []struct{ second, message, balance string }{
-		{"99", "too little", "87.5"},
+		{"99", "insufficient funds", "87.5"},
 		{"2", "", "84.5"},
 	} {
 		ledger, alice := shop(t)

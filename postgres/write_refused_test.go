@@ -31,9 +31,9 @@ func TestRefusalIsNoSuccess(t *testing.T) {
 		}
 	}
 	for _, c := range []struct{ rows, message string }{
-		{bad, "too little"},
-		{bad + " RETURNING log_index", "too little"},
-		{bad + " RETURNING log_index AS status, message", "too little"},
+		{bad, "insufficient funds"},
+		{bad + " RETURNING log_index", "insufficient funds"},
+		{bad + " RETURNING log_index AS status, message", "insufficient funds"},
 		{bad + ", " + bad, "row 1 was refused"},
 		{bad + ", " + bad + " RETURNING log_index", "row 1 was refused"},
 		{good + ", " + bad + " RETURNING log_index", "1 of 2 rows were applied"},
@@ -68,7 +68,7 @@ func TestRefusalIsNoSuccess(t *testing.T) {
 	const goodLine, badLine = "alice\tbob\t1\tUSD\n", "alice\tbob\t1000\tUSD\n"
 	for _, lines := range []string{badLine, badLine + badLine} {
 		_, err := copyIn(lines)
-		wantError("COPY "+lines, err, "too little")
+		wantError("COPY "+lines, err, "insufficient funds")
 	}
 	for lines, want := range map[string]string{"": "COPY 0", goodLine + badLine: "COPY 1"} {
 		if tag, err := copyIn(lines); err != nil || tag.String() != want {

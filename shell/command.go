@@ -25,9 +25,6 @@ func (s *session) call(ctx context.Context, u unit, w *juno.Write) error {
 	if err := s.misread(u); err != nil {
 		return err
 	}
-	if err := s.confirm(ctx, u.text); err != nil {
-		return err
-	}
 	// Without a key, in a transaction or in the past, a program that only reads is run as a query.
 	sends := s.ledger.Identity().Client != "" && s.txn.State() == transaction.Idle &&
 		s.asOf.index == 0
@@ -224,7 +221,7 @@ func refusal(r *juno.Result, terminal bool) string {
 		return code
 	case strings.HasPrefix(message, code):
 		return message
-	case terminal && codeNames[r.Code] != "":
+	case terminal && !strings.Contains(message, codeNames[r.Code]):
 		return code + " (" + codeNames[r.Code] + ") " + message
 	}
 	return code + " " + message

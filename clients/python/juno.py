@@ -3207,7 +3207,8 @@ RULES_JOURNAL = 3
 RULES_ATOMIC = 4
 RULES_PAYMENTS = 5
 RULES_PARTIES = 6
-RULES_NEWEST = RULES_PARTIES
+RULES_SHARES = 7
+RULES_NEWEST = RULES_SHARES
 
 
 def rules_of(gateway: Gateway) -> int | None:
@@ -4381,7 +4382,7 @@ def prove_taken(gateway: Gateway, ledger: bytes, payload: bytes) -> None:
 #
 # The ledger applied the text, so it is well formed. What only execution determines is not compared:
 # the postings of a program, those of a Reverse or a Capture that it does not state, what a Capture
-# inherits, and the entries after a program or a Do in a group.
+# inherits, a future date that a Reverse inherits, and the entries after a program or a Do in a group.
 
 
 JOURNAL_TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+', re.DOTALL)
@@ -4483,6 +4484,9 @@ def entry_matches(statement: Thing, told: dict[str, Any], day: str) -> bool:
         # Only execution finds the reference of an entry that is named by a payment id.
         if reverses := statement.target or told.get("reverses"):
             expected["reverses"] = reverses
+        # A reversal without a date takes the date of a postdated entry.
+        if "date" not in statement.header:
+            expected["date"] = max(day, told["date"])
     if statement.verb == "Capture":
         expected |= {"captures": statement.target, "captures_actor": statement.of}
         if "memo" in told:

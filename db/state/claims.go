@@ -29,6 +29,9 @@ const (
 	claimLabels = 'l'
 	// claimRefunds maps the name of a contractedPayment to its payee (journal_contracted.go).
 	claimRefunds = 'r'
+	// claimRevoked maps the name of a client to the index of the newest entry that revoked or
+	// replaced its key (pending_revoked.go).
+	claimRevoked = 'v'
 	// The class 'u' is taken by journal.UpgradeKey.
 )
 

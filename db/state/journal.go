@@ -50,8 +50,8 @@ type journalRun struct {
 	// group is the digest of the command if that is a group that has any reference, and otherwise
 	// nil.
 	group *journal.Digest
-	// gas is the limit for all programs of the command together. It does not stop a Hoplite
-	// program, which has its own limit of steps.
+	// gas is the limit for all programs of the command together. Before juno.RulesShares it does
+	// not stop a Hoplite program, which has its own limit of steps.
 	gas int64
 	// did collects the gas, operations and changes of its programs and reversals.
 	did hopper.Outcome

@@ -201,15 +201,19 @@ func (j *journalRun) checkEmpty(name string) error {
 	j.cost += cost.Scan
 	prefix := AppendBalancePrefix(nil, name)
 	var failed error
+	var b Balance
+	currency := ""
 	err := j.view.Scan(prefix, nil, func(key, value []byte) bool {
-		var b Balance
-		if b, failed = ParseBalance(value); failed == nil && b.Amount.Sign() != 0 {
-			failed = refuse(juno.CodeStatus, "account %s holds %s %s, and cannot be closed", name,
-				b.Amount, key[len(prefix):])
+		if b, failed = ParseBalance(value); b.Amount.Sign() != 0 {
+			currency = string(key[len(prefix):])
 		}
-		return failed == nil
+		return failed == nil && currency == ""
 	})
-	return cmp.Or(err, failed)
+	if err = cmp.Or(err, failed); err != nil || currency == "" {
+		return err
+	}
+	return j.refuseIn(currency, juno.CodeStatus, "account %s holds %s %s, and cannot be closed",
+		name, b.Amount, currency)
 }
 
 // configure applies settings to an account, and writes it.
@@ -231,8 +235,9 @@ func (j *journalRun) configure(a *Account, s *journal.Settings) error {
 	}
 	for _, floor := range t.Floors {
 		if ceiling, ok := t.Ceiling(floor.Currency); ok && floor.Amount.Cmp(ceiling) > 0 {
-			return refuse(juno.CodeRange, "the floor of %s %s is above the ceiling of %s",
-				floor.Amount, floor.Currency, ceiling)
+			return j.refuseIn(floor.Currency, juno.CodeRange,
+				"the floor of %s %s is above the ceiling of %s", floor.Amount, floor.Currency,
+				ceiling)
 		}
 	}
 	a.terms, a.Floor = t, a.Floor || s.FloorZero

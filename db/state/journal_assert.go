@@ -37,7 +37,7 @@ func (j *journalRun) assert(asserted *journal.Assertion) error {
 			return err
 		}
 	case !a.kind().Book(b.stored).Equal(asserted.Amount):
-		return refuseFalse(asserted, a.kind(), b.stored)
+		return j.refuseFalse(asserted, a.kind(), b.stored)
 	}
 	if err := j.beginDaily(of, a, b.element); err != nil {
 		return err
@@ -74,23 +74,30 @@ func refuseUndated(of journal.BalanceDay, u *journal.Undated) *Refusal {
 }
 
 // refuseFalse returns the refusal of an assertion that does not match the stored balance.
-func refuseFalse(asserted *journal.Assertion, kind journal.Kind, stored juno.Amount) *Refusal {
+func (r *run) refuseFalse(
+	asserted *journal.Assertion, kind journal.Kind, stored juno.Amount,
+) error {
+	scale, err := r.shownScale(asserted.Currency)
+	if err != nil {
+		return err
+	}
 	actual, advice := kind.Book(stored), ""
 	if kind == 0 && actual.Neg().Equal(asserted.Amount) {
 		advice = "; an account without a kind shows credits less debits: SetAccount " +
 			journal.Quote(asserted.Account) + " kind asset"
 	} else if difference, err := actual.Sub(asserted.Amount); err == nil {
-		advice = ": " + difference.Abs().String() + " more"
+		advice = ": " + withScale(difference.Abs(), scale) + " more"
 		if difference.Sign() < 0 {
-			advice = ": " + difference.Abs().String() + " less"
+			advice = ": " + withScale(difference.Abs(), scale) + " less"
 		}
 	}
 	has := "has"
 	if asserted.Cleared {
 		has = "has cleared"
 	}
-	return refuse(journal.CodeAssert, "%s %s %s %s on %s, not %s%s", asserted.Account, has, actual,
-		asserted.Currency, asserted.Date, asserted.Amount, advice)
+	return refuse(journal.CodeAssert, "%s %s %s %s on %s, not %s%s", asserted.Account, has,
+		withScale(actual, scale), asserted.Currency, asserted.Date,
+		withScale(asserted.Amount, scale), advice)
 }
 
 // putSigned writes an amount together with the sender who states it and the current index.

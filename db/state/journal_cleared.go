@@ -54,7 +54,7 @@ func (j *journalRun) checkCleared(asserted *journal.Assertion, a *Account) error
 		return refuse(journal.CodeAssert, "the balance of %s on %s has changed since its "+
 			"statement was imported: %s%s", of.Account, of.Date, remedy, asserted.Date)
 	case !a.kind().Book(cleared).Equal(asserted.Amount):
-		return refuseFalse(asserted, a.kind(), cleared)
+		return j.refuseFalse(asserted, a.kind(), cleared)
 	}
 	return nil
 }

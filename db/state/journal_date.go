@@ -3,6 +3,7 @@ package state
 import (
 	"juno"
 	"juno/db/hopper"
+	"juno/internal/command/effects"
 	"juno/internal/command/journal"
 )
 
@@ -64,11 +65,38 @@ func (r *run) noteLatest(day journal.Date) error {
 	return err
 }
 
-// checkAhead refuses a date after today that is further ahead than the operators allow.
+// inheritDate gives a Reverse without a date the date of the entry that it reverses, if that is
+// after today. Otherwise the reports until that date would show only the reversal. The date is not
+// checked against the bound of checkAhead, because an entry that is too far ahead is the one that
+// most needs reversing. Before juno.RulesShares, such a Reverse is dated today.
+func (j *journalRun) inheritDate(st *effects.Applied) error {
+	if st.Entry.Date != 0 || !j.progress.follows(juno.RulesShares) {
+		return nil
+	}
+	original, err := j.dateOfReference(st.Refunded)
+	if err != nil || !j.isFuture(original) {
+		return err
+	}
+	st.Dated, st.Entry.Date, j.dated = original, original, original
+	return j.noteLatest(j.today())
+}
+
+// isFar reports whether a date is so far ahead that its year is probably mistyped.
+func (j *journalRun) isFar(day journal.Date) bool {
+	return day > j.today()+farYears*1_00_00 // a Date is the number YYYYMMDD
+}
+
+// checkAhead refuses a date after today that is further ahead than the operators allow. Since
+// juno.RulesShares, that is farYears until they set a bound.
 func (j *journalRun) checkAhead(day journal.Date) error {
 	// The number of days is encoded as the limit of a quota (see closeAhead).
 	bound, value, err := readQuota(j.view, keyAhead)
 	today := journal.DateOf(j.entry.Time)
+	if value == nil && err == nil && j.isFar(day) && j.progress.follows(juno.RulesShares) {
+		return refuse(juno.CodePeriod, "the entry is dated %s, more than %d years ahead; if that "+
+			"is intended, an operator allows it with CloseBooks ahead %d days", day, farYears,
+			day.DaysAfter(today))
+	}
 	if value == nil || err != nil || uint64(day.DaysAfter(today)) <= bound.Limit {
 		return err
 	}

@@ -88,3 +88,28 @@ func TestKeyIsAnElement(t *testing.T) {
 		t.Errorf("%+v, %v", ref, err)
 	}
 }
+
+// Since juno.RulesShares, a Hoplite program stops at the gas limit, alone or in a group.
+func TestHopliteStopsAtTheGasLimit(t *testing.T) {
+	const program = `(let ((x "a")) (#transfer x "b" (% 1 1) ""))`
+	for _, rules := range []uint8{juno.RulesParties, juno.RulesShares} {
+		l := books(t, rules)
+		l.send("ops", `Group { Open "a" floor none; Open "b" }`)
+		needed := l.send("ops", program).Gas
+		for _, c := range []struct {
+			text string
+			gas  uint64
+		}{{program, needed}, {groupOf(program), needed}, {groupOf(program, program), 2 * needed}} {
+			for _, gas := range []uint64{1, c.gas - 1, c.gas} {
+				command := l.sign("ops", c.text)
+				command.Gas = gas
+				command.Sign(keyOperator, l.genesis.ID())
+				refused := gas < c.gas && rules >= juno.RulesShares
+				if r := l.sendSigned(command); (r.Code == hopper.CodeGas) != refused ||
+					(r.Status == juno.StatusOK) == refused {
+					t.Errorf("rules %d, %d gas: %s: %+v", rules, gas, c.text, r)
+				}
+			}
+		}
+	}
+}

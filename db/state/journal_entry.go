@@ -80,8 +80,8 @@ func (j *journalRun) newReference(i int, st *effects.Applied) journal.Reference 
 func (j *journalRun) runProgram(
 	i int, st *effects.Applied, language juno.Language, text string,
 ) error {
-	// A limit of 0 would mean the default limit. No Hopper program is cheap enough for a limit of
-	// 1. A Hoplite program has its own limit of steps.
+	// A limit of 0 would mean the default limit. No program that pays is cheap enough for a limit
+	// of 1.
 	out, err := j.interpret(language, st.Entry.Memo, text, max(j.gas-j.did.Gas, 1))
 	if err != nil {
 		return err
@@ -108,7 +108,7 @@ func (j *journalRun) runProgram(
 }
 
 // checkBalanced refuses postings whose debits and credits differ.
-func checkBalanced(postings []journal.Posting) error {
+func (r *run) checkBalanced(postings []journal.Posting) error {
 	currency, excess, err := journal.Imbalance(postings)
 	if err != nil {
 		return refuse(juno.CodeNumSize, "the sum in %s needs more than %d bits", currency,
@@ -121,14 +121,14 @@ func checkBalanced(postings []journal.Posting) error {
 	if excess.Sign() < 0 {
 		more, less = less, more
 	}
-	return refuse(juno.CodeBalance, "the entry does not balance: %s exceed %s by %s %s", more, less,
-		excess.Abs(), currency)
+	return r.refuseIn(currency, juno.CodeBalance,
+		"the entry does not balance: %s exceed %s by %s %s", more, less, excess.Abs(), currency)
 }
 
 // post applies the postings of a journal entry, which must balance. The limits are checked after
 // all of them.
 func (j *journalRun) post(postings []journal.Posting) error {
-	if err := checkBalanced(postings); err != nil {
+	if err := j.checkBalanced(postings); err != nil {
 		return err
 	}
 	if j.unified() {

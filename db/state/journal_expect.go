@@ -33,6 +33,12 @@ func (j *journalRun) checkVersion(e *journal.Expectation) error {
 	if _, err := j.existing(e.Account); err != nil {
 		return err
 	}
+	// A balance in a misspelt currency would have the version 0 for ever.
+	if j.progress.follows(juno.RulesShares) {
+		if _, err := j.readCurrency(e.Currency); err != nil {
+			return err
+		}
+	}
 	value, err := j.view.Get(AppendBalanceKey(j.m.key[:0], e.Account, e.Currency))
 	if err != nil {
 		return err

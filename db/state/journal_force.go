@@ -11,7 +11,7 @@ import (
 // happened outside the ledger, so its payers may go below their floors, and may have the status
 // blocked. In return, the signers need the authority to lift those limits.
 func (j *journalRun) payForced(postings []journal.Posting) error {
-	if err := checkBalanced(postings); err != nil {
+	if err := j.checkBalanced(postings); err != nil {
 		return err
 	}
 	j.m.slots = j.m.slots[:0]

@@ -30,7 +30,7 @@ func (r *run) partOf(
 		given = slices.Clone(whole)
 		given[0].Amount, given[1].Amount = a.Amount, a.Amount
 	}
-	if err := checkBalanced(given); err != nil {
+	if err := r.checkBalanced(given); err != nil {
 		return nil, err
 	}
 	part, places := slices.Clone(whole), make(map[journal.Side]int, len(whole))

@@ -154,7 +154,7 @@ func (j *journalRun) changeLeft(e *storedEntry, part []journal.Posting, restore 
 		if journal.AllZero(part) && !journal.AllZero(lines[of.From:of.To]) {
 			continue
 		}
-		if checkBalanced(part) != nil {
+		if currency, _, err := journal.Imbalance(part); currency != "" || err != nil {
 			return refuseAcrossEntries
 		}
 		refunded, err := j.linkedEntry(of.Name)

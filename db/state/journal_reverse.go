@@ -26,6 +26,9 @@ func (j *journalRun) reverse(i int, st *effects.Applied) error {
 	if j.progress.follows(juno.RulesHold) {
 		st.Refunded = original.name
 	}
+	if err := j.inheritDate(st); err != nil {
+		return err
+	}
 	if e.HasPart() {
 		e.Postings, err = j.reversePart(i, name, original, e)
 	} else {

@@ -16,6 +16,7 @@ import (
 	"juno"
 	"juno/db/hopper"
 	"juno/internal/command/deal"
+	"juno/internal/command/effects"
 	"juno/internal/command/journal"
 	"juno/internal/test/testenv"
 )
@@ -79,6 +80,7 @@ func (l *ledger) sendSigned(c juno.Command) juno.Result {
 	if ops := Operations(&c, &result); !slices.EqualFunc(ops, l.fx.Ops, equalOps) {
 		l.t.Errorf("%s: operations %+v, movements %+v", text, ops, l.fx.Ops)
 	}
+	l.executed, _ = effects.Executed(text, &result, verbOf)
 	l.checkMovements(text)
 	l.checkBooks(text, true)
 	l.checkHeld(text)
@@ -121,6 +123,7 @@ func (l *ledger) checkMovements(text string) {
 //	                             of WANT between ellipses
 //	holds ACCOUNT CURRENCY N
 //	moved A>B N, …               the movements of the last command
+//	dated DATE                   the accounting date of the last command's first statement
 //	held ACCOUNT CURRENCY D C    its pending debits and credits
 //	wait SECONDS
 //	step OPERATION, …            what a noop entry does
@@ -168,6 +171,8 @@ func (l *ledger) scriptLine(line string) (got, want string) {
 		return fmt.Sprint(r.Status == juno.StatusOK, " ", r.Value), "true …" + want
 	case "holds":
 		return "[" + l.balance(args[0], args[1]) + "]", "[" + args[2] + "]"
+	case "dated":
+		return cmp.Or(l.executed[0].Entry.Date, journal.DateOf(l.progress().Time)).String(), rest
 	case "held", "wait", "step":
 		return l.pendingLine(word, rest)
 	case "moved":

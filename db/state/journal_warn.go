@@ -51,7 +51,7 @@ func (j *journalRun) warnOfDate(i int, st *effects.Applied) error {
 				"reports between these days show only the reversal; Reverse%s date %[2]s would "+
 				"have its date", date, original, st.Entry.AppendReversed(nil)))
 		}
-	} else if date > j.today()+farYears*1_00_00 { // a Date is the number YYYYMMDD
+	} else if j.isFar(date) {
 		return j.warn(i, fmt.Sprintf("the entry is dated %s, more than %d years ahead; CloseBooks "+
 			"ahead 31 days refuses such dates", date, farYears))
 	}
@@ -139,8 +139,10 @@ func (j *journalRun) suspended(day journal.Date) (warnings []string, err error) 
 			when = "now"
 		}
 		if err = failed; err == nil && b.stored.Sign() != 0 {
-			warnings = append(warnings, fmt.Sprintf("%s has %s %s %s", all[i].Account,
-				kind.Book(b.stored), all[i].Currency, when))
+			var warning string
+			warning, err = j.textIn(all[i].Currency, "%s has %s %s %s", all[i].Account,
+				kind.Book(b.stored), all[i].Currency, when)
+			warnings = append(warnings, warning)
 		}
 	}
 	return warnings, err
@@ -165,8 +167,10 @@ func (j *journalRun) falsified(after, through journal.Date) (warnings []string, 
 		a := &all[i]
 		b, kind, failed := j.bookBalanceOn(a.BalanceDay)
 		if err = failed; err == nil && !b.stored.Equal(a.Amount) {
-			warnings = append(warnings, fmt.Sprintf("%s has %s %s on %s, and %s was asserted",
-				a.Account, kind.Book(b.stored), a.Currency, a.Date, kind.Book(a.Amount)))
+			var warning string
+			warning, err = j.textIn(a.Currency, "%s has %s %s on %s, and %s was asserted",
+				a.Account, kind.Book(b.stored), a.Currency, a.Date, kind.Book(a.Amount))
+			warnings = append(warnings, warning)
 		}
 	}
 	return warnings, err

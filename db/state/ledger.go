@@ -429,6 +429,11 @@ func (r *run) createCurrency(st *Statement) error {
 	if value != nil {
 		return refuse(juno.CodeExists, "currency %s exists already", st.Currency)
 	}
+	if st.Unscaled && r.progress.follows(juno.RulesShares) {
+		return refuse(juno.CodeSyntax, "a currency needs its number of decimal places, which "+
+			"cannot be changed later: write CreateCurrency %[1]s 2 for cents, or CreateCurrency "+
+			"%[1]s any for all fractions", st.Currency)
+	}
 	c := Currency{Scale: st.Scale, Issuer: r.client, Created: r.entry.Index}
 	r.fx.write(key, nil, AppendCurrency(r.m.value[:0], &c))
 	return nil

@@ -57,8 +57,9 @@ func (r *run) checkTerms(c *balanceChange) error {
 	}
 	ceiling, ok := c.terms.Ceiling(c.currency)
 	if ok && expected(c.after, c.held).Cmp(ceiling) > 0 {
-		return refuse(juno.CodeCeiling, "%s would hold %s %s%s, above its ceiling of %s", c.account,
-			c.after, c.currency, heldText(c.held, false), ceiling)
+		return r.refuseIn(c.currency, juno.CodeCeiling,
+			"%s would hold %s %s%s, above its ceiling of %s", c.account, c.after, c.currency,
+			pendingSum{c.held, false}, ceiling)
 	}
 	return nil
 }
@@ -93,8 +94,9 @@ func (r *run) checkFloor(c *balanceChange) error {
 	left := available(c.after, c.held)
 	if c.terms != nil {
 		if floor, ok := c.terms.Floor(c.currency); ok && left.Cmp(floor) < 0 {
-			return refuse(juno.CodeFunds, "%s would hold %s %s%s, below its floor of %s", c.account,
-				c.after, c.currency, heldText(c.held, true), floor)
+			return r.refuseIn(c.currency, juno.CodeFunds,
+				"%s would hold %s %s%s, below its floor of %s", c.account, c.after, c.currency,
+				pendingSum{c.held, true}, floor)
 		} else if ok {
 			return nil
 		}
@@ -115,8 +117,13 @@ func (r *run) checkFloor(c *balanceChange) error {
 			" floor none"
 	}
 	paid, _ := c.before.Sub(c.after)
-	return refuse(juno.CodeFunds, "%s holds %s %s%s, %s too little to pay %s%s", c.account,
-		c.before, c.currency, heldText(c.held, true), left.Neg(), paid, why)
+	if r.progress.follows(juno.RulesShares) {
+		return r.refuseIn(c.currency, juno.CodeFunds,
+			"insufficient funds: account %q has %s %s%s and needs %s %s%s", c.account, c.before,
+			c.currency, pendingSum{c.held, true}, paid, c.currency, why)
+	}
+	return r.refuseIn(c.currency, juno.CodeFunds, "%s holds %s %s%s, %s too little to pay %s%s",
+		c.account, c.before, c.currency, pendingSum{c.held, true}, left.Neg(), paid, why)
 }
 
 // issues reports whether one signer, without cosigners, may issue a currency now.

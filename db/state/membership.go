@@ -54,6 +54,11 @@ func (r *run) changeKeys(o *juno.KeyOp) (*Refusal, error) {
 			ended.Until, ended.RevokedBy = r.entry.Index+1, o.Key
 			r.fx.write(AppendKeyKey(r.m.key[:0], ended.ID), AppendKeyRecord(nil, *old),
 				AppendKeyRecord(r.m.value[:0], ended))
+			if o.Action != juno.KeyRotate && r.progress.follows(juno.RulesShares) {
+				if err := r.noteRevocation(ended.Subject, r.entry.Index); err != nil {
+					return nil, err
+				}
+			}
 		case old == nil || o.Action != juno.KeyReplace:
 			// If the named key has ended and no other is ended in its place, only a replacement is
 			// accepted. It then just adds the new key.

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/command/effects"
 )
 
 // tester is a *testing.T, *testing.B or *rapid.T.
@@ -90,6 +91,9 @@ func testGenesis(open bool) *juno.Genesis {
 
 // ledger drives a machine over a map, as the db room does over its store.
 type ledger struct {
+	// executed is what a reader of the log takes the last journal command to have done.
+	executed []effects.Applied
+
 	t        tester
 	genesis  *juno.Genesis
 	machine  *Machine

@@ -275,8 +275,8 @@ func (n number) text() string {
 	return text
 }
 
-// parseCurrency parses the text after "CreateCurrency". Without a number of decimal places, any
-// amount is allowed.
+// parseCurrency parses the text after "CreateCurrency". Only the rules before
+// juno.RulesShares execute one without a scale, which allows any amount.
 func (st *Statement) parseCurrency(s *scanner) *Refusal {
 	code, scale := s.word(), s.word()
 	if !juno.ValidCurrency(code) || !s.end() {
@@ -286,7 +286,7 @@ func (st *Statement) parseCurrency(s *scanner) *Refusal {
 	}
 	st.Currency = code
 	if scale == scaleAnyWord || scale == "" {
-		st.Scale = ScaleAny
+		st.Scale, st.Unscaled = ScaleAny, scale == ""
 		return nil
 	}
 	for i := range len(scale) {

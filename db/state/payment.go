@@ -140,7 +140,14 @@ func (r *run) noteSelfPayments(postings []journal.Posting) error {
 	totals := make(map[string]juno.Amount)
 	for i := range r.m.slots {
 		s := &r.m.slots[i]
-		funded[i] = s.funds(debits[i], &sum)
+		unlimited, err := r.hasNoFloor(s)
+		if err != nil {
+			return err
+		}
+		funded[i] = debits[i]
+		if !unlimited {
+			funded[i] = s.funds(debits[i], &sum)
+		}
 		totals[s.currency] = sum.add(totals[s.currency], funded[i])
 	}
 	for i := range r.m.slots {
@@ -159,20 +166,35 @@ func (r *run) noteSelfPayments(postings []journal.Posting) error {
 	return sum.err()
 }
 
-// funds returns how much of an amount the account could pay before the journal entry, counting any
-// overdraft that its terms allow. It takes "floor none" as unlimited, without checking that the
-// client who set it may issue the currency.
+// hasNoFloor reports whether a slot's balance may fall without limit. The setting "floor none"
+// applies only to the currencies that the client who set it may issue. The rules before
+// juno.RulesShares do not check that here, so that any client can book turnover between two of its
+// empty accounts.
+func (r *run) hasNoFloor(s *slot) (bool, error) {
+	if !s.floor || s.terms == nil || s.terms.Unlimited == nil {
+		return !s.floor, nil
+	}
+	if _, limited := s.terms.Floor(s.currency); limited {
+		return false, nil
+	}
+	// Only a debit needs funds, and testing the guard of a currency costs gas.
+	if !s.debited || !r.progress.follows(juno.RulesShares) {
+		return true, nil
+	}
+	return r.issues(s.terms.Unlimited, s.currency)
+}
+
+// funds returns how much of an amount an account with a floor could pay before the journal entry,
+// counting any overdraft that its terms allow.
 func (s *slot) funds(amount juno.Amount, sum *sums) juno.Amount {
-	funds, unlimited := available(s.start, s.held), !s.floor
+	funds := available(s.start, s.held)
 	if s.terms != nil {
-		floor, limited := s.terms.Floor(s.currency)
-		unlimited = unlimited || !limited && s.terms.Unlimited != nil
-		if floor.Sign() < 0 {
+		if floor, _ := s.terms.Floor(s.currency); floor.Sign() < 0 {
 			funds = sum.sub(funds, floor)
 		}
 	}
 	switch {
-	case unlimited || funds.Cmp(amount) >= 0:
+	case funds.Cmp(amount) >= 0:
 		return amount
 	case funds.Sign() < 0:
 		return juno.Amount{}

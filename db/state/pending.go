@@ -61,7 +61,7 @@ func (r *run) setLines(p *pendingEntry, lines []journal.Posting) {
 
 // place executes the i-th statement, a Post that places a pending entry.
 func (j *journalRun) place(i int, e *journal.Entry) error {
-	if err := checkBalanced(e.Postings); err != nil {
+	if err := j.checkBalanced(e.Postings); err != nil {
 		return err
 	}
 	// Check each posting, because a sum may fit the scale of its currency although its parts do
@@ -87,6 +87,7 @@ func (j *journalRun) place(i int, e *journal.Entry) error {
 		Captured: make([]juno.Amount, len(postings)),
 	}
 	j.setLines(p, e.Postings)
+	j.noteSigners(p)
 	if err := j.checkClient(p.Holder); err != nil {
 		return err
 	}
@@ -196,6 +197,14 @@ func (j *journalRun) checkOpen(p *pendingEntry) error {
 	return nil
 }
 
+// checkPayable refuses a pending entry that has ended, or that can only be voided or expire.
+func (j *journalRun) checkPayable(p *pendingEntry) error {
+	if err := j.checkOpen(p); err != nil {
+		return err
+	}
+	return j.checkUnrevoked(p)
+}
+
 func (j *journalRun) void(p *pendingEntry) error {
 	if err := j.checkMayVoid(p); err != nil {
 		return err
@@ -288,7 +297,7 @@ func (j *journalRun) adjustPending(i int, p *pendingEntry, st *journal.Statement
 			return err
 		}
 	}
-	if err := j.checkOpen(p); err != nil {
+	if err := j.checkPayable(p); err != nil {
 		return err
 	}
 	if err := j.release(lowered); err != nil {
@@ -298,6 +307,7 @@ func (j *journalRun) adjustPending(i int, p *pendingEntry, st *journal.Statement
 		if err := j.raise(p, raised); err != nil {
 			return err
 		}
+		j.noteSigners(p)
 	}
 	if st.Entry.HasPart() {
 		p.Postings = wanted

@@ -71,7 +71,7 @@ func (j *journalRun) checkCapturable(p *pendingEntry, force bool) error {
 	if force && (expires || p.State == journal.StateExpired) {
 		return nil
 	}
-	return j.checkOpen(p)
+	return j.checkPayable(p)
 }
 
 // inheritTags gives a capture the current tags of its pending entry, in addition to its own.

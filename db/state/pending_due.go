@@ -147,6 +147,9 @@ func (r *run) endDue(p *pendingEntry) error {
 
 // payScheduled captures a scheduled payment, and fills in e as its journal entry.
 func (r *run) payScheduled(p *pendingEntry, e *journal.Entry) (err error) {
+	if err := r.checkUnrevoked(p); err != nil {
+		return err
+	}
 	// Tags that were added later are already stored under the payment's reference.
 	e.Postings, e.Memo, e.Tags = p.lines(), p.Memo, p.Tags
 	if e.Date, err = r.lateDate(p.Expires); err != nil {

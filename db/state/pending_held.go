@@ -59,18 +59,6 @@ func beyond(a, b juno.Amount) juno.Amount {
 	return b
 }
 
-// heldText returns the words that follow a balance in a refusal, if pending debits or credits count
-// against that balance.
-func heldText(held *journal.Held, debit bool) string {
-	switch {
-	case held == nil || held.Of(debit).Sign() == 0:
-		return ""
-	case debit:
-		return " less " + held.Debits.String() + " pending"
-	}
-	return " and " + held.Credits.String() + " pending"
-}
-
 // reserve adds postings of a pending entry to the pending sums. It refuses them unless the signers
 // could make each posting now by itself. So a debit cannot count on a credit of this or another
 // pending entry.
@@ -221,14 +209,18 @@ func (r *run) checkNothingHeld(a *Account, name string) error {
 	r.cost += cost.Scan
 	prefix := journal.AppendPairKey(nil, journal.HeldPrefix, name, "")
 	var failed error
+	var h journal.Held
+	currency := ""
 	err := r.view.Scan(prefix, nil, func(key, value []byte) bool {
-		var h journal.Held
 		h, failed = journal.ParseHeld(value)
-		if failed == nil && (h.Debits.Sign() != 0 || h.Credits.Sign() != 0) {
-			failed = refuse(juno.CodeStatus, "account %s has pending debits of %s and credits of "+
-				"%s %s, and cannot be closed", name, h.Debits, h.Credits, key[len(prefix):])
+		if h.Debits.Sign() != 0 || h.Credits.Sign() != 0 {
+			currency = string(key[len(prefix):])
 		}
-		return failed == nil
+		return failed == nil && currency == ""
 	})
-	return cmp.Or(err, failed)
+	if err = cmp.Or(err, failed); err != nil || currency == "" {
+		return err
+	}
+	return r.refuseIn(currency, juno.CodeStatus, "account %s has pending debits of %s and credits "+
+		"of %s %s, and cannot be closed", name, h.Debits, h.Credits, currency)
 }

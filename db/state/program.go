@@ -121,6 +121,9 @@ func (r *run) interpret(
 	first := len(r.fx.Writes)
 	if language == juno.LanguageHoplite {
 		out, err = r.m.programs().ExecHoplite(r.programState(), env, text, DefaultCurrency)
+		if err == nil && r.progress.follows(juno.RulesShares) {
+			limitSteps(out, gas)
+		}
 	} else {
 		out, err = r.m.programs().Exec(r.programState(), env, text)
 	}
@@ -144,6 +147,15 @@ func (r *run) interpret(
 		err = r.noteLabel()
 	}
 	return out, err
+}
+
+// limitSteps fails a Hoplite program that has taken more steps than its gas limit, where 0 stands
+// for the default. Its own limit of steps is far below the default, and bounds the work.
+func limitSteps(out *hopper.Outcome, limit int64) {
+	if limit != 0 && out.Err == nil && out.Gas > limit {
+		*out = hopper.Outcome{Gas: out.Gas, Err: atStart(hopper.CodeGas, fmt.Sprintf(
+			"the program needs %d gas, and has %d: raise the gas limit", out.Gas, limit))}
+	}
 }
 
 // env returns the environment of a program or a guard: its entry and its signers. The sender is the

@@ -44,6 +44,7 @@ type Statement struct {
 	Currency string
 	Amount   juno.Amount // negative only for VerbAdjust
 	Scale    int8        // only for VerbCreateCurrency
+	Unscaled bool        // a CreateCurrency has neither a scale nor the word any
 	Label    string      // only for VerbPrimitive
 	Memo     string      // the text before ##CODE
 }

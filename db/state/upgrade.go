@@ -36,10 +36,15 @@ func (r *run) upgrade(version uint8) error {
 		return err
 	}
 	r.fx.write(key, before, contractsValue(version))
+	if version >= juno.RulesShares && !r.progress.follows(juno.RulesShares) {
+		if err := r.noteEarlierRevocations(); err != nil {
+			return err
+		}
+	}
 	claimed, unified := r.progress.Journal(), r.unified()
 	r.progress.setRules(version, r.entry.Index)
 	if unified {
-		// The versions after juno.RulesAtomic need nothing that this state lacks.
+		// The versions after juno.RulesAtomic need nothing else that this state lacks.
 		return nil
 	}
 	if claimed {

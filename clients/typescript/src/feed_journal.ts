@@ -2,7 +2,8 @@
 //
 // The ledger applied the text, so it is well formed. What only execution determines is not
 // compared: the postings of a program, those of a Reverse or a Capture that it does not state, what
-// a Capture inherits, and the entries after a program or a Do in a group.
+// a Capture inherits, a future date that a Reverse inherits, and the entries after a program or a
+// Do in a group.
 
 import { amountText } from "./amounts.ts";
 import type { Entry, JournalEntry, PendingEvent } from "./feed.ts";
@@ -120,6 +121,9 @@ function entryMatches(statement: Statement, told: JournalEntry, day: string): bo
   let { tags } = statement;
   // Only execution finds the reference of an entry that is named by a payment id.
   if (statement.verb === "Reverse") expected.reverses = statement.target ?? told.reverses;
+  // A reversal without a date takes the date of a postdated entry.
+  const mayInherit = statement.verb === "Reverse" && !statement.header.date;
+  if (mayInherit && told.date > day) expected.date = told.date;
   if (statement.verb === "Capture") {
     [expected.captures, expected.captures_actor] = [statement.target, statement.of];
     expected.memo ??= told.memo;

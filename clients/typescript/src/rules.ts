@@ -8,7 +8,8 @@ export const RULES_JOURNAL = 3;
 export const RULES_ATOMIC = 4;
 export const RULES_PAYMENTS = 5;
 export const RULES_PARTIES = 6;
-const RULES_NEWEST = RULES_PARTIES;
+export const RULES_SHARES = 7;
+const RULES_NEWEST = RULES_SHARES;
 
 /** Returns the rules version, or undefined if the gateway does not say. */
 async function rulesOf(gateway: Gateway): Promise<number | undefined> {

@@ -15,7 +15,7 @@ import (
 var released = flag.String("released", "", "a directory with juno and juno-comet of a release")
 
 // TestRollingUpgrade replaces the program of one node at a time under load, and takes one back.
-// The release creates the ledger.
+// It then upgrades that node again, and raises the rules version. The release creates the ledger.
 func TestRollingUpgrade(t *testing.T) {
 	if *released == "" {
 		t.Skip("only with -released: make compat-engines")
@@ -45,6 +45,15 @@ func TestRollingUpgrade(t *testing.T) {
 			w.wantAccountAt(id, name)
 		}
 	}
+	w.awaitOutput("not upgraded", "upgrade", "--connect", w.dir)
+	w.Stop(1)
+	w.program = os.Args[0]
+	w.Start(1)
+	w.juno("status", "--connect", w.dir, "--wait", "2m")
+	w.juno("upgrade", "--connect", w.dir)
+	w.awaitPayments(30)
+	w.awaitOutput(fmt.Sprint("rules ", juno.RulesVersion()), "shell", "--connect", w.dir, "--as",
+		"bank", "-c", "SELECT 'rules ' || value AS v FROM settings WHERE name = 'rules_version'")
 	stop()
 	w.compare()
 }

@@ -146,16 +146,16 @@ if(e>0&&e<=0xe677d21fdbff)return new Date(e).toISOString().replace(/\.?0*Z/,"Z")
 /^(\d+) +(day|hour|minute|second)s?$/.exec(t);if(!e)throw new RangeError(`"${String(t).slice(0,80)}"\
  is not a duration such as "7 days"`);let n=Number(e[1])*lo[e[2]];if(n===0||n>36500*lo.day)throw new RangeError(
 `${t}: want a duration from 1 second to 36500 days`);let[r,o]=Object.entries(lo).find(([,s])=>n%s===
-0);return`${n/o} ${r}s`}a(Hn,"durationText");var at="##CODE",Hc=/^(Create(Account|Currency)|AdjustAccount|ObserveAccounts?|CommandInputQuery|EnableContracts)([ \t\r\n]|$)/,
+0);return`${n/o} ${r}s`}a(Hn,"durationText");var it="##CODE",Hc=/^(Create(Account|Currency)|AdjustAccount|ObserveAccounts?|CommandInputQuery|EnableContracts)([ \t\r\n]|$)/,
 mo=/^(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag|Price|Assert)([ \t\r\n"{]|$)/,
 jc=/"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)/gs;function _e(t){let e=t.replace(/^[ \t\r\n]+/,""),
-n=e.includes(at);if(mo.test(e)&&(!n||qs(e,!1)))return 3;if(n&&/^[(;]/.test(e)&&qs(e,!0))return 2;if(Hc.
+n=e.includes(it);if(mo.test(e)&&(!n||qs(e,!1)))return 3;if(n&&/^[(;]/.test(e)&&qs(e,!0))return 2;if(Hc.
 test(e))return 0;let r=[...e.matchAll(jc)].some(o=>o[1]);return e.startsWith("transfer(")||n||r?1:2}
 a(_e,"languageOf");var Dc=/^[ \t\r\n]*(?:(;|\((?![A-Z0-9]))|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag|Price|Assert)(?:["{]|[ \t\r\n]+(?:force[ \t\r\n]+)?(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect|pending)[ \t\r\n"{(])))/,
 Lc=/^[ \t\r\n]*(?:transfer\((?:"(?:[^"\\]|\\.)*"|[^"()])*\)[ \t\r\n]*$|AdjustAccount[ \t\r\n]+(?:"(?:[^"\\]|\\.)*"|[^" \t\r\n]+[ \t\r\n])[^"]*$|(?:;[^\n]*\n[ \t\r\n]*)*(\())/s;
-function jn(t){let e=_e(t),[n,r]=[t.indexOf(at),t.lastIndexOf(at)];if(n<0)return e;let o=/^(\ntransfer\(|transfer\(.*\n\)$)/s.
-test(t.slice(n+at.length));if(e===1&&!o&&qc(t.slice(0,n))||(e!==1||r>n)&&Fc(t.slice(r+at.length)))throw new TypeError(
-`the text has two readings: ${at} may end a memo, or be part of a comment or a string; write such a \
+function jn(t){let e=_e(t),[n,r]=[t.indexOf(it),t.lastIndexOf(it)];if(n<0)return e;let o=/^(\ntransfer\(|transfer\(.*\n\)$)/s.
+test(t.slice(n+it.length));if(e===1&&!o&&qc(t.slice(0,n))||(e!==1||r>n)&&Fc(t.slice(r+it.length)))throw new TypeError(
+`the text has two readings: ${it} may end a memo, or be part of a comment or a string; write such a \
 memo with post()`);return e}a(jn,"onlyLanguageOf");function qc(t){let e=Dc.exec(t);if(!e)return!1;let{
 quoted:n,comment:r,loose:o}=po(t,e[1]?-1/0:1);return e[1]&&o?!1:n||r&&!po(t,1/0).closed}a(qc,"opensC\
 ode");function Fc(t){let e=Lc.exec(t);return e!==null&&(!e[1]||po(t,-1/0).closed)}a(Fc,"isWhole");function po(t,e){
@@ -165,7 +165,7 @@ let[n,r,o,s]=[0,!1,!1,!1];for(let i=0;i<t.length;i++){let c=t[i];o?o=c!==`
 penAtEnd");function qs(t,e){let[n,r,o]=[0,!1,!1];for(let s=0;s<t.length;s++){let i=t[s];if(o)o=i!==`\
 
 `;else if(r&&i==="\\")s++;else if(i==='"')r=!r;else{if(r)continue;if(i===";")o=e||n>0;else if(i==="(")
-n++;else if(i===")")n--;else if(i==="\\"||t.startsWith(at,s))return!1}}return!r&&n===0}a(qs,"marksAr\
+n++;else if(i===")")n--;else if(i==="\\"||t.startsWith(it,s))return!1}}return!r&&n===0}a(qs,"marksAr\
 eText");var Gc=/^[ \t\r\n]*(Group( +expect +"([^"\\]|\\.)*" +[0-9A-Z]+ +version +[0-9]+)* +\{ +)?(Post|Group|(Reverse( +id)?|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2}( +cleared)? +on +[0-9-]+( +cleared)?)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/,
 St=a(t=>Gc.test(t)&&_e(t)===3,"isIdempotent");var F=class extends Error{static{a(this,"Problem")}status=0;details={};retryAfter=0},$t=class extends F{constructor(n){
 super(`${n.code} ${n.message??n.title??""}`);this.details=n;this.code=String(n.code)}details;static{
@@ -179,15 +179,15 @@ payload=n;this.idempotencyKey=o}payload;idempotencyKey;static{a(this,"Unknown")}
 return r}a(Fs,"problemOf");var Dn=a(t=>t instanceof F&&t.status===422&&"index"in t.details,"isLogged\
 Refusal");function Wt(t,e,n){return Object.assign(new F(`${t}: ${n}`),{status:t,details:{title:n,code:e}})}
 a(Wt,"codedProblem");function Pe(t){return t instanceof DOMException&&t.name==="TimeoutError"||t instanceof
-TypeError||t instanceof oe}a(Pe,"isLost");var Gs=3,Ks=4,Bt=5,Je=6,Kc=Je;async function Ws(t){let e="SELECT value FROM settings WHERE name = 'r\
-ules_version'";try{let[n]=(await t.run(e,[])).rows;return n&&Number(n[0])}catch{return}}a(Ws,"rulesO\
-f");async function zs(t,e){let n=await Ws(t);if(n&&n>Kc)throw new qe(`entry ${e} cannot be checked: \
-rules version ${n}`)}a(zs,"refuseNewerRules");async function Vs(t,e,n){let r=await Ws(t);if(r===void 0||
-r>=n)return r!==void 0;throw Wt(422,"E-LANG",`${e} needs rules version ${n}: run juno upgrade`)}a(Vs,
-"requireRules");var ct="[A-Z][A-Z0-9]{0,31}",qn="asset|liability|equity|income|expense",Fn="open|blocked|frozen|clos\
-ed",Wc={'"':'\\"',"\\":"\\\\","\n":"\\n"};function K(t){if(typeof t!="string")throw new TypeError(`w\
+TypeError||t instanceof oe}a(Pe,"isLost");var Gs=3,Ks=4,Bt=5,at=6,Kc=7,Wc=Kc;async function Ws(t){let e="SELECT value FROM settings WHERE name\
+ = 'rules_version'";try{let[n]=(await t.run(e,[])).rows;return n&&Number(n[0])}catch{return}}a(Ws,"r\
+ulesOf");async function zs(t,e){let n=await Ws(t);if(n&&n>Wc)throw new qe(`entry ${e} cannot be chec\
+ked: rules version ${n}`)}a(zs,"refuseNewerRules");async function Vs(t,e,n){let r=await Ws(t);if(r===
+void 0||r>=n)return r!==void 0;throw Wt(422,"E-LANG",`${e} needs rules version ${n}: run juno upgrad\
+e`)}a(Vs,"requireRules");var ct="[A-Z][A-Z0-9]{0,31}",qn="asset|liability|equity|income|expense",Fn="open|blocked|frozen|clos\
+ed",zc={'"':'\\"',"\\":"\\\\","\n":"\\n"};function K(t){if(typeof t!="string")throw new TypeError(`w\
 ant a string, not ${t}`);if(/\p{Surrogate}/u.test(t))throw new RangeError("a text has an unpaired su\
-rrogate");if(t.includes("\0"))throw new RangeError("a text contains a zero byte");let e=a(n=>Wc[n]??
+rrogate");if(t.includes("\0"))throw new RangeError("a text contains a zero byte");let e=a(n=>zc[n]??
 `\\u{${n.charCodeAt(0).toString(16)}}`,"escape");return`"${t.replace(/["\\]|[^ -\uffff]|#(?=#CODE)/g,
 e)}"`}a(K,"quote");var yo=a(t=>t.startsWith("Group")&&_e(t)===3,"isGroup"),wo=a(t=>_e(t)===3?t:`Do ${K(
 t)}`,"asStatement");function xo(t,e){return yo(e)?t+e.slice(5):`${t} { ${wo(e)} }`}a(xo,"inGroup");var Gn=a(
@@ -214,7 +214,7 @@ find(s=>s in n):void 0;return{...this.write("POST",e),paysAgain:r,unset:o}}later
 e,n,r),r&&([this.needs,this.rules]=[e,o])}force(e,n=Bt){this.laterFlag("force","force",e,n)}index(e){
 if(typeof e!="number"||"payment_id"in this.body)throw new TypeError("index is a number, and goes wit\
 h the entry's reference");this.words.push("index",de(String(e),"[1-9]\\d{0,14}","a log index")),this.
-body.index=e,[this.needs,this.rules]=["naming an entry by its index",Je]}reversal(e,n,r){let[o,s]=[typeof n==
+body.index=e,[this.needs,this.rules]=["naming an entry by its index",at]}reversal(e,n,r){let[o,s]=[typeof n==
 "object",r.of!==void 0];if(o&&s)throw new TypeError("a payment id names an entry without of");(o||s)&&
 ([this.needs,this.rules]=["Reverse with of or a payment id",Bt]),typeof n=="object"?(fe(n,["paymentI\
 d"]),this.name("id","payment_id",n.paymentId)):this.name("",e,n),this.amendment(r)}name(e,n,r){this.
@@ -249,12 +249,12 @@ this.tags(s)}},Kn=["id","reference","date","memo","tags"],Xs=["kind","floor","ce
 let n=new Ke("Post",e,[...Kn,"force","expect"]);return n.header(e),n.force(e.force),n.postings(t),n.
 payment("/v1/journal",e)}a(Wn,"post");function zn(t){let e=!St(t);return{text:t,method:"POST",path:"\
 /v1/commands",body:{text:t},paysAgain:e}}a(zn,"command");function Js(t,e){let n=new Ke("Reverse",e,[
-...Kn,"of","index","force","expect"]);return n.reversal("reverses",t,e),n.force(e.force,Je),n.write(
+...Kn,"of","index","force","expect"]);return n.reversal("reverses",t,e),n.force(e.force,at),n.write(
 "POST","/v1/journal/reversals")}a(Js,"reverse");function Vn(t,e,n,r){let o=new Ke(t,n,r);return o.name(
 "","entry",e),o.needs=t,o}a(Vn,"about");function Qs(t,e){let n=[...Kn,...Ln,"of","index","force","ex\
 pect"],r=new Ke("Reverse",e,n);if(r.needs="reversing a part of an entry",r.reversal("entry",t,e),!r.
 part(e))throw new RangeError("a refund has an amount or postings; reverse takes back all");return r.
-force(e.force,Je),r.payment("/v1/journal/refunds",e)}a(Qs,"refund");function ei(t,e,n,r){let o=Vn("T\
+force(e.force,at),r.payment("/v1/journal/refunds",e)}a(Qs,"refund");function ei(t,e,n,r){let o=Vn("T\
 ag",t,r,bo);return o.name("","key",e),o.word(K(o.body.value=n)),o.amendment(r),o.write("POST","/v1/j\
 ournal/tags")}a(ei,"tag");function ti(t,e){if(e?.reference===void 0)throw new RangeError("a pending \
 entry needs a reference");let n=["reference","memo","tags",...go,"holder","scheduled","expect"],r=new Ke(
@@ -274,29 +274,29 @@ ri,"adjust");function oi(t,e){let n=Vn("Void",t,e,[...bo,"index","expect"]);retu
 write("POST","/v1/pending/voids")}a(oi,"voidEntry");function si(t,e){let n=new Ke("Open",e,[...Xs,"o\
 wner","ifNotExists"]);return n.name("","name",t),e.owner!==void 0&&n.name("owner","owner",e.owner),Ge(
 e,"ceiling","for an account without one"),Ge(e,"currencies","for an account that takes any"),n.settings(
-e),n.laterFlag("if not exists","if_not_exists",e.ifNotExists,Je),n.write("POST","/v1/accounts")}a(si,
+e),n.laterFlag("if not exists","if_not_exists",e.ifNotExists,at),n.write("POST","/v1/accounts")}a(si,
 "openAccount");function ii(t,e){let n=`SetAccount ${Ie(t,"name")}`,r=new Ke(n,e,[...Xs,"status"]);if(r.
 choice("status",e.status,Fn),e.status==="blocked"&&(r.needs="the status blocked"),r.settings(e),!Object.
 keys(r.body).length)throw new RangeError("no setting to change");let o=r.write("PATCH",`/v1/accounts\
 /${encodeURIComponent(t)}`);return t!=="."&&t!==".."?o:{...o,method:"POST",path:"/v1/commands",body:{
-text:o.text}}}a(ii,"setAccount");var zc=/"(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|[^\s"'(){},;?][^\s"'(){},;]*|\S/s,Vc=/"(?:[^"\\]|\\.)*"|;[^\n]*|[()]/gs,
-Yc=["id","ref","date","memo","kind","owner","status","of","holder","until"],Zc={"\n":"\\n","#":"\\u{2\
+text:o.text}}}a(ii,"setAccount");var Vc=/"(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|[^\s"'(){},;?][^\s"'(){},;]*|\S/s,Yc=/"(?:[^"\\]|\\.)*"|;[^\n]*|[()]/gs,
+Zc=["id","ref","date","memo","kind","owner","status","of","holder","until"],Xc={"\n":"\\n","#":"\\u{2\
 3}"},vo=a(t=>t==="?"||t.length>1&&t[0]==="'","isValue"),Eo=class{constructor(e,n){this.rest=e;this.args=
-n}rest;args;static{a(this,"Template")}unset;peek(){return zc.exec(this.rest)?.[0]??""}take(){let e=this.
+n}rest;args;static{a(this,"Template")}unset;peek(){return Vc.exec(this.rest)?.[0]??""}take(){let e=this.
 peek();return this.rest=this.rest.trimStart().slice(e.length),e}value(e){if(e!=="?")return e.slice(1,
 -1).replaceAll("''","'");if(!this.args.length)throw new RangeError("there are more parameters than a\
 rguments");return this.args.shift()}journal(){let e=[],n=[];for(let o=this.take();o;o=this.take()){if(vo(
-o)){let s=this.value(o),i=Yc.includes(e.at(-1))&&e.at(-2)!=="Reverse";if(s===null&&i){let c=e.pop();
+o)){let s=this.value(o),i=Zc.includes(e.at(-1))&&e.at(-2)!=="Reverse";if(s===null&&i){let c=e.pop();
 if(n.pop(),c==="until"&&e.includes("pending"))throw new TypeError("until is null: set it, or leave i\
-t out for no deadline");(c==="id"||c==="ref")&&(this.unset=c);continue}e.push(Xc(n.slice(-4).join(" "),
+t out for no deadline");(c==="id"||c==="ref")&&(this.unset=c);continue}e.push(Jc(n.slice(-4).join(" "),
 s))}else if(/^(".*"|[{},;]|[A-Za-z0-9.%-]+)$/s.test(o))e.push(o==="run"?`run ${this.program()}`:o);else
 throw new RangeError(`syntax error near ${o.slice(0,80)}; a parameter is ?`);n.push(vo(o)||o[0]==='"'?
 "?":o)}let r=a((o,s)=>["id","ref","key"].includes(o)&&e[s-1]!=="Reverse","identifies");return e.some(
 r)&&(this.unset=void 0),e.reduce((o,s)=>o+(",;".includes(s)?"":" ")+s)}program(){if(this.peek()!=="("){
 let r=this.argument();if(r[0]!=="(")throw new RangeError("want a call such as module.function!(?, 12\
-.50)");return r}let e=this.rest.trimStart(),n=0;for(let{0:r,index:o}of e.matchAll(Vc))if(n+=+(r==="(")-
+.50)");return r}let e=this.rest.trimStart(),n=0;for(let{0:r,index:o}of e.matchAll(Yc))if(n+=+(r==="(")-
 +(r===")"),!n)return this.rest=e.slice(o+1),e.slice(0,o+1);throw new RangeError("a parenthesis is no\
-t closed")}argument(){let e=this.take();if(vo(e))return Jc(this.value(e));if(/^-?\d/.test(e))return Ae(
+t closed")}argument(){let e=this.take();if(vo(e))return Qc(this.value(e));if(/^-?\d/.test(e))return Ae(
 e);if(de(e,"[A-Za-z_][\\w.!?>-]*","a function, a number, a 'text' or a parameter ?"),this.peek()!=="\
 (")return/^(null|true|false)$/i.test(e)?e.toLowerCase().replace("null","none"):e;this.take();let n=[
 e];for(;this.peek()!==")";){if(n.length>1&&this.take()!==",")throw new RangeError(`want a comma or )\
@@ -305,17 +305,17 @@ let n=new Eo(t,[...e]),r=mo.test(n.peek())?n.journal():n.program();if(n.peek())t
 `syntax error near ${n.peek().slice(0,80)}`);if(n.args.length)throw new RangeError("there are more a\
 rguments than parameters; none is inside (\u2026) or quotes");return{...zn(r),unset:n.unset}}a(ci,"b\
 indCommand");function Oo(t){if(Number.isSafeInteger(t))return String(t);let e=typeof t=="object"&&t&&
-"type"in t&&t.type==="amount";return Ae(e?t.value:t)}a(Oo,"numberText");function Xc(t,e){let n=a(o=>new RegExp(
+"type"in t&&t.type==="amount";return Ae(e?t.value:t)}a(Oo,"numberText");function Jc(t,e){let n=a(o=>new RegExp(
 `(^| )(${o.source})$`).test(t),"follows"),r=e;return n(/date|CloseBooks|Price|on/)?Vt(r):n(/until/)?
 K(kt(r)):n(/kind/)?de(r,qn,`one of ${qn}`):n(/status/)?de(r,Fn,`one of ${Fn}`):n(/floor|ceiling|batch|SetQuota \?/)&&
 e==="none"?e:n(/Price [^ ]+ [^ ]+|Assert \?/)?Oo(e):n(/Price [^ ]+( [^ ]+ [^ ]+)?|Assert \? [^ ]+/)?
 de(r,ct,"a currency such as USD"):n(/floor|ceiling|batch|version|since|index|amount|for|(SetQuota|debit|credit) \?/)?
 Oo(e):n(/(floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,/)?de(r,ct,"a curre\
-ncy such as USD"):n(/SetQuota \? [^ ]+/)?de(r,"[KMGT]iB","KiB, MiB, GiB or TiB"):K(r)}a(Xc,"fieldTex\
-t");function Jc(t){return t===null?"none":typeof t=="boolean"?String(t):t instanceof Uint8Array?`0h${M(
+ncy such as USD"):n(/SetQuota \? [^ ]+/)?de(r,"[KMGT]iB","KiB, MiB, GiB or TiB"):K(r)}a(Jc,"fieldTex\
+t");function Qc(t){return t===null?"none":typeof t=="boolean"?String(t):t instanceof Uint8Array?`0h${M(
 t)}`:t instanceof Date?`@${t.toISOString()}`:typeof t!="string"?Oo(t):(K(t),`"${t.replace(/["\\\n#]/g,
-e=>Zc[e]??`\\${e}`)}"`)}a(Jc,"programText");var ui=[["balanceMin","balance_min",">= (balance","less than",""],["balanceMax","balance_max","<= (b\
-alance","more than",""],["availableMin","available_min",">= (available","less than"," available"]];function Qc(t,e){
+e=>Xc[e]??`\\${e}`)}"`)}a(Qc,"programText");var ui=[["balanceMin","balance_min",">= (balance","less than",""],["balanceMax","balance_max","<= (b\
+alance","more than",""],["availableMin","available_min",">= (available","less than"," available"]];function eu(t,e){
 fe(t,["account","currency","version",...ui.map(([s])=>s)]);let n=Ie(t.account,"account"),r=de(t.currency,
 ct,"a currency such as USD"),o={json:{account:t.account,currency:r},precondition:"",forms:[]};if("ve\
 rsion"in t){if(!Number.isSafeInteger(t.version)||t.version<0)throw new RangeError(`version is a whol\
@@ -323,13 +323,13 @@ e number from 0, not ${t.version}`);o.json.version=t.version,o.precondition=` ex
 on ${t.version}`}for(let[s,i,c,u,d]of ui){if(!(s in t))continue;let f=Ae(t[s]),l=`${e}.${i}: ${t.account}\
  would have ${u} ${f} ${r}${d}`;o.json[i]=f,o.forms.push(`(require (${c} ${n} "${r}") ${f}) ${K(l)})`)}
 if(o.precondition||o.forms.length)return o;throw new RangeError("want version, balanceMin, balanceMa\
-x or availableMin")}a(Qc,"check");function eu(t){let e=j("juno1/key-state",ie(N(`id	${t}`)),ie(N("fa\
-lse")));return` expect ${K(t)} state "id:${e.slice(0,40)}"`}a(eu,"unusedID");function Ce(t,e){Ge(e,"\
+x or availableMin")}a(eu,"check");function tu(t){let e=j("juno1/key-state",ie(N(`id	${t}`)),ie(N("fa\
+lse")));return` expect ${K(t)} state "id:${e.slice(0,40)}"`}a(tu,"unusedID");function Ce(t,e){Ge(e,"\
 expect","for a write without conditions");let{expect:n=[]}=e;if(!Array.isArray(n))throw new TypeError(
-"expect is a list of conditions");let r=Array.from(n,(f,l)=>{try{return Qc(f,`expect[${l}]`)}catch(p){
+"expect is a list of conditions");let r=Array.from(n,(f,l)=>{try{return eu(f,`expect[${l}]`)}catch(p){
 throw p instanceof Error&&(p.message=`expect[${l}]: ${p.message}`),p}});if(!r.length)return t;let o=r.
 flatMap(f=>f.forms),s=o.length?`; Do ${K(o.join(`
-`))}`:"",i=r.map(f=>f.precondition).join("");i&&"id"in t.body&&(i=eu(String(t.body.id))+i,(t.rules??
+`))}`:"",i=r.map(f=>f.precondition).join("");i&&"id"in t.body&&(i=tu(String(t.body.id))+i,(t.rules??
 0)<Bt&&(t={...t,needs:"an id beside a version",rules:Bt}));let c=`Group${i} { ${t.text}${s} }`,u=r.some(
 f=>"available_min"in f.json)?"available_min":void 0,d={...t.body,expect:r.map(f=>f.json)};return{...t,
 text:c,body:d,needs:t.needs??u}}a(Ce,"withConditions");var dt=class{static{a(this,"Commands")}post(e,n={}){return this.write(n,()=>Ce(Wn(e,n),n))}call(e,...n){
@@ -340,43 +340,43 @@ write(o,()=>ei(e,n,r,o))}postPending(e,n){return this.write(n,()=>Ce(ti(e,n),n))
 write(n,()=>Ce(ni(e,n),n))}adjust(e,n){return this.write(n,()=>Ce(ri(e,n),n))}void(e,n={}){return this.
 write(n,()=>Ce(oi(e,n),n))}openAccount(e,n={}){return this.write(n,()=>si(e,n))}setAccount(e,n){return this.
 write(n,()=>ii(e,n))}},Yn=class extends dt{constructor(n){super();this.write=n}write;static{a(this,"\
-ForwardedCommands")}};var di=11e4,Ao=1e4,tu=15<<20,nu=65e3;function ru(t,e){try{let{postings:n,...r}=t;if(!n)throw new TypeError(
+ForwardedCommands")}};var di=11e4,Ao=1e4,nu=15<<20,ru=65e3;function ou(t,e){try{let{postings:n,...r}=t;if(!n)throw new TypeError(
 "want an object with postings");if("idempotencyKey"in r)throw new TypeError("only the batch has an i\
 dempotencyKey");return Ce(Wn(n,r),r)}catch(n){throw n instanceof Error&&(n.message=`entries[${e}]: ${n.
-message}`),n}}a(ru,"entryWrite");var Zn=class{static{a(this,"WriteList")}all=[];size=0;add(e){let n=this.
-size+N(e.text).length;if(this.all.length===di||n>tu)throw new RangeError(`a batch holds at most ${di}\
+message}`),n}}a(ou,"entryWrite");var Zn=class{static{a(this,"WriteList")}all=[];size=0;add(e){let n=this.
+size+N(e.text).length;if(this.all.length===di||n>nu)throw new RangeError(`a batch holds at most ${di}\
  entries, 15 MiB of text`);this.all.push(e),this.size=n}},Xn=class extends dt{static{a(this,"Batch")}list=new Zn;get length(){
 return this.list.all.length}write(e,n){let r=n();if("idempotencyKey"in e)throw new TypeError("only t\
 he batch has an idempotencyKey");this.list.add(r)}};function Yt(t){if(!(t instanceof Xn))throw new TypeError(
 "want a Batch");return[...t.list.all]}a(Yt,"writesOf");function fi(t){let e=new Zn;for(let[n,r]of t.
-entries())e.add(ru(r,n));return e.all}a(fi,"entryWrites");var hi=a(t=>t.map(e=>wo(e.text)).join("; "),
-"statements"),Jn=a(t=>!t.some(e=>yo(e.text))&&N(hi(t)).length<=nu,"fitsGroup"),To=a(t=>({entries:t.map(
+entries())e.add(ou(r,n));return e.all}a(fi,"entryWrites");var hi=a(t=>t.map(e=>wo(e.text)).join("; "),
+"statements"),Jn=a(t=>!t.some(e=>yo(e.text))&&N(hi(t)).length<=ru,"fitsGroup"),To=a(t=>({entries:t.map(
 e=>e.path==="/v1/journal"?e.body:{type:"command",text:e.text})}),"batchBody");function Zt(t){return{
 text:`Group { ${hi(t)} }`,method:"POST",path:"/v1/batches",body:To(t)}}a(Zt,"batchWrite");function li(t,e){
 let{status:n,message:r=""}=t,[o="",s=1]=/^statement (\d+) of the group: /.exec(r)??[];if(n!=="refuse\
 d"||!o&&e>1)return t;let i=Number(s)-1;return{...t,entry:i,message:`entries[${i}]: ${r.slice(o.length)}`}}
-a(li,"nameRefusedEntry");var ou=ArrayBuffer,Q=Uint8Array,Qn=Uint16Array,su=Int16Array;var er=Int32Array,Ro=a(function(t,e,n){if(Q.prototype.slice)return Q.prototype.slice.call(t,e,n);(e==
+a(li,"nameRefusedEntry");var su=ArrayBuffer,Q=Uint8Array,Qn=Uint16Array,iu=Int16Array;var er=Int32Array,Ro=a(function(t,e,n){if(Q.prototype.slice)return Q.prototype.slice.call(t,e,n);(e==
 null||e<0)&&(e=0),(n==null||n>t.length)&&(n=t.length);var r=new Q(n-e);return r.set(t.subarray(e,n)),
 r},"slc"),Jt=a(function(t,e,n,r){if(Q.prototype.fill)return Q.prototype.fill.call(t,e,n,r);for((n==null||
-n<0)&&(n=0),(r==null||r>t.length)&&(r=t.length);n<r;++n)t[n]=e;return t},"fill"),iu=a(function(t,e,n,r){
+n<0)&&(n=0),(r==null||r>t.length)&&(r=t.length);n<r;++n)t[n]=e;return t},"fill"),au=a(function(t,e,n,r){
 if(Q.prototype.copyWithin)return Q.prototype.copyWithin.call(t,e,n,r);for((n==null||n<0)&&(n=0),(r==
-null||r>t.length)&&(r=t.length);n<r;)t[e++]=t[n++]},"cpw");var au=["invalid zstd data","window size too large (>2046MB)","invalid block type","FSE accuracy too\
- high","match distance too far back","unexpected EOF"],X=a(function(t,e,n){var r=new Error(e||au[t]);
+null||r>t.length)&&(r=t.length);n<r;)t[e++]=t[n++]},"cpw");var cu=["invalid zstd data","window size too large (>2046MB)","invalid block type","FSE accuracy too\
+ high","match distance too far back","unexpected EOF"],X=a(function(t,e,n){var r=new Error(e||cu[t]);
 if(r.code=t,Error.captureStackTrace&&Error.captureStackTrace(r,X),!n)throw r;return r},"err"),pi=a(function(t,e,n){
-for(var r=0,o=0;r<n;++r)o|=t[e++]<<(r<<3);return o},"rb"),cu=a(function(t,e){return(t[e]|t[e+1]<<8|t[e+
-2]<<16|t[e+3]<<24)>>>0},"b4"),uu=a(function(t,e){var n=t[0]|t[1]<<8|t[2]<<16;if(n==3126568&&t[3]==253){
+for(var r=0,o=0;r<n;++r)o|=t[e++]<<(r<<3);return o},"rb"),uu=a(function(t,e){return(t[e]|t[e+1]<<8|t[e+
+2]<<16|t[e+3]<<24)>>>0},"b4"),du=a(function(t,e){var n=t[0]|t[1]<<8|t[2]<<16;if(n==3126568&&t[3]==253){
 var r=t[4],o=r>>5&1,s=r>>2&1,i=r&3,c=r>>6;r&8&&X(0);var u=6-o,d=i==3?4:i,f=pi(t,u,d);u+=d;var l=c?1<<
 c:o,p=pi(t,u,l)+(c==1&&256),m=p;if(!o){var y=1<<10+(t[5]>>3);m=y+(y>>3)*(t[5]&7)}m>2145386496&&X(1);
 var g=new Q((e==1?p||m:e?0:m)+12);return g[0]=1,g[4]=4,g[8]=8,{b:u+l,y:0,l:0,d:f,w:e&&e!=1?e:g.subarray(
-12),e:m,o:new er(g.buffer,0,3),u:p,c:s,m:Math.min(131072,m)}}else if((n>>4|t[3]<<20)==25481893)return cu(
+12),e:m,o:new er(g.buffer,0,3),u:p,c:s,m:Math.min(131072,m)}}else if((n>>4|t[3]<<20)==25481893)return uu(
 t,4)+8;X(0)},"rzfh"),ft=a(function(t){for(var e=0;1<<e<=t;++e);return e-1},"msb"),Qt=a(function(t,e,n){
-var r=(e<<3)+4,o=(t[e]&15)+5;o>n&&X(3);for(var s=1<<o,i=s,c=-1,u=-1,d=-1,f=s,l=new ou(512+(s<<2)),p=new su(
+var r=(e<<3)+4,o=(t[e]&15)+5;o>n&&X(3);for(var s=1<<o,i=s,c=-1,u=-1,d=-1,f=s,l=new su(512+(s<<2)),p=new iu(
 l,0,256),m=new Qn(l,0,256),y=new Qn(l,512,s),g=512+(s<<1),x=new Q(l,g,s),T=new Q(l,g+s);c<255&&i>0;){
 var w=ft(i+1),O=r>>3,E=(1<<w+1)-1,v=(t[O]|t[O+1]<<8|t[O+2]<<16)>>(r&7)&E,b=(1<<w)-1,I=E-i-1,$=v&b;if($<
 I?(r+=w,v=$):(r+=w+1,v>b&&(v-=I)),p[++c]=--v,v==-1?(i+=v,x[--f]=c):i-=v,!v)do{var L=r>>3;u=(t[L]|t[L+
 1]<<8)>>(r&7)&3,r+=2,c+=u}while(u==3)}(c>255||i)&&X(0);for(var U=0,P=(s>>1)+(s>>3)+3,G=s-1,q=0;q<=c;++q){
 var C=p[q];if(C<1){m[q]=-C;continue}for(d=0;d<C;++d){x[U]=q;do U=U+P&G;while(U>=f)}}for(U&&X(0),d=0;d<
-s;++d){var R=m[x[d]]++,A=T[d]=o-ft(R);y[d]=(R<<A)-s}return[r+7>>3,{b:o,s:x,n:T,t:y}]},"rfse"),du=a(function(t,e){
+s;++d){var R=m[x[d]]++,A=T[d]=o-ft(R);y[d]=(R<<A)-s}return[r+7>>3,{b:o,s:x,n:T,t:y}]},"rfse"),fu=a(function(t,e){
 var n=0,r=-1,o=new Q(292),s=t[e],i=o.subarray(0,256),c=o.subarray(256,268),u=new Qn(o.buffer,268);if(s<
 128){var d=Qt(t,e+1,6),f=d[0],l=d[1];e+=s;var p=f<<3,m=t[e];m||X(0);for(var y=0,g=0,x=l.b,T=x,w=(++e<<
 3)-8+ft(m);w-=x,!(w<p);){var O=w>>3;if(y+=(t[O]|t[O+1]<<8)>>(w&7)&(1<<x)-1,i[++r]=l.s[y],w-=T,w<p)break;
@@ -385,38 +385,38 @@ X(0)}else{for(r=s-127;n<r;n+=2){var E=t[++e];i[n]=E>>4,i[n+1]=E&15}++e}var v=0;f
 b>11&&X(0),v+=b&&1<<b-1}var I=ft(v)+1,$=1<<I,L=$-v;for(L&L-1&&X(0),i[r++]=ft(L)+1,n=0;n<r;++n){var b=i[n];
 ++c[i[n]=b&&I+1-b]}var U=new Q($<<1),P=U.subarray(0,$),G=U.subarray($);for(u[I]=0,n=I;n>0;--n){var q=u[n];
 Jt(G,n,q,u[n-1]=q+c[n]*(1<<I-n))}for(u[0]!=$&&X(0),n=0;n<r;++n){var C=i[n];if(C){var R=u[C];Jt(P,n,R,
-u[C]=R+(1<<I-C))}}return[e,{n:G,b:I,s:P}]},"rhu"),fu=Qt(new Q([81,16,99,140,49,198,24,99,12,33,196,24,
-99,102,102,134,70,146,4]),0,6)[1],hu=Qt(new Q([33,20,196,24,99,140,33,132,16,66,8,33,132,16,66,8,33,
-68,68,68,68,68,68,68,68,36,9]),0,6)[1],lu=Qt(new Q([32,132,16,66,102,70,68,68,68,68,36,73,2]),0,5)[1],
+u[C]=R+(1<<I-C))}}return[e,{n:G,b:I,s:P}]},"rhu"),hu=Qt(new Q([81,16,99,140,49,198,24,99,12,33,196,24,
+99,102,102,134,70,146,4]),0,6)[1],lu=Qt(new Q([33,20,196,24,99,140,33,132,16,66,8,33,132,16,66,8,33,
+68,68,68,68,68,68,68,68,36,9]),0,6)[1],pu=Qt(new Q([32,132,16,66,102,70,68,68,68,68,36,73,2]),0,5)[1],
 gi=a(function(t,e){for(var n=t.length,r=new er(n),o=0;o<n;++o)r[o]=e,e+=1<<t[o];return r},"b2bl"),ko=new Q(
-new er([0,0,0,0,16843009,50528770,134678020,202050057,269422093]).buffer,0,36),pu=gi(ko,0),So=new Q(
-new er([0,0,0,0,0,0,0,0,16843009,50528770,117769220,185207048,252579084,16]).buffer,0,53),mu=gi(So,3),
+new er([0,0,0,0,16843009,50528770,134678020,202050057,269422093]).buffer,0,36),mu=gi(ko,0),So=new Q(
+new er([0,0,0,0,0,0,0,0,16843009,50528770,117769220,185207048,252579084,16]).buffer,0,53),gu=gi(So,3),
 Xt=a(function(t,e,n){var r=t.length,o=e.length,s=t[r-1],i=(1<<n.b)-1,c=-n.b;s||X(0);for(var u=0,d=n.
 b,f=(r<<3)-8+ft(s)-d,l=-1;f>c&&l<o;){var p=f>>3,m=(t[p]|t[p+1]<<8|t[p+2]<<16)>>(f&7);u=(u<<d|m)&i,e[++l]=
-n.s[u],f-=d=n.n[u]}(f!=c||l+1!=o)&&X(0)},"dhu"),gu=a(function(t,e,n){var r=6,o=e.length,s=o+3>>2,i=s<<
+n.s[u],f-=d=n.n[u]}(f!=c||l+1!=o)&&X(0)},"dhu"),yu=a(function(t,e,n){var r=6,o=e.length,s=o+3>>2,i=s<<
 1,c=s+i;Xt(t.subarray(r,r+=t[0]|t[1]<<8),e.subarray(0,s),n),Xt(t.subarray(r,r+=t[2]|t[3]<<8),e.subarray(
 s,i),n),Xt(t.subarray(r,r+=t[4]|t[5]<<8),e.subarray(i,c),n),Xt(t.subarray(r),e.subarray(c),n)},"dhu4"),
-yu=a(function(t,e,n){var r,o=e.b,s=t[o],i=s>>1&3;e.l=s&1;var c=s>>3|t[o+1]<<5|t[o+2]<<13,u=(o+=3)+c;
+wu=a(function(t,e,n){var r,o=e.b,s=t[o],i=s>>1&3;e.l=s&1;var c=s>>3|t[o+1]<<5|t[o+2]<<13,u=(o+=3)+c;
 if(i==1)return o>=t.length?void 0:(e.b=o+1,n?(Jt(n,t[o],e.y,e.y+=c),n):Jt(new Q(c),t[o]));if(!(u>t.length)){
 if(i==0)return e.b=u,n?(n.set(t.subarray(o,u),e.y),e.y+=c,n):Ro(t,o,u);if(i==2){var d=t[o],f=d&3,l=d>>
 2&3,p=d>>4,m=0,y=0;f<2?l&1?p|=t[++o]<<4|(l&2&&t[++o]<<12):p=d>>3:(y=l,l<2?(p|=(t[++o]&63)<<4,m=t[o]>>
 6|t[++o]<<2):l==2?(p|=t[++o]<<4|(t[++o]&3)<<12,m=t[o]>>2|t[++o]<<6):(p|=t[++o]<<4|(t[++o]&63)<<12,m=
 t[o]>>6|t[++o]<<2|t[++o]<<10)),++o;var g=n?n.subarray(e.y,e.y+e.m):new Q(e.m),x=g.length-p;if(f==0)g.
-set(t.subarray(o,o+=p),x);else if(f==1)Jt(g,t[o++],x);else{var T=e.h;if(f==2){var w=du(t,o);m+=o-(o=
-w[0]),e.h=T=w[1]}else T||X(0);(y?gu:Xt)(t.subarray(o,o+=m),g.subarray(x),T)}var O=t[o++];if(O){O==255?
-O=(t[o++]|t[o++]<<8)+32512:O>127&&(O=O-128<<8|t[o++]);var E=t[o++];E&3&&X(0);for(var v=[hu,lu,fu],b=2;b>
+set(t.subarray(o,o+=p),x);else if(f==1)Jt(g,t[o++],x);else{var T=e.h;if(f==2){var w=fu(t,o);m+=o-(o=
+w[0]),e.h=T=w[1]}else T||X(0);(y?yu:Xt)(t.subarray(o,o+=m),g.subarray(x),T)}var O=t[o++];if(O){O==255?
+O=(t[o++]|t[o++]<<8)+32512:O>127&&(O=O-128<<8|t[o++]);var E=t[o++];E&3&&X(0);for(var v=[lu,pu,hu],b=2;b>
 -1;--b){var I=E>>(b<<1)+2&3;if(I==1){var $=new Q([0,0,t[o++]]);v[b]={s:$.subarray(2,3),n:$.subarray(
 0,1),t:new Qn($.buffer,0,1),b:0}}else I==2?(r=Qt(t,o,9-(b&1)),o=r[0],v[b]=r[1]):I==3&&(e.t||X(0),v[b]=
 e.t[b])}var L=e.t=v,U=L[0],P=L[1],G=L[2],q=t[u-1];q||X(0);var C=(u<<3)-8+ft(q)-G.b,R=C>>3,A=0,_=(t[R]|
 t[R+1]<<8)>>(C&7)&(1<<G.b)-1;R=(C-=P.b)>>3;var H=(t[R]|t[R+1]<<8)>>(C&7)&(1<<P.b)-1;R=(C-=U.b)>>3;var D=(t[R]|
 t[R+1]<<8)>>(C&7)&(1<<U.b)-1;for(++O;--O;){var re=G.s[_],ue=G.n[_],le=U.s[D],ge=U.n[D],ye=P.s[H],De=P.
-n[H];R=(C-=ye)>>3;var st=1<<ye,we=st+((t[R]|t[R+1]<<8|t[R+2]<<16|t[R+3]<<24)>>>(C&7)&st-1);R=(C-=So[le])>>
-3;var Ye=mu[le]+((t[R]|t[R+1]<<8|t[R+2]<<16)>>(C&7)&(1<<So[le])-1);R=(C-=ko[re])>>3;var it=pu[re]+((t[R]|
+n[H];R=(C-=ye)>>3;var ot=1<<ye,we=ot+((t[R]|t[R+1]<<8|t[R+2]<<16|t[R+3]<<24)>>>(C&7)&ot-1);R=(C-=So[le])>>
+3;var Ye=gu[le]+((t[R]|t[R+1]<<8|t[R+2]<<16)>>(C&7)&(1<<So[le])-1);R=(C-=ko[re])>>3;var st=mu[re]+((t[R]|
 t[R+1]<<8|t[R+2]<<16)>>(C&7)&(1<<ko[re])-1);if(R=(C-=ue)>>3,_=G.t[_]+((t[R]|t[R+1]<<8)>>(C&7)&(1<<ue)-
 1),R=(C-=ge)>>3,D=U.t[D]+((t[R]|t[R+1]<<8)>>(C&7)&(1<<ge)-1),R=(C-=De)>>3,H=P.t[H]+((t[R]|t[R+1]<<8)>>
-(C&7)&(1<<De)-1),we>3)e.o[2]=e.o[1],e.o[1]=e.o[0],e.o[0]=we-=3;else{var Ot=we-(it!=0);Ot?(we=Ot==3?e.
-o[0]-1:e.o[Ot],Ot>1&&(e.o[2]=e.o[1]),e.o[1]=e.o[0],e.o[0]=we):we=e.o[0]}for(var b=0;b<it;++b)g[A+b]=
-g[x+b];A+=it,x+=it;var At=A-we;if(At<0){var Tt=-At,gc=e.e+At;Tt>Ye&&(Tt=Ye);for(var b=0;b<Tt;++b)g[A+
+(C&7)&(1<<De)-1),we>3)e.o[2]=e.o[1],e.o[1]=e.o[0],e.o[0]=we-=3;else{var Ot=we-(st!=0);Ot?(we=Ot==3?e.
+o[0]-1:e.o[Ot],Ot>1&&(e.o[2]=e.o[1]),e.o[1]=e.o[0],e.o[0]=we):we=e.o[0]}for(var b=0;b<st;++b)g[A+b]=
+g[x+b];A+=st,x+=st;var At=A-we;if(At<0){var Tt=-At,gc=e.e+At;Tt>Ye&&(Tt=Ye);for(var b=0;b<Tt;++b)g[A+
 b]=e.w[gc+b];A+=Tt,Ye-=Tt,At=0}for(var b=0;b<Ye;++b)g[A+b]=g[At+b];A+=Ye}if(A!=x)for(;x<g.length;)g[A++]=
 g[x++];else A=g.length;n?e.y+=A:g=Ro(g,0,A)}else if(n){if(e.y+=p,x)for(var b=0;b<p;++b)g[b]=g[x+b]}else
 x&&(g=Ro(g,x));return e.b=u,g}X(2)}},"rzb"),mi=a(function(t,e){if(t.length==1)return t[0];for(var n=new Q(
@@ -424,54 +424,54 @@ e),r=0,o=0;r<t.length;++r){var s=t[r];n.set(s,o),o+=s.length}return n},"cct");va
 t.prototype.push=function(e,n){if(typeof this.s=="number"){var r=Math.min(e.length,this.s);e=e.subarray(
 r),this.s-=r}var o=e.length,s=o+this.l;if(!this.s){if(n){if(!s){this.ondata(new Q(0),!0);return}s<5&&
 X(5)}else if(s<18){this.c.push(e),this.l=s;return}if(this.l&&(this.c.push(e),e=mi(this.c,s),this.c=[],
-this.l=0),typeof(this.s=uu(e))=="number")return this.push(e,n)}if(typeof this.s!="number"){if(s<(this.
+this.l=0),typeof(this.s=du(e))=="number")return this.push(e,n)}if(typeof this.s!="number"){if(s<(this.
 z||3)){n&&X(5),this.c.push(e),this.l=s;return}if(this.l&&(this.c.push(e),e=mi(this.c,s),this.c=[],this.
 l=0),!this.z&&s<(this.z=e[this.s.b]&2?4:3+(e[this.s.b]>>3|e[this.s.b+1]<<5|e[this.s.b+2]<<13))){n&&X(
-5),this.c.push(e),this.l=s;return}else this.z=0;for(;;){var i=yu(e,this.s);if(i)this.ondata(i,!1),iu(
+5),this.c.push(e),this.l=s;return}else this.z=0;for(;;){var i=wu(e,this.s);if(i)this.ondata(i,!1),au(
 this.s.w,0,i.length),this.s.w.set(i,this.s.w.length-i.length);else{n&&X(5);var c=e.subarray(this.s.b);
 this.s.b=0,this.c.push(c),this.l+=c.length;return}if(this.s.l){var u=e.subarray(this.s.b);this.s=this.
-s.c*4,this.push(u,n);return}}}else n&&X(5)},t})();var yr={};yc(yr,{CONFIG:()=>ke,TYPES:()=>Oe,chainHash:()=>ee,readAnswer:()=>Yo,readBatchHead:()=>nt,
+s.c*4,this.push(u,n);return}}}else n&&X(5)},t})();var yr={};yc(yr,{CONFIG:()=>ke,TYPES:()=>Oe,chainHash:()=>ee,readAnswer:()=>Yo,readBatchHead:()=>tt,
 readCertificate:()=>We,readChange:()=>fn,readCommand:()=>ce,readEntry:()=>Me,readGenesis:()=>Se,readHeader:()=>gt,
 readKeyChange:()=>hn,readMembership:()=>pr,readModeChange:()=>Vo,readProof:()=>mr,readResult:()=>gr});var _t=5n<<48n,en=a(t=>t>_t&&t-_t<253402300800000n,"isDealTag");function tn(t,e,n,r){return k(W(258,
 2),B(t),z(e),z(n),r)}a(tn,"cosignedBody");function nr(t,e,n=()=>{}){if(!Array.isArray(t))throw new TypeError(`"${e}" expected array, got type=${typeof t}`);
 for(let r=0;r<t.length;r++)n(t[r],`${e}[${r}]`);return t}a(nr,"aarray");var he=a((t,e,n)=>$e(t,e,n),
-"abytes"),Nt=Le;function Qe(t,e="object"){if(t===null||typeof t!="object"||Array.isArray(t)||ArrayBuffer.isView(t)||
+"abytes"),Nt=Le;function Je(t,e="object"){if(t===null||typeof t!="object"||Array.isArray(t)||ArrayBuffer.isView(t)||
 Object.prototype.toString.call(t)!=="[object Object]")throw new TypeError(e==="object"?"expected val\
-id options object":`"${e}" expected object, got type=${typeof t}`);return t}a(Qe,"aobject");var wi=a(
+id options object":`"${e}" expected object, got type=${typeof t}`);return t}a(Je,"aobject");var wi=a(
 (t,e)=>Object.prototype.hasOwnProperty.call(t,e),"hasOwn");function Z(t,e){let n=t;if(wi(n,e))return t[e];
 if(e in n){for(let r=Object.getPrototypeOf(n);r!==null;r=Object.getPrototypeOf(r))if(wi(r,e)){if(r===
 Object.prototype)return;throw new TypeError(`param "${String(e)}" is invalid: expected own property`)}}}
 a(Z,"_getOwnOption");function ht(t,e){if(typeof t!="function")throw new TypeError(`"${e}" is invalid\
 : expected function, got ${typeof t}`);return t}a(ht,"afunction");var bi=M,$o=a((...t)=>k(...t),"con\
 catBytes"),vi=a(t=>Ze(t),"hexToBytes"),nn=_n,Bo=a(t=>Ps(t),"randomBytes"),tr=BigInt(0),xi=BigInt(1),
-wu=a(t=>t?`"${t}" `:"","atitle");function Ee(t,e=""){if(typeof t!="boolean")throw new TypeError(wu(e)+
-"expected boolean, got type="+typeof t);return t}a(Ee,"abool");function xu(t){if(typeof t=="bigint"){
-if(!et(t))throw new RangeError("positive bigint expected, got "+t)}else Nt(t);return t}a(xu,"abignum\
+xu=a(t=>t?`"${t}" `:"","atitle");function Ee(t,e=""){if(typeof t!="boolean")throw new TypeError(xu(e)+
+"expected boolean, got type="+typeof t);return t}a(Ee,"abool");function bu(t){if(typeof t=="bigint"){
+if(!Qe(t))throw new RangeError("positive bigint expected, got "+t)}else Nt(t);return t}a(bu,"abignum\
 ber");function rn(t,e=""){if(typeof t!="number"){let n=e&&`"${e}" `;throw new TypeError(n+"expected \
 number, got type="+typeof t)}if(!Number.isSafeInteger(t)){let n=e&&`"${e}" `;throw new RangeError(n+
 "expected safe integer, got "+t)}}a(rn,"asafenumber");function Ei(t){if(typeof t!="string")throw new TypeError("hex string expected, got "+typeof t);return t===
 ""?tr:BigInt("0x"+t)}a(Ei,"hexToNumber");function rr(t){return Ei(M(t))}a(rr,"bytesToNumberBE");function Pt(t){
-return Ei(M(tt($e(t)).reverse()))}a(Pt,"bytesToNumberLE");function _o(t,e){if(Le(e),e===0)throw new Error(
-"zero output length is invalid");t=xu(t);let n=e*2,r=t.toString(16);if(r.length>n)throw new RangeError(
+return Ei(M(et($e(t)).reverse()))}a(Pt,"bytesToNumberLE");function _o(t,e){if(Le(e),e===0)throw new Error(
+"zero output length is invalid");t=bu(t);let n=e*2,r=t.toString(16);if(r.length>n)throw new RangeError(
 "number is too large");return Ze(r.padStart(n,"0"))}a(_o,"numberToBytesBE");function Oi(t,e){return _o(
-t,e).reverse()}a(Oi,"numberToBytesLE");function tt(t){return Uint8Array.from(he(t))}a(tt,"copyBytes");function et(t){return typeof t=="bigint"&&tr<=t}a(et,"isPosBig");function No(t,e,n){return et(t)&&et(
-e)&&et(n)&&e<=t&&t<n}a(No,"inRange");function Po(t,e,n,r){if(!No(e,n,r))throw new RangeError("expect\
+t,e).reverse()}a(Oi,"numberToBytesLE");function et(t){return Uint8Array.from(he(t))}a(et,"copyBytes");function Qe(t){return typeof t=="bigint"&&tr<=t}a(Qe,"isPosBig");function No(t,e,n){return Qe(t)&&Qe(
+e)&&Qe(n)&&e<=t&&t<n}a(No,"inRange");function Po(t,e,n,r){if(!No(e,n,r))throw new RangeError("expect\
 ed valid "+t+": "+n+" <= n < "+r+", got "+e)}a(Po,"aInRange");function Io(t){if(t<tr)throw new Error(
-"expected non-negative bigint, got "+t);return t===tr?0:t.toString(2).length}a(Io,"bitLen");var Ai=a(t=>(Nt(t,"n"),(xi<<BigInt(t))-xi),"bitMask");function Ue(t,e={},n={},r="object"){Qe(t,r),Qe(e,"fields"),Qe(n,"optFields");function o(i,c,u){let d=r===
+"expected non-negative bigint, got "+t);return t===tr?0:t.toString(2).length}a(Io,"bitLen");var Ai=a(t=>(Nt(t,"n"),(xi<<BigInt(t))-xi),"bitMask");function Ue(t,e={},n={},r="object"){Je(t,r),Je(e,"fields"),Je(n,"optFields");function o(i,c,u){let d=r===
 "object"?`param "${String(i)}"`:`"${r}.${String(i)}"`,f;if(!u&&c==="function")f=t[i];else try{f=Z(t,
 i)}catch{throw new TypeError(`${d} is invalid: expected own property`)}if(u&&f===void 0)return;let l=typeof f;
 if(l!==c||f===null)throw new TypeError(`${d} is invalid: expected ${c}, got ${l}`)}a(o,"checkField");
 let s=a((i,c)=>Object.entries(i).forEach(([u,d])=>o(u,d,c)),"iter");s(e,!1),s(n,!0)}a(Ue,"validateOb\
-ject");var ae=BigInt(0),J=BigInt(1),lt=BigInt(2),ki=BigInt(3),Co=BigInt(4),Si=BigInt(5),bu=BigInt(7),$i=BigInt(
-8),vu=BigInt(9),Eu=BigInt(15),Bi=BigInt(16),Ou=BigInt("0x10000000000000000");function ne(t,e){if(e<=
+ject");var ae=BigInt(0),J=BigInt(1),lt=BigInt(2),ki=BigInt(3),Co=BigInt(4),Si=BigInt(5),vu=BigInt(7),$i=BigInt(
+8),Eu=BigInt(9),Ou=BigInt(15),Bi=BigInt(16),Au=BigInt("0x10000000000000000");function ne(t,e){if(e<=
 ae)throw new Error("mod: expected positive modulus, got "+e);let n=t%e;return n>=ae?n:e+n}a(ne,"mod");
-function Au(t,e,n){if(n<=J)throw new Error("pow: expected modulus > 1, got "+n);if(typeof e!="bigint")
+function Tu(t,e,n){if(n<=J)throw new Error("pow: expected modulus > 1, got "+n);if(typeof e!="bigint")
 throw new TypeError("invalid exponent: expected bigint, got "+typeof e);if(e<ae)throw new Error("inv\
 alid exponent, negatives unsupported");if(e===ae)return J;if(e===J)return t;let r=t%n;if(r<ae&&(r+=n),
-e<Ou){let c=J;for(;e>ae;)e&J&&(c=c*r%n),r=r*r%n,e>>=J;return c}let o=[];for(;e>ae;)o.push(Number(e&Eu)),
+e<Au){let c=J;for(;e>ae;)e&J&&(c=c*r%n),r=r*r%n,e>>=J;return c}let o=[];for(;e>ae;)o.push(Number(e&Ou)),
 e>>=Co;let s=new Array(16);s[0]=J,s[1]=r;for(let c=2;c<16;c++)s[c]=s[c-1]*r%n;let i=s[o[o.length-1]];
 for(let c=o.length-2;c>=0;c--){i=i*i%n,i=i*i%n,i=i*i%n,i=i*i%n;let u=o[c];u!==0&&(i=i*s[u]%n)}return i}
-a(Au,"pow");function Re(t,e,n){if(n<=J)throw new Error("pow2: expected modulus > 1, got "+n);if(e<ae)
+a(Tu,"pow");function Re(t,e,n){if(n<=J)throw new Error("pow2: expected modulus > 1, got "+n);if(e<ae)
 throw new Error("pow2: expected non-negative exponent, got "+e);let r=t;for(;e-- >ae;)r*=r,r%=n;return r}
 a(Re,"pow2");function Ti(t,e){if(t===ae)throw new Error("invert: expected non-zero number");if(e<=J)
 throw new Error("invert: expected modulus > 1, got "+e);let n=ne(t,e),r=e,o=ae,s=J;for(;n!==ae;){let c=r/
@@ -479,11 +479,11 @@ n,u=r-n*c,d=o-s*c;r=n,n=u,o=s,s=d}if(r!==J)throw new Error("invert: does not exi
 a(Ti,"invert");function Uo(t,e,n){let r=t;if(!r.eql(r.sqr(e),n))throw new Error("Cannot find square root")}a(Uo,"as\
 sertIsSquare");function Mo(t,e){if((t&J)===ae)throw new Error(e+": expected odd modulus, got "+t)}a(
 Mo,"aoddModulus");function _i(t,e){let n=t,r=(n.ORDER+J)/Co,o=n.pow(e,r);return Uo(n,o,e),o}a(_i,"sq\
-rt3mod4");function Tu(t,e){let n=t,r=(n.ORDER-Si)/$i,o=n.mul(e,lt),s=n.pow(o,r),i=n.mul(e,s),c=n.mul(
-n.mul(i,lt),s),u=n.mul(i,n.sub(c,n.ONE));return Uo(n,u,e),u}a(Tu,"sqrt5mod8");function Ru(t){let e=ir(
-t),n=Ni(t),r=n(e,e.neg(e.ONE)),o=n(e,r),s=n(e,e.neg(r)),i=(t+bu)/Bi;return((c,u)=>{let d=c,f=d.pow(u,
+rt3mod4");function Ru(t,e){let n=t,r=(n.ORDER-Si)/$i,o=n.mul(e,lt),s=n.pow(o,r),i=n.mul(e,s),c=n.mul(
+n.mul(i,lt),s),u=n.mul(i,n.sub(c,n.ONE));return Uo(n,u,e),u}a(Ru,"sqrt5mod8");function ku(t){let e=ir(
+t),n=Ni(t),r=n(e,e.neg(e.ONE)),o=n(e,r),s=n(e,e.neg(r)),i=(t+vu)/Bi;return((c,u)=>{let d=c,f=d.pow(u,
 i),l=d.mul(f,r),p=d.mul(f,o),m=d.mul(f,s),y=d.eql(d.sqr(l),u),g=d.eql(d.sqr(p),u);f=d.cmov(f,l,y),l=
-d.cmov(m,p,g);let x=d.eql(d.sqr(l),u),T=d.cmov(f,l,x);return Uo(d,T,u),T})}a(Ru,"sqrt9mod16");function Ni(t){
+d.cmov(m,p,g);let x=d.eql(d.sqr(l),u),T=d.cmov(f,l,x);return Uo(d,T,u),T})}a(ku,"sqrt9mod16");function Ni(t){
 if(t<ki)throw new Error("sqrt is not defined for small field");Mo(t,"tonelliShanks");let e=t-J,n=0;for(;e%
 lt===ae;)e/=lt,n++;let r=lt,o=ir(t);for(;on(o,r)===1;)if(r++>1e3)throw new Error("Cannot find square\
  root: probably non-prime P");if(n===1)return _i;let s=o.pow(r,e),i=(e+J)/lt;return a(function(u,d){
@@ -491,36 +491,36 @@ let f=u;if(f.is0(d))return d;if(on(f,d)!==1)throw new Error("Cannot find square 
 f.ONE,s),m=f.pow(d,e),y=f.pow(d,i);for(;!f.eql(m,f.ONE);){if(f.is0(m))throw new Error("Cannot find s\
 quare root: probably non-prime P");let g=1,x=f.sqr(m);for(;!f.eql(x,f.ONE);)if(g++,x=f.sqr(x),g===l)
 throw new Error("Cannot find square root");let T=J<<BigInt(l-g-1),w=f.pow(p,T);l=g,p=f.sqr(w),m=f.mul(
-m,p),y=f.mul(y,w)}return y},"tonelliSlow")}a(Ni,"tonelliShanks");function ku(t){return Mo(t,"Fp.sqrt"),
-t%Co===ki?_i:t%$i===Si?Tu:t%Bi===vu?Ru(t):Ni(t)}a(ku,"FpSqrt");var Pi=a((t,e)=>(ne(t,e)&J)===J,"isNe\
-gativeLE"),Su=["create","isValid","is0","neg","inv","sqrt","sqr","eql","add","sub","mul","pow","div",
-"addN","subN","mulN","sqrN"];function It(t){if(Qe(t,"field"),typeof t.ORDER!="bigint")throw new TypeError(
+m,p),y=f.mul(y,w)}return y},"tonelliSlow")}a(Ni,"tonelliShanks");function Su(t){return Mo(t,"Fp.sqrt"),
+t%Co===ki?_i:t%$i===Si?Ru:t%Bi===Eu?ku(t):Ni(t)}a(Su,"FpSqrt");var Pi=a((t,e)=>(ne(t,e)&J)===J,"isNe\
+gativeLE"),$u=["create","isValid","is0","neg","inv","sqrt","sqr","eql","add","sub","mul","pow","div",
+"addN","subN","mulN","sqrN"];function It(t){if(Je(t,"field"),typeof t.ORDER!="bigint")throw new TypeError(
 'param "ORDER" is invalid: expected bigint, got '+typeof t.ORDER);rn(t.BYTES,"BYTES"),rn(t.BITS,"BIT\
-S");for(let e of Su)ht(t[e],"field."+e);if(t.BYTES<1||t.BITS<1)throw new Error("invalid field: expec\
+S");for(let e of $u)ht(t[e],"field."+e);if(t.BYTES<1||t.BITS<1)throw new Error("invalid field: expec\
 ted BYTES/BITS > 0");if(t.ORDER<=J)throw new Error("invalid field: expected ORDER > 1, got "+t.ORDER);
 return t}a(It,"validateField");function sr(t,e,n=!1){It(t),nr(e,"nums"),Ee(n,"passZero");let r=t,o=new Array(e.length).fill(n?r.ZERO:
 void 0),s=e.reduce((c,u,d)=>r.is0(u)?c:(o[d]=c,r.mul(c,u)),r.ONE),i=r.inv(s);return e.reduceRight((c,u,d)=>r.
 is0(u)?c:(o[d]=r.mul(c,o[d]),r.mul(c,u)),i),o}a(sr,"FpInvertBatch");function on(t,e){It(t);let n=t;Mo(n.ORDER,"FpLegendre");let r=(n.ORDER-J)/lt,o=n.pow(e,r),s=n.eql(o,
 n.ONE),i=n.eql(o,n.ZERO),c=n.eql(o,n.neg(n.ONE));if(!s&&!i&&!c)throw new Error("invalid Legendre sym\
-bol result");return s?1:i?0:-1}a(on,"FpLegendre");function $u(t,e){if(e!==void 0&&Nt(e),t<=ae)throw new Error("invalid n length: expected positive n, \
+bol result");return s?1:i?0:-1}a(on,"FpLegendre");function Bu(t,e){if(e!==void 0&&Nt(e),t<=ae)throw new Error("invalid n length: expected positive n, \
 got "+t);if(e!==void 0&&e<1)throw new Error("invalid n length: expected positive bit length, got "+e);
 let n=Io(t);if(e!==void 0&&e<n)throw new Error(`invalid n length: expected nBitLength (${e}) >= bitL\
-en(n) (${n})`);let r=e!==void 0?e:n,o=Math.ceil(r/8);return{nBitLength:r,nByteLength:o}}a($u,"nLengt\
+en(n) (${n})`);let r=e!==void 0?e:n,o=Math.ceil(r/8);return{nBitLength:r,nByteLength:o}}a(Bu,"nLengt\
 h");var Ri=new WeakMap,or=class{static{a(this,"_Field")}ORDER;BITS;BYTES;isLE;ZERO=ae;ONE=J;_lengths;_mod;constructor(e,n={}){
 if(e<=J)throw new Error("invalid field: expected ORDER > 1, got "+e);let r;this.isLE=!1,Ue(n,{},{BITS:"\
 number",sqrt:"function",isLE:"boolean",allowedLengths:"object",modFromBytes:"boolean"});let o=Z(n,"B\
 ITS"),s=Z(n,"sqrt"),i=Z(n,"isLE"),c=Z(n,"allowedLengths"),u=Z(n,"modFromBytes");typeof o=="number"&&
 (r=o),typeof s=="function"&&Object.defineProperty(this,"sqrt",{value:s,enumerable:!0}),typeof i=="bo\
 olean"&&(this.isLE=i),c&&(this._lengths=Object.freeze(c.slice())),typeof u=="boolean"&&(this._mod=u);
-let{nBitLength:d,nByteLength:f}=$u(e,r);if(f>2048)throw new Error("invalid field: expected ORDER of \
+let{nBitLength:d,nByteLength:f}=Bu(e,r);if(f>2048)throw new Error("invalid field: expected ORDER of \
 <= 2048 bytes");this.ORDER=e,this.BITS=d,this.BYTES=f,Object.freeze(this)}create(e){return ne(e,this.
 ORDER)}isValid(e){if(typeof e!="bigint")throw new TypeError("invalid field element: expected bigint,\
  got "+typeof e);return ae<=e&&e<this.ORDER}is0(e){return e===ae}isValidNot0(e){return!this.is0(e)&&
 this.isValid(e)}isOdd(e){return(e&J)===J}neg(e){return ne(-e,this.ORDER)}eql(e,n){return e===n}sqr(e){
 return ne(e*e,this.ORDER)}add(e,n){return ne(e+n,this.ORDER)}sub(e,n){return ne(e-n,this.ORDER)}mul(e,n){
-return ne(e*n,this.ORDER)}pow(e,n){return Au(e,n,this.ORDER)}div(e,n){return ne(e*Ti(n,this.ORDER),this.
+return ne(e*n,this.ORDER)}pow(e,n){return Tu(e,n,this.ORDER)}div(e,n){return ne(e*Ti(n,this.ORDER),this.
 ORDER)}sqrN(e){return e*e}addN(e,n){return e+n}subN(e,n){return e-n}mulN(e,n){return e*n}inv(e){return Ti(
-e,this.ORDER)}sqrt(e){let n=Ri.get(this);return n||Ri.set(this,n=ku(this.ORDER)),n(this,e)}toBytes(e){
+e,this.ORDER)}sqrt(e){let n=Ri.get(this);return n||Ri.set(this,n=Su(this.ORDER)),n(this,e)}toBytes(e){
 return this.isLE?Oi(e,this.BYTES):_o(e,this.BYTES)}fromBytes(e,n=!1){he(e),Ee(n,"skipValidation");let{
 _lengths:r,BYTES:o,isLE:s,ORDER:i,_mod:c}=this;if(r){if(e.length<1||!r.includes(e.length)||e.length>
 o)throw new Error("Field.fromBytes: expected "+r+" bytes, got "+e.length);let d=new Uint8Array(o);d.
@@ -528,32 +528,32 @@ set(e,s?0:d.length-e.length),e=d}if(e.length!==o)throw new Error("Field.fromByte
 tes, got "+e.length);let u=s?Pt(e):rr(e);if(c&&(u=ne(u,i)),!n&&!this.isValid(u))throw new Error("inv\
 alid field element: outside of range 0..ORDER");return u}invertBatch(e){return sr(this,e,!0)}cmov(e,n,r){
 return Ee(r,"condition"),r?n:e}};function ir(t,e={}){return Object.freeze(or.prototype),new or(t,e)}
-a(ir,"Field");var Do=BigInt(0),sn=BigInt(1),Bu=BigInt(4),Ho=16,Ii=128,_u=5,Ci=2**31;function an(t){let e=t;if(typeof e!=
+a(ir,"Field");var Do=BigInt(0),sn=BigInt(1),_u=BigInt(4),Ho=16,Ii=128,Nu=5,Ci=2**31;function an(t){let e=t;if(typeof e!=
 "function")throw new TypeError('"Point" expected constructor, got type='+typeof t);ht(e.fromAffine,"\
-Point.fromAffine"),ht(e.fromBytes,"Point.fromBytes"),ht(e.fromHex,"Point.fromHex"),Qe(e.BASE,"Point.\
-BASE"),Qe(e.ZERO,"Point.ZERO"),It(e.Fp),It(e.Fn)}a(an,"validatePointCons");function Mi(t,e){an(t),Hi(
+Point.fromAffine"),ht(e.fromBytes,"Point.fromBytes"),ht(e.fromHex,"Point.fromHex"),Je(e.BASE,"Point.\
+BASE"),Je(e.ZERO,"Point.ZERO"),It(e.Fp),It(e.Fn)}a(an,"validatePointCons");function Mi(t,e){an(t),Hi(
 e,t);let n=sr(t.Fp,e.map(r=>r.Z));return e.map((r,o)=>t.fromAffine(r.toAffine(n[o])))}a(Mi,"normaliz\
-eZ");function Nu(t,e,n=1){if(Nt(t,"windowSize"),t<n||t>e)throw new RangeError("invalid window size, \
-expected ["+n+".."+e+"], got W="+t)}a(Nu,"validateW");function Pu(t,e){let n=t*(4*e+128);if(n>Ci)throw new RangeError(
-"invalid window size: table would need ~"+Math.ceil(n/2**20)+" MiB, max "+Ci/2**20+" MiB")}a(Pu,"val\
-idateTableBytes");function Iu(t,e){if(t!==void 0){ht(t,"randomBytes");try{let n=t(e);if(!nn(n)||n.length!==
-e)return}catch{return}return t}}a(Iu,"probeRandomBytes");function Hi(t,e){nr(t,"points"),t.forEach((n,r)=>{
-if(!(n instanceof e))throw new Error("invalid point at index "+r)})}a(Hi,"validateMSMPoints");function Cu(t,e,n){
+eZ");function Pu(t,e,n=1){if(Nt(t,"windowSize"),t<n||t>e)throw new RangeError("invalid window size, \
+expected ["+n+".."+e+"], got W="+t)}a(Pu,"validateW");function Iu(t,e){let n=t*(4*e+128);if(n>Ci)throw new RangeError(
+"invalid window size: table would need ~"+Math.ceil(n/2**20)+" MiB, max "+Ci/2**20+" MiB")}a(Iu,"val\
+idateTableBytes");function Cu(t,e){if(t!==void 0){ht(t,"randomBytes");try{let n=t(e);if(!nn(n)||n.length!==
+e)return}catch{return}return t}}a(Cu,"probeRandomBytes");function Hi(t,e){nr(t,"points"),t.forEach((n,r)=>{
+if(!(n instanceof e))throw new Error("invalid point at index "+r)})}a(Hi,"validateMSMPoints");function Uu(t,e,n){
 if(!Array.isArray(t))throw new Error("array of scalars expected");t.forEach((r,o)=>{if(!(n===void 0?
-e.isValid(r):et(r)&&r<n))throw new Error("invalid scalar at index "+o)})}a(Cu,"validateMSMScalars");
-var ji=new WeakMap;function jo(t){return ji.get(t)||1}a(jo,"getWindowSize");function Uu(t,e){let n=t.
-double(),r=[t];for(let o=1;o<e;o++)r.push(r[o-1].add(n));return r}a(Uu,"oddMultiples");function Mu(t,e){
+e.isValid(r):Qe(r)&&r<n))throw new Error("invalid scalar at index "+o)})}a(Uu,"validateMSMScalars");
+var ji=new WeakMap;function jo(t){return ji.get(t)||1}a(jo,"getWindowSize");function Mu(t,e){let n=t.
+double(),r=[t];for(let o=1;o<e;o++)r.push(r[o-1].add(n));return r}a(Mu,"oddMultiples");function Hu(t,e){
 let n=2**e,r=n/2,o=BigInt(n-1),s=[];for(;t>Do;){let i=0;t&sn&&(i=Number(t&o),i>=r&&(i-=n),t-=BigInt(
-i)),s.push(i),t>>=sn}return s}a(Mu,"wnafDigits");function Hu(t,e,n){let r=2**e,o=r/2,s=BigInt(r-1),i=BigInt(
+i)),s.push(i),t>>=sn}return s}a(Hu,"wnafDigits");function ju(t,e,n){let r=2**e,o=r/2,s=BigInt(r-1),i=BigInt(
 e),c=[];for(let u=0;u<n;u++){let d=Number(t&s);t>>=i,d>o&&(d-=r,t+=sn),c.push(d)}if(t!==Do)throw new Error(
-"invalid wnaf");return c}a(Hu,"signedWindowDigits");function ju(t,e,n){let r=0;for(let s of n)r=Math.
+"invalid wnaf");return c}a(ju,"signedWindowDigits");function Du(t,e,n){let r=0;for(let s of n)r=Math.
 max(r,s.length);let o=t;for(let s=r-1;s>=0;s--){s!==r-1&&(o=o.double());for(let i=0;i<n.length;i++){
-let c=n[i][s];if(c){let u=e[i][Math.abs(c)-1>>1];o=o.add(c<0?u.negate():u)}}}return o}a(ju,"wnafWalk");
+let c=n[i][s];if(c){let u=e[i][Math.abs(c)-1>>1];o=o.add(c<0?u.negate():u)}}}return o}a(Du,"wnafWalk");
 var ar=class{static{a(this,"ScalarMultiplier")}Point;BASE;ZERO;randomBytes;wnafPrecomputes=new WeakMap;baseCanBeBlinded;bits;constructor(e,n){
-an(e),this.randomBytes=Iu(n,Ho),this.Point=e,this.BASE=e.BASE,this.ZERO=e.ZERO,this.bits=e.Fn.BITS}buildWnafTable(e,n,r){
+an(e),this.randomBytes=Cu(n,Ho),this.Point=e,this.BASE=e.BASE,this.ZERO=e.ZERO,this.bits=e.Fn.BITS}buildWnafTable(e,n,r){
 let o=Math.ceil(r/n)+1,s=2**(n-1),i=[],c=e;for(let u=0;u<o;u++){let d=c;for(let f=0;f<s;f++)i.push(d),
 d=d.add(c);c=i[i.length-1].double()}return{W:n,bits:r,windows:o,comp:i}}wnafCachedCT(e,n){let{W:r,windows:o,
-comp:s}=e,i=2**(r-1),c=Hu(n,r,o),u=this.ZERO,d=this.BASE;for(let f=0;f<o;f++){let l=c[f],p=f*i,m=Math.
+comp:s}=e,i=2**(r-1),c=ju(n,r,o),u=this.ZERO,d=this.BASE;for(let f=0;f<o;f++){let l=c[f],p=f*i,m=Math.
 abs(l)-1,y=s[p];for(let x=1;x<i;x++)y=x===m?s[p+x]:y;let g=y.negate();l===0?d=d.add(s[p]):u=u.add(l<
 0?g:y)}return{p:u,f:d}}getWnafPrecomputes(e,n,r,o){let s=this.wnafPrecomputes.get(n),i=s?.find(c=>c.
 W===e&&c.bits===r);return i||(i=this.buildWnafTable(n,e,r),typeof o=="function"&&(i={...i,comp:o(i.comp)}),
@@ -565,29 +565,29 @@ validateMulInput(e,n),this.runCT(e,n,this.bits,r)}mulCTBlinded(e,n,r){if(this.va
 this.randomBytes===void 0)throw new Error("randomBytes is required for scalar blinding");let o=this.
 Point.Fn.BITS+Ii,s=this.randomBytes(Ho);if(!nn(s)||s.length!==Ho)throw new Error("randomBytes return\
 ed invalid byte array");s[0]=s[0]&63|128;let i=n+rr(s)*this.Point.Fn.ORDER;return this.runCT(e,i,o,r)}fixedWindowCT(e,n,r){
-let o=_u,s=1<<o,i=Ai(o),c=new Array(s);c[0]=this.ZERO;for(let f=1;f<s;f++)c[f]=c[f-1].add(e);let u=Math.
+let o=Nu,s=1<<o,i=Ai(o),c=new Array(s);c[0]=this.ZERO;for(let f=1;f<s;f++)c[f]=c[f-1].add(e);let u=Math.
 ceil(r/o),d=this.ZERO;for(let f=u-1;f>=0;f--){if(f!==u-1)for(let m=0;m<o;m++)d=d.double();let l=Number(
 n>>BigInt(f*o)&i),p=c[0];for(let m=1;m<s;m++)p=m===l?c[m]:p;d=d.add(p)}return{p:d,f:d}}shouldBlind(e,n){
 return this.randomBytes===void 0?!1:n===sn?!0:e!==this.BASE?!1:(this.baseCanBeBlinded===void 0&&(this.
 baseCanBeBlinded=this.mulUnsafe(this.BASE,this.Point.Fn.ORDER).is0()),this.baseCanBeBlinded)}mulSecret(e,n,r,o){
 return this.shouldBlind(e,r)?this.mulCTBlinded(e,n,o):this.mulCT(e,n,o)}mulUnsafe(e,n,r){if(this.assertPoint(
-e),!et(n))throw new Error("invalid scalar");let o=jo(e);if(o===1||n>=this.Point.Fn.ORDER)return Du(this.
+e),!Qe(n))throw new Error("invalid scalar");let o=jo(e);if(o===1||n>=this.Point.Fn.ORDER)return Lu(this.
 Point,[e],[n],!0);let s=this.getWnafPrecomputes(o,e,this.bits,r);return this.wnafCachedCT(s,n).p}setWindowSize(e,n){
-this.assertPoint(e),Nu(n,this.bits);let r=Math.ceil((this.bits+Ii)/n)+1;Pu(r*2**(n-1),this.Point.Fp.
-BYTES),ji.set(e,n),this.wnafPrecomputes.delete(e)}hasWindowSize(e){return jo(e)!==1}};function Du(t,e,n,r=!1){
-if(an(t),Hi(e,t),Ee(r,"allowOversized"),Cu(n,t.Fn,r?t.Fn.ORDER**Bu:void 0),e.length!==n.length)throw new Error(
-"arrays of points and scalars must have equal length");let o=e.map(i=>Uu(i,4)),s=n.map(i=>Mu(i,4));return ju(
-t.ZERO,o,s)}a(Du,"mulAddUnsafe");function Ui(t,e,n){if(e){if(e.ORDER!==t)throw new Error("Field.ORDER must match order: Fp == p, Fn =\
+this.assertPoint(e),Pu(n,this.bits);let r=Math.ceil((this.bits+Ii)/n)+1;Iu(r*2**(n-1),this.Point.Fp.
+BYTES),ji.set(e,n),this.wnafPrecomputes.delete(e)}hasWindowSize(e){return jo(e)!==1}};function Lu(t,e,n,r=!1){
+if(an(t),Hi(e,t),Ee(r,"allowOversized"),Uu(n,t.Fn,r?t.Fn.ORDER**_u:void 0),e.length!==n.length)throw new Error(
+"arrays of points and scalars must have equal length");let o=e.map(i=>Mu(i,4)),s=n.map(i=>Hu(i,4));return Du(
+t.ZERO,o,s)}a(Lu,"mulAddUnsafe");function Ui(t,e,n){if(e){if(e.ORDER!==t)throw new Error("Field.ORDER must match order: Fp == p, Fn =\
 = n");return It(e),e}else return ir(t,{isLE:n})}a(Ui,"createField");function Di(t,e,n={},r){if(t!=="\
 weierstrass"&&t!=="edwards")throw new Error('expected curve type "weierstrass" or "edwards"');if(r===
 void 0&&(r=t==="edwards"),!e||typeof e!="object")throw new Error(`expected valid ${t} CURVE object`);
 Ue(n);let o=t==="weierstrass"?"b":"d",s={};for(let u of["p","n","h","Gx","Gy","a",o]){let d=Z(e,u);d!==
-void 0&&(s[u]=d)}for(let u of["p","n","h"]){let d=s[u];if(!(et(d)&&d!==Do))throw new Error(`CURVE.${u}\
+void 0&&(s[u]=d)}for(let u of["p","n","h"]){let d=s[u];if(!(Qe(d)&&d!==Do))throw new Error(`CURVE.${u}\
  must be positive bigint`)}let i=Ui(s.p,Z(n,"Fp"),r),c=Ui(s.n,Z(n,"Fn"),r);for(let u of["Gx","Gy","a",
 o])if(!i.isValid(s[u]))throw new Error(`CURVE.${u} must be valid field element of CURVE.Fp`);return e=
 Object.freeze({...e,...s}),{CURVE:e,Fp:i,Fn:c}}a(Di,"createCurveFields");function Li(t,e){return a(function(r){
-let o=t(r);return{secretKey:o,publicKey:e(o)}},"keygen")}a(Li,"createKeygen");var cr=BigInt(0),cn=BigInt(1),ur=BigInt(2),Lu=BigInt(4),qi=BigInt(8);function qu(t,e,n,r){let o=t.sqr(
-n),s=t.sqr(r),i=t.add(t.mul(e.a,o),s),c=t.add(t.ONE,t.mul(e.d,t.mul(o,s)));return t.eql(i,c)}a(qu,"i\
+let o=t(r);return{secretKey:o,publicKey:e(o)}},"keygen")}a(Li,"createKeygen");var cr=BigInt(0),cn=BigInt(1),ur=BigInt(2),qu=BigInt(4),qi=BigInt(8);function Fu(t,e,n,r){let o=t.sqr(
+n),s=t.sqr(r),i=t.add(t.mul(e.a,o),s),c=t.add(t.ONE,t.mul(e.d,t.mul(o,s)));return t.eql(i,c)}a(Fu,"i\
 sEdValidXY");function Fi(t,e={}){Ue(e,{},{FpFnLE:"boolean"},"extraOpts");let n=e,r=Di("edwards",t,n,
 Z(n,"FpFnLE")),{Fp:o,Fn:s}=r,i=r.CURVE,{h:c}=i;if(on(o,i.a)!==1)throw new Error("edwards: CURVE.a mu\
 st be a square in Fp for complete addition formulas");if(on(o,i.d)!==-1)throw new Error("edwards: CU\
@@ -596,7 +596,7 @@ function"});let u=Z(n,"randomBytes")??Bo,d=Z(n,"uvRatio"),f=ur<<BigInt(o.BYTES*8
 "edwards: Fp must be little-endian");if(o.ORDER>=f>>cn)throw new RangeError("edwards: Fp needs a spa\
 re top bit for the sign of x, use wider Fp");function l(O){if(!o.isOdd)throw new Error("Field does n\
 ot have .isOdd()");return o.isOdd(O)}a(l,"isOdd");let p=d===void 0?(O,E)=>{try{return{isValid:!0,value:o.
-sqrt(o.div(O,E))}}catch{return{isValid:!1,value:cr}}}:d;if(!qu(o,i,i.Gx,i.Gy))throw new Error("bad c\
+sqrt(o.div(O,E))}}catch{return{isValid:!1,value:cr}}}:d;if(!Fu(o,i,i.Gx,i.Gy))throw new Error("bad c\
 urve params: generator point");let m=o.eql(i.a,o.neg(o.ONE))?O=>o.neg(O):o.eql(i.a,o.ONE)?O=>O:O=>o.
 mul(i.a,O);function y(O,E,v=!1){let b=v?cn:cr;return Po("coordinate "+O,E,b,o.ORDER),E}a(y,"acoord");
 function g(O){if(!(O instanceof x))throw new Error("EdwardsPoint expected")}a(g,"aedpoint");class x{static{
@@ -604,8 +604,8 @@ a(this,"Point")}static BASE=new x(i.Gx,i.Gy,o.ONE,o.mul(i.Gx,i.Gy));static ZERO=
 ONE,o.ZERO);static Fp=o;static Fn=s;X;Y;Z;T;constructor(E,v,b,I){this.X=y("x",E),this.Y=y("y",v),this.
 Z=y("z",b,!0),this.T=y("t",I),Object.freeze(this)}static CURVE(){return i}static fromAffine(E){if(E instanceof
 x)throw new Error("extended point not allowed");let{x:v,y:b}=E||{};return y("x",v),y("y",b),new x(v,
-b,o.ONE,o.mul(v,b))}static fromBytes(E,v=!1){let b=o.BYTES,{a:I,d:$}=i;E=tt(he(E,b,"point")),Ee(v,"z\
-ip215");let L=tt(E),U=E[b-1];L[b-1]=U&-129;let P=Pt(L),G=v?f:o.ORDER;Po("point.y",P,cr,G);let q=o.sqr(
+b,o.ONE,o.mul(v,b))}static fromBytes(E,v=!1){let b=o.BYTES,{a:I,d:$}=i;E=et(he(E,b,"point")),Ee(v,"z\
+ip215");let L=et(E),U=E[b-1];L[b-1]=U&-129;let P=Pt(L),G=v?f:o.ORDER;Po("point.y",P,cr,G);let q=o.sqr(
 P),C=o.sub(q,o.ONE),R=o.sub(o.mulN($,q),I),{isValid:A,value:_}=p(C,R);if(!A)throw new RangeError("ba\
 d point: invalid y coordinate");let H=l(_),D=(U&128)!==0;if(!v&&o.is0(_)&&D)throw new RangeError("ba\
 d point: x=0 and x_0=1");return D!==H&&(_=o.neg(_)),x.fromAffine({x:_,y:v?o.create(P):P})}static fromHex(E,v=!1){
@@ -630,7 +630,7 @@ this,E,T)}isSmallOrder(){return this.clearCofactor().is0()}isTorsionFree(){retur
 n).is0()}toAffine(E){let v=this,b=E;if(b!=null&&typeof b!="bigint")throw new TypeError('"invertedZ" \
 expected bigint, got type='+typeof b);let{X:I,Y:$,Z:L}=v,U=v.is0();b==null&&(b=U?o.create(qi):o.inv(
 L));let P=o.mul(I,b),G=o.mul($,b),q=o.mul(L,b);if(U)return{x:o.ZERO,y:o.ONE};if(!o.eql(q,o.ONE))throw new Error(
-"invZ was invalid");return{x:P,y:G}}clearCofactor(){return c===cn?this:c===ur?this.double():c===Lu?this.
+"invZ was invalid");return{x:P,y:G}}clearCofactor(){return c===cn?this:c===ur?this.double():c===qu?this.
 double().double():c===qi?this.double().double().double():this.multiplyUnsafe(c)}toBytes(){let{x:E,y:v}=this.
 toAffine(),b=o.toBytes(v);return b[b.length-1]|=l(E)?128:0,b}toHex(){return bi(this.toBytes())}toString(){
 return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let T=a(O=>Mi(x,O),"normalize"),w=new ar(x,u);return w.
@@ -648,16 +648,16 @@ scalar:ue}}a(O,"getPrivateScalar");function E(A){let{head:_,prefix:H,scalar:D}=O
 ue=re.toBytes();return{head:_,prefix:H,scalar:D,point:re,pointBytes:ue}}a(E,"getExtendedPublicKey");
 function v(A){return E(A).pointBytes}a(v,"getPublicKey");function b(A=Uint8Array.of(),..._){let H=$o(
 ..._);return w(r(T(H,he(A,void 0,"context"),!!s)))}a(b,"hashDomainToScalar");function I(A,_,H={}){Ue(
-H,{},{},"options"),A=tt(he(A,void 0,"message"));let D=Z(H,"context");D!==void 0&&(D=tt(he(D,void 0,"\
+H,{},{},"options"),A=et(he(A,void 0,"message"));let D=Z(H,"context");D!==void 0&&(D=et(he(D,void 0,"\
 context"))),s&&(A=s(A));let{prefix:re,scalar:ue,pointBytes:le}=E(_),ge=b(D,re,A),ye=i.multiply(ge).toBytes(),
-De=b(D,ye,le,A),st=u.create(ge+De*ue);if(!u.isValid(st))throw new Error("sign failed: invalid s");let we=$o(
-ye,u.toBytes(st));return he(we,P.signature,"result")}a(I,"sign");let $={zip215:Z(o,"zip215")};function L(A,_,H,D=$){
-Ue(D);let re=Z(D,"context"),ue=Z(D,"zip215"),le=ue===void 0?!!$.zip215:ue,ge=P.signature;A=tt(he(A,ge,
-"signature")),_=he(_,void 0,"message"),H=tt(he(H,P.publicKey,"publicKey")),le!==void 0&&Ee(le,"zip21\
+De=b(D,ye,le,A),ot=u.create(ge+De*ue);if(!u.isValid(ot))throw new Error("sign failed: invalid s");let we=$o(
+ye,u.toBytes(ot));return he(we,P.signature,"result")}a(I,"sign");let $={zip215:Z(o,"zip215")};function L(A,_,H,D=$){
+Ue(D);let re=Z(D,"context"),ue=Z(D,"zip215"),le=ue===void 0?!!$.zip215:ue,ge=P.signature;A=et(he(A,ge,
+"signature")),_=he(_,void 0,"message"),H=et(he(H,P.publicKey,"publicKey")),le!==void 0&&Ee(le,"zip21\
 5"),T(Uint8Array.of(),re===void 0?Uint8Array.of():he(re,void 0,"context"),!!s),s&&(_=s(_));let ye=ge/
-2,De=A.subarray(0,ye),st=Pt(A.subarray(ye,ge)),we,Ye,it;try{we=t.fromBytes(H,le),Ye=t.fromBytes(De,le),
-it=i.multiplyUnsafe(st)}catch{return!1}if(!le&&we.isSmallOrder())return!1;let Ot=b(re,De,H,_);return Ye.
-add(we.multiplyUnsafe(Ot)).subtract(it).clearCofactor().is0()}a(L,"verify");let U=c.BYTES,P={secretKey:U,
+2,De=A.subarray(0,ye),ot=Pt(A.subarray(ye,ge)),we,Ye,st;try{we=t.fromBytes(H,le),Ye=t.fromBytes(De,le),
+st=i.multiplyUnsafe(ot)}catch{return!1}if(!le&&we.isSmallOrder())return!1;let Ot=b(re,De,H,_);return Ye.
+add(we.multiplyUnsafe(Ot)).subtract(st).clearCofactor().is0()}a(L,"verify");let U=c.BYTES,P={secretKey:U,
 publicKey:U,signature:2*U,seed:U};function G(A){return A=A===void 0?l(P.seed):A,he(A,P.seed,"seed")}
 a(G,"randomSecretKey");function q(A){return nn(A)&&A.length===P.secretKey}a(q,"isValidSecretKey");function C(A,_){
 _!==void 0&&Ee(_,"zip215");try{return!!t.fromBytes(A,_===void 0?$.zip215:_)}catch{return!1}}a(C,"isV\
@@ -665,22 +665,22 @@ alidPublicKey");let R={getExtendedPublicKey:E,randomSecretKey:G,isValidSecretKey
 toMontgomery(A){if(p===void 0)throw new Error("Montgomery conversion is not supported for this curve");
 return p(t.fromBytes(A))},toMontgomerySecret(A){if(m===void 0)throw new Error("Montgomery conversion\
  is not supported for this curve");return m(A)}};return Object.freeze(P),Object.freeze(R),Object.freeze(
-{keygen:Li(G,v),getPublicKey:v,sign:I,verify:L,utils:R,Point:t,lengths:P})}a(Gi,"eddsa");var Lo=BigInt(1),Ki=BigInt(2);var Fu=BigInt(5),Gu=BigInt(8),qo=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
-fffffed"),Ku={p:qo,n:BigInt("0x1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed"),h:Gu,
+{keygen:Li(G,v),getPublicKey:v,sign:I,verify:L,utils:R,Point:t,lengths:P})}a(Gi,"eddsa");var Lo=BigInt(1),Ki=BigInt(2);var Gu=BigInt(5),Ku=BigInt(8),qo=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
+fffffed"),Wu={p:qo,n:BigInt("0x1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed"),h:Ku,
 a:BigInt("0x7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffec"),d:BigInt("0x52036cee2\
 b6ffe738cc740797779e89800700a4d4141d8ab75eb4dca135978a3"),Gx:BigInt("0x216936d3cd6e53fec0a4e231fdd6d\
 c5c692cc7609525a7b2c9562d608f25d51a"),Gy:BigInt("0x6666666666666666666666666666666666666666666666666\
-666666666666658")};function Wu(t){let e=BigInt(10),n=BigInt(20),r=BigInt(40),o=BigInt(80),s=qo,c=t*t%
-s*t%s,u=Re(c,Ki,s)*c%s,d=Re(u,Lo,s)*t%s,f=Re(d,Fu,s)*d%s,l=Re(f,e,s)*f%s,p=Re(l,n,s)*l%s,m=Re(p,r,s)*
-p%s,y=Re(m,o,s)*m%s,g=Re(y,o,s)*m%s,x=Re(g,e,s)*f%s;return{pow_p_5_8:Re(x,Ki,s)*t%s,b2:c}}a(Wu,"ed25\
+666666666666658")};function zu(t){let e=BigInt(10),n=BigInt(20),r=BigInt(40),o=BigInt(80),s=qo,c=t*t%
+s*t%s,u=Re(c,Ki,s)*c%s,d=Re(u,Lo,s)*t%s,f=Re(d,Gu,s)*d%s,l=Re(f,e,s)*f%s,p=Re(l,n,s)*l%s,m=Re(p,r,s)*
+p%s,y=Re(m,o,s)*m%s,g=Re(y,o,s)*m%s,x=Re(g,e,s)*f%s;return{pow_p_5_8:Re(x,Ki,s)*t%s,b2:c}}a(zu,"ed25\
 519_pow_2_252_3");function Vi(t){return t[0]&=248,t[31]&=127,t[31]|=64,t}a(Vi,"adjustScalarBytes");var Wi=BigInt(
-"19681161376707505956807079304988542015446066515923890162744021073123829784752");function zu(t,e){let n=qo,
-r=ne(e*e*e,n),o=ne(r*r*e,n),s=Wu(t*o).pow_p_5_8,i=ne(t*r*s,n),c=ne(e*i*i,n),u=i,d=ne(i*Wi,n),f=c===t,
+"19681161376707505956807079304988542015446066515923890162744021073123829784752");function Vu(t,e){let n=qo,
+r=ne(e*e*e,n),o=ne(r*r*e,n),s=zu(t*o).pow_p_5_8,i=ne(t*r*s,n),c=ne(e*i*i,n),u=i,d=ne(i*Wi,n),f=c===t,
 l=c===ne(-t,n),p=c===ne(-t*Wi,n);return f&&(i=u),(l||p)&&(i=d),Pi(i,n)&&(i=ne(-i,n)),{isValid:f||l,value:i}}
-a(zu,"uvRatio");var Fo=Fi(Ku,{uvRatio:zu}),zi=Fo.Fp;function Vu(t){let{y:e}=t;return zi.toBytes(zi.div(
-Lo+e,Lo-e))}a(Vu,"toMontgomery");function Yu(t){let e=Fo.Fp.BYTES;return $e(t,e),Vi(fo(t.subarray(0,
-e))).slice(0,e)}a(Yu,"toMontgomerySecret");function Zu(t){return Gi(Fo,fo,Object.assign({adjustScalarBytes:Vi,toMontgomery:Vu,toMontgomerySecret:Yu,
-zip215:!0},t))}a(Zu,"ed");var un=Zu({});var Ct=globalThis.process?.versions?.node?await import("node:crypto"):void 0,Ko=a(t=>crypto.getRandomValues(
+a(Vu,"uvRatio");var Fo=Fi(Wu,{uvRatio:Vu}),zi=Fo.Fp;function Yu(t){let{y:e}=t;return zi.toBytes(zi.div(
+Lo+e,Lo-e))}a(Yu,"toMontgomery");function Zu(t){let e=Fo.Fp.BYTES;return $e(t,e),Vi(fo(t.subarray(0,
+e))).slice(0,e)}a(Zu,"toMontgomerySecret");function Xu(t){return Gi(Fo,fo,Object.assign({adjustScalarBytes:Vi,toMontgomery:Yu,toMontgomerySecret:Zu,
+zip215:!0},t))}a(Xu,"ed");var un=Xu({});var Ct=globalThis.process?.versions?.node?await import("node:crypto"):void 0,Ko=a(t=>crypto.getRandomValues(
 new Uint8Array(t)),"randomBytes");function Ut(t,e,n){if(Ct){let o={kty:"OKP",crv:"Ed25519",x:Buffer.
 from(t,"hex").toString("base64url")};try{let s=Ct.createPublicKey({key:o,format:"jwk"});if(Ct.verify(
 null,e,s,n))return!0}catch{}}return un.verify(n,e,B(t,32),{zip215:!0})}a(Ut,"goodSignature");function xe(t){
@@ -692,9 +692,9 @@ function Wo(t){let e="this client reads plain key files only";h(!t.includes("BEG
 EY"),`this is an encrypted or OpenSSH key; ${e}: see juno key decrypt`),h(!t.includes("signer ssh-ag\
 ent"),`this file names a key in an SSH agent; ${e}`);let n=/^juno key 1\npublic ([0-9a-f]{64})\nsecret ([0-9a-f]{64})\n$/.
 exec(t);h(n,"this is no key file");let r=B(n[2]),o=M(un.getPublicKey(r));return h(o===n[1],"the publ\
-ic key in the file is not that of the secret"),{secret:r,id:V(o)}}a(Wo,"readKey");var Xu="302e020100\
+ic key in the file is not that of the secret"),{secret:r,id:V(o)}}a(Wo,"readKey");var Ju="302e020100\
 300506032b657004220420",Go=new WeakMap;function mt(t,e,n,r){let o=lr(e,n,r);if(!Ct)return un.sign(o,
-t.secret);if(!Go.has(t.secret)){let s=Buffer.from(Xu+M(t.secret),"hex");Go.set(t.secret,Ct.createPrivateKey(
+t.secret);if(!Go.has(t.secret)){let s=Buffer.from(Ju+M(t.secret),"hex");Go.set(t.secret,Ct.createPrivateKey(
 {key:s,format:"der",type:"pkcs8"}))}return new Uint8Array(Ct.sign(null,o,Go.get(t.secret)))}a(mt,"si\
 gn");var Oe=["","term-start","command","batch","config","key","mode","noop"],ke=4;function gt(t){let[e,n,
 r]=[t.u64(),t.u64(Gt),t.version(1,2,3,4,5,6,7)];return{term:e,time:n,type:r,payloadHash:t.hex(32)}}a(
@@ -718,12 +718,12 @@ fromCharCode(...o.subarray(w,O)),"tag"),f=u===2&&d(0,11)==="juno1/rules"&&o[11]>
 d(12,20)==="/protect";h(!p||i.threshold,"client protection without administrators"),h(i.epoch===0,"a\
  genesis of a later epoch");let m=new Set(c.map(w=>V(w.key)));h(m.size===c.length&&!m.has(dr),"a cli\
 ent's key that is there twice");for(let w of i.keys.values())xe(w);let y=j("juno1/genesis",t.since(n)),
-g=e===3?t.list(64,Ju):[];h(e!==3||g.length,"a recovered ledger without a recovery");let[x,T]=[y,0];for(let{
+g=e===3?t.list(64,Qu):[];h(e!==3||g.length,"a recovered ledger without a recovery");let[x,T]=[y,0];for(let{
 ends:w,predecessor:O,term:E,next:v,at:b}of g)T+=w.length+1,h(O===x,"a recovery of another ledger"),h(
 Number(E>>32n)+1===T&&v.epoch===T,"a recovery of another epoch"),x=b.hash;return{ledger:x,open:s,membership:i,
 clients:c,upgraded:f,rules:l,protects:p,origin:y,recoveries:g}}a(Se,"readGenesis");function Ji(t){let e=t.
 list(1e4,n=>({name:n.name(),role:n.byte(1,2),key:n.hex(32)}));h(new Set(e.map(n=>n.name)).size===e.length,
-"a client twice");for(let{key:n}of e)xe(n);return e}a(Ji,"readClients");function Ju(t){let e=a(w=>({
+"a client twice");for(let{key:n}of e)xe(n);return e}a(Ji,"readClients");function Qu(t){let e=a(w=>({
 before:w.hex(32),entry:Me(w),certificate:zo(w)}),"end"),n=t.list(65536,e),[r,o,s]=[t.u64(),t.u64(Gt),
 t.sized(524288)],i=t.byte(0,1)?zo(t):void 0,[c,u]=[Mt(t,100),Mt(t,100)],d=S(s,w=>{let O=w.version(2,
 3)===3,[E,v]=[w.hex(32),pr(w)],[b,I]=[w.hex(32),w.position()],$=O?w.byte(...Array.from({length:15},(G,q)=>q+
@@ -731,14 +731,14 @@ t.sized(524288)],i=t.byte(0,1)?zo(t):void 0,[c,u]=[Mt(t,100),Mt(t,100)],d=S(s,w=
 rewound:U,sandbox:P}}),{head:f,next:l}=d;h(f.index<2n**63n-1n,"a recovery after too many entries");for(let w of l.
 keys.values())xe(w);let[p,m]=[f.index+1n,j("",s)],y={index:p,hash:ee(f.hash,p,{term:r,time:o,type:ke,
 payloadHash:m})},g=a(w=>M(W(w,8)),"u64"),x=`${g(r)}${g(o)}04${m}`,T=`010201${g(r)}${g(p)}${y.hash}00${f.
-hash}${x}00`;return{ends:n,term:r,time:o,certificate:i,approvals:c,halts:u,...d,at:y,end:T}}a(Ju,"re\
-adRecovery");function Qu(t){let e=t.at;t.version(1);let[n,r,o]=[t.u64(),t.u32(),t.byte(0,1,2,3)],s=o&
+hash}${x}00`;return{ends:n,term:r,time:o,certificate:i,approvals:c,halts:u,...d,at:y,end:T}}a(Qu,"re\
+adRecovery");function ed(t){let e=t.at;t.version(1);let[n,r,o]=[t.u64(),t.u32(),t.byte(0,1,2,3)],s=o&
 1?t.position():void 0,i=o&2?t.position():void 0,c=t.position();h(r,"a vote of node 0");let u=t.since(
 e);return{term:n,node:r,accepted:s,prepared:i,committed:c,body:u,key:t.hex(8),signature:t.bytes(64)}}
-a(Qu,"readVote");function We(t){let e=mr(t);return h(e.before&&e.first,"a certificate that does not \
+a(ed,"readVote");function We(t){let e=mr(t);return h(e.before&&e.first,"a certificate that does not \
 stand alone"),{...e,before:e.before,first:e.first}}a(We,"readCertificate");function mr(t){let e=zo(t);
 return h(!e.prepare,"no commit certificate"),e}a(mr,"readProof");function zo(t){let e=t.at;t.version(
-1);let[n,r]=[t.byte(1,2)===1,t.byte(0,1)],[o,s,i]=[t.u64(),t.position(),t.list(100,Qu)];if(!r)return{
+1);let[n,r]=[t.byte(1,2)===1,t.byte(0,1)],[o,s,i]=[t.u64(),t.position(),t.list(100,ed)];if(!r)return{
 term:o,at:s,votes:i,headers:[],prepare:n,bytes:t.since(e)};let[c,u]=[t.hex(32),gt(t)],d=[u,...t.list(
 65536,gt)];return{term:o,at:s,votes:i,before:c,first:u,headers:d,prepare:n,bytes:t.since(e)}}a(zo,"r\
 eadAny");function Mt(t,e=1200){let n=t.list(e,r=>({id:r.hex(8),signature:r.bytes(64)}));return h(Mn(
@@ -753,10 +753,10 @@ hex(8)):[];h(e!==2||u||d.length,"a long form without a reason"),h(Mn(d)&&!d.incl
 hat are not in order"),h(r,"request 0");let[f,l]=[t.since(0),t.since(s)],p=d.length>0&&en(o),m=p?tn(
 n,o,1n,l):f,y=e===1?new Uint8Array:t.bytes(64),g=d.map(()=>t.bytes(64)),x=k(f,...g);return{kind:te,...{
 form:e,key:n,request:r,expires:o,language:i,text:c,gas:u,cosigners:d},cosigned:m,cosignatures:g,body:x,
-signature:y,terms:l,deal:p}}a(ce,"readCommand");function nt(t){let e=t.version(1,2)===2,[n,r,o]=[t.hex(
+signature:y,terms:l,deal:p}}a(ce,"readCommand");function tt(t){let e=t.version(1,2)===2,[n,r,o]=[t.hex(
 8),t.uvarint(),t.uvarint(e?110000n:4095n)];h(o&&r&&r+o<=me,"a batch without commands or numbers");let[
 s,i]=[t.hex(32),t.since(0)];return{kind:pt,atomic:e,key:n,first:r,count:o,root:s,body:i,signature:t.
-bytes(64)}}a(nt,"readBatchHead");function hn(t){let e=t.version(1,2),[n,r,o]=[t.byte(1,3,e===1?2:4),
+bytes(64)}}a(tt,"readBatchHead");function hn(t){let e=t.version(1,2),[n,r,o]=[t.byte(1,3,e===1?2:4),
 t.hex(8),t.uvarint()],s=t.at,[i,c,u]=[t.name(),t.byte(1,2),t.hex(32)],d=k(N("juno1/request"),t.since(
 s),W(0,1)),f=t.hex(8),l=k(N("juno1/key-approval"),W(n,1),t.since(s)),p=t.since(0),m=t.bytes(64),y=e===
 2?Mt(t,100):[];h(o,"request 0"),h(/[^0]/.test(u)===(n!==3),"with or without a new key"),h(m.some(Boolean)===
@@ -790,19 +790,19 @@ hat ends too early"),h(r.index>1n||o===e.begin.hash,"a first entry that follows 
 "an epoch whose end is not committed"),xr(t,i,s);let d=S(r.payload,fn);return Zo(t,i,d),{members:d.next,
 begin:c,time:r.time}}a(pn,"nextEpoch");function Zo(t,e,n){let{next:r,approvals:o,possessed:s,body:i}=n;
 h(n.previous===e.hash,"a change of other members"),h(r.epoch===e.epoch+1,"an epoch that is not the n\
-ext one"),rt(t,e,fr,i,o);let c=[...r.keys.keys()].filter(u=>!e.keys.has(u));h(c.length===s.length,"n\
+ext one"),nt(t,e,fr,i,o);let c=[...r.keys.keys()].filter(u=>!e.keys.has(u));h(c.length===s.length,"n\
 ot one proof of possession for each new key");for(let{id:u,signature:d}of s){let f=r.keys.get(u);h(f&&
 c.includes(u),"a proof of possession of a key that is not new"),xe(f),be(f,hr,t,i,d,"a proof of poss\
-ession")}}a(Zo,"checkChange");function rt(t,e,n,r,o){let s=e.threshold>0&&o.length>=e.threshold;h(s,
+ession")}}a(Zo,"checkChange");function nt(t,e,n,r,o){let s=e.threshold>0&&o.length>=e.threshold;h(s,
 "a change that too few approved");for(let{id:i,signature:c}of o){let u=e.admins.get(i);h(u,`an appro\
-val by ${i}, who is no administrator`),be(u,n,t,r,c,"an approval")}}a(rt,"checkApprovals");function br(t,e,n){
-let r=ot(e,n.term,n.at),o=e[r.members.epoch+1];if(o?.recovery){if(M(n.bytes)===o.recovery.end)return{
+val by ${i}, who is no administrator`),be(u,n,t,r,c,"an approval")}}a(nt,"checkApprovals");function br(t,e,n){
+let r=rt(e,n.term,n.at),o=e[r.members.epoch+1];if(o?.recovery){if(M(n.bytes)===o.recovery.end)return{
 members:r.members,voted:[]};h(n.term<=o.recovery.term,"a certificate of a later term than the ledger\
  was recovered from")}let s=xr(t,r.members,n),i=!o||n.first.type!==ke||pe(n.at,o.begin);return h(i,"\
 an epoch with two ends"),h(n.first.time>=r.time,"an entry older than its epoch"),{members:r.members,
-voted:s}}a(br,"checkFinal");function ot(t,e,n){let r=ve(e),[o,s]=[t[r],t[r+1]];h(o,`epoch ${r}, whos\
+voted:s}}a(br,"checkFinal");function rt(t,e,n){let r=ve(e),[o,s]=[t[r],t[r+1]];h(o,`epoch ${r}, whos\
 e members are not proven`),h(n.index>o.begin.index,`an entry of epoch ${r} before it began`);let i=!s||
-n.index<s.begin.index||pe(n,s.begin);return h(i,`an entry of epoch ${r} after it ended`),o}a(ot,"inF\
+n.index<s.begin.index||pe(n,s.begin);return h(i,`an entry of epoch ${r} after it ended`),o}a(rt,"inF\
 orce");function vr(t,e,n,r){let[o,s]=[t,0];for(;n>1n;e/=2n,n=(n+1n)/2n){if((e^1n)>=n)continue;let i=r[s++];
 h(i!==void 0,"a path that is too short"),o=e%2n===0n?j("",o,i):j("",i,o)}return h(s===r.length,"a \
 path that is too long"),o}a(vr,"merkleRoot");function Ht(t){if(t!=="unpinned"){if(typeof t!="string"||!t)throw new TypeError('ledger: want the ha\
@@ -814,60 +814,60 @@ e)<=ve(r.term))?.predecessor??t.ledger}a(mn,"idOf");function wt(t,e=[]){let n=[Q
 s.entry.index,s.entry)+M(s.certificate.bytes),"name"),o=[];for(let s of t.recoveries){for(let{before:i,
 entry:c,certificate:u}of s.ends){h(u.before&&u.first,"a certificate that does not stand alone");let d={
 before:i,entry:c,certificate:{...u,before:u.before,first:u.first}};n.push(pn(s.predecessor,n.at(-1),
-d)),o.push(r(d))}n.push(ed(n,s)),o.push(s.at.hash+s.end)}return e.forEach((s,i)=>{i>=o.length?n.push(
+d)),o.push(r(d))}n.push(td(n,s)),o.push(s.at.hash+s.end)}return e.forEach((s,i)=>{i>=o.length?n.push(
 pn(t.ledger,n.at(-1),s)):h(r(s)===o[i],"an end of an epoch that is not the genesis's")}),n}a(wt,"pro\
-veEpochs");function ed(t,e){let[{members:n,begin:r,time:o},s]=[t.at(-1),e.certificate],[i,c,u]=[r,BigInt(
-n.epoch)<<32n,o];if(s){let{before:y,first:g}=s;h(y&&g,"a certificate that does not stand alone"),ot(
+veEpochs");function td(t,e){let[{members:n,begin:r,time:o},s]=[t.at(-1),e.certificate],[i,c,u]=[r,BigInt(
+n.epoch)<<32n,o];if(s){let{before:y,first:g}=s;h(y&&g,"a certificate that does not stand alone"),rt(
 t,s.term,s.at),xr(e.predecessor,n,{...s,before:y,first:g}),i=g.type===ke?{index:s.at.index-1n,hash:y}:
 s.at,[c,u]=[s.term,g.time>u?g.time:u]}h(pe(e.head,i),"a recovery after another entry than the certif\
 ied one"),h(e.term===c&&e.time>=u,"a recovery of another term, or before its head"),h(e.previous===n.
 hash,"a recovery of other members");let d=e.rewound?Xo(n):n,f=k(B("0101"),z(me),ie(N(`superseded by \
-ledger ${e.at.hash}`)));e.sandbox||(rt(e.predecessor,d,fr,B("02"+e.at.hash),e.approvals),rt(e.predecessor,
+ledger ${e.at.hash}`)));e.sandbox||(nt(e.predecessor,d,fr,B("02"+e.at.hash),e.approvals),nt(e.predecessor,
 d,dn,f,e.halts));let l=i.index;if(s?.prepare){let y=s.votes.map(x=>x.committed.index).sort((x,T)=>x>
 T?-1:+(x<T)),g=y[n.faulty]>r.index?y[n.faulty]:r.index;g<l&&(l=g)}let p=[...n.names].filter(([y])=>e.
 approvals.some(g=>g.id===y)),m={...e,committed:l,names:p.map(([,y])=>y)};return{members:e.next,begin:e.
-at,time:e.time,recovery:m}}a(ed,"recoveredEpoch");function ea(t){let e=t.flatMap(n=>n.recovery??[]);
-return e.slice(e.map(n=>n.sandbox).lastIndexOf(!0)+1)}a(ea,"recoveriesOf");function td(t){let e=t.filter(
+at,time:e.time,recovery:m}}a(td,"recoveredEpoch");function ea(t){let e=t.flatMap(n=>n.recovery??[]);
+return e.slice(e.map(n=>n.sandbox).lastIndexOf(!0)+1)}a(ea,"recoveriesOf");function nd(t){let e=t.filter(
 n=>n.recovery?.sandbox).at(-1)?.recovery;return e?[`proven: ledger ${e.at.hash} is a SANDBOX, which \
 anybody can make: a copy for tests of ledger ${e.predecessor} up to entry ${e.head.index}, and not i\
-ts successor`]:[]}a(td,"sandboxSentences");function Er(t){let e=ea(t).map(r=>`proven: ledger ${r.at.
+ts successor`]:[]}a(nd,"sandboxSentences");function Er(t){let e=ea(t).map(r=>`proven: ledger ${r.at.
 hash} continues ledger ${r.predecessor} after entry ${r.head.index}/${r.head.hash}, by a recovery da\
 ted ${He(r.time)} that `+(r.names.length?`these administrators of epoch ${ve(r.term)} approved: ${Be(
 r.names.join(", "))}`:"every voter approved")+(r.rewound?"; a point-in-time restore left any later e\
 ntries behind":""));return e.length&&e.push("not proven: that a recovery lost no entries, or that no\
- other ledger continues the same one"),[...td(t),...e]}a(Er,"recoverySentences");function Or(t,e,n){
+ other ledger continues the same one"),[...nd(t),...e]}a(Er,"recoverySentences");function Or(t,e,n){
 let r=e&&S(e,Se),o=[void 0,t.ledger,r?.ledger].includes(n);return h(o,`it is of ledger ${t.ledger}`),
 r}a(Or,"readSuccessor");function Ar(t,e,n){if(!e)return Er(t.epochs);let r=wt(e);if(e.ledger!==t.ledger){
 let s=ea(r).find(u=>u.predecessor===t.ledger);h(s,`it is of ledger ${t.ledger}, which the successor \
 does not continue`);let c=t.epochs.slice(0,ve(s.term)+1).every((u,d)=>pe(u.begin,r[d].begin));h(c,"t\
-wo histories: an epoch with two ends"),nd(t,s)}let o=[`proven: entry ${t.index} is in the history of\
+wo histories: an epoch with two ends"),rd(t,s)}let o=[`proven: entry ${t.index} is in the history of\
  ledger ${e.ledger}`];return n!==e.ledger&&o.push("not proven: that this is the successor you mean; \
-compare its hash"),[...o,...Er(r)]}a(Ar,"lineage");function nd(t,e){let n=t.chain[Number(e.head.index-
+compare its hash"),[...o,...Er(r)]}a(Ar,"lineage");function rd(t,e){let n=t.chain[Number(e.head.index-
 t.index)];n!==e.head.hash&&(h(t.index<e.head.index&&t.term<=e.term,`lost in the recovery: the receip\
 t proves entry ${t.index} of ledger ${t.ledger}, and ledger ${e.at.hash} does not have it: that one \
 continues after entry ${e.head.index}/${e.head.hash}`),h(t.index<=e.committed||!n&&t.committedIn<=e.
 term,`the genesis does not show whether the entry is inherited: the entries after ${e.committed} wer\
 e only prepared when ledger ${t.ledger} was recovered; verify the successor's directory or export wi\
-th --known ${t.index}/${t.chain[0]}`))}a(nd,"checkInherited");function rd(t,e){let n=Ht(e),r=new TextDecoder().decode(t.subarray(0,16));Rt(r.split(`
-`)[0],"juno carrier",3);let o=/^juno carrier ([123])\n\0$/.exec(r);h(o,"this is no export");let s=id(
-sd(t.subarray(16)),o[1]!=="1",n),{ledger:i,tip:c}=s;s.settle(!0),h(pe(s.proven,c),`nothing proves th\
+th --known ${t.index}/${t.chain[0]}`))}a(rd,"checkInherited");function od(t,e){let n=Ht(e),r=new TextDecoder().decode(t.subarray(0,16));Rt(r.split(`
+`)[0],"juno carrier",3);let o=/^juno carrier ([123])\n\0$/.exec(r);h(o,"this is no export");let s=ad(
+id(t.subarray(16)),o[1]!=="1",n),{ledger:i,tip:c}=s;s.settle(!0),h(pe(s.proven,c),`nothing proves th\
 e entries behind ${s.proven.index}`);let u=[`proven: entries 1 to ${c.index} are in ledger ${i}, and\
  none is missing`,`proven: the chain hash of the last one is ${c.hash}`,`proven: clients signed ${s.
 signed} commands and changes of keys, each there once`,"not checked: what came of them; juno verify \
 executes them again",...Er(s.epochs),wr];return n||u.push("not proven: that this is the ledger you m\
-ean; compare its hash"),u}a(rd,"verifyExport");var od=1<<29;function sd(t){let e=[],n=0,r=new yi(o=>{
-n+=o.length,h(n<=od,"more than 512 MiB of contents, which juno verify can check"),e.push(o)});try{return r.
-push(t,!0),k(...e)}catch(o){throw o instanceof Y?o:new Y(`this export is damaged: ${o}`)}}a(sd,"unpa\
-ck");var[Tr,Jo,Qo,es,ta]=[1,4,5,6,7];function id(t,e,n){let r=new Xe(t),o=e?[Tr,ta,Jo,es]:[Tr,Jo,Qo,
+ean; compare its hash"),u}a(od,"verifyExport");var sd=1<<29;function id(t){let e=[],n=0,r=new yi(o=>{
+n+=o.length,h(n<=sd,"more than 512 MiB of contents, which juno verify can check"),e.push(o)});try{return r.
+push(t,!0),k(...e)}catch(o){throw o instanceof Y?o:new Y(`this export is damaged: ${o}`)}}a(id,"unpa\
+ck");var[Tr,Jo,Qo,es,ta]=[1,4,5,6,7];function ad(t,e,n){let r=new Xe(t),o=e?[Tr,ta,Jo,es]:[Tr,Jo,Qo,
 es],s,i=-1;for(;;){let c=r.at,u=r.byte(1,2,3,4,5,6,7);h(u!==2&&u!==3,"it begins with a state: only w\
 hole ledgers are checked here");let d=new Xe(r.bytes(r.u32()));r.bytes(4);let f=o.indexOf(e&&u===Qo?
 Jo:u),l=f>i||f===i&&u!==Tr;if(h(d.data.length&&l,`a frame of type ${u} in the wrong place`),i=f,u===
 Tr){let p=S(d.data,Se);h((n??p.ledger)===p.ledger,`it is of ledger ${p.ledger}`),s=new ns(p);continue}
 if(h(s,"an export without a genesis"),u===es){let[p,m,y]=[d.u64(),d.u64(),d.hex(32)],g=!p&&m===s.tip.
 index&&d.at===d.data.length;return h(g&&y===j("",t.subarray(0,c)),"an export that was changed"),h(r.
-at===t.length,"something behind the end"),s}if(u===ta)s.end(S(d.data,ad));else if(u===Qo)s.record(d,
-e);else for(;d.at<d.data.length;)s.append(Me(d))}}a(id,"readFrames");function ad(t){let[e,n]=[t.hex(
-32),Me(t)];return{before:e,entry:n,certificate:We(t)}}a(ad,"readEnd");var ts=2,na=4096n,ns=class{constructor(e){
+at===t.length,"something behind the end"),s}if(u===ta)s.end(S(d.data,cd));else if(u===Qo)s.record(d,
+e);else for(;d.at<d.data.length;)s.append(Me(d))}}a(ad,"readFrames");function cd(t){let[e,n]=[t.hex(
+32),Me(t)];return{before:e,entry:n,certificate:We(t)}}a(cd,"readEnd");var ts=2,na=4096n,ns=class{constructor(e){
 this.genesis=e;this.ledger=e.ledger,this.signing=e.origin,this.epochs=wt(e),this.tip=this.proven={index:0n,
 hash:e.origin},this.hashes=[e.origin],this.members=e.membership,this.upgraded=e.upgraded,this.rules=
 e.rules,this.protection={on:e.protects,nonce:0n};for(let{name:n,role:r,key:o}of e.clients)this.keys.
@@ -896,15 +896,15 @@ h(ee(this.tip.hash,e.index,e)===n.at.hash,"another entry than the recovery"),h(!
 , whose exports only juno verify checks"),[this.signing,this.members]=[n.at.hash,n.next],this.mode.nonce===
 me&&(this.mode={halted:!1,nonce:0n}),n.halted&&this.rules>=5&&(this.mode={halted:!0,nonce:this.mode.
 nonce||1n})}judge(e){let n=Oe[e.type];if(n==="command")return this.command(e);if(h(!this.batch,"a ba\
-tch that is not complete"),n==="batch"){let r=S(e.payload,nt);h(!this.mode.halted,"a batch while the\
+tch that is not complete"),n==="batch"){let r=S(e.payload,tt);h(!this.mode.halted,"a batch while the\
  ledger is halted"),h(this.rules>=4||!r.atomic,"an atomic batch before rules version 4"),this.check(
 this.signer(r.key,e),r),this.batch={head:r,leaves:[]}}else if(n==="key")this.changeKey(e);else if(n===
 "config"){let r=S(e.payload,fn);Zo(this.signing,this.members,r),this.members=r.next}else if(n==="mod\
 e"){let r=S(e.payload,Vo);if(r.protects!==void 0){h(this.upgraded,"client protection before rules ve\
-rsion 3"),h(r.nonce>this.protection.nonce,"a change of protection that was there before"),rt(this.signing,
+rsion 3"),h(r.nonce>this.protection.nonce,"a change of protection that was there before"),nt(this.signing,
 this.members,dn,r.body,r.approvals),this.protection={on:r.protects,nonce:r.nonce};return}h(r.nonce>this.
 mode.nonce,"a halt or resume that was there before"),h(this.rules>=5||!r.holds,"held deadlines befor\
-e rules version 5");let s=r.upgrade||this.rules>=5&&!r.halted?Xo(this.members):this.members;rt(this.
+e rules version 5");let s=r.upgrade||this.rules>=5&&!r.halted?Xo(this.members):this.members;nt(this.
 signing,s,dn,r.body,r.approvals),this.mode=r,this.upgraded||=r.upgrade,this.rules=Math.max(this.rules,
 r.rules)}else h(e.payload.length===(n==="noop"?0:32),`${n} with another payload`)}command(e){let n=S(
 e.payload,ce);h(!this.mode.halted,"a command while the ledger is halted");let r=this.signer(n.key,e);
@@ -912,7 +912,7 @@ if(h(!n.expires||n.expires>=e.index,"a command that came too late"),this.use(r.c
 form===1==!!this.batch,"a command in no batch, or in that of others"),!this.batch)return this.check(
 r,n);let{head:o,leaves:s}=this.batch,i=n.key===o.key&&n.request===o.first+BigInt(s.length);h(i,"a co\
 mmand that is not the next one of its batch"),h(!o.atomic||e.time===this.headers.at(-1)?.time,"an at\
-omic batch of two times"),s.push(j("\0",e.payload)),!(s.length<o.count)&&(h(cd(s)===o.root,"a batch \
+omic batch of two times"),s.push(j("\0",e.payload)),!(s.length<o.count)&&(h(ud(s)===o.root,"a batch \
 of other commands than were signed"),this.batch=void 0)}signer(e,n){let r=this.keys.get(e);return h(
 r&&n.index<=(r.until??n.index),`entry ${n.index} by key ${e}`),r}check(e,n){be(e.key,n.kind,this.signing,
 n.body,n.signature,e.client)}use(e,n){let r=this.requests.get(e)??{highest:0n,used:[]},o=Number(n%na),
@@ -927,12 +927,12 @@ h(!this.keys.has(c),"a new key that is not new");let[u,d]=n.version===1?[this.si
 00".repeat(32),n.requested];be(n.fresh,hr,u,d,n.possessed,"a new key"),this.keys.set(c,{client:n.client,
 role:n.role,key:n.fresh}),n.action===2?o.push(c):this.lines.set(n.client,[c])}checkAuthority(e,n,r){
 let o=n.client===e.client;if(h(!(o&&e.action===4),"a key that its own client replaced"),e.approvals.
-length)rt(this.signing,this.members,e.kind,e.approved,e.approvals);else if(e.action===2)h(o&&n.role===
+length)nt(this.signing,this.members,e.kind,e.approved,e.approvals);else if(e.action===2)h(o&&n.role===
 e.role,"a key that somebody else rotated");else if(!(o&&e.action===3)){h(n.role===ts,"a key that a c\
 lient changed for another");let s=e.action===3?r?.role===ts:r||e.role===ts;h(!(this.protection.on&&s),
-"a key change that administrators must approve")}}};function cd(t){for(;t.length>1;){let e=[];for(let n=0;n<
-t.length;n+=2){let[r,o]=[t[n],t[n+1]];e.push(o===void 0?r:j("",r,o))}t=e}return t[0]}a(cd,"rootOf");function ud(t,e,n){return{account:t,side:"debit",amount:e,currency:n}}a(ud,"debit");function dd(t,e,n){
-return{account:t,side:"credit",amount:e,currency:n}}a(dd,"credit");function ra(t){let e=typeof t.debit==
+"a key change that administrators must approve")}}};function ud(t){for(;t.length>1;){let e=[];for(let n=0;n<
+t.length;n+=2){let[r,o]=[t[n],t[n+1]];e.push(o===void 0?r:j("",r,o))}t=e}return t[0]}a(ud,"rootOf");function dd(t,e,n){return{account:t,side:"debit",amount:e,currency:n}}a(dd,"debit");function fd(t,e,n){
+return{account:t,side:"credit",amount:e,currency:n}}a(fd,"credit");function ra(t){let e=typeof t.debit==
 "string"?"debit":"credit";return{account:t.account,side:e,amount:t[e],currency:t.currency}}a(ra,"pos\
 tingOf");function rs(t){return t?{life:t.map(e=>({...e,postings:e.postings.map(ra)}))}:{}}a(rs,"life\
 Of");function oa({life:t,...e}){return{...e,tags:e.tags??{},postings:e.postings.map(ra),...rs(t)}}a(
@@ -945,23 +945,23 @@ urls.map(n=>[n,new os]))}health(e){return this.healths.get(e)}after(e){let n=thi
 delete(e),this.current===e&&(this.current=this.urls[(this.urls.indexOf(e)+1)%this.urls.length])}check(e,n,r){
 let o=n.get("Juno-Ledger")??"";if(this.ledger??=o,o!==this.ledger)throw new oe(`${e} serves another \
 ledger, ${o}`);if(!r)return;let s=n.get("Juno-Signer")??`the unnamed signer of ${e}`;if(this.signer??=
-s,s!==this.signer)throw new oe(`${e} could pay again: it signs as ${s}, not as ${this.signer}`)}};var fd=18,hd=864e5,ss=6e4;function aa(t){if(t===null)return 0;let e=/^\d+$/.test(t)?Number(t)*1e3:Date.
+s,s!==this.signer)throw new oe(`${e} could pay again: it signs as ${s}, not as ${this.signer}`)}};var hd=18,ld=864e5,ss=6e4;function aa(t){if(t===null)return 0;let e=/^\d+$/.test(t)?Number(t)*1e3:Date.
 parse(t)-Date.now();return e>0?e:0}a(aa,"retryAfterOf");var bt=a(t=>t instanceof F&&t.status===429,"\
 isOverload");function jt(t){return bt(t)?t.retryAfter:t instanceof Error?jt(t.cause):0}a(jt,"request\
 edPause");var sa=a(()=>new DOMException("the call has timed out","TimeoutError"),"timedOut"),ia=new WeakMap;
-function ld(t){let e=ia.get(t);if(e)return e;let n=new Set;return t.addEventListener("abort",()=>n.forEach(
-r=>r())),ia.set(t,n),n}a(ld,"waitersOf");var xt=class t{constructor(e,n,r=1/0){this.timeout=e;this.signal=
-n;this.deadline=r;if(e!==void 0&&(typeof e!="number"||!(e>0&&e<=hd)))throw new RangeError(`timeout i\
+function pd(t){let e=ia.get(t);if(e)return e;let n=new Set;return t.addEventListener("abort",()=>n.forEach(
+r=>r())),ia.set(t,n),n}a(pd,"waitersOf");var xt=class t{constructor(e,n,r=1/0){this.timeout=e;this.signal=
+n;this.deadline=r;if(e!==void 0&&(typeof e!="number"||!(e>0&&e<=ld)))throw new RangeError(`timeout i\
 s ${e}: want more than 0 ms, and at most a day`)}timeout;signal;deadline;static{a(this,"Limit")}started(){
 let e=performance.now()+(this.timeout??1/0);return new t(this.timeout,this.signal,Math.min(this.deadline,
 e))}get left(){return this.deadline-performance.now()}check(){if(this.signal?.throwIfAborted(),this.
 left<=0)throw sa()}async wait(e,n=1/0,r){let o=a(()=>{},"fail"),s=new Promise((f,l)=>o=l),i=a(()=>o(
 this.signal?.reason),"aborted"),c=Math.max(Math.min(n,this.left),0),u=c<1/0?setTimeout(()=>o(sa()),c):
-void 0,d=this.signal&&ld(this.signal).add(i);this.signal?.aborted&&i();try{return await Promise.race(
+void 0,d=this.signal&&pd(this.signal).add(i);this.signal?.aborted&&i();try{return await Promise.race(
 [s,e])}catch(f){throw r?.(),f}finally{clearTimeout(u),d?.delete(i)}}async pause(e){let n,r=new Promise(
 o=>n=setTimeout(o,e));await this.wait(r,1/0,()=>clearTimeout(n))}async backOff(e,n,r){let{left:o}=this,
-s=o===1/0;if(n>=(r??(s?fd:1/0)))return!1;let i=Math.max(50*2**Math.min(n,5),jt(e));if(i>(s?ss:o))return!1;
-let c=Math.min(i/4,(o-i)/2)*Math.random();return this.pause(i+c).then(()=>!0,()=>!1)}};var kr=500,ca=2e3,pd=45e3,md=3,da=6e4,gn=class{constructor(e,n,r){this.url=e;this.patience=r.started().
+s=o===1/0;if(n>=(r??(s?hd:1/0)))return!1;let i=Math.max(50*2**Math.min(n,5),jt(e));if(i>(s?ss:o))return!1;
+let c=Math.min(i/4,(o-i)/2)*Math.random();return this.pause(i+c).then(()=>!0,()=>!1)}};var kr=500,ca=2e3,md=45e3,gd=3,da=6e4,gn=class{constructor(e,n,r){this.url=e;this.patience=r.started().
 left/2;let[o,s]=[n(e,this.controller.signal),r.timeout];this.result=r.wait(o,s??da,()=>this.controller.
 abort()),this.ended=this.result.then(()=>({attempt:this}),i=>({attempt:this,error:i}))}url;static{a(
 this,"Attempt")}began=performance.now();controller=new AbortController;patience;result;ended},Sr=class{constructor(e,n,r){
@@ -983,10 +983,10 @@ if(!i.length)throw m;bt(m)||r.failed(p.url);let y=Math.max(jt(m),kr);s.push({url
 now()+y})}}catch(u){throw Pe(u)?bt(u)||r.failed(e.url):this.countCancellation(e.url,e.began),u}finally{
 for(let u of i)u.controller.abort()}}async readFeed(e,n){let r=this.limit.wait(n,da);if(this.addresses.
 urls.length===1)return r;let o=performance.now();do{let s=await ua(r,kr);if(s)return s}while(this.trust(
-e,pd,o));throw this.addresses.failed(e),new oe(`the feed of ${e} is silent`)}trust(e,n,r){let o=performance.
+e,md,o));throw this.addresses.failed(e),new oe(`the feed of ${e} is silent`)}trust(e,n,r){let o=performance.
 now()-r;return o>=kr&&this.probe(e),this.addresses.health(e).downAt>r?0:Math.max(n-o,0)}countCancellation(e,n){
 let r=this.addresses.health(e);n>=r.countedAt&&(r.cancellations++,r.countedAt=performance.now()),r.cancellations>=
-md&&this.addresses.failed(e),this.probe(e)}async probe(e){let[n,r]=[this.addresses.health(e),performance.
+gd&&this.addresses.failed(e),this.probe(e)}async probe(e){let[n,r]=[this.addresses.health(e),performance.
 now()];r<n.probedAt+ca||(n.probedAt=r,await new gn(e,this.isFit,new xt(ca)).result.catch(s=>s instanceof
 F&&![502,504].includes(s.status))||n.answeredAt>=r)||(this.addresses.failed(e),n.downAt=performance.
 now())}};function ua(t,e){let n,r=new Promise(o=>{n=setTimeout(()=>o(void 0),e+1)});return Promise.race(
@@ -1018,16 +1018,16 @@ i)}`).join("&");return this.read(o?`${e}?${o}`:e)}async run(e,n){return this.rea
 this.wishes.read&&(e=fa(e,`read=${this.wishes.read}`));let r=await this.retryRead(i=>i.ask(e,n)),{warnings:o=[],
 lacks:s}=r;for(let i of o)console.warn(`juno: ${i}`);return s&&console.warn(`juno: the result lacks \
 entries 1 to ${s}, which are not held there`),r}};function wn(t,e){let n=e.map(o=>typeof o=="bigint"?
-gd(o):o),r={...typeof t=="string"?{sql:t}:t,args:n};return delete r.limited,r}a(wn,"questionBody");var gd=a(
-t=>({type:BigInt.asIntN(64,t)===t?"integer":"amount",value:String(t)}),"bigArgument");var ha=4,yd=100,wd=/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s,:{}[\]"]+/g;function xd(t){let e=t[0]===255&&
+yd(o):o),r={...typeof t=="string"?{sql:t}:t,args:n};return delete r.limited,r}a(wn,"questionBody");var yd=a(
+t=>({type:BigInt.asIntN(64,t)===t?"integer":"amount",value:String(t)}),"bigArgument");var ha=4,wd=100,xd=/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s,:{}[\]"]+/g;function bd(t){let e=t[0]===255&&
 t[1]===254,n=t[0]===254&&t[1]===255;return!e&&!n?ho(t).replace(/^\ufeff/,""):new TextDecoder(e?"utf-\
-16le":"utf-16be",{fatal:!0}).decode(t)}a(xd,"decode");function bd(t){h(t.length<=yd,"a number of mor\
+16le":"utf-16be",{fatal:!0}).decode(t)}a(bd,"decode");function vd(t){h(t.length<=wd,"a number of mor\
 e than 100 characters");let e=/^(-?\d+)\.?(\d*)[eE]?(.*)$/.exec(t);h(e,`${t}, which no receipt has`);
 let[,n="",r="",o]=e,s=(n+r).replace(/0+$/,"");if(s===""||s==="-")return 0n;let i=Number(o)+n.length-
 s.length,c=i>=0&&i<20?BigInt(s+"0".repeat(i)):-1n;return h(c>=0n&&c<=me,`${t} is not an integer from\
- 0 to 2^64-1`),c}a(bd,"exactInteger");function xn(t,e=!1){let n=xd(t);JSON.parse(n);let r=n.matchAll(
-wd),o=a(()=>r.next().value[0],"next");function s(i,c){if(i[0]==='"'){let d=JSON.parse(i);return h(!/\p{Surrogate}/u.
-test(d),"an unpaired surrogate"),d}if(e&&i==="null")return null;if(i!=="{"&&i!=="[")return bd(i);if(h(
+ 0 to 2^64-1`),c}a(vd,"exactInteger");function xn(t,e=!1){let n=bd(t);JSON.parse(n);let r=n.matchAll(
+xd),o=a(()=>r.next().value[0],"next");function s(i,c){if(i[0]==='"'){let d=JSON.parse(i);return h(!/\p{Surrogate}/u.
+test(d),"an unpaired surrogate"),d}if(e&&i==="null")return null;if(i!=="{"&&i!=="[")return vd(i);if(h(
 c<ha,`nested more than ${ha} levels deep`),i==="["){let d=[];for(;(i=o())!=="]";)d.push(s(i,c+1));return d}
 let u=Object.create(null);for(;(i=o())!=="}";){let d=s(i,c);h(!(d in u),`duplicate key ${JSON.stringify(
 d.slice(0,40))}`),u[d]=s(o(),c+1)}return u}return a(s,"read"),s(o(),0)}a(xn,"parseJSON");function se(t){
@@ -1068,14 +1068,14 @@ nt the index of an entry, a slash and its whole hash");let r=BigInt(e.slice(0,-6
 t.chain.length-1),s=`the receipt has the chain hashes of entries ${t.index} to ${o}`;h(t.index<=r&&r<=
 o,`${s}, and not of the known entry ${r}`);let i=t.chain[Number(r-t.index)]===e.slice(-64);return h(
 i,`a receipt of another history: its entry ${r} is not the known one`),[`proven: entry ${t.index} is\
- in the history that leads to the entry ${r} that you know`]}a(Pr,"checkKnown");var vd=/--[^\n]*|\/\*.*?(?:\*\/|$)|'[^']*'|"[^"]*"|[eE]'|[uU]&|\$\d+\b|[\w\P{ASCII}]+|[^ \t\r\n]/gsu,
-Ed=/^(?:[`[$]$|[eE]'|[uU]&|\/\*.*\/\*|--.*\r.)/s,Od=`
+ in the history that leads to the entry ${r} that you know`]}a(Pr,"checkKnown");var Ed=/--[^\n]*|\/\*.*?(?:\*\/|$)|'[^']*'|"[^"]*"|[eE]'|[uU]&|\$\d+\b|[\w\P{ASCII}]+|[^ \t\r\n]/gsu,
+Od=/^(?:[`[$]$|[eE]'|[uU]&|\/\*.*\/\*|--.*\r.)/s,Ad=`
   account_changes account_statement accounts accounts_history assertions balance
   balance_sheet balance_sheet_by balances commands currencies diffs entry_references events
   guards import_links imports income_statement income_statement_by journal journal_tags keys
   log modules operations pending_changes pending_entries pending_postings postings prices proofs
   settings statement transfers trial_balance trial_balance_for open_items closing_postings
-  restatements conversions`.match(/\w+/g);function Ad(t){let e=a(u=>t[u]??"","at"),n=[],r=[],o=[{owner:"",
+  restatements conversions`.match(/\w+/g);function Td(t){let e=a(u=>t[u]??"","at"),n=[],r=[],o=[{owner:"",
 selects:!1}],[s,i]=[0,0];t.forEach((u,d)=>{let[f,l]=[o.at(-1),e(d-1)];if([".",":","@","#"].includes(
 l)&&u!=="("&&u!==")")return;let p=u==="from"&&f.selects&&l!=="distinct";if(u==="as")i=l===")"?s-1:d-
 1;else if(u==="("&&["as","materialized"].includes(l)){o.push({owner:e(i),selects:!1});let m=e(i).replace(
@@ -1083,91 +1083,91 @@ l)&&u!=="("&&u!==")")return;let p=u==="from"&&f.selects&&l!=="distinct";if(u==="
 owner,selects:!1}),s=d):u===")"&&o.length>1?o.pop():u==="select"?f.selects=!0:u==="balance"&&e(d+1)===
 "("&&["select",","].includes(l)?r.push([f.owner,"balance("]):(p||u==="join"||u==="table")&&r.push([f.
 owner,e(d+1)+(e(d+2)==="("?"(":"")])});let c=new Set([""]);for(let[u,d]of r.reverse())c.has(u)&&c.add(
-d);return{own:n,used:c}}a(Ad,"outline");function Td(t,e){let n=a(r=>[r,`${r}(`,`"${r}"`].some(o=>e.has(
-o))&&!t.includes(r),"isUsed");return new Set(t).size===t.length&&Od.some(n)}a(Td,"readsLedger");function ma(t,e){
-let n=t.match(vd)??[],r=n.filter(f=>!/^(?:--|\/\*|[`[\]])/.test(f)).map(f=>f.toLowerCase()),o=r[0]===
-"explain"||n.some(f=>Ed.test(f)),{scope:s,timezone:i="UTC"}=e,{own:c,used:u}=Ad(r),d=[];return s&&d.
+d);return{own:n,used:c}}a(Td,"outline");function Rd(t,e){let n=a(r=>[r,`${r}(`,`"${r}"`].some(o=>e.has(
+o))&&!t.includes(r),"isUsed");return new Set(t).size===t.length&&Ad.some(n)}a(Rd,"readsLedger");function ma(t,e){
+let n=t.match(Ed)??[],r=n.filter(f=>!/^(?:--|\/\*|[`[\]])/.test(f)).map(f=>f.toLowerCase()),o=r[0]===
+"explain"||n.some(f=>Od.test(f)),{scope:s,timezone:i="UTC"}=e,{own:c,used:u}=Td(r),d=[];return s&&d.
 push(`not proven: anything about accounts outside the scope ${JSON.stringify(s)}; the statement was \
-answered as if they did not exist`),(o||!Td(c,u))&&d.push("not proven: that the rows say anything ab\
+answered as if they did not exist`),(o||!Rd(c,u))&&d.push("not proven: that the rows say anything ab\
 out the ledger; the statement does not plainly read one of its tables"),c.length&&d.push(`not proven\
 : that these are tables of the ledger, since the statement defines them itself: ${JSON.stringify(c.join(
 ", "))}`),i!=="UTC"&&!i.includes("@")&&d.push("not proven: which version of the time zone data the n\
-odes used"),d}a(ma,"queryLimits");var as=["any","integer","text","amount","real","bytes","boolean","index","time"],Rd=as.slice(1,6),kd={
+odes used"),d}a(ma,"queryLimits");var as=["any","integer","text","amount","real","bytes","boolean","index","time"],kd=as.slice(1,6),Sd={
 any:"text",index:"integer",time:"text"};function Ir(t){return h(as.includes(t),"an unknown type"),Uint8Array.
 of(as.indexOf(t))}a(Ir,"typeByte");function bn(t){return h(typeof t=="string","a text that is not a \
-string"),ie(N(t))}a(bn,"textBytes");function Sd(t){if(!Number.isFinite(t))return String(t);if(t===0)
+string"),ie(N(t))}a(bn,"textBytes");function $d(t){if(!Number.isFinite(t))return String(t);if(t===0)
 return Object.is(t,-0)?"-0.0":"0.0";let e=Math.abs(t);return e<1e-4||e>=1e16?t.toExponential().replace(
-/([+-])(\d)$/,"$10$2"):Number.isInteger(t)?`${t}.0`:String(t)}a(Sd,"realText");function $d(t){let e=new Uint8Array(
+/([+-])(\d)$/,"$10$2"):Number.isInteger(t)?`${t}.0`:String(t)}a($d,"realText");function Bd(t){let e=new Uint8Array(
 8),n=new DataView(e.buffer);return t.startsWith("NaN:")?(e.set(B(t.slice(4),8)),h(Number.isNaN(n.getFloat64(
-0)),"a NaN that is a number")):(n.setFloat64(0,Number(t)),h(t!=="NaN"&&Sd(Number(t))===t,"a value th\
-at is not of type real")),e}a($d,"realBytes");function Bd(t,e){if(t==="time"){let r=/^\d{4}-/.test(e)?
+0)),"a NaN that is a number")):(n.setFloat64(0,Number(t)),h(t!=="NaN"&&$d(Number(t))===t,"a value th\
+at is not of type real")),e}a(Bd,"realBytes");function _d(t,e){if(t==="time"){let r=/^\d{4}-/.test(e)?
 Date.parse(e):NaN,o=!Number.isNaN(r)&&new Date(r).toISOString()===e;return h(o,"a value that is not \
 of type time"),BigInt(r)}let n=/^(0|-?[1-9]\d{0,18})$/.test(e)&&BigInt.asIntN(64,BigInt(e))===BigInt(
-e);return h(n,`a value that is not of type ${t}`),BigInt(e)}a(Bd,"integerOf");function ga(t){return h(
+e);return h(n,`a value that is not of type ${t}`),BigInt(e)}a(_d,"integerOf");function ga(t){return h(
 t==="true"||t==="false","a value that is not of type boolean"),+(t==="true")}a(ga,"truth");function cs(t,e){
 h(typeof e=="string"&&t!=="any","a value that is not a string, or has no type");let n=Ir(t);return t===
-"text"||t==="amount"?k(n,bn(e)):t==="bytes"?k(n,ie(B(e))):t==="real"?k(n,$d(e)):t==="boolean"?k(n,W(
-ga(e),1)):k(n,W(BigInt.asUintN(64,Bd(t,e)),8))}a(cs,"valueBytes");var us=a(t=>JSON.stringify(Object.
+"text"||t==="amount"?k(n,bn(e)):t==="bytes"?k(n,ie(B(e))):t==="real"?k(n,Bd(e)):t==="boolean"?k(n,W(
+ga(e),1)):k(n,W(BigInt.asUintN(64,_d(t,e)),8))}a(cs,"valueBytes");var us=a(t=>JSON.stringify(Object.
 keys(t).sort()),"fieldsOf");function ya(t){if(us(t)==='["type","value"]')return cs(t.type,t.value);h(
 us(t)==='["hex","type"]'&&["text","amount"].includes(t.type),"a bad value");let e=B(t.hex),n=new TextDecoder(
 "utf-8",{ignoreBOM:!0}).decode(e);return h(M(N(n))!==t.hex,"UTF-8 in hexadecimal digits"),k(Ir(t.type),
 ie(e))}a(ya,"typedBytes");function wa({name:t,...e}){let n=t===void 0||t!==null&&/^[A-Za-z_]\w{0,63}$/.
 test(t);h(n,"an argument with a name that no parameter has");let r=e.type==="null"&&us(e)==='["type"\
-]';return k(bn(t??""),r?Uint8Array.of(0):ya(e))}a(wa,"argumentBytes");function xa(t,e){let n=kd[t]??
+]';return k(bn(t??""),r?Uint8Array.of(0):ya(e))}a(wa,"argumentBytes");function xa(t,e){let n=Sd[t]??
 t;if(e===null)return Uint8Array.of(0);if(typeof e=="string")return n==="boolean"?cs("integer",String(
 ga(e))):cs(n,e);let o=n==="boolean"&&e.type==="integer"&&/^[01]$/.test(e.value??"")||e.type===n&&e.value!==
-void 0;return h(Rd.includes(e.type)&&!o,"a cell with a type that it cannot have"),ya(e)}a(xa,"cellBy\
-tes");var Cr="juno query receipt 1",_d=18,Nd=1e6,ba=["dialect","timezone","quotients","parameters","user",
-"database","scope"],ds=/^[ \t\r\n]*set/i,Pd="assumed: nobody has the keys of a third or more of the \
+void 0;return h(kd.includes(e.type)&&!o,"a cell with a type that it cannot have"),ya(e)}a(xa,"cellBy\
+tes");var Cr="juno query receipt 1",Nd=18,Pd=1e6,ba=["dialect","timezone","quotients","parameters","user",
+"database","scope"],ds=/^[ \t\r\n]*set/i,Id="assumed: nobody has the keys of a third or more of the \
 voters of any epoch, however old: whoever has can sign any rows, at an entry of that epoch or an inv\
 ented one";function Ur(t){try{let e=typeof t=="string"?N(t):t;return e.length>32<<20?!1:xn(e,!0).format.
-startsWith(Cr.slice(0,-1))}catch{return!1}}a(Ur,"isQueryReceipt");function Id(t){let e=t.at;t.version(
+startsWith(Cr.slice(0,-1))}catch{return!1}}a(Ur,"isQueryReceipt");function Cd(t){let e=t.at;t.version(
 1);let n={node:t.u32(),term:t.u64(),asked:t.hex(32),at:t.position()};return h(n.node,"a reading of n\
-o node"),{...n,answer:t.hex(32),body:t.since(e),key:t.hex(8),signature:t.bytes(64)}}a(Id,"readReadin\
-g");function Cd({sql:t,settings:e,args:n,at:r}){let o=a(([u,d])=>ba.includes(u)&&d!=="","known"),s=typeof e==
+o node"),{...n,answer:t.hex(32),body:t.since(e),key:t.hex(8),signature:t.bytes(64)}}a(Cd,"readReadin\
+g");function Ud({sql:t,settings:e,args:n,at:r}){let o=a(([u,d])=>ba.includes(u)&&d!=="","known"),s=typeof e==
 "object"&&!Array.isArray(e);h(s&&Object.entries(e).every(o),"a bad setting"),h(typeof t=="string"&&!ds.
 test(t),"a statement with settings in its text"),h(typeof r=="bigint"&&r>0n,"a statement that was no\
 t asked at an entry");let i=ba.filter(u=>u in e).map(u=>`${u} = '${e[u].replaceAll("'","''")}'`).join(
 ", "),c=Ft.create().update(N("juno1/typed-query"));return c.update(bn(i?`SET STATEMENT ${i} FOR ${t}`:
 t)),c.update(z(0)).update(W(r,8)).update(z(n.length)),n.forEach(u=>c.update(wa(u))),M(c.digest())}a(
-Cd,"questionHash");function Ud({columns:t,rows:e}){h(t.length&&e.length*t.length<=Nd,"no columns, or\
+Ud,"questionHash");function Md({columns:t,rows:e}){h(t.length&&e.length*t.length<=Pd,"no columns, or\
  too many cells");let n=Ft.create().update(N("juno1/rows")).update(z(t.length));return t.forEach(({name:r,
 type:o})=>n.update(bn(r)).update(Ir(o))),e.forEach(r=>{h(Array.isArray(r)&&r.length===t.length,"a ro\
 w of another width"),n.update(Uint8Array.of(1)),r.forEach((o,s)=>n.update(xa(t[s].type,o)))}),M(n.update(
-Uint8Array.of(0)).update(W(e.length,8)).digest())}a(Ud,"rowsHash");function Md(t){Rt(t.format,"juno \
+Uint8Array.of(0)).update(W(e.length,8)).digest())}a(Md,"rowsHash");function Hd(t){Rt(t.format,"juno \
 query receipt",1),h(t.format===Cr,`this program knows the format "${Cr}"`),h(t.epochs.length<=4096&&
 t.readings.length<=100,"too many epochs or readings");let{index:e,previous_hash:n}=t.position;h(typeof e==
 "bigint","an index that is no number");let r=S(B(t.position.header),gt);return{words:t,genesis:S(B(t.
 genesis),Se),ends:t.epochs.map(o=>({before:M(B(o.previous_hash,32)),entry:S(B(o.entry),Me),certificate:S(
-B(o.certificate),We)})),header:r,asked:Cd(t.query),at:{index:e,hash:ee(M(B(n,32)),e,r)},answer:Ud(t),
-readings:t.readings.map(o=>S(B(o.bytes),Id)),seen:t.witnessed===void 0?void 0:Br(t.witnessed)}}a(Md,
-"readParts");function Hd(t){let e=t.words,{sql:n,settings:r,args:o,at:s}=e.query,{previous_hash:i,header:c}=e.
+B(o.certificate),We)})),header:r,asked:Ud(t.query),at:{index:e,hash:ee(M(B(n,32)),e,r)},answer:Md(t),
+readings:t.readings.map(o=>S(B(o.bytes),Cd)),seen:t.witnessed===void 0?void 0:Br(t.witnessed)}}a(Hd,
+"readParts");function jd(t){let e=t.words,{sql:n,settings:r,args:o,at:s}=e.query,{previous_hash:i,header:c}=e.
 position,[u,d]=[yt(t.header.term),He(t.header.time)];return{format:Cr,cluster:t.genesis.ledger,query:{
 sql:n,settings:r,args:o,at:s},columns:e.columns.map(({name:f,type:l})=>({name:f,type:l})),rows:e.rows,
 position:{...t.at,term:u,time:d,previous_hash:i,header:c},readings:t.readings.map((f,l)=>({node:`nod\
 e${f.node}`,bytes:e.readings[l].bytes})),epochs:e.epochs.map(({previous_hash:f,entry:l,certificate:p},m)=>({
 index:t.ends[m].entry.index,previous_hash:f,entry:l,certificate:p})),genesis:e.genesis,witnessed:e.witnessed&&
-{checkpoint:e.witnessed.checkpoint,path:e.witnessed.path}}}a(Hd,"inWords");function jd(t){h(t.length<=
-32<<20,"a receipt of more than 32 MiB");try{let e=xn(t,!0),n=Md(e);return h(se(e)===se(Hd(n)),"words\
+{checkpoint:e.witnessed.checkpoint,path:e.witnessed.path}}}a(jd,"inWords");function Dd(t){h(t.length<=
+32<<20,"a receipt of more than 32 MiB");try{let e=xn(t,!0),n=Hd(e);return h(se(e)===se(jd(n)),"words\
  that are not those of its bytes"),n}catch(e){throw e instanceof Y?e:new Y(`this is no query receipt\
-: ${e}`)}}a(jd,"readQueryReceipt");function Dd(t,e){let n=[];for(let o of t.readings){let[s,i]=[`nod\
+: ${e}`)}}a(Dd,"readQueryReceipt");function Ld(t,e){let n=[];for(let o of t.readings){let[s,i]=[`nod\
 e${o.node}`,e.voters.get(o.node)];h(i&&!n.includes(s),`a signature of ${s}, who is no voter or twice`),
 h(ve(o.term)===e.epoch,`${s} signed in another epoch`),h(o.key===V(i),`a signature under a key that \
-is not that of ${s}`),be(i,_d,t.genesis.ledger,o.body,o.signature,s),h(o.asked===t.asked,`${s} signe\
+is not that of ${s}`),be(i,Nd,t.genesis.ledger,o.body,o.signature,s),h(o.asked===t.asked,`${s} signe\
 d another statement, setting, argument or index`),h(pe(o.at,t.at),`${s} signed another position`),h(
 o.answer===t.answer,`${s} signed other rows or columns`),n.push(s)}let r=`${n.length} of the ${e.faulty+
-1} voter signatures`;return h(n.length>e.faulty,`the result has ${r} that it needs`),n}a(Dd,"checkRe\
-adings");function vt(t,e,n=[],r=n.length,o,s){let i=Ht(e),c=jd(typeof t=="string"?N(t):t),{query:u,columns:d,
+1} voter signatures`;return h(n.length>e.faulty,`the result has ${r} that it needs`),n}a(Ld,"checkRe\
+adings");function vt(t,e,n=[],r=n.length,o,s){let i=Ht(e),c=Dd(typeof t=="string"?N(t):t),{query:u,columns:d,
 rows:f,position:l}=c.words,[p,{index:m,hash:y}]=[c.genesis.ledger,c.at],g=Or(c.genesis,o,i),x=wt(c.genesis,
 c.ends);h(m>=u.at,"a position before the entry that was asked for");let T=m>1n||l.previous_hash===c.
-genesis.origin;h(T,"a first entry that follows no genesis"),h(c.header.time>=ot(x,c.header.term,c.at).
-time,"an entry older than its epoch");let[w,O]=[x.at(-1).members,He(c.header.time)],E=Dd(c,w),v=Nr(c.
+genesis.origin;h(T,"a first entry that follows no genesis"),h(c.header.time>=rt(x,c.header.term,c.at).
+time,"an entry older than its epoch");let[w,O]=[x.at(-1).members,He(c.header.time)],E=Ld(c,w),v=Nr(c.
 seen,p,c.at,n.map(_r),r),b={ledger:p,epochs:x,index:m,term:c.header.term,chain:[y],committedIn:me},I=[
 `proven: that is the result at entry ${m} of ${O} in ledger ${p}`,`because ${E.length} of the ${w.voters.
 size} voters of epoch ${w.epoch} signed that, and it takes ${w.faulty+1}: ${E.join(", ")}`,`proven: \
 the chain hash of entry ${m} is ${y}`,...ma(u.sql,u.settings),...Pr(b,s),...v.map($=>`${$}; witnesse\
 s check the entry, and not the rows`),...Ar(b,g,i),`assumed: at most ${w.faulty} of those ${w.voters.
-size} voters lie`,Pd,"not proven: that later entries have not changed the result"];return i||I.push(
+size} voters lie`,Id,"not proven: that later entries have not changed the result"];return i||I.push(
 "not proven: that this is the ledger you mean; compare its hash"),{ledger:p,...u,index:m,hash:y,time:O,
 columns:d,rows:f,proven:I.map(Be)}}a(vt,"verifyQuery");function va(t){let e=a(r=>Be(se(r)),"json"),n={
 dialect:"juno",timezone:"UTC",...t.settings};return[`proven: the statement ${e(t.sql)}`,`with settin\
@@ -1175,20 +1175,20 @@ gs ${e(n)} and arguments ${e(t.args)}`,`has the columns ${e(t.columns)}`,`and ex
  ${t.rows.length===1?"row":"rows"}:`,...t.rows.map(r=>`    ${e(r)}`),...t.proven]}a(va,"querySentenc\
 es");var ze=class extends Y{static{a(this,"UnprovenResult")}proven;constructor(e,n){super(e),this.proven=
 n}},Hr=class extends Y{static{a(this,"NotApplied")}proven;constructor(e,n){super(e),this.proven=n}};
-function Ld(t){let{status:e,code:n,value:r,message:o}=t,s=k(W(["ok","refused"].indexOf(e)+1,1),Mr(n),
+function qd(t){let{status:e,code:n,value:r,message:o}=t,s=k(W(["ok","refused"].indexOf(e)+1,1),Mr(n),
 Mr(r)),i={status:e,code:n,value:r,message:o},c=BigInt(t.gas??0);return c&&(h(c>0n&&c<=me,"gas that i\
 s no number"),i={...i,gas:c,at:t.at||void 0,effects:t.effects},s=k(s,z(c),Mr(t.at??""),B(t.effects,32))),
-s=k(W(c?2:1,1),s,Mr(o)),{...S(s,gr),status:e,words:i}}a(Ld,"readClaimed");function Mr(t){return h(typeof t==
-"string","a field of the result that is not a string"),ie(N(t))}a(Mr,"text");function qd(t,e){switch(Oe[t]){case"\
-command":return S(e,ce);case"batch":return S(e,nt);case"key":return S(e,hn)}}a(qd,"readSigned");function Fd(t){
+s=k(W(c?2:1,1),s,Mr(o)),{...S(s,gr),status:e,words:i}}a(qd,"readClaimed");function Mr(t){return h(typeof t==
+"string","a field of the result that is not a string"),ie(N(t))}a(Mr,"text");function Fd(t,e){switch(Oe[t]){case"\
+command":return S(e,ce);case"batch":return S(e,tt);case"key":return S(e,hn)}}a(Fd,"readSigned");function Gd(t){
 let{batch:e,answers:n,links:r,certificate:o}=t,s=S(B(t.entry.bytes),Me),i=a(c=>({before:vn(c.previous_hash),
 entry:S(B(c.entry),Me),certificate:S(B(c.certificate),We)}),"readEnd");return h(r.length<=131072&&t.
-epochs.length<=4096,"too many links or epochs"),{entry:s,before:vn(t.entry.previous_hash),signed:qd(
+epochs.length<=4096,"too many links or epochs"),{entry:s,before:vn(t.entry.previous_hash),signed:Fd(
 s.type,s.payload),signer:t.signer===void 0?void 0:vn(t.signer),cosigners:(t.cosigners??[]).map(vn),head:e&&
-S(B(e.head),nt),path:(e?.path??[]).map(vn),result:t.result&&Ld(t.result),answers:n.map(c=>S(B(c.bytes),
+S(B(e.head),tt),path:(e?.path??[]).map(vn),result:t.result&&qd(t.result),answers:n.map(c=>S(B(c.bytes),
 Yo)),links:r.map(c=>S(B(c),gt)),certificate:S(B(o.bytes),We),ends:t.epochs.map(i),genesis:S(B(t.genesis),
-Se),seen:t.witnessed===void 0?void 0:Br(t.witnessed)}}a(Fd,"readParts");function vn(t){return B(t,32),
-t}a(vn,"hex32");var Ea=a(t=>t.length?t:void 0,"unlessEmpty");function Gd(t,e){let{entry:n,certificate:r,
+Se),seen:t.witnessed===void 0?void 0:Br(t.witnessed)}}a(Gd,"readParts");function vn(t){return B(t,32),
+t}a(vn,"hex32");var Ea=a(t=>t.length?t:void 0,"unlessEmpty");function Kd(t,e){let{entry:n,certificate:r,
 signed:o,head:s}=t,i;if(o?.kind===te){let{key:f,request:l,expires:p,language:m,text:y}=o;i={key:f,request:l,
 expires:p,language:m,text:y},i={...i,gas:o.gas||void 0,cosigners:Ea(o.cosigners)}}let c=s&&o?.kind===
 te?o.request-s.first:0n,u=s&&{place:c,count:s.count,head:e.batch.head,path:e.batch.path},d=r.votes.map(
@@ -1199,21 +1199,21 @@ batch:u,result:t.result?.words,answers:t.answers.map((f,l)=>({node:`node${f.node
 bytes})),links:e.links,certificate:{index:r.at.index,term:yt(r.term),nodes:d,bytes:e.certificate.bytes},
 epochs:t.ends.map(({entry:f},l)=>{let{previous_hash:p,entry:m,certificate:y}=e.epochs[l];return{index:f.
 index,previous_hash:p,entry:m,certificate:y}}),genesis:e.genesis,witnessed:t.seen&&{checkpoint:e.witnessed.
-checkpoint,path:e.witnessed.path}}}a(Gd,"inWords");function jr(t){h(t.length<=32<<20,"a receipt of m\
-ore than 32 MiB");try{let e=xn(t);Rt(e.format,"juno receipt",3);let n=Fd(e);return h(se(e)===se(Gd(n,
+checkpoint,path:e.witnessed.path}}}a(Kd,"inWords");function jr(t){h(t.length<=32<<20,"a receipt of m\
+ore than 32 MiB");try{let e=xn(t);Rt(e.format,"juno receipt",3);let n=Gd(e);return h(se(e)===se(Kd(n,
 e)),"words that are not those of its bytes"),n}catch(e){throw e instanceof Y?e:new Y(`this is no rec\
-eipt: ${e}`)}}a(jr,"readReceipt");function Kd(t,e,n=[],r=n.length,o,s){let i=Ve(t,e,n,r,o,s);if(Ur(t))
+eipt: ${e}`)}}a(jr,"readReceipt");function Wd(t,e,n=[],r=n.length,o,s){let i=Ve(t,e,n,r,o,s);if(Ur(t))
 return i;let{entry:c,result:u}=jr(typeof t=="string"?N(t):t),d="the receipt does not prove that the \
 command was applied";if(!u&&Oe[c.type]==="command")throw new ze(`${d}: it has no result`,i);if(u&&u.
-status!=="ok")throw new Hr(`${d}: it was refused with ${u.code}`,i);return i}a(Kd,"verify");function Ve(t,e,n=[],r=n.
+status!=="ok")throw new Hr(`${d}: it was refused with ${u.code}`,i);return i}a(Wd,"verify");function Ve(t,e,n=[],r=n.
 length,o,s){let i=Ht(e);if(Ur(t))return va(vt(t,e,n,r,o,s));let c=jr(typeof t=="string"?N(t):t),{entry:u,
 certificate:d,links:f}=c,l=c.genesis.ledger,p=Or(c.genesis,o,i),m=wt(c.genesis,c.ends),{members:y,voted:g}=br(
 mn(c.genesis,d.term),m,d);h(u.index>1n||c.before===c.genesis.origin,"a first entry that follows no g\
-enesis");let x={index:u.index,hash:ee(c.before,u.index,u)};ot(m,u.term,x);let T=[x.hash];if(pe(x,d.at))
+enesis");let x={index:u.index,hash:ee(c.before,u.index,u)};rt(m,u.term,x);let T=[x.hash];if(pe(x,d.at))
 h(!f.length,"links that lead nowhere");else{let $=x;for(let U of f){let P=$.index+1n;$={index:P,hash:ee(
-$.hash,P,U)},ot(m,U.term,$),T.push($.hash)}let L=$.index+1n===d.at.index&&$.hash===d.before;h(L,"a c\
+$.hash,P,U)},rt(m,U.term,$),T.push($.hash)}let L=$.index+1n===d.at.index&&$.hash===d.before;h(L,"a c\
 hain that does not lead to the certificate"),ln([u,...f,d.first]),T.push(d.at.hash)}let w=`entry ${u.
-index} (${Oe[u.type]}) of ${He(u.time)}`,O=Wd(c),{result:E,problem:v}=zd(c,x,m.at(-1).members),b={ledger:l,
+index} (${Oe[u.type]}) of ${He(u.time)}`,O=zd(c),{result:E,problem:v}=Vd(c,x,m.at(-1).members),b={ledger:l,
 epochs:m,index:u.index,term:u.term,chain:T,committedIn:d.term},I=[`proven: ${w} is in ledger ${l}`,`\
 proven: its chain hash is ${x.hash}, and with it everything before it`,g.length?`because ${g.length}\
  of the ${y.voters.size} voters of epoch ${y.epoch} signed that entry ${d.at.index} is final: ${g.map(
@@ -1223,7 +1223,7 @@ s),...Ar(b,p,i),`assumed: at most ${y.faulty} of those ${y.voters.size} voters l
 if(i||I.push("not proven: that this is the ledger you mean; compare its hash"),v)throw new ze(v,I.map(
 Be));return I.map(Be)}a(Ve,"verifyAnyResult");function Oa(t,e){let n=t.genesis.clients.find(r=>r.key===
 e)?.name;return n?`proven: the genesis says that this is a key of ${JSON.stringify(n)}`:"attested on\
-ly: whose key that is; the genesis does not know it, the voters accepted it"}a(Oa,"owner");function Wd(t){
+ly: whose key that is; the genesis does not know it, the voters accepted it"}a(Oa,"owner");function zd(t){
 let{signed:e,signer:n,head:r}=t,o=mn(t.genesis,t.entry.term);if(!e)return h(!n&&!t.cosigners.length&&
 !r,"a signer, of an entry that has none"),[];let s=e;if(e.kind===te&&e.form===1){h(r&&r.key===e.key,
 "a command of a batch, without the head of its batch");let d=e.request-r.first;h(d>=0n&&d<r.count,"a\
@@ -1234,7 +1234,7 @@ kind===te?`request ${e.request}, ${JSON.stringify(e.text)}`:"it",c=[`proven: key
 Oa(t,n)],u=[...t.cosigners];return e.kind===te&&e.cosigners.forEach((d,f)=>{let l=u[0];if(!l||V(l)!==
 d){c.push(`not proven: that key ${d} signed it, which it names`);return}xe(l),be(l,te,o,e.cosigned,e.
 cosignatures[f],"a cosigner"),c.push(`proven: key ${d} signed it too`,Oa(t,l)),u.shift()}),h(!u.length,
-"a key of no cosigner"),c}a(Wd,"checkSigner");function zd(t,e,n){let{signed:r,result:o,answers:s}=t;
+"a key of no cosigner"),c}a(zd,"checkSigner");function Vd(t,e,n){let{signed:r,result:o,answers:s}=t;
 if(!o)return h(!s.length,"answers without a result"),{result:r?["not claimed: what came of it"+(r.kind===
 te?"; the receipt holds no result, and the command may have been refused":"")]:[]};let i=["noop","te\
 rm-start"].includes(Oe[t.entry.type]??"")&&o.words.gas;h(i||r&&r.kind!==pt,"a result of an entry tha\
@@ -1248,18 +1248,18 @@ if(h(f||!s.length,"a message that is not that of any answer"),d.size<=n.faulty){
  of the ${n.faulty+1} voter signatures that it needs`;return{result:[],problem:`the result is not pr\
 oven: ${g}; the entry itself is proven`}}let l=o.value&&JSON.stringify(o.value),p=[o.status,o.code,l].
 filter(Boolean).join(" "),m=`${d.size}, it takes ${n.faulty+1}`,y=`voters of epoch ${n.epoch} who si\
-gned that`;return{result:[`proven: its result is ${p}; ${y}: ${m}`]}}a(zd,"checkResult");var fs=2n**52n,En=a(()=>BigInt("0x"+M(Ko(8))),"random64"),Dr=a(()=>fs+En()%fs,"newCallTag"),Lr=a(()=>M(
+gned that`;return{result:[`proven: its result is ${p}; ${y}: ${m}`]}}a(Vd,"checkResult");var fs=2n**52n,En=a(()=>BigInt("0x"+M(Ko(8))),"random64"),Dr=a(()=>fs+En()%fs,"newCallTag"),Lr=a(()=>M(
 Ko(16)),"newIdempotencyKey");function On(t){try{let{expires:e,request:n}=S(t,ce);return e/fs===1n?n:
 void 0}catch(e){if(e instanceof Y)return;throw e}}a(On,"taggedRequest");async function qr(t,e,n){let o=wn(
 "SELECT log_index FROM commands WHERE client = ? AND request_id = ?",[e,n]),[s]=(await t.ask("/v1/qu\
 ery",o)).rows;if(!s)throw new oe(`the gateway does not show request ${n} of ${e} yet`);return Number(
-s[0])}a(qr,"findRequest");async function Vd(t,e,n,r){async function o(s){return(await t.ask(`/v1/ent\
+s[0])}a(qr,"findRequest");async function Yd(t,e,n,r){async function o(s){return(await t.ask(`/v1/ent\
 ries/${s}`)).payload_hash===j("",r)}return a(o,"isAt"),!e.replayed&&await o(e.index)?!0:o(await qr(t,
-e.client,n))}a(Vd,"isOwn");async function Aa(t,e,n){let[r,o]=[Dt(e),On(e)],i=await t.askWrite("/v1/c\
+e.client,n))}a(Yd,"isOwn");async function Aa(t,e,n){let[r,o]=[Dt(e),On(e)],i=await t.askWrite("/v1/c\
 ommands?confirm=1",{command:r}).catch(u=>{if(!o||!(u instanceof F)||u.status!==409)throw u;if(u.details.
 reason!=="number_too_old")return;let d=new Te(`409: the gateway says that request ${o} is too old, w\
 hich cannot be verified: check that the command is not in the log before you send it again`);throw d.
-details=u.details,d}),c=i?.payload_hash===j("",e);delete i?.payload_hash;try{if(i&&(!o||c||await Vd(
+details=u.details,d}),c=i?.payload_hash===j("",e);delete i?.payload_hash;try{if(i&&(!o||c||await Yd(
 t,i,o,e)))return{...i,command:r};await n()}catch(u){let d=`the outcome of request ${o} cannot be con\
 firmed: ${u}`;throw new oe(d,{cause:u})}throw new Ne(`409: request ${o} is that of another command`)}
 a(Aa,"submitOnce");async function Fr(t,e,n,r){for(let o=0;;)try{return await t()}catch(s){let i=s instanceof
@@ -1269,13 +1269,13 @@ genesis.ledger===e,`the receipt is of ledger ${o.genesis.ledger}`),h(o.entry.ind
 receipt is of entry ${o.entry.index}, not ${n}`),{text:r,r:o}}a(An,"fetchReceipt");function Ta({entry:t,
 signed:e},n){if(On(n)||e?.kind!==te)return t.payloadHash===j("",n);let r=a(s=>`${s.key} ${s.request}\
  ${s.language} ${s.gas} ${s.cosigners}`,"fields"),o=S(n,ce);return r(e)===r(o)&&e.text===o.text}a(Ta,
-"isOfPayload");async function Yd(t,e,n,r){let{head:o,signed:s,entry:i}=n,c=o&&s?.kind===te&&s.request-
+"isOfPayload");async function Zd(t,e,n,r){let{head:o,signed:s,entry:i}=n,c=o&&s?.kind===te&&s.request-
 o.first===BigInt(r);h(c,`entry ${i.index} is not command ${r} of a batch`);let u=await An(t,e,Number(
-i.index)-r);return Ve(u.text,e),u.r}a(Yd,"firstOfBatch");async function Zd(t,e,n,r){let[o,s]=[yn(r.command),
+i.index)-r);return Ve(u.text,e),u.r}a(Zd,"firstOfBatch");async function Xd(t,e,n,r){let[o,s]=[yn(r.command),
 n.entry.index],i=`entry ${s} is not the command that was sent`;if(!Ta(n,o)){h(r.replayed,i);let c=await qr(
 t,r.client,S(o,ce).request),{text:u,r:d}=await An(t,e,c);Ve(u,e),h(Ta(d,o)&&d.result&&!d.result.words.
-gas,i),h(d.result.value.startsWith(`replay of entry ${s} at `),i)}}a(Zd,"checkSent");async function Ra(t,e,n,r){
-let[o,s]=[n.entry.index,r.entry],c=s&&S(yn(r.command),ce).form===1?await Yd(t,e,n,s):n;if(await Zd(t,
+gas,i),h(d.result.value.startsWith(`replay of entry ${s} at `),i)}}a(Xd,"checkSent");async function Ra(t,e,n,r){
+let[o,s]=[n.entry.index,r.entry],c=s&&S(yn(r.command),ce).form===1?await Zd(t,e,n,s):n;if(await Xd(t,
 e,c,r),!n.result)return;let{status:u,code:d,value:f,message:l}=n.result,m=(d==="E-CONFLICT"&&r.code===
 "E-ID"&&/^the payment/.test(l)||d===(r.code??""))&&f===(r.value??""),y=r.status===(u==="ok"?"applied":
 "refused");h(m&&y,`entry ${o} has another result`)}a(Ra,"checkOutcome");async function ka(t,e,n){let r=S(
@@ -1284,12 +1284,12 @@ e,s),{answers:u}=c;try{Ve(i,e)}catch(p){if(!(p instanceof ze))throw p;u=[]}let{s
 te,`entry ${s} is not a command`),h(d.request===r.request,`entry ${s} has another request number`),h(
 d.expires!==r.expires,`entry ${s} is the command that was sent`),d.key===r.key)return;let f=a(p=>c.genesis.
 clients.find(m=>V(m.key)===p)?.name,"owner"),l=u[0]?.client??f(d.key);h(l&&l===f(r.key),`entry ${s} \
-is not proven to be this client's`)}a(ka,"proveTaken");var Sa=/"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+/gs,Xd=/^Group(?: (?:key|digest|nonce) "(?:[^"\\]|\\.)*")+ \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}$/s,
-Jd={n:`
-`,r:"\r",t:"	"},Qd=["Do","Post","Reverse","Capture","Adjust","Void"],Rn={pending:"placed",Adjust:"ad\
+is not proven to be this client's`)}a(ka,"proveTaken");var Sa=/"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+/gs,Jd=/^Group(?: (?:key|digest|nonce) "(?:[^"\\]|\\.)*")+ \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}$/s,
+Qd={n:`
+`,r:"\r",t:"	"},ef=["Do","Post","Reverse","Capture","Adjust","Void"],Rn={pending:"placed",Adjust:"ad\
 justed",Void:"voided"},je=a(t=>t.slice(1,-1).replace(/\\u\{(\w+)\}|\\(.)/g,(e,n,r="")=>n?String.fromCodePoint(
-parseInt(n,16)):Jd[r]??r),"unquote");function $a(t){let e=t.match(Sa)??[];return e[0]==="Group"&&e.slice(
-0,e.indexOf("{")).includes("key")}a($a,"hasIdempotencyKey");function Ba(t){let[,e,n=t]=Xd.exec(t)??[];
+parseInt(n,16)):Qd[r]??r),"unquote");function $a(t){let e=t.match(Sa)??[];return e[0]==="Group"&&e.slice(
+0,e.indexOf("{")).includes("key")}a($a,"hasIdempotencyKey");function Ba(t){let[,e,n=t]=Jd.exec(t)??[];
 return e?je(e):n}a(Ba,"withoutIdempotencyKey");function _a(t,e,n,r){let o=0;for(let s of Kr(t,r)){if(s.
 verb==="Do")return!0;if(Rn[s.verb])continue;let i=e[o++];if(!i||!Ca(s,i,n))return!1;if(s.runs)return!0}
 return o===e.length}a(_a,"journalMatches");function Na(t,e,n){let r=0;for(let o of Kr(t,n)){let{verb:s,
@@ -1301,25 +1301,26 @@ ntry");function Ia({journal:t,pending:e},n){if(!t)return(e??[]).every(({event:i}
 r]=t;if(e||t.length!==1||!r?.captures||!r.captures_actor)return!1;let o=Ua("Capture",r.captures,r.captures_actor);
 o.header.reference=r.captures;let s=a(i=>r.postings.filter(c=>c.side===i),"side");return Tn(s("debit"),
 s("credit"),"currency")&&Ca(o,r,n)}a(Ia,"isDeadlineStep");function Ca(t,e,n){let r={date:n,...t.header},
-{tags:o}=t;return t.verb==="Reverse"&&(r.reverses=t.target??e.reverses),t.verb==="Capture"&&([r.captures,
-r.captures_actor]=[t.target,t.of],r.memo??=e.memo,o=[...new Map([...Object.entries(e.tags??{}),...o])].
-filter(([,i])=>i)),o.length&&(r.tags=Object.fromEntries(o)),se({...e,postings:void 0})===se(r)&&ef(t,
-e.postings)}a(Ca,"entryMatches");function ef({verb:t,amount:e,postings:n},r){if(e){let s=["debit","c\
-redit"].map(i=>({...e,side:i,account:""}));return Tn(r,s,"side","currency")}if(!n.length)return!0;if(t!==
-"Post")return Tn(r,n,"account","side","currency");let o=r.map(s=>({...s,amount:Ae(s.amount)}));return se(
-o)===se(n)}a(ef,"postingsMatch");function Tn(t,e,...n){let r=new Map;for(let[o,s]of[...t,...e].entries()){
-let i=JSON.stringify(n.map(g=>s[g])),[c,u]=r.get(i)??[0n,1n],[d="",f="1"]=Ae(s.amount).split("%"),[l="",
-p=""]=d.split("."),[m,y]=[BigInt(l+p),BigInt(f)*10n**BigInt(p.length)];r.set(i,[c*y+(o<t.length?m:-m)*
-u,u*y])}return[...r.values()].every(([o])=>o===0n)}a(Tn,"sameTotals");function Ua(t,e,n){return{verb:t,
-target:e,of:n,header:{},tags:[],postings:[]}}a(Ua,"newStatement");function*Kr(t,e){let n=t.matchAll(
-Sa),r=a(()=>n.next().value?.[0]??"","next");for(let o=r();o;o=r()){if(!Qd.includes(o))continue;let s=o===
-"Do"||o==="Post"?"":r(),i=s.startsWith('"')?je(s):void 0,c=Ua(o,i,e);for(let u=r();!c.runs&&!["",";",
-"}"].includes(u);u=r())tf(c,u,r);yield c}}a(Kr,"readStatements");function tf(t,e,n){if(e==="run"&&(t.
-runs=!0),e==="force"&&(t.force=!0),e==="pending"&&(t.verb=e),e==="of"&&([t.of,t.hasOf]=[je(n()),!0]),
-e==="index"&&(t.hasIndex=!0),e==="date"&&(t.header.date=n()),e==="ref"&&(t.header.reference=je(n())),
-e==="memo"&&(t.header.memo=je(n())||void 0),e==="tag"&&t.tags.push([je(n()),je(n())]),e==="amount"&&
-(t.amount={amount:n(),currency:n()}),e==="debit"||e==="credit"){let[r,o,s]=[je(n()),Ae(n()),n()];t.postings.
-push({account:r,side:e,amount:o,currency:s})}}a(tf,"readClause");var $n=63,ps="the deal's deadline has passed, but it can execute while deadlines are held";function ms(t){
+{tags:o}=t;return t.verb==="Reverse"&&(r.reverses=t.target??e.reverses),t.verb==="Reverse"&&!t.header.
+date&&e.date>n&&(r.date=e.date),t.verb==="Capture"&&([r.captures,r.captures_actor]=[t.target,t.of],r.
+memo??=e.memo,o=[...new Map([...Object.entries(e.tags??{}),...o])].filter(([,c])=>c)),o.length&&(r.tags=
+Object.fromEntries(o)),se({...e,postings:void 0})===se(r)&&tf(t,e.postings)}a(Ca,"entryMatches");function tf({
+verb:t,amount:e,postings:n},r){if(e){let s=["debit","credit"].map(i=>({...e,side:i,account:""}));return Tn(
+r,s,"side","currency")}if(!n.length)return!0;if(t!=="Post")return Tn(r,n,"account","side","currency");
+let o=r.map(s=>({...s,amount:Ae(s.amount)}));return se(o)===se(n)}a(tf,"postingsMatch");function Tn(t,e,...n){
+let r=new Map;for(let[o,s]of[...t,...e].entries()){let i=JSON.stringify(n.map(g=>s[g])),[c,u]=r.get(
+i)??[0n,1n],[d="",f="1"]=Ae(s.amount).split("%"),[l="",p=""]=d.split("."),[m,y]=[BigInt(l+p),BigInt(
+f)*10n**BigInt(p.length)];r.set(i,[c*y+(o<t.length?m:-m)*u,u*y])}return[...r.values()].every(([o])=>o===
+0n)}a(Tn,"sameTotals");function Ua(t,e,n){return{verb:t,target:e,of:n,header:{},tags:[],postings:[]}}
+a(Ua,"newStatement");function*Kr(t,e){let n=t.matchAll(Sa),r=a(()=>n.next().value?.[0]??"","next");for(let o=r();o;o=
+r()){if(!ef.includes(o))continue;let s=o==="Do"||o==="Post"?"":r(),i=s.startsWith('"')?je(s):void 0,
+c=Ua(o,i,e);for(let u=r();!c.runs&&!["",";","}"].includes(u);u=r())nf(c,u,r);yield c}}a(Kr,"readStat\
+ements");function nf(t,e,n){if(e==="run"&&(t.runs=!0),e==="force"&&(t.force=!0),e==="pending"&&(t.verb=
+e),e==="of"&&([t.of,t.hasOf]=[je(n()),!0]),e==="index"&&(t.hasIndex=!0),e==="date"&&(t.header.date=n()),
+e==="ref"&&(t.header.reference=je(n())),e==="memo"&&(t.header.memo=je(n())||void 0),e==="tag"&&t.tags.
+push([je(n()),je(n())]),e==="amount"&&(t.amount={amount:n(),currency:n()}),e==="debit"||e==="credit"){
+let[r,o,s]=[je(n()),Ae(n()),n()];t.postings.push({account:r,side:e,amount:o,currency:s})}}a(nf,"read\
+Clause");var $n=63,ps="the deal's deadline has passed, but it can execute while deadlines are held";function ms(t){
 if(typeof t=="string")return t;let e=Yt(t);if(e.length===1)return e[0].text;if(!Jn(e))throw new RangeError(
 "a deal is one Group: at most 65,000 bytes, no groups");return Zt(e).text}a(ms,"dealText");function Da(t){
 let e=[{}],n=/"(?:[^"\\]|\\.)*"|[A-Za-z]+|[^ \t\r\n]/gs,r=/"(?:[^"\\]|\\.)*"|;[^\n]*|[()]/gs;for(let o=0,
@@ -1337,23 +1338,23 @@ n withdraw it, and it executes twice if two parties propose it"),en(e+1n)?La(e)&
 e deal has no deadline"}a(Ma,"dealWarnings");function gs(t){/^\s*Group\s+ref\s*"(?:[^"\\]|\\.)*"\s*\{\s*\}/.
 test(t)&&Sn("an empty group ends no deal that another client has proposed; a cosigner uses withdrawD\
 eal")}a(gs,"warnOfEmptyGroup");var qa=a((t="")=>({reference:`withdrawn:${j("",N(t)).slice(0,40)}`,body:`\
-{ Do id ${K(t)} "(do unit)" }`}),"idWithdrawal"),nf={open:"another proposal with its id can still ex\
+{ Do id ${K(t)} "(do unit)" }`}),"idWithdrawal"),rf={open:"another proposal with its id can still ex\
 ecute; cancel the deal to end them all",paid:"it is already paid, by another command with its id",superseded:"\
 another command has used its id, so the agreement may have executed",unknown:"another proposal with \
-its id may have executed, or may still execute"};function Ha(t,e){let n=Lt(t,"id")&&nf[e];return n?[
+its id may have executed, or may still execute"};function Ha(t,e){let n=Lt(t,"id")&&rf[e];return n?[
 `deal ${K(Wr(t))}: ${n}`]:[]}a(Ha,"idWarnings");var Fa="1 FROM entry_references WHERE reference = ?",
 ls="item FROM trial WHERE command = ? AND signers = ? AND what = 'code'",Ga="valid_to_index IS NULL",
 Ka=a(t=>async(e,...n)=>(await t.run(`SELECT ${e} LIMIT 1`,n)).rows[0]?.[0],"cellsOf");async function Wa(t,e){
 let n=Ka(t),r=`min(subject) FROM keys WHERE role IN ('client', 'operator') AND ${Ga}`,{reference:o,body:s}=qa(
 e);return!e||await n(ls,`Group ${s}`,await n(r))!=="E-ID"?"open":await n("1 FROM transfers WHERE pay\
-ment_id = ?",e)?"paid":await n(Fa,o)?"withdrawn":"superseded"}a(Wa,"stateOfID");async function rf(t,e){
+ment_id = ?",e)?"paid":await n(Fa,o)?"withdrawn":"superseded"}a(Wa,"stateOfID");async function of(t,e){
 let n=Ka(t),r="subject FROM keys WHERE key_id = ?",o="1 FROM settings WHERE name = 'deadlines_held_a\
 t'",s=await n(r,e.sender.key);if(!s&&!e.id)return["unknown","unknown"];let i=e.warnings.includes(ps)&&
 !await n(o)?"expired":"open";for(let u of[e.sender,...e.cosigners])await n(`${r} AND NOT (${Ga})`,u.
 key)&&(i="revoked");let c=await Wa(t,e.id);return c==="superseded"&&!s?["unknown","unknown"]:(c!=="o\
 pen"&&(i=c),s&&await n(`${Fa} AND actor = ?`,e.reference,s)&&(await n(ls,e.text,s)?i!=="paid"&&i!=="\
 superseded"&&(i=await n(ls,`Group ref ${K(e.reference)} { }`,s)?"superseded":"withdrawn"):i="execute\
-d"),[i,c])}a(rf,"dealState");function ys(t){try{let e=S(t,ce);return e.cosigners.length&&e.expires===
+d"),[i,c])}a(of,"dealState");function ys(t){try{let e=S(t,ce);return e.cosigners.length&&e.expires===
 1n&&en(e.request)?e:void 0}catch(e){if(e instanceof Y)return;throw e}}a(ys,"readProposal");function kn(t){
 if(!(t instanceof Uint8Array))throw new TypeError("want the bytes of a deal's file");let e=ys(t);return h(
 e,"the file holds no deal: it is damaged, or a command with a request number"),e}a(kn,"wantProposal");
@@ -1377,7 +1378,7 @@ he text of a deal has at most 64 KiB");let[o,{id:s}]=[_t+BigInt(Date.parse(kt(r)
 all(n.map(d=>this.keyOf(d)))).sort();if(!i.length||i.length>$n||new Set([s,...i]).size<=i.length)throw new RangeError(
 `want 1 to ${$n} different cosigners besides the sender`);let c=k(z(i.length),B(i.join(""))),u=tn(s,
 o,1n,k(z(3),ie(N(e)),z(0),c));for(let d of Ma(e,o))Sn(d);return k(u,this.sign(hs(u)),new Uint8Array(
-64*i.length))}async read(e){let n=await this.terms(e);try{let[r,o]=await rf(this.gateway,n);n.state=
+64*i.length))}async read(e){let n=await this.terms(e);try{let[r,o]=await of(this.gateway,n);n.state=
 r,["open","executed","paid"].includes(r)||n.warnings.push(...Ha(n.text,o))}catch(r){if(!(r instanceof
 F)||r instanceof oe)throw r}return n}async terms(e){let n=kn(e),r=a((o,s)=>this.party(n.cosigners[s],
 n.cosigned,ja(o)?o:void 0),"cosigner");return{ledger:this.genesis.ledger,sender:await this.party(n.key,
@@ -1401,37 +1402,37 @@ pending_changes:void 0}}a(Va,"withoutAdditions");function Ya(t,e){let[n,r]=[t.jo
 []];if(e?.language!==3){let c=(t.pending??[]).map(d=>["expired",d.reference,d.actor]);return e||c.push(
 ...n.map(d=>["captured",d.captures,d.captures_actor])),n.every(d=>!("force"in d||"reverses_actor"in d))&&
 Za(r.map(Xa),c)}if(!n.length&&!t.pending)return!r.length;let{client:o}=t.command,[s,i]=[0,0];for(let c of Kr(
-e.text,o)){if(c.runs||c.verb==="Do")return!0;if(!Rn[c.verb]&&!of(c,n[s++],o)||za[c.verb]&&!sf(c,r[i++]))
+e.text,o)){if(c.runs||c.verb==="Do")return!0;if(!Rn[c.verb]&&!sf(c,n[s++],o)||za[c.verb]&&!af(c,r[i++]))
 return!1}return i===r.length}a(Ya,"additionsMatch");var Za=a((t,e)=>JSON.stringify(t)===JSON.stringify(
-e),"same"),Xa=a(t=>[t.event.replace("failed","expired"),t.reference,t.actor],"nameOf");function of(t,e,n){
-let r=e?.reverses_actor??n,o=t.verb==="Reverse"?Gr(t,r):n;return e?.force===t.force&&r===o}a(of,"add\
-edFieldsMatch");function sf(t,e){let{verb:n,target:r=t.header.reference,postings:o}=t,s=Gr(t,e?.actor);
+e),"same"),Xa=a(t=>[t.event.replace("failed","expired"),t.reference,t.actor],"nameOf");function sf(t,e,n){
+let r=e?.reverses_actor??n,o=t.verb==="Reverse"?Gr(t,r):n;return e?.force===t.force&&r===o}a(sf,"add\
+edFieldsMatch");function af(t,e){let{verb:n,target:r=t.header.reference,postings:o}=t,s=Gr(t,e?.actor);
 return!e||!Za(Xa(e),[za[n],r,s])?!1:n!=="pending"?!0:e.postings.every(c=>c.delta===c.amount)&&Tn(e.postings,
-o,"account","side","currency")}a(sf,"changeMatches");async function*Ja(t,e,n,r,o,s){let i=Number(n),c=`follow=1&payload=1${r?"&journal=all":""}${o?"&pend\
+o,"account","side","currency")}a(af,"changeMatches");async function*Ja(t,e,n,r,o,s){let i=Number(n),c=`follow=1&payload=1${r?"&journal=all":""}${o?"&pend\
 ing=all":""}`;s&&(c+="&balances=1");for(let u=i===1?e:void 0;;){let d=1e3;try{let{url:f,response:l}=await t.
-open(`/v1/entries?from=${i}&${c}`);for await(let p of df(l,t,f)){let m=ws(i,()=>af(JSON.parse(p),i,u)),
-y=ws(i,()=>cf(m));try{ws(i,()=>{uf(o?Va(m):m,r,y);let g=o?Ya(m,y):!m.pending_changes;h(g,`the conten\
+open(`/v1/entries?from=${i}&${c}`);for await(let p of ff(l,t,f)){let m=ws(i,()=>cf(JSON.parse(p),i,u)),
+y=ws(i,()=>uf(m));try{ws(i,()=>{df(o?Va(m):m,r,y);let g=o?Ya(m,y):!m.pending_changes;h(g,`the conten\
 t of entry ${i} was altered`)})}catch(g){throw await zs(t,i),g}s&&(m.balances??=[]),[u,i]=[m.hash,i+
 1],yield m}}catch(f){if(!Pe(f))throw f;d=Math.min(Math.max(jt(f),d),ss)}await t.limit.pause(d)}}a(Ja,
 "followLog");function ws(t,e){try{return e()}catch(n){throw n instanceof Y?n:new Y(`entry ${t} is ma\
-lformed: ${n}`)}}a(ws,"refuseMalformed");function af(t,e,n=t.prev_hash){h(t.index===e,`entry ${e} wa\
+lformed: ${n}`)}}a(ws,"refuseMalformed");function cf(t,e,n=t.prev_hash){h(t.index===e,`entry ${e} wa\
 s left out`);let r=(t.prev_hash??(e===1&&n))===n;h(r,`entry ${e} does not follow the one before it`),
 B(n,32),B(t.payload_hash,32);let[o,s]=t.term.split(".").map(BigInt),[i,c]=[o<<32n|s,BigInt(Date.parse(
 t.time))],u={term:i,time:c,type:Oe.indexOf(t.type),payloadHash:t.payload_hash};for(let l=Oe.length;u.
 type<0&&l<256;l++)if(t.hash===ee(n,BigInt(e),{...u,type:l}))throw new qe(`the type of entry ${e}`);let d=t.
 term===yt(i)&&t.time===He(c),f=t.hash===ee(n,BigInt(e),u);return h(d&&f,`entry ${e} was altered`),t}
-a(af,"checkLink");function cf(t){let e=`the content of entry ${t.index} was altered`,n=B(t.payload??
+a(cf,"checkLink");function uf(t){let e=`the content of entry ${t.index} was altered`,n=B(t.payload??
 "");if(h(j("",n)===t.payload_hash,e),t.type==="key"&&delete t.command,t.type!=="command"){h(!t.command,
 e);return}let[r,o]=[S(n,ce),t.command];return h(o.key===r.key&&BigInt(o.request)===r.request,e),(o.text??
-"")!==r.text&&(h(r.language===3&&$a(r.text),e),o.text=Ba(r.text)),r}a(cf,"checkContent");function uf(t,e,n){
+"")!==r.text&&(h(r.language===3&&$a(r.text),e),o.text=Ba(r.text)),r}a(uf,"checkContent");function df(t,e,n){
 let r=`the content of entry ${t.index} was altered`,o=t.time.slice(0,10);if(t.type==="noop"||t.type===
 "term-start")return h(Ia(t,o),r);if(!n)return h(!t.journal&&!t.pending,r);let s=t.command;if(t.pending){
 let c=n.language===3&&s.status==="applied";h(c&&Na(n.text,t.pending,s.client),r)}if(!t.journal)return;
 let i=n.language===3?_a(n.text,t.journal,o,s.client):e&&Pa(t.journal,o);h(i&&s.status==="applied",r)}
-a(uf,"checkMovements");async function*df(t,e,n){let[r,o]=[t.body.getReader(),new TextDecoder];try{for(let s="";;){
+a(df,"checkMovements");async function*ff(t,e,n){let[r,o]=[t.body.getReader(),new TextDecoder];try{for(let s="";;){
 let{done:i,value:c}=await e.failover.readFeed(n,r.read());if(i)return;let u=(s+o.decode(c,{stream:!0})).
 split(`
-`);s=u.pop(),yield*u.filter(Boolean)}}finally{await r.cancel()}}a(df,"lines");var Qa=1e3,xs="SELECT kind FROM accounts WHERE name = ? LIMIT 1",ec={sql:a(t=>`SELECT log_index, op,\
+`);s=u.pop(),yield*u.filter(Boolean)}}finally{await r.cancel()}}a(ff,"lines");var Qa=1e3,xs="SELECT kind FROM accounts WHERE name = ? LIMIT 1",ec={sql:a(t=>`SELECT log_index, op,\
  side, amount, currency, balance_after, actor, reference, date, memo, committed_at FROM postings WHE\
 RE account = ? AND log_index >= ? ${t}`,"sql"),key:["log_index","op"],fields:"index _ side amount cu\
 rrency balance_after client reference date memo committed_at"},tc={sql:a(t=>`SELECT log_index, refer\
@@ -1447,14 +1448,14 @@ Ie(o,"account");let i=(await bs(t,o,s.at)).head.index,c=r.split(" ");for(let u=[
 `AND (${n}) > (${n.map(()=>"?")})`:"",f={sql:`${e(d)} ORDER BY ${n} LIMIT ${Qa}`,at:i},{rows:l}=await t.
 run(f,[o,u[0]??s.start??1,...u]);for(let p of l){let m=Object.fromEntries(c.map((y,g)=>[y,p[g]]));delete m.
 _,yield{...m,side:m.side==="D"?"debit":"credit"}}if(l.length<Qa)return;u=l.at(-1).slice(0,n.length)}}
-a(vs,"accountRows");function ff(t){return t===null?{type:"null"}:typeof t=="object"?t:typeof t!="number"?{type:typeof t==
+a(vs,"accountRows");function hf(t){return t===null?{type:"null"}:typeof t=="object"?t:typeof t!="number"?{type:typeof t==
 "boolean"?"boolean":"text",value:String(t)}:{type:Number.isInteger(t)&&Math.abs(t)<2**63?"integer":"\
-amount",value:`${t}`}}a(ff,"typed");function rc(t){let[,e,n="",r="1"]=/^([+-]?\d+)(?:\.(\d+))?(?:%([1-9]\d*))?$/.
+amount",value:`${t}`}}a(hf,"typed");function rc(t){let[,e,n="",r="1"]=/^([+-]?\d+)(?:\.(\d+))?(?:%([1-9]\d*))?$/.
 exec(t.replaceAll(",",""))??[];if(e)return[BigInt(e+n),BigInt(r)*10n**BigInt(n.length)]}a(rc,"ratio");
-function hf(t,e){if(t.type==="null"||t.type==="any")return e.type==="null";let[n,r]=[t.value,e.value];
+function lf(t,e){if(t.type==="null"||t.type==="any")return e.type==="null";let[n,r]=[t.value,e.value];
 if(t.type!==e.type||n===void 0||r===void 0)return!1;if(t.type==="real")return Number(n)===Number(r);
 if(t.type==="bytes")return n.toLowerCase()===r;if(!["integer","index","amount"].includes(t.type))return n===
-r;let[o,s]=[rc(n),rc(r)];return o!==void 0&&s!==void 0&&o[0]*s[1]===s[0]*o[1]}a(hf,"sameArgument");async function Vr(t,e,n,r){
+r;let[o,s]=[rc(n),rc(r)];return o!==void 0&&s!==void 0&&o[0]*s[1]===s[0]*o[1]}a(lf,"sameArgument");async function Vr(t,e,n,r){
 if(ds.test(n.sql))throw new RangeError("pass settings as dialect and timezone, and not in the statem\
 ent");let{headers:o,text:s}=await t.send("/v1/query/receipt",n),i=o.get("Juno-Warning");i&&console.warn(
 `juno: ${i}`);let c=vt(s,e),u=a(x=>x.replace(/^[ \t\r\n]+/,""),"trimmed");h(u(c.sql)===u(n.sql),"the\
@@ -1462,23 +1463,23 @@ ent");let{headers:o,text:s}=await t.send("/v1/query/receipt",n),i=o.get("Juno-Wa
 !l,"the receipt is limited to some accounts; pass limited: true to accept that");let m=d===(n.dialect||
 "juno")&&f===(n.timezone??"");h(m&&!Object.keys(p).length,"the receipt has other settings"),h(!n.at||
 c.at===BigInt(n.at),`the receipt was asked at entry ${c.at}`);let y=JSON.parse(JSON.stringify(n.args)).
-map(ff),g=y.length===c.args.length&&c.args.every((x,T)=>x.name===void 0&&hf(y[T],x));return h(g,"the\
- receipt has other arguments"),s}a(Vr,"fetchQueryReceipt");var lf=4096n,pf="SELECT subject FROM keys WHERE key_id = ?1 AND subject = ?2 AND EXISTS (SELECT 1 FR\
+map(hf),g=y.length===c.args.length&&c.args.every((x,T)=>x.name===void 0&&lf(y[T],x));return h(g,"the\
+ receipt has other arguments"),s}a(Vr,"fetchQueryReceipt");var pf=4096n,mf="SELECT subject FROM keys WHERE key_id = ?1 AND subject = ?2 AND EXISTS (SELECT 1 FR\
 OM commands WHERE client = ?2 AND request_id = ?3) AND NOT EXISTS (SELECT 1 FROM commands WHERE clie\
 nt = ?2 AND request_id = ?4)";async function oc(t,e,n){try{let r=S(n,ce),o=await t.ask(`/v1/keys/${r.
-key}`),s=BigInt(o.highest_request);if(s<=r.request+lf)return!1;let i=[s,r.request].map(d=>({type:"in\
-teger",value:`${d}`})),c=[r.key,o.client,...i],u=await Vr(t,e,{sql:pf,args:c},!1);return vt(u,e).rows.
-length>0}catch{return!1}}a(oc,"isPassed");var Es=2,Os=1,mf=524288,As=1025,sc=1n<<22n,ic=a(t=>t+sc+En()%sc,"farAhead");function ac(t,e){let n=j(
+key}`),s=BigInt(o.highest_request);if(s<=r.request+pf)return!1;let i=[s,r.request].map(d=>({type:"in\
+teger",value:`${d}`})),c=[r.key,o.client,...i],u=await Vr(t,e,{sql:mf,args:c},!1);return vt(u,e).rows.
+length>0}catch{return!1}}a(oc,"isPassed");var Es=2,Os=1,gf=524288,As=1025,sc=1n<<22n,ic=a(t=>t+sc+En()%sc,"farAhead");function ac(t,e){let n=j(
 "juno1/client-batch",N(t.join(`
 `))).slice(0,32);return[xo(`Group key ${K(e)} digest "${n}"`,t[0]),...t.slice(1)]}a(ac,"keyedTexts");
-function gf(t){let e=t.map(n=>j("\0",n));for(;e.length>1;){let n=[];for(let r=0;r<e.length;r+=2)n.push(
-r+1<e.length?j("",e[r],e[r+1]):e[r]);e=n}return e[0]}a(gf,"rootOf");function yf(t){let e=new Uint8Array(
-t.reduce((r,o)=>r+o.length,0)),n=0;for(let r of t)e.set(r,n),n+=r.length;return e}a(yf,"joinAll");function Ts(t,e,n,r,o=Es){
+function yf(t){let e=t.map(n=>j("\0",n));for(;e.length>1;){let n=[];for(let r=0;r<e.length;r+=2)n.push(
+r+1<e.length?j("",e[r],e[r+1]):e[r]);e=n}return e[0]}a(yf,"rootOf");function wf(t){let e=new Uint8Array(
+t.reduce((r,o)=>r+o.length,0)),n=0;for(let r of t)e.set(r,n),n+=r.length;return e}a(wf,"joinAll");function Ts(t,e,n,r,o=Es){
 let s=B(t.id),i=k(W(257,2),s),c=z(Dr()),u=r.map((p,m)=>k(i,z(n+BigInt(m)),c,W(_e(p),1),ie(N(p)))),d=k(
-z(n),z(u.length)),f=k(W(o,1),s,d,B(gf(u))),l=new Uint8Array(o===Os?1:0);return yf([l,f,mt(t,pt,e,f),
+z(n),z(u.length)),f=k(W(o,1),s,d,B(yf(u))),l=new Uint8Array(o===Os?1:0);return wf([l,f,mt(t,pt,e,f),
 ...u.map(ie)])}a(Ts,"signBatch");function cc(t,e){let n=[],r=0;for(let o of t.slice(0,Math.min(e,As-
-1))){if(r>mf||r&&/\b(Do|run)\s*"[^A-Za-z]/.test(o))break;n.push(o),r+=N(o).length}return n}a(cc,"fir\
-stTexts");function uc(t,e){let n=new Xe(t[0]?t:t.subarray(1));return nt(n),Array.from({length:e},()=>n.
+1))){if(r>gf||r&&/\b(Do|run)\s*"[^A-Za-z]/.test(o))break;n.push(o),r+=N(o).length}return n}a(cc,"fir\
+stTexts");function uc(t,e){let n=new Xe(t[0]?t:t.subarray(1));return tt(n),Array.from({length:e},()=>n.
 sized(524288))}a(uc,"firstCommands");var dc=a(t=>uc(t,1)[0],"firstCommand");async function fc(t,e){return{
 ...await lc(t,"/v1/batches",e),command:Dt(dc(e))}}a(fc,"submitBatchOnce");async function hc(t,e,n){let r="\
 /v1/batches/each",{outcomes:o}=await lc(t,r,e);if(o.length!==n)throw new oe(`the gateway has ${o.length}\
@@ -1487,24 +1488,24 @@ s).map((c,u)=>({...o[u],command:Dt(c)}))}a(hc,"submitEachOnce");async function l
 askWrite(e,{batch:Dt(n)})}catch(r){if(!(r instanceof F)||r.status!==409)throw r;let o=On(dc(n));if(!o)
 throw r;let s=new Te(`409: the gateway says that the requests from ${o} on are used or too old, whic\
 h cannot be verified: check that the batch is not in the log before you send it again`);throw s.details=
-r.details,s}}a(lc,"postBatch");var wf="SELECT what, item, before, after FROM trial WHERE command = ? AND signers = ?",xf=/^the payment (".*") has changed: it is not in the expected state$/,
-bf=/^statement \d+ of the group: cmd:\d+:1: (expect\[\d+\]\.\w+: .*)/,vf=new RegExp(/^statement \d+ of the group: cmd:\d+:14: (.*)\n +\d+ \| /.
-source+/\(require \([<>]= \((?:balance|available) (?:.*?\) "(expect\[\d+\]\.\w+): )?/.source);function Ef(t){
-let{code:e,message:n=""}=t,r=e==="E-CONFLICT"&&xf.exec(n);if(r)return{...t,code:"E-ID",message:`the \
-id ${r[1]} is in use`};let o=e==="E-REQUIRE"&&bf.exec(n);if(o)return{...t,message:String(o[1])};let s=vf.
-exec(n);return s?{...t,message:`${s[2]??"a condition"}: ${s[1]}`}:t}a(Ef,"restateRefusal");async function Of(t,e){
+r.details,s}}a(lc,"postBatch");var xf="SELECT what, item, before, after FROM trial WHERE command = ? AND signers = ?",bf=/^the payment (".*") has changed: it is not in the expected state$/,
+vf=/^statement \d+ of the group: cmd:\d+:1: (expect\[\d+\]\.\w+: .*)/,Ef=new RegExp(/^statement \d+ of the group: cmd:\d+:14: (.*)\n +\d+ \| /.
+source+/\(require \([<>]= \((?:balance|available) (?:.*?\) "(expect\[\d+\]\.\w+): )?/.source);function Of(t){
+let{code:e,message:n=""}=t,r=e==="E-CONFLICT"&&bf.exec(n);if(r)return{...t,code:"E-ID",message:`the \
+id ${r[1]} is in use`};let o=e==="E-REQUIRE"&&vf.exec(n);if(o)return{...t,message:String(o[1])};let s=Ef.
+exec(n);return s?{...t,message:`${s[2]??"a condition"}: ${s[1]}`}:t}a(Of,"restateRefusal");async function Af(t,e){
 let n=a(async({id:o})=>(await t.ask(`/v1/keys/${o}`)).client,"owner");if(e.length)return Promise.all(
 e.map(n));let r=(await t.send("/v1/genesis")).headers.get("Juno-Signer");if(r)return new URLSearchParams(
 r).getAll("client");throw new F("the gateway names no client that it signs as: open the ledger with \
-a key")}a(Of,"signerNames");async function pc(t,e,n){let r=await t.retryRead(u=>Of(u,e)),{rows:o}=await t.
-run(wf,[n.text,r.join(",")]),s=["status","code","message","value"].flatMap(u=>{let d=o.filter(([f])=>f===
+a key")}a(Af,"signerNames");async function pc(t,e,n){let r=await t.retryRead(u=>Af(u,e)),{rows:o}=await t.
+run(xf,[n.text,r.join(",")]),s=["status","code","message","value"].flatMap(u=>{let d=o.filter(([f])=>f===
 u).map(([,f])=>f);return d.length?[[u,d.join(`
 `)]]:[]}),i=o.filter(([u])=>u==="change").map(([,u,d,f])=>({item:u,before:d,after:f})),c={...Object.
-fromEntries(s),changes:i};return"expect"in n.body?Ef(c):c}a(pc,"tryCommand");var Yr=class{static{a(this,"Turns")}waiting=new Set;running=new Set;async take(e,n,r){let o={alone:e,
+fromEntries(s),changes:i};return"expect"in n.body?Of(c):c}a(pc,"tryCommand");var Yr=class{static{a(this,"Turns")}waiting=new Set;running=new Set;async take(e,n,r){let o={alone:e,
 begin:a(()=>{},"begin")},s=new Promise(i=>o.begin=i);this.waiting.add(o),this.admit();try{return await n.
 wait(s),await r()}finally{this.waiting.delete(o),this.running.delete(o),this.admit()}}admit(){for(let e of this.
 waiting){let[n]=this.running;if(n&&(n.alone||e.alone||this.running.size===256))return;this.waiting.delete(
-e),this.running.add(e),e.begin()}}};var Af=64,Tf=256n,Rf=2048n,kf=1024;async function Et(t){let e=await t.catch(n=>{throw n instanceof F&&
+e),this.running.add(e),e.begin()}}};var Tf=64,Rf=256n,kf=2048n,Sf=1024;async function Et(t){let e=await t.catch(n=>{throw n instanceof F&&
 n.details.code?.startsWith("E-")&&!Pe(n)?new $t(n.details):n});if(e.status!=="applied")throw new $t(
 e);return e}a(Et,"declinable");function mc(t,e){return K(t),fe(e,["client","at"]),Ge(e,"client","to \
 search the references of all clients"),{reference:t,...e}}a(mc,"lookupParameters");var Bn=class t extends dt{constructor(n,r,o,s){
@@ -1525,7 +1526,7 @@ $n)throw new RangeError(`want at most ${$n} different cosigners besides the send
 [...i].sort((d,f)=>d.id<f.id?-1:1),c}withLimit(n,r){let o=this.gateway.withLimit(n,r);return Object.
 assign(Object.create(Object.getPrototypeOf(this)),this,{gateway:o})}started(){return this.withLimit(
 this.gateway.limit.started())}async skipUsedNumbers(n){let{numbers:r}=this,o=await this.gateway.ask(
-`/v1/keys/${this.key.id}`),s=BigInt(o.highest_request);s-r.next>=n&&(r.next=s+1n+En()%Tf)}sign(n,r=jn(
+`/v1/keys/${this.key.id}`),s=BigInt(o.highest_request);s-r.next>=n&&(r.next=s+1n+En()%Rf)}sign(n,r=jn(
 n),...o){let[s]=o,{key:i,cosigners:c}=this;if(!i)throw new Error("a command has to be signed: open t\
 he ledger with a key");if(o.length&&Ge({expires:s},"expires","for a command without expiry"),s&&!St(
 n))throw new RangeError('a command that expires needs a reference: write Post ref "NAME" \u2026, or Group\
@@ -1536,16 +1537,16 @@ sendPayload(n,r))}async sendPayload(n,r){if(ys(n))return this.started().submitDe
 started(),s=a(d=>new Fe(n,d),"unknown"),i=a(()=>ka(o,this.hash,n),"taken"),c=n[0]===Es?fc:Aa,u=a(()=>c(
 o,n,i),"attempt");try{return this.remember(await Fr(u,o.limit,s,r))}catch(d){throw!(d instanceof Te)||
 !await oc(o,this.hash,n)?d:new Ne("409: the request number can never be used")}}remember(n){return this.
-outcomes.push({...n})>kf&&this.outcomes.shift(),n}async send(n,r){return gs(n),Et(this.sendText(n,r))}sendText(n,r){
+outcomes.push({...n})>Sf&&this.outcomes.shift(),n}async send(n,r){return gs(n),Et(this.sendText(n,r))}sendText(n,r){
 let o=this.started(),s=a(()=>o.sendPayload(o.sign(n),r),"attempt"),i=!St(n);return this.turns.take(!1,
 o.gateway.limit,()=>o.renumbering(n,s,i))}async renumbering(n,r,o=!0){for(let s=1;;s++){let i=s===1?
-Rf:0n;this.key&&(o||s>1)&&await this.skipUsedNumbers(i).catch(()=>{});try{return await r()}catch(c){
-if(!(c instanceof Ne||c instanceof Te&&St(n))||s===Af)throw c}}}sendBatch(n,r,o){let{numbers:s}=this,
+kf:0n;this.key&&(o||s>1)&&await this.skipUsedNumbers(i).catch(()=>{});try{return await r()}catch(c){
+if(!(c instanceof Ne||c instanceof Te&&St(n))||s===Tf)throw c}}}sendBatch(n,r,o){let{numbers:s}=this,
 i=ac(r,o??Lr()),c=i.length>=As,u=a(async()=>{let d=c?ic(s.next):s.next,f=d+BigInt(i.length);c||(s.next=
 f);let l=await this.sendPayload(Ts(n,this.hash,d,i));return s.next<f&&(s.next=f),l},"attempt");return this.
 turns.take(c,this.gateway.limit,()=>this.renumbering(i[0],u))}get dealer(){return new zr(this.gateway,
 this.genesis,this.key)}async propose(n,r){fe(r,["cosigners","until"]);let o=this.started();return await o.
-requireRules([{needs:"a deal",rules:Je}]),o.dealer.propose(ms(n),r)}async readDeal(n){return this.started().
+requireRules([{needs:"a deal",rules:at}]),o.dealer.propose(ms(n),r)}async readDeal(n){return this.started().
 dealer.read(n)}async cosign(n,r){return this.started().dealer.cosign(n,ms(r))}async withdrawDeal(n){
 let r=this.started(),o=await Et(r.sendText(await r.dealer.withdrawal(n,!1)));return await r.dealer.warnAfterWithdrawal(
 n),o}async cancelDeal(n){let r=this.started();return Et(r.sendText(await r.dealer.withdrawal(n,!0)))}submitDeal(n,r){
@@ -1606,17 +1607,17 @@ fe(r,["journal","pending","balances"]);let{journal:o,pending:s,balances:i}=r;if(
 throw new TypeError('journal: want "all"');if(s!==void 0&&s!=="all")throw new TypeError('pending: wa\
 nt "all"');let c=!!(o??s);return Ja(this.gateway,this.hash,n,c,!!s,!!i)}async proveEntry(n,r=[],o){let{
 text:s,r:i}=await this.agreeingReceipt(n.index,[]),c=ee(i.before,i.entry.index,i.entry)===n.hash;return h(
-c,`entry ${n.index} of the feed is not the ledger's`),Ve(s,this.hash,r,o)}};function Sf(t,e){if(!globalThis.process?.getBuiltinModule)throw new Error("Scratch needs Node.js");let n=process.
+c,`entry ${n.index} of the feed is not the ledger's`),Ve(s,this.hash,r,o)}};function $f(t,e){if(!globalThis.process?.getBuiltinModule)throw new Error("Scratch needs Node.js");let n=process.
 getBuiltinModule("node:child_process").spawn(t,e),{createInterface:r}=process.getBuiltinModule("node\
 :readline"),o=r({input:n.stdout})[Symbol.asyncIterator](),s="",i=a(u=>s=(s+u).slice(-2e3),"note");n.
 on("error",i),n.stdin.on("error",i),n.stderr.on("data",i);let c=new Promise(u=>n.on("close",u));return{
 send:a(u=>{n.stdin.write(u+`
 `)},"send"),async reply(){let{done:u,value:d}=await o.next();if(!u)return JSON.parse(d);throw await c,
-new Error(`the scratch ledger has stopped: ${s}`)},async stop(){n.stdin.end(),await c}}}a(Sf,"spawnG\
+new Error(`the scratch ledger has stopped: ${s}`)},async stop(){n.stdin.end(),await c}}}a($f,"spawnG\
 ateway");var Rs=class t{constructor(e,n,r){this.gateway=e;this.clients=n;this.newest=r}gateway;clients;newest;static{
 a(this,"Scratch")}static async start(e=["operator"],n={}){fe(n,["program"]);let{program:r="juno"}=n;
 if(!Array.isArray(e)||!e.length)throw new TypeError("want a list of clients");let o=["gateway","--sc\
-ratch",e.join(","),"--sign-as",e[0]],s=Sf(r,o);return new t(s,e,await s.reply())}get url(){return this.
+ratch",e.join(","),"--sign-as",e[0]],s=$f(r,o);return new t(s,e,await s.reply())}get url(){return this.
 newest.url}get token(){return this.newest.token}get now(){return new Date(this.newest.time)}key(e){if(!this.
 clients.includes(e))throw new RangeError(`there is no client ${e}: want one of ${this.clients.join("\
 , ")}`);let{readFileSync:n}=process.getBuiltinModule("node:fs");return Wo(n(`${this.newest.directory}\
@@ -1624,8 +1625,8 @@ clients.includes(e))throw new RangeError(`there is no client ${e}: want one of $
 open(this.url,{...r,...n,key:this.key(e)})}async advance(e){this.gateway.send(`advance ${Hn(e)}`),this.
 newest=await this.gateway.reply()}close(){return this.gateway.stop()}};export{Xn as Batch,$t as Declined,Bn as Ledger,qe as Newer,Hr as NotApplied,Te as NumberTooOld,Ne as NumberUsed,
 Kt as PendingReference,F as Problem,Y as Refused,Rs as Scratch,oe as Unavailable,Fe as Unknown,ze as UnprovenResult,
-dd as credit,ud as debit,yr as formats,Ut as goodSignature,Ur as isQueryReceipt,_e as languageOf,Wo as readKey,
-Kd as verify,Ve as verifyAnyResult,rd as verifyExport,vt as verifyQuery,Be as visible,S as whole};
+fd as credit,dd as debit,yr as formats,Ut as goodSignature,Ur as isQueryReceipt,_e as languageOf,Wo as readKey,
+Wd as verify,Ve as verifyAnyResult,od as verifyExport,vt as verifyQuery,Be as visible,S as whole};
 /*! Bundled license information:
 
 @noble/curves/utils.js:

@@ -195,6 +195,7 @@ func TestNoSkippedEntryVerifies(t *testing.T) {
 	l := newLedger(t)
 	const there, back = `debit "a" 5 USD, credit "b" 5 USD`, `debit "b" 5 USD, credit "a" 5 USD`
 	submit(t, l, "CreateCurrency USD 2", `Open "a" floor none`, `Open "b" floor none`)
+	submit(t, l, "CloseBooks ahead none")
 	unneeded := l.Head().Index
 	submit(t, l, "Post date 9000-02-01 "+there, "Post date 9000-03-01 "+back)
 	cancelled := l.Head().Index

@@ -49,6 +49,8 @@ type checker struct {
 	joined        tally    // the rows that the entry column joins to balanced ones
 	closing       tally    // the rows whose own metadata has the key closing
 
+	latest latestDate
+
 	registers    map[flowKey]*register
 	registerList []*register
 	// amounts has the amounts of a statement's rows, and after countMissing only the missing ones.
@@ -121,6 +123,9 @@ func (c *checker) checkEntries(progress juno.Progress) error {
 	if len(c.known) > 0 && !slices.Contains(c.known, false) {
 		c.Entries, c.Known = len(c.known), len(c.known)
 	} else if err := c.addAll(last); err != nil {
+		return err
+	}
+	if err := c.checkPostdated(); err != nil {
 		return err
 	}
 	c.noteVerdicts()
@@ -254,6 +259,7 @@ func (c *checker) add(e *bookfile.Entry, known bool, st *journal.Statement) erro
 			"hand on an open day, and give it the verdict %s with --plan and --decisions",
 			juno.CodePeriod, c.books.closed, decision)
 	}
+	c.latest.add(e)
 	c.countCategory(e)
 	if e.Joined != nil {
 		c.joined.addCell(*e.Joined)

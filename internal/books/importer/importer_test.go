@@ -160,15 +160,16 @@ func TestCheckRefusesAndWritesNothing(t *testing.T) {
 		"AdjustAccount low 1 USD", `CloseBooks 2025-01-31`)
 	for _, c := range [][3]string{
 		{rows("1"), "account new", `line 2: E-NOACCT…"new"; --create`},
+		{rows("1") + "2195-01-31,1\n", "account suspense", `line 3, column 1…E-PERIOD…10 years`},
 		{rows("1") + "2025-01-31,1\n", "account suspense", `line 3, column 1…E-PERIOD`},
 		{rows("-1"), "account frozen", "line 2: E-STATUS account frozen is frozen"},
 		{rows("-1", "1"), "account wallet", "line 3: E-AUTH"},
-		{rows("-5", "3", "3", "4", "-9"), "account plain", "line 4, column 2…E-FUNDS plain"},
-		{rows("-15", "-6", "-1"), "account wallet", "line 3, column 2…E-CEILING…21 USD"},
-		{rows("6", "5"), "account wallet; counter-account ann; as ann", "line 3…E-FUNDS…-11 USD"},
+		{rows("-5", "3", "3", "4", "-9"), "account plain", "line 4, column 2…E-FUNDS…plain"},
+		{rows("-15", "-6", "-1"), "account wallet", "line 3, column 2…E-CEILING…21.00 USD"},
+		{rows("6", "5"), "account wallet; counter-account ann; as ann", "line 3…E-FUNDS…-11.00"},
 		{rows("-3", "1", "-9"), "account low", "line 3, column 2…E-FUNDS"},
 		{rows("1"), "account mine; counter-account ann; create; as ann", "E-FUNDS…may not issue"},
-		{rows("1"), "account plain; create; currency EUR", "line 2…E-FUNDS plain holds 0 EUR"},
+		{rows("1"), "account plain; create; currency EUR", `line 2…E-FUNDS…"plain" has 0 EUR`},
 		{rows("-1"), "account plain:x; counter-account ann; create; as ann", "E-AUTH…reserved"},
 		{rows("1"), "account sys:x; create", "E-RESERVED"},
 		{rows("1"), "account pl\u0430in; create", "E-NAME"},
@@ -195,7 +196,7 @@ func TestCheckSpansTrials(t *testing.T) {
 	for i := range 400 {
 		text += fmt.Sprintf("2025-03-02,d%d,c%[1]d,1\n", i)
 	}
-	b.want(text+"2025-03-02,last,c1,1\n", "create", "line 402, column 4…E-FUNDS last")
+	b.want(text+"2025-03-02,last,c1,1\n", "create", "line 402, column 4…E-FUNDS…last")
 	b.want(text, "create", "400 added")
 }
 
@@ -246,7 +247,7 @@ func TestSelfPaymentsAreChecked(t *testing.T) {
 	b := newBench(t)
 	b.do("CreateCurrency USD 2", `Open "bank" floor none`, `Open "a" floor 1 USD`)
 	const funded = "date,source,target,amount\n2025-03-02,bank,a,5\n"
-	b.want(funded+"2025-03-03,a,a,6\n", "", "line 3…E-FUNDS a would hold -1 USD")
+	b.want(funded+"2025-03-03,a,a,6\n", "", "line 3…E-FUNDS a would hold -1.00 USD")
 	b.want(funded+"2025-03-03,a,a,5\n", "", "2 added")
 	const journal = "entry,date,account,amount\n1,2025-03-04,a,%d\n1,,a,-%d\n1,,bank,2\n"
 	b.want(fmt.Sprintf(journal, 8, 10), "", "line 2…E-FUNDS")

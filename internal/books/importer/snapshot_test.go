@@ -86,6 +86,7 @@ func (w withoutReports) Query(ctx context.Context, q juno.Query) (juno.Rows, err
 
 func TestDaysThatARestoredLedgerLacks(t *testing.T) {
 	b := newWallets(t)
+	b.do("CloseBooks ahead none")
 	b.do(`Post ref "ahead" date 2999-01-09 debit "a" 5 USD, credit "b" 5 USD`)
 	export, path := filepath.Join(t.TempDir(), "books.juno"), filepath.Join(t.TempDir(), "copy")
 	if _, err := b.Export(t.Context(), export, false); err != nil {

@@ -27,6 +27,9 @@ const (
 	opExists hopper.OpKind = "exists"
 )
 
+// opDated can follow an OpStatement since juno.RulesShares. Its Version is Resolved.Dated.
+const opDated hopper.OpKind = "dated"
+
 // These operations are never stored. Only Applied.Operations returns them.
 const (
 	opSetAccount hopper.OpKind = "set"
@@ -41,8 +44,8 @@ const (
 )
 
 // Applied is a statement that the ledger executed. If it is a Post, a Reverse or a Capture, its
-// Entry has the postings, whichever way the text gave them. The date is as written: 0 stands for
-// the commit day. The Entry of a Do has only its memo.
+// Entry has the postings, whichever way the text gave them. The date is as written, or else
+// Resolved.Dated: 0 stands for the commit day. The Entry of a Do has only its memo.
 type Applied struct {
 	journal.Statement
 	Ops []hopper.Op // the operations of Entry.Program, or of a Do
@@ -59,6 +62,9 @@ type Resolved struct {
 	Found   string // Reverse, Void: the client of the reference, if the ledger searched for it
 	Stored  string // Capture without a reference: its journal.CaptureName
 	Existed bool   // Open: it has changed nothing
+
+	// Dated is the date that a Reverse without one has taken from a postdated entry.
+	Dated journal.Date
 }
 
 // StoredName returns the name under which the state keeps the statement, or "" if it has none.
@@ -85,6 +91,9 @@ func (a *Applied) AppendHeading(ops []hopper.Op, place int) []hopper.Op {
 		o.Name, o.Value = a.Refunded.Reference, hopper.Text(a.Refunded.Client)
 	}
 	ops = append(ops, o)
+	if a.Dated != 0 {
+		ops = append(ops, hopper.Op{Kind: opDated, Version: int(a.Dated)})
+	}
 	switch {
 	case a.Found != "":
 		return append(ops, hopper.Op{Kind: opFound, Name: a.Found})
@@ -167,6 +176,9 @@ func distribute(all []Applied, effects string) error {
 			return fmt.Errorf("%w: operation %s of no statement", juno.ErrMalformed, o)
 		case o.Kind == opFound:
 			current.Found = o.Name
+		case o.Kind == opDated:
+			current.Dated = journal.Date(o.Version)
+			current.Entry.Date = current.Dated
 		case o.Kind == opExists:
 			current.Existed = true
 		case current.Verb == journal.Do:

@@ -87,12 +87,21 @@ type Pending struct {
 	// which only the entry's own credits to that account cover. Capturing such a debit checks the
 	// funds again.
 	Unfunded []int
+
+	// Signers are the other clients, besides the one that placed it, who have signed a scheduled
+	// payment or its increase. Signed is the newest such command. Both are set since
+	// juno.RulesShares, under which the revocation of a signer's key stops the payment.
+	Signers []string
+	Signed  juno.Index
 }
 
-const pendingVersion, pendingLinesVersion = 1, 2
+const pendingVersion, pendingLinesVersion, pendingSignersVersion = 1, 2, 3
 
 // version returns the lowest version that has all fields of p.
 func (p *Pending) version() uint8 {
+	if len(p.Signers) > 0 {
+		return pendingSignersVersion
+	}
 	if len(p.Lines)+len(p.Unfunded) > 0 {
 		return pendingLinesVersion
 	}
@@ -102,7 +111,8 @@ func (p *Pending) version() uint8 {
 // AppendPending appends the canonical bytes of p: version (1), state (1), scheduled (1), holder
 // (text), index, time, expires, ended (uvarint each), code, memo (texts), tags (as in AppendTerms),
 // postings (as in AppendReference), and the captured amount of each. Version 2 adds the lines (as
-// the postings) and unfunded (count, then uvarints).
+// the postings) and unfunded (count, then uvarints). Version 3 also adds the signers (count, then
+// texts) and signed (uvarint).
 func AppendPending(b []byte, p *Pending) []byte {
 	b = juno.AppendBool(append(b, p.version(), byte(p.State)), p.Scheduled)
 	b = juno.AppendUvarint(juno.AppendText(b, p.Holder), uint64(p.Index))
@@ -112,11 +122,18 @@ func AppendPending(b []byte, p *Pending) []byte {
 	for _, amount := range p.Captured {
 		b = juno.AppendAmount(b, amount)
 	}
-	if p.version() == pendingLinesVersion {
+	if p.version() >= pendingLinesVersion {
 		b = juno.AppendUvarint(encodePostings(b, p.Lines), uint64(len(p.Unfunded)))
 		for _, at := range p.Unfunded {
 			b = juno.AppendUvarint(b, uint64(at))
 		}
+	}
+	if p.version() >= pendingSignersVersion {
+		b = juno.AppendUvarint(b, uint64(len(p.Signers)))
+		for _, client := range p.Signers {
+			b = juno.AppendText(b, client)
+		}
+		b = juno.AppendUvarint(b, uint64(p.Signed))
 	}
 	return b
 }
@@ -133,11 +150,17 @@ func ParsePending(value []byte) (p Pending, err error) {
 	for i := range p.Captured {
 		p.Captured[i] = d.Amount()
 	}
-	if version == pendingLinesVersion {
+	if version >= pendingLinesVersion {
 		p.Lines = decodePostings(d)
 		for n := d.Count(len(p.Postings)); n > 0 && d.Err() == nil; n-- {
 			p.Unfunded = append(p.Unfunded, d.Count(len(p.Postings)-1))
 		}
+	}
+	if version >= pendingSignersVersion {
+		for n := d.Count(len(value)); n > 0 && d.Err() == nil; n-- {
+			p.Signers = append(p.Signers, d.Name())
+		}
+		p.Signed = juno.Index(d.Uvarint())
 	}
 	if version != p.version() {
 		d.Fail("version %d without any of its fields", version)
@@ -153,7 +176,7 @@ func ParsePendingHead(value []byte) (p Pending, err error) {
 }
 
 func (p *Pending) readHead(d *juno.Decoder, value []byte) (version uint8) {
-	version = takeVersion(d, value, pendingLinesVersion, "pending entry")
+	version = takeVersion(d, value, pendingSignersVersion, "pending entry")
 	p.State, p.Scheduled, p.Holder = State(d.U8()), d.Bool(), d.Name()
 	if p.State < StatePending || p.State > StateExpired {
 		d.Fail("state %d", p.State)

@@ -156,6 +156,10 @@ func TestUpgradeClusterUnderLoad(t *testing.T) {
 		c.status(t, now)
 	}
 	now.run(t, "upgrade", "--connect", c.dir)
+	rules := now.shell(t, c.as("bank"), "SELECT value FROM settings WHERE name = 'rules_version'")
+	if got, want := fmt.Sprint(rules[0][0]["value"]), fmt.Sprint(juno.RulesVersion()); got != want {
+		t.Errorf("the cluster has rules version %s, want %s", got, want)
+	}
 	entry := now.shell(t, c.as("bank"), openAndPost...)[1][0]
 	useCluster(t, old, c, 0, old, now)
 	checkReceipt(t, old, c, fmt.Sprint(entry["log_index"]), old, now)

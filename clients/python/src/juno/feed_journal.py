@@ -2,7 +2,7 @@
 
 The ledger applied the text, so it is well formed. What only execution determines is not compared:
 the postings of a program, those of a Reverse or a Capture that it does not state, what a Capture
-inherits, and the entries after a program or a Do in a group.
+inherits, a future date that a Reverse inherits, and the entries after a program or a Do in a group.
 """
 
 import itertools
@@ -113,6 +113,9 @@ def entry_matches(statement: Thing, told: dict[str, Any], day: str) -> bool:
         # Only execution finds the reference of an entry that is named by a payment id.
         if reverses := statement.target or told.get("reverses"):
             expected["reverses"] = reverses
+        # A reversal without a date takes the date of a postdated entry.
+        if "date" not in statement.header:
+            expected["date"] = max(day, told["date"])
     if statement.verb == "Capture":
         expected |= {"captures": statement.target, "captures_actor": statement.of}
         if "memo" in told:
