@@ -72,7 +72,8 @@ func init() {
 		name: "h", usage: "[name]", help: "show a command's syntax, and an example", raw: true,
 		argument: argumentWord, words: topicNames(), run: (*session).helpOn,
 	})
-	backslashes = slices.Concat(backslashes, inspections(), contracts(), results(), settings())
+	backslashes = slices.Concat(backslashes, inspections(), contracts(), results(),
+		variables(), settings())
 }
 
 // inspections returns the commands that inspect the ledger, or take a snapshot of it.
@@ -102,12 +103,12 @@ func inspections() []*backslashCommand {
 			argument: argumentAccount, run: (*session).accounts,
 		},
 		{
-			name: "log", usage: "[n]", help: "show the last n entries (default 10)", most: 1,
-			run: (*session).log,
+			name: "log", usage: "[account] [n]", raw: true, argument: argumentAccount,
+			help: "show the last 10 or n entries, or an account's", run: (*session).log,
 		},
 		{
-			name: "tx", usage: "N", help: "show the details of entry N", least: 1, most: 1,
-			run: (*session).tx,
+			name: "tx", usage: "N | reference", raw: true, run: (*session).tx,
+			help: "show an entry, also by reference or payment id",
 		},
 		{
 			name: "receipt", usage: "[N | file]", most: 1, run: (*session).receipt,
@@ -135,11 +136,11 @@ func results() []*backslashCommand {
 			argument: argumentTable, help: "write rows to a file as CSV, JSON or Markdown",
 		},
 		{
-			name: "g", usage: "[file]", most: 1, argument: argumentFile, run: resend(false),
+			name: "g", usage: "[file]", most: 1, argument: argumentFile, run: resend(markShow),
 			help: "end a query, or repeat the last one",
 		},
 		{
-			name: "gx", usage: "[file]", most: 1, argument: argumentFile, run: resend(true),
+			name: "gx", usage: "[file]", most: 1, argument: argumentFile, run: resend(markVertical),
 			help: "the same, and show each row vertically",
 		},
 	}
@@ -237,9 +238,13 @@ func (s *session) backslash(ctx context.Context, u unit) error {
 	if b := findBackslash(strings.TrimSuffix(u.text[:end], ";")); b != nil && b.raw {
 		return b.run(s, ctx, []string{strings.TrimSpace(u.text[end:])})
 	}
-	fields, err := splitArguments(u.text)
+	arguments, err := s.bindings.splitArguments(u.text)
 	if err != nil {
 		return err
+	}
+	var fields []string
+	for _, a := range arguments {
+		fields = append(fields, a.text)
 	}
 	if len(fields) == 0 {
 		return errors.New(`\ alone is no command; \? shows what there is`)
@@ -270,27 +275,35 @@ func suggestion(name string) string {
 	return "perhaps " + listed(near)
 }
 
+// argument is one argument of a backslash command, without its quotes.
+type argument struct {
+	text   string
+	quoted bool // it was written as '…', "…" or :'name'
+}
+
 // splitArguments splits a text at blanks, except inside an argument of the form '…' or "…". A
 // semicolon at the end is dropped, since people type it out of habit.
-func splitArguments(text string) ([]string, error) {
-	text = strings.TrimRight(strings.TrimSuffix(strings.TrimSpace(text), ";"), " ")
-	var args []string
-	for text = strings.TrimLeft(text, " \t"); text != ""; text = strings.TrimLeft(text, " \t") {
-		var arg string
-		if quote := text[0]; quote == '\'' || quote == '"' {
-			end := strings.IndexByte(text[1:], quote)
-			if end < 0 {
-				return nil, fmt.Errorf("the quote in %s is not closed", clip(text))
-			}
-			arg, text = text[1:1+end], text[2+end:]
-		} else if end := strings.IndexAny(text, " \t"); end >= 0 {
-			arg, text = text[:end], text[end:]
-		} else {
-			arg, text = text, ""
+func (b *bindings) splitArguments(text string) (args []argument, _ error) {
+	for text = trimSemicolon(text); text != ""; {
+		arg, rest, err := b.cutArgument(text)
+		if err != nil {
+			return nil, err
 		}
-		args = append(args, arg)
+		args, text = append(args, arg), rest
 	}
 	return args, nil
+}
+
+// cutArgument cuts off the first argument. Outside quotes, it replaces variables by their values.
+func (b *bindings) cutArgument(text string) (arg argument, rest string, err error) {
+	text = strings.TrimLeft(text, " \t")
+	arg.text, rest, err = cutValue(text)
+	if arg.quoted = strings.IndexAny(text, `'"`) == 0; !arg.quoted {
+		arg.quoted = strings.HasPrefix(text, ":'")
+		arg.text = b.replace(arg.text, false,
+			func(name string) string { return variableText(b.named[name]) })
+	}
+	return arg, strings.TrimLeft(rest, " \t"), err
 }
 
 // help prints what can be typed.

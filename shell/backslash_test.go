@@ -6,17 +6,25 @@ import (
 )
 
 func TestSplitArguments(t *testing.T) {
+	b := newBindings()
+	b.set(binding{name: "v", value: textValue("a :v")})
 	for _, c := range []struct{ text, want string }{
 		{"", ""},
 		{"d accounts", "d|accounts"},
 		{"  d\taccounts ; ", "d|accounts"},
 		{`i 'a file.sql'`, "i|a file.sql"},
 		{`i "it's"`, "i|it's"},
+		{`i 'it''s'`, "i|it's"},
+		{`echo :v :'v' ':v' x=:v/y x:v ::v :w`, "echo|a :v|a :v|:v|x=a :v/y|x:v|::v|:w"},
 		{`o ''`, "o|"},
 		{`i 'a`, "the quote in 'a is not closed"},
 	} {
-		args, err := splitArguments(c.text)
-		got := strings.Join(args, "|")
+		args, err := b.splitArguments(c.text)
+		var texts []string
+		for _, a := range args {
+			texts = append(texts, a.text)
+		}
+		got := strings.Join(texts, "|")
 		if err != nil {
 			got = err.Error()
 		}

@@ -14,7 +14,8 @@ import (
 // A value names its kind as in at:index=12; who=alice is a text. A statement gets the named values
 // that it uses, and all positional values if it has a positional parameter.
 
-// bindings holds the values for SQL parameters, from --arg and \bind. They stay until they are
+// bindings holds the values for SQL parameters, from --arg, \bind, \set and \gset. They
+// stay until they are
 // replaced or cleared, and each statement takes the ones for which it has parameters.
 //
 // A value is a text unless its kind is given, so that a name that is passed to a script stays a

@@ -18,8 +18,8 @@ func contracts() []*backslashCommand {
 			least: 1, most: 1, argument: argumentModule, run: (*session).moduleSource,
 		},
 		{
-			name: "diff", usage: "N", help: "show the changes that entry N made", least: 1,
-			most: 1, run: (*session).diff,
+			name: "diff", usage: "N | [--why] (FROM TO [query] | receipt)", raw: true,
+			help: "show what an entry or a range has changed", run: (*session).diff,
 		},
 		{
 			name: "gas", usage: "command", raw: true, run: (*session).gas,
@@ -82,16 +82,6 @@ func (s *session) print(text string) error {
 	}
 	_, _ = out.WriteString(strings.TrimSuffix(text, "\n") + "\n")
 	return errors.Join(out.Flush(), out.close())
-}
-
-// diff is \diff.
-func (s *session) diff(ctx context.Context, args []string) error {
-	n, err := parseIndex(args[0])
-	if err != nil {
-		return err
-	}
-	return s.ask(ctx, "SELECT item, before, after FROM diffs WHERE log_index = ?", s.format,
-		juno.Args(juno.IndexValue(juno.Index(n)))...)
 }
 
 // gas is \gas.

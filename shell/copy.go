@@ -18,24 +18,24 @@ import (
 
 // copyCommand is \copy, which is COPY on one line.
 func (s *session) copyCommand(ctx context.Context, args []string) error {
-	return s.copyTo(ctx, "COPY "+trimSemicolon(args[0]))
+	return s.copyTo(ctx, "COPY "+s.bindings.asParameters(trimSemicolon(args[0])))
 }
 
 // copyTo runs COPY … TO. Its query becomes the session's last query, which \g repeats and \receipt
 // proves.
 func (s *session) copyTo(ctx context.Context, text string) error {
-	c, err := readCopy(text, s.sql.Dialect)
+	c, err := readCopy(text, s.sql.Dialect, s.bindings)
 	if err != nil {
 		return &failedStatement{text, err}
 	}
 	s.lastQuery = c.query
 	return s.expanded(ctx, c.query, func(e *expand.Statement) error {
-		text := e.Text
+		text, args := s.bound(e.Text)
 		folded, err := s.withSettings(text)
 		if err != nil {
 			return err
 		}
-		rows, err := s.read(ctx, juno.Query{Text: folded.Text, Args: s.arguments(text)})
+		rows, err := s.read(ctx, juno.Query{Text: folded.Text, Args: args})
 		if err == nil {
 			defer rows.Close()
 			err = s.copyRows(c, rows)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"juno"
 	"juno/internal/query"
 	"juno/internal/sql/parse"
 	"juno/internal/sql/types"
@@ -27,13 +28,19 @@ type copyStatement struct {
 }
 
 // readCopy parses COPY {table [(columns)] | (query)} TO {file | STDOUT} [[WITH] options].
-func readCopy(text, dialect string) (_ *copyStatement, err error) {
+func readCopy(text, dialect string, variables *bindings) (_ *copyStatement, err error) {
 	defer parse.Catch(&err)
 	c := &copyStatement{layout: csvLayout{escaper: new(spreadsheet.Escaper)}}
 	settings := query.Settings{Dialect: dialect}
 	l := parse.NewLexer(text, 0, types.ProfileOf(dialect))
 	to := copyDirection(l)
-	c.readSource(parse.NewWith(text[:to.Start], 0, settings, nil))
+	// The dialect postgres has no :name, so the parser gets a parameter of the same length.
+	source := text[:to.Start]
+	if dialect == juno.DialectPostgres {
+		source = variables.replace(source, true,
+			func(name string) string { return "$1" + blanks(len(name)-1) })
+	}
+	c.readSource(parse.NewWith(source, 0, settings, nil), text)
 	target := l.Next()
 	if target.Kind != parse.TokenString && target.Kind != parse.TokenQuoted {
 		// As in psql, a name without quotes ends at a blank.
@@ -72,15 +79,15 @@ func copyDirection(l *parse.Lexer) parse.Token {
 	}
 }
 
-// readSource reads the part of the statement before TO, and sets c.query. A table becomes a SELECT
-// of its columns.
-func (c *copyStatement) readSource(p *parse.Parser) {
+// readSource reads the part of the statement before TO, and sets c.query from the statement's
+// text. A table becomes a SELECT of its columns.
+func (c *copyStatement) readSource(p *parse.Parser, text string) {
 	p.WantWord("copy")
 	if p.Symbol("(") {
 		q := p.ReadQuery()
 		p.WantSymbol(")")
 		p.End()
-		c.query = p.Text[q.Start:q.End]
+		c.query = text[q.Start:q.End]
 		return
 	}
 	start := p.Peek().Start

@@ -328,6 +328,9 @@ func (f *fakeLedger) Query(ctx context.Context, q juno.Query) (juno.Rows, error)
 		t.Cells, t.At = f.changes[juno.Index(q.Args[0].Value.Integer)], f.head
 		return t, nil
 	}
+	if strings.Contains(q.Text, "FROM entry_references") {
+		return table("log_index", "actor"), nil
+	}
 	if i := strings.Index(q.Text, "balanc "); i >= 0 {
 		return nil, &juno.QueryError{
 			Message: "no such column: balanc", Offset: i, Hint: "did you mean balance?",

@@ -16,9 +16,9 @@ import (
 // obeyed.
 //
 //	table     aligned columns, numbers to the right. On a terminal, text that does not fit is cut
-//	          and ends in …; a numeric column never is. If that is not enough the least important
-//	          columns are left out, and a line below says so; one row or two are printed as
-//	          vertical, and so is a result of which not even three columns fit.
+//	          and ends in …; a number or a time never is. If that is not enough the least
+//	          important columns are left out, and a line below says so; one row or two are printed
+//	          as vertical, and so is a result of which not even three columns fit.
 //	vertical  one line per value, or more for a text of several lines; nothing is cut
 //	csv       RFC 4180 with a header; lines end with LF. NULL is an empty field, an empty text ""
 //	json      per statement one array of objects, a row per line. Integers are numbers, exact

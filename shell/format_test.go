@@ -5,6 +5,7 @@ import (
 	"encoding/csv"
 	"encoding/json"
 	"io"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -311,5 +312,26 @@ func BenchmarkPrint(b *testing.B) {
 				}
 			}
 		})
+	}
+}
+
+// TestTimesAreWhole checks several widths, and the rows after those that decide the widths.
+func TestTimesAreWhole(t *testing.T) {
+	columns := []juno.Column{{Name: "at"}, {Name: "local"}, {Name: "date"}, {Name: "memo"}}
+	times := []string{"2027-01-18T09:30:00.000+13:00", "2027-01-18 09:30:00", "2027-01-19"}
+	row := []juno.Value{
+		textValue(times[0]), textValue(times[1]), textValue(times[2]),
+		textValue(strings.Repeat("memo ", 20)),
+	}
+	rows := slices.Repeat([][]juno.Value{row}, sampleRowsMax+1)
+	for _, width := range []int{40, 60, 80, 120} {
+		out := printed(t, FormatTable, look{width: width, terminal: true}, columns, rows...)
+		whole := 0
+		for _, text := range times {
+			whole += strings.Count(out, text)
+		}
+		if begun := strings.Count(out, "2027-"); whole != begun || whole < len(rows) {
+			t.Errorf("%d columns: %d of %d times are whole in\n%.400s", width, whole, begun, out)
+		}
 	}
 }

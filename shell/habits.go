@@ -76,16 +76,24 @@ func (s *session) dot(ctx context.Context, u unit) error {
 	return s.backslash(ctx, unit{text: d.backslash + " " + rest})
 }
 
-// sendMark matches \g and \gx at the end of a line, and the name of a file after them.
-var sendMark = regexp.MustCompile(`\\g(x?)(?:\s+([^\s'";]+|'[^']+'))?\s*;?\s*$`)
+// sendMark matches \g, \gx and \gset at the end of a line, and the argument after them.
+var sendMark = regexp.MustCompile(`\\(gx|gset|g)(?:\s+([^\s'";]+|:?'[^']+'))?\s*;?\s*$`)
 
-// sending holds the options of \g or \gx for one result: the vertical format, and a file.
+// The commands that end a query in place of a semicolon.
+const (
+	markShow     = "g"
+	markVertical = "gx"
+	markStore    = "gset"
+)
+
+// sending says how a statement was ended, such as \gx out.txt. The zero value is a semicolon.
 type sending struct {
-	vertical bool
-	file     string
+	mark string
+	// argument is the file for the result, or the prefix of the variables of \gset.
+	argument string
 }
 
-// cutSendMark returns a line of SQL with a semicolon in place of \g or \gx, if it ends with one.
+// cutSendMark returns a line of SQL with a semicolon in place of its sendMark, if it ends with one.
 func (a *assembler) cutSendMark(line string) (string, sending) {
 	if !strings.Contains(line, `\g`) || a.program {
 		return line, sending{}
@@ -105,35 +113,44 @@ func (a *assembler) cutSendMark(line string) (string, sending) {
 	if len(all) < 2 || all[len(all)-1].Offset != len(text)+1 {
 		return line, sending{}
 	}
-	return before + ";", sending{vertical: m[1] != "", file: strings.Trim(m[2], "'")}
+	return before + ";", sending{m[1], m[2]}
 }
 
 // send runs a statement, and shows its result as u.sending says.
 func (s *session) send(ctx context.Context, u unit) (err error) {
 	format, file := s.format, s.file
 	defer func() { s.format, s.file = format, file }()
-	if u.sending.vertical {
+	if u.sending.mark == markVertical {
 		s.format = FormatVertical
 	}
-	if u.sending.file == "" {
+	if u.sending.argument == "" || u.sending.mark == markStore {
 		return s.query(ctx, u)
 	}
-	if s.file, err = os.Create(home.Expand(u.sending.file)); err != nil {
+	if s.file, err = os.Create(home.Expand(u.sending.argument)); err != nil {
 		return err
 	}
 	err = s.query(ctx, u)
 	return errors.Join(err, s.file.Close())
 }
 
-// resend returns the function for \g or \gx without a statement before it. It repeats the last
-// query, and never a write.
-func resend(vertical bool) func(*session, context.Context, []string) error {
+// sendTyped is send for a statement from the input, whose mark has its argument as it was typed.
+func (s *session) sendTyped(ctx context.Context, u unit) error {
+	arg, _, err := s.bindings.cutArgument(u.sending.argument)
+	if err != nil {
+		return err
+	}
+	u.sending.argument = arg.text
+	return s.send(ctx, u)
+}
+
+// resend returns the function for a mark without a statement before it. It repeats the last query,
+// and never a write.
+func resend(mark string) func(*session, context.Context, []string) error {
 	return func(s *session, ctx context.Context, args []string) error {
 		if s.lastQuery == "" {
 			return errors.New("there is no query to repeat: run a SELECT first")
 		}
-		how := sending{vertical: vertical, file: strings.Join(args, "")}
-		return s.send(ctx, unit{text: s.lastQuery, sending: how})
+		return s.send(ctx, unit{text: s.lastQuery, sending: sending{mark, strings.Join(args, "")}})
 	}
 }
 

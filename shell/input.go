@@ -51,7 +51,7 @@ type unit struct {
 	line int    // the line of the input where text begins, from 1; 0 at the prompt
 	// bulk is set for `batch test:N` and `many test:N`.
 	bulk bulk
-	// sending is set for SQL that ends with \g or \gx.
+	// sending is set for SQL that ends with \g, \gx or \gset.
 	sending sending
 	// invalid is set for a journal command that parses in no spelling.
 	invalid *journal.Error

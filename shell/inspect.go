@@ -154,16 +154,10 @@ func (s *session) accounts(ctx context.Context, args []string) error {
 		juno.Args(textValue(args[0]), textValue(args[0]+"\U0010FFFF"))...)
 }
 
-// logShown is how many entries \log shows where no number is given.
-const logShown = 10
-
 func (s *session) log(ctx context.Context, args []string) error {
-	n := uint64(logShown)
-	if len(args) > 0 {
-		var err error
-		if n, err = parseIndex(args[0]); err != nil {
-			return err
-		}
+	entries, values, err := s.loggedEntries(ctx, args[0])
+	if err != nil {
+		return err
 	}
 	of := func(column string) string {
 		return "(SELECT " + column + " FROM commands c WHERE c.log_index = l.log_index)"
@@ -175,8 +169,7 @@ func (s *session) log(ctx context.Context, args []string) error {
 		columns = "log_index, coalesce(" + of("status") + ", kind) AS status, committed_at, " +
 			command
 	}
-	return s.ask(ctx, "SELECT "+columns+" FROM log l ORDER BY log_index DESC LIMIT ?", s.format,
-		juno.Args(integerValue(n))...)
+	return s.ask(ctx, "SELECT "+columns+" FROM log l "+entries, s.format, values...)
 }
 
 // parseIndex reads a positive whole number, with or without commas.
@@ -192,7 +185,7 @@ func parseIndex(arg string) (uint64, error) {
 // formats for people leave out a part without rows. Programs get every part, since they identify
 // the parts by counting.
 func (s *session) tx(ctx context.Context, args []string) error {
-	n, err := parseIndex(args[0])
+	n, err := s.namedEntry(ctx, args[0])
 	if err != nil {
 		return err
 	}

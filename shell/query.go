@@ -22,9 +22,13 @@ const flushPeriod = 100 * time.Millisecond
 // control the session, such as BEGIN and SET, COPY, and changes of temporary views. Any other goes
 // to the ledger.
 func (s *session) query(ctx context.Context, u unit) error {
+	u.text = s.bindings.asParameters(u.text)
+	stores := u.sending.mark == markStore
 	switch c, err := readControl(u.text); {
 	case err != nil:
 		return err
+	case stores && (c != nil || strings.EqualFold(firstWord(u.text), "copy")):
+		return errStoreNeedsQuery
 	case c != nil:
 		return s.control(ctx, c)
 	case strings.EqualFold(firstWord(u.text), "copy"):
@@ -33,6 +37,8 @@ func (s *session) query(ctx context.Context, u unit) error {
 	switch c, err := s.views.ReadChange(u.text, s.sql.Dialect); {
 	case err != nil:
 		return &failedStatement{u.text, err}
+	case c != nil && stores:
+		return errStoreNeedsQuery
 	case c != nil:
 		return s.changeViews(ctx, c)
 	}
@@ -50,7 +56,8 @@ func (s *session) query(ctx context.Context, u unit) error {
 // statement before that expansion, and notes are the warnings of its files. A dry run (EXPLAIN
 // CALL) is made for the shell's own client, unless the statement names others.
 func (s *session) execute(ctx context.Context, u unit, written string, notes []query.Note) error {
-	args := s.arguments(u.text)
+	var args []juno.Arg
+	u.text, args = s.bound(u.text)
 	folded, err := s.withSettings(u.text)
 	if err != nil {
 		return &failedStatement{u.text, err}
@@ -58,6 +65,9 @@ func (s *session) execute(ctx context.Context, u unit, written string, notes []q
 	switch w, err := s.ledger.ParseWrite(folded.Text, args); {
 	case err != nil:
 		return unfolded(&failedStatement{folded.Text, err}, u.text, folded)
+	// The write would be applied before its rows could be counted.
+	case w != nil && u.sending.mark == markStore:
+		return errStoreNeedsQuery
 	case w != nil:
 		return unfolded(s.insert(ctx, u, w, notes), u.text, folded)
 	}
@@ -74,6 +84,10 @@ func (s *session) execute(ctx context.Context, u unit, written string, notes []q
 		}
 	}
 	s.lastQuery = written
+	if u.sending.mark == markStore {
+		q := juno.Query{Text: folded.Text, Args: args}
+		return unfolded(s.storeRow(ctx, q, u.sending.argument), u.text, folded)
+	}
 	return s.askAsUser(ctx, u.text, args...)
 }
 
@@ -134,12 +148,17 @@ func (s *session) show(rows juno.Rows, f Format, bar *ProgressBar, started time.
 		s.note(count(t.hidden, "column does", "columns do") +
 			` not fit the screen; \format vertical shows everything`)
 	}
-	for _, note := range query.Wrap(rows).Notes() {
-		if err == nil {
-			s.note(note.String())
-		}
+	if err == nil {
+		s.showNotes(rows)
 	}
 	return err
+}
+
+// showNotes prints the warnings of a result that has been read to its end.
+func (s *session) showNotes(rows juno.Rows) {
+	for _, note := range query.Wrap(rows).Notes() {
+		s.note(note.String())
+	}
 }
 
 // LacksText returns the note for a result that lacks the rows of the entries up to last.

@@ -195,7 +195,7 @@ func (s *session) do(ctx context.Context, u unit) error {
 	var err error
 	switch u.kind {
 	case unitSQL:
-		err = s.send(ctx, u)
+		err = s.sendTyped(ctx, u)
 	case unitCommand:
 		err = s.command(ctx, u)
 	case unitBulk:

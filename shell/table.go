@@ -2,6 +2,7 @@ package shell
 
 import (
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -22,10 +23,10 @@ const (
 	// columnCutMin is the width below which no column is narrowed to fit the screen.
 	columnCutMin = 8
 	// columnReadable is the width that a column of up to columnWhole characters keeps if leaving
-	// out other columns is enough. It shows the day and the hour of a timestamp.
+	// out other columns is enough.
 	columnReadable = 16
 	// columnWhole is the width up to which a column is not truncated if truncating wider ones is
-	// enough. It fits a timestamp, which, unlike a hash, is of little use if it is cut.
+	// enough. It fits most names, which, unlike a hash, are of little use if they are cut.
 	columnWhole = 24
 	// columnsKeptMin is the fewest columns that are kept when a table leaves out columns. A result
 	// that is too wide and has at most rowsVertical rows is printed vertically instead.
@@ -41,7 +42,12 @@ type tableColumn struct {
 	name  string
 	right bool // aligned to the right, as numbers are
 	width int
+	// times is the width of the widest date or time in the sample, or 0 if there is none.
+	times int
 }
+
+// dateOrTime matches a cell that is a date, or a time with its date.
+var dateOrTime = regexp.MustCompile(`^\d{4}-\d\d-\d\d([T ]\d\d:\d\d[\d:.Z+-]*)?$`)
 
 // tableCell is one value of the sample.
 type tableCell struct {
@@ -55,10 +61,10 @@ type tableCell struct {
 //	-------+---------
 //	 alice |    12.5
 //
-// If the columns do not fit, text columns are truncated, the widest first. The values of a numeric
-// column never are, since a truncated number is a different number. If that is not enough, a result
-// of one or two rows is printed vertically. A longer one loses its least important columns, and …
-// ends each row. If not even columnsKeptMin columns fit, it is printed vertically too.
+// If the columns do not fit, text columns are truncated, the widest first. Numbers, dates and times
+// never are, since a truncated one is a different one. If that is not enough, a result of one or
+// two rows is printed vertically. A longer one loses its least important columns, and … ends each
+// row. If not even columnsKeptMin columns fit, it is printed vertically too.
 type tablePrinter struct {
 	w    io.Writer
 	look look
@@ -142,6 +148,9 @@ func (t *tablePrinter) flow() error {
 	for _, row := range t.sample {
 		for i, c := range row {
 			widest[i] = max(widest[i], textWidth(c.text))
+			if dateOrTime.MatchString(c.text) {
+				t.columns[i].times = max(t.columns[i].times, len(c.text))
+			}
 		}
 	}
 	for i := range t.columns {
@@ -185,7 +194,7 @@ func (t *tablePrinter) fit(widest []int, readable bool) bool {
 	first := make([]int, len(t.columns))
 	for i, c := range t.columns {
 		excess += c.width
-		least[i] = min(c.width, columnCutMin)
+		least[i] = min(c.width, max(c.times, columnCutMin))
 		// Of a numeric column, only the name may be truncated.
 		if c.right {
 			least[i] = min(c.width, max(widest[i], columnCutMin))
@@ -280,7 +289,7 @@ func (t *tablePrinter) print(cells []tableCell) error {
 	t.line = t.line[:0]
 	for i, c := range cells {
 		text := c.text
-		if t.look.width > 0 && !t.columns[i].right {
+		if t.look.width > 0 && !t.columns[i].right && !dateOrTime.MatchString(text) {
 			text = cut(text, t.columns[i].width)
 		}
 		w := textWidth(text)

@@ -25,7 +25,7 @@ const columnWidthMax = 40
 func (r *QueryReport) String() string {
 	var b strings.Builder
 	line := func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }
-	line("proven: at entry %d of %s in cluster %s, the statement", r.Head.Index, r.Head.Time,
+	line("proven: at entry %d of %s in ledger %s, the statement", r.Head.Index, r.Head.Time,
 		r.Cluster)
 	for text := range strings.SplitSeq(r.SQL, "\n") {
 		line("    %s", juno.Clean(text))
@@ -54,8 +54,7 @@ func (r *QueryReport) String() string {
 	for _, limit := range r.limits() {
 		line("%s", limit)
 	}
-	line("because %d of the %d voters of epoch %d signed that, and it takes %d: %s", len(r.Signers),
-		r.Voters, r.Epoch, r.Faulty+1, juno.NodeNames(r.Signers))
+	line("%s", r.Reason())
 	line("proven: the chain hash of entry %d is %s", r.Head.Index, r.Head.Hash)
 	for _, s := range r.Witnesses {
 		line("proven: %s has seen that entry, at %s or before; witnesses do not check rows",
@@ -69,11 +68,17 @@ func (r *QueryReport) String() string {
 	b.WriteString(r.Recoveries.String())
 	describeFaulty(line, r.Voters, r.Faulty)
 	line("assumed: %s", queryAssumption)
-	line("not proven: that later entries have not changed the result")
+	line("not proven: that later entries have not changed the result; juno diff checks that")
 	if !r.Pinned {
 		line(notPinned)
 	}
 	return unmistakable(b.String())
+}
+
+// Reason returns the line of a report that says who has signed the rows.
+func (r *QueryReport) Reason() string {
+	return fmt.Sprintf("because that was signed in epoch %d by %s", r.Epoch,
+		describeSigners(r.Signers, r.Faulty))
 }
 
 // describeSettings lists the settings of the statement, including the default dialect and time

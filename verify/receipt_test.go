@@ -226,7 +226,7 @@ func TestReceiptAnsweredLater(t *testing.T) {
 	if report, err = ReceiptAnyResult(r, s.cluster); err != nil || !report.ResultProven() {
 		t.Errorf("two answers of epoch 1: %+v, %v", report, err)
 	}
-	if want := "voters of epoch 1 who signed that: 2, it takes 2: node100, node1"; err == nil &&
+	if want := "signed in epoch 1 by node100, node1, and 2 signatures"; err == nil &&
 		!strings.Contains(report.String(), want) {
 		t.Errorf("report without %q:\n%s", want, report)
 	}
@@ -402,8 +402,8 @@ func TestReceiptForgedGenesis(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if report.Pinned || !strings.Contains(report.String(), "not proven: that this is the cluster") {
-		t.Errorf("nobody named the cluster, and yet:\n%s", report)
+	if report.Pinned || !strings.Contains(report.String(), "not proven: that this is the ledger") {
+		t.Errorf("nobody named the ledger, and yet:\n%s", report)
 	}
 }
 

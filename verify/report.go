@@ -15,7 +15,7 @@ func (r *Report) String() string {
 	if !r.Verified() {
 		line("NOT verified: %s", r.Problem())
 	}
-	line("proven: entry %d (%s) of %s is committed in cluster %s", r.Pos.Index, r.Type, r.Time,
+	line("proven: entry %d (%s) of %s is committed in ledger %s", r.Pos.Index, r.Type, r.Time,
 		r.Cluster)
 	line("proven: its chain hash is %s, and with it everything before it", r.Pos.Hash)
 	if len(r.Attested) == 0 {
@@ -39,15 +39,18 @@ func (r *Report) String() string {
 	return unmistakable(b.String())
 }
 
-const notPinned = "not proven: that this is the cluster you mean; compare its id with one you trust"
+const notPinned = "not proven: that this is the ledger you mean; compare its hash with one you " +
+	"trust"
 
 // describeFaulty adds the line that says how many of the voters may be Byzantine.
 func describeFaulty(line func(string, ...any), voters, faulty int) {
-	if faulty == 0 {
-		line("assumed: no voter is Byzantine; fewer than 4 voters survive none, and here are %d",
-			voters)
-	} else {
-		line("assumed: of the %d voters at most %d are Byzantine", voters, faulty)
+	switch {
+	case voters == 1:
+		line("assumed: the ledger's only voting node is honest")
+	case faulty == 0:
+		line("assumed: all %d voting nodes are honest; tolerating a dishonest one takes 4", voters)
+	default:
+		line("assumed: at least %d of the %d voting nodes are honest", voters-faulty, voters)
 	}
 }
 
@@ -101,17 +104,25 @@ func (r *Report) describeResult(line func(string, ...any)) {
 	if result.Value != "" {
 		said += fmt.Sprintf(" %q", result.Value)
 	}
-	voters := "voters"
-	if r.AnswerEpoch != r.Epoch {
-		voters = fmt.Sprintf("voters of epoch %d", r.AnswerEpoch)
-	}
+	verdict, epoch := "claimed only", ""
 	if r.ResultProven() {
-		line("proven: its result is %s; %s who signed that: %d, it takes %d: %s", said, voters,
-			len(r.Answered), r.AnswerFaulty+1, juno.NodeNames(r.Answered))
-	} else {
-		line("claimed only: its result is %s; %s who signed that: %d, it takes %d", said, voters,
-			len(r.Answered), r.AnswerFaulty+1)
+		verdict = "proven"
 	}
+	if r.AnswerEpoch != r.Epoch {
+		epoch = fmt.Sprintf(" in epoch %d", r.AnswerEpoch)
+	}
+	line("%s: its result is %s; it was signed%s by %s", verdict, said, epoch,
+		describeSigners(r.Answered, r.AnswerFaulty))
+}
+
+// describeSigners names the voters that have signed a result, and says how many are required if
+// faulty of them may be Byzantine.
+func describeSigners(signers []juno.NodeID, faulty int) string {
+	names := cmp.Or(juno.NodeNames(signers), "no node")
+	if faulty == 0 {
+		return names + ", and one signature is required"
+	}
+	return fmt.Sprintf("%s, and %d signatures are required", names, faulty+1)
 }
 
 // Unchecked reports whether the receipt claims that witnesses have seen the entry, but Witness has

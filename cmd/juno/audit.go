@@ -68,7 +68,7 @@ func setupAudit(set *flag.FlagSet) cli.Action {
 		}
 		a.options.Zone = a.zone
 		return withProver(ctx, c, path, a.far != "", *as,
-			func(ledger handover.Ledger) error { return a.write(ctx, c, ledger) })
+			func(ledger prover) error { return a.write(ctx, c, ledger) })
 	}
 }
 

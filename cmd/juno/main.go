@@ -88,7 +88,7 @@ func program() *cli.Program {
 			promoteVerb, recoverVerb),
 		cli.Group("Import and export", importVerb, reconcileVerb, exportVerb, auditVerb,
 			datasetVerb, logVerb),
-		cli.Group("Verify", verifyVerb, receiptVerb, witnessVerb),
+		cli.Group("Verify", verifyVerb, receiptVerb, diffVerb, witnessVerb),
 		cli.Group("Other", bench.Verb(version), p.CompletionVerb(), p.ManualVerb(),
 			service.VersionVerb(p.Name, version)),
 	)

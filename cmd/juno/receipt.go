@@ -3,7 +3,6 @@ package main
 import (
 	"cmp"
 	"context"
-	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -11,6 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/cli"
+	"juno/internal/query/find"
 	"juno/internal/serve/backend"
 )
 
@@ -18,10 +18,13 @@ var receiptVerb = cli.Verb{
 	Name:    "receipt",
 	Summary: "print a self-contained proof of an entry or a query, as JSON",
 	Help: `  juno receipt books 812 > receipt.json
+  juno receipt books inv-17             the entry with this reference or payment id
   juno receipt --connect books 812      from a cluster, with results signed by its nodes
   juno receipt books -o march.json --at 812 --arg who=alice \
       --query 'SELECT currency, balance FROM accounts WHERE name = :who'
   juno verify receipt.json --ledger 3fa0…
+
+ENTRY is a log index, a reference or a payment id. A number is always an index; see --reference.
 
 The command that checks the receipt is printed to standard error, with the ledger's hash. Give that
 hash to the recipient once, in a way that they trust, and not only together with the file.
@@ -33,7 +36,7 @@ With --query, the receipt has the statement, its arguments and settings, all row
 at which they were read. It has no other rows or entries. With four or more voters it requires
 --connect. A result that differs from node to node, or needs history that is not held, is an error.
 `,
-	Args:  "[DIR] [INDEX]",
+	Args:  "[DIR] [ENTRY]",
 	Setup: setupReceipt,
 }
 
@@ -41,15 +44,19 @@ func setupReceipt(set *flag.FlagSet) cli.Action {
 	file := set.String("o", "", "write to this `file`; - is standard output")
 	far := set.String("connect", "", "ask the cluster of this client `directory`")
 	as := readerFlag(set)
+	reference := set.String("reference", "",
+		"prove the entry with this reference or payment `id`, even if that is a number")
 	var query queryFlags
 	query.add(set)
 	return func(ctx context.Context, c cli.Console, words []string) error {
-		if err := checkReader(set); err != nil {
+		if err := cmp.Or(checkReader(set), refuseEmpty(set, "reference")); err != nil {
 			return err
 		}
 		switch wanted, err := query.wanted(set); {
 		case err != nil:
 			return err
+		case wanted && *reference != "":
+			return cli.Usagef("--reference names an entry, and --query a result: give one of them")
 		case wanted:
 			text, err := query.receipt(ctx, c, words, *far, *as)
 			if err != nil {
@@ -57,20 +64,7 @@ func setupReceipt(set *flag.FlagSet) cli.Action {
 			}
 			return writeReceipt(c, *file, text)
 		}
-		path, word, err := place(words, *far, "INDEX")
-		if err != nil {
-			return err
-		}
-		index, err := strconv.ParseUint(word, 10, 64)
-		if err != nil || index == 0 {
-			return cli.Usagef("index %q: want a number from 1", word)
-		}
-		var text []byte
-		if *far != "" {
-			text, err = receiptOfCluster(ctx, c, path, *as, juno.Index(index))
-		} else {
-			text, err = receiptHere(ctx, c, path, juno.Index(index))
-		}
+		text, err := receiptOfEntry(ctx, c, words, *far, *as, *reference)
 		if err != nil {
 			return err
 		}
@@ -111,29 +105,37 @@ func writeReceipt(c cli.Console, file string, text []byte) (err error) {
 	return printCheck(c.Err, r.Genesis.ID(), file, "--any-result")
 }
 
-// receiptHere makes the receipt from the ledger in a directory.
-func receiptHere(
-	ctx context.Context, c cli.Console, path string, index juno.Index,
+// receiptOfEntry returns the receipt of the entry that an argument or --reference names. far and as
+// are the values of --connect and --as.
+func receiptOfEntry(
+	ctx context.Context, c cli.Console, words []string, far, as, reference string,
 ) (text []byte, err error) {
-	d, err := backend.OpenSession(backendOptions(c), path, "")
+	argument := "ENTRY"
+	if reference != "" {
+		argument = ""
+	}
+	path, word, err := place(words, far, argument)
 	if err != nil {
 		return nil, err
 	}
-	defer func() { err = errors.Join(err, d.Close()) }()
-	return d.Receipt(ctx, index)
-}
-
-// receiptOfCluster gets the receipt from the nodes of a cluster.
-func receiptOfCluster(
-	ctx context.Context, c cli.Console, path, as string, index juno.Index,
-) ([]byte, error) {
-	k, err := connect(ctx, c, path, as)
-	if err != nil {
-		return nil, err
+	var index juno.Index
+	if find.IsNumber(word) {
+		n, err := strconv.ParseUint(word, 10, 63)
+		if err != nil || n == 0 {
+			return nil, cli.Usagef("index %q: want a number from 1", word)
+		}
+		index = juno.Index(n)
 	}
-	defer k.Close()
-	if err := k.AwaitQuorum(ctx); err != nil {
-		return nil, err
-	}
-	return k.Receipt(ctx, index)
+	err = withProver(ctx, c, path, far != "", as, func(ledger prover) (err error) {
+		if index == 0 {
+			if index, err = find.Entry(ctx, ledger.Query, reference+word); err != nil {
+				return err
+			}
+		} else if note := find.Namesake(ctx, ledger.Query, index); note != "" {
+			fmt.Fprintf(c.Err, "%s, which --reference %d looks up\n", note, index)
+		}
+		text, err = ledger.Receipt(ctx, index)
+		return err
+	})
+	return text, err
 }

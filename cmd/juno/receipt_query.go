@@ -65,7 +65,7 @@ func (f *queryFlags) receipt(
 		return nil, err
 	}
 	var r *juno.QueryReceipt
-	err = withProver(ctx, c, path, far != "", as, func(ledger handover.Ledger) (err error) {
+	err = withProver(ctx, c, path, far != "", as, func(ledger prover) (err error) {
 		// If the query has warnings, restate.Receipt asks again with them as comments in the SQL
 		// text, so that the nodes sign them too.
 		r, err = restate.Receipt(q, func(q juno.Query) (*juno.QueryReceipt, error) {
@@ -101,11 +101,18 @@ func includeFiles(ctx context.Context, c cli.Console, q *juno.Query, remote bool
 	return nil
 }
 
-// withProver calls use with a ledger that can make query receipts: the ledger in a directory, or
-// the cluster of a clients' directory.
+// prover is a ledger that makes receipts, of queries and of entries.
+type prover interface {
+	handover.Ledger
+	backend.Queried
+	Receipt(ctx context.Context, index juno.Index) ([]byte, error)
+}
+
+// withProver calls use with a ledger that can make receipts: the ledger in a directory, or the
+// cluster of a clients' directory.
 func withProver(
 	ctx context.Context, c cli.Console, path string, far bool, as string,
-	use func(handover.Ledger) error,
+	use func(prover) error,
 ) error {
 	if !far && !backend.IsClientDirectory(path) {
 		d, err := backend.OpenSession(backendOptions(c), path, "")

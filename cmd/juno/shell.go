@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 
 	"juno"
-	"juno/client"
 	"juno/internal/cli"
 	"juno/internal/command/transaction"
 	"juno/internal/serve/backend"
@@ -25,6 +24,7 @@ var shellVerb = cli.Verb{
       -c 'Post ref "rent-1" debit "alice" 12.50 USD, credit "bob" 12.50 USD'
   juno shell books --format json -f report.sql
   juno shell --connect books --as alice
+  juno shell books.juno                      an export or an archive, for reading only
   juno shell books --arg who=alice --arg at:index=6 \
       -c 'SELECT balance FROM accounts AS OF :at WHERE name = :who'
 
@@ -67,9 +67,7 @@ type shellCall struct {
 	args    texts
 	name    string // the client to act as
 	request uint64 // number of the first command, if not 0
-	// read is the read consistency.
-	read  string
-	terms terms
+	terms   terms
 }
 
 func setupShell(set *flag.FlagSet) cli.Action {
@@ -86,9 +84,7 @@ func setupShell(set *flag.FlagSet) cli.Action {
 	set.StringVar(&s.name, "as", "", "sign as the client with this `name`")
 	set.Uint64Var(&s.request, "request", 0,
 		"request `number` of the first command (default: the next unused)")
-	set.StringVar(&s.read, "read", "quorum",
-		"read consistency in a cluster: quorum (sees every acknowledged write), ordered (also "+
-			"logs the query; needs --connect) or local (one node, which may be behind)")
+	read := readFlag(set)
 	set.StringVar(&s.options.Transactions, "transactions", "", transaction.ModeUsage)
 	set.StringVar(&s.options.Dialect, "dialect", "", "SQL dialect: juno (default) or postgres")
 	set.StringVar(&s.options.TimeZone, "timezone", "",
@@ -103,23 +99,16 @@ func setupShell(set *flag.FlagSet) cli.Action {
 		if err := refuseEmpty(set, "as"); err != nil {
 			return err
 		}
-		how, known := backend.ParseConsistency(s.read)
-		if !known {
-			return cli.Usagef("--read %q: want quorum, ordered or local", s.read)
+		ledger := source{path: path, far: *far != "", name: s.name}
+		if err := ledger.setRead(set, *read); err != nil {
+			return err
 		}
 		if done, err := s.terms.begin(ctx, c, path, s.name, &s.texts); done || err != nil {
 			return err
 		}
 		s.options.Commands, s.options.Args = s.texts, s.args
 		s.options.HistoryFile = historyFile()
-		if *far != "" || backend.IsClientDirectory(path) {
-			return s.runConnected(ctx, c, path, how)
-		}
-		// A copy has no node that could ask a quorum, so it is read locally unless the flag is
-		// really given.
-		asks := backend.ExpectsNode(path)
-		set.Visit(func(f *flag.Flag) { asks = asks || f.Name == "read" })
-		return s.runHere(ctx, c, path, asks && how != client.Local)
+		return ledger.with(ctx, c, func(d *backend.Session) error { return s.run(ctx, c, d) })
 	}
 }
 
@@ -140,6 +129,16 @@ func (s *shellCall) script(keep func(string) error) func(string) error {
 
 // run runs the shell in a session. With --sign-only or --read-deal, it only performs that action.
 func (s *shellCall) run(ctx context.Context, c cli.Console, session *backend.Session) error {
+	if len(s.texts) == 0 && s.options.File == "" {
+		// An interactive shell opens the ledger now, so that an error appears before the first
+		// prompt.
+		switch err := session.Open(); {
+		case errors.Is(err, wal.ErrCorrupt):
+			fmt.Fprintf(c.Err, "warning: %v; \\verify finds the first bad entry\n", err)
+		case err != nil:
+			return err
+		}
+	}
 	if s.terms.signOnly != "" {
 		return s.terms.write(ctx, c, session, juno.RequestID(s.request), s.texts)
 	}
@@ -165,55 +164,6 @@ func (s *shellCall) run(ctx context.Context, c cli.Console, session *backend.Ses
 		printWarnings(c, s.terms.WithdrawalWarnings(ctx, session, s.terms.ending))
 	}
 	return cli.Exit(code)
-}
-
-// runHere runs the shell on a ledger's directory. If byQuorum is true, the directory of a cluster's
-// node is read with the consistency quorum instead of locally.
-func (s *shellCall) runHere(
-	ctx context.Context, c cli.Console, path string, byQuorum bool,
-) (err error) {
-	d, err := backend.OpenSession(backendOptions(c), path, s.name)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, d.Close()) }()
-	if byQuorum {
-		d.ReadByQuorum()
-	}
-	if len(s.texts) == 0 && s.options.File == "" {
-		// An interactive shell opens the ledger now, so that an error appears before the first
-		// prompt.
-		switch err := d.Open(); {
-		case errors.Is(err, wal.ErrCorrupt):
-			fmt.Fprintf(c.Err, "warning: %v; \\verify finds the first bad entry\n", err)
-		case err != nil:
-			return err
-		}
-	}
-	return s.run(ctx, c, d)
-}
-
-// runConnected runs the shell on a cluster.
-func (s *shellCall) runConnected(
-	ctx context.Context, c cli.Console, path string, how client.Consistency,
-) error {
-	k, err := connect(ctx, c, path, s.name)
-	if err != nil {
-		return err
-	}
-	defer k.Close()
-	await := k.AwaitQuorum
-	if how == client.Local { // one node is enough to read
-		await = k.AwaitAny
-	}
-	if err := await(ctx); err != nil {
-		return err
-	}
-	session, err := k.Reading(how).Session(s.name)
-	if err != nil {
-		return err
-	}
-	return s.run(ctx, c, session)
 }
 
 // historyFile returns the path of the shell's input history, which all ledgers share. It returns ""

@@ -42,6 +42,7 @@ var verifyVerb = cli.Verb{
   juno verify receipt.json --ledger 3fa0…   was this command applied in that ledger?
   juno verify old.json --genesis books      is this receipt's entry in the recovered ledger?
   juno verify books --known 812/77c1…       require the head from an earlier run
+  juno verify books --against march.juno    is the history of that older export intact?
   juno verify audit-2026 --ledger 3fa0…     a folder that juno audit wrote, or its zip file
   juno verify audit-2026 audit-2027 --ledger 3fa0…      a chain of packages, oldest first
   juno verify audit-2026 --against books    run its queries again
@@ -218,7 +219,12 @@ func (v *verifyCall) check(
 	if err != nil {
 		return err
 	}
-	if err := want.against.extend(verdict); err != nil {
+	passing := func(known ...juno.Pos) (*verify.Verdict, error) {
+		return verifyPath(ctx, c, kind, path, files.Options{
+			Pinned: o.Pinned, AlsoKnown: known, HashOnly: true, StateBytesMax: o.StateBytesMax,
+		})
+	}
+	if err := want.against.extend(verdict, passing); err != nil {
 		return refuse(c, path, err, v.format)
 	}
 	// A ledger's directory gets further checks, which its log cannot decide: whether its keys can

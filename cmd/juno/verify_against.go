@@ -114,20 +114,30 @@ func (o *otherLedger) shares(at juno.Pos) error {
 		o.path, o.start)
 }
 
-// extend checks that the ledger has the head of a verified log. It then adds a finding to the log's
-// verdict for each known entry that was found in the ledger. A log that ends before a known entry
-// still fails, because it may have been truncated.
-func (o *otherLedger) extend(v *verify.Verdict) error {
+// extend checks that a verified log and the ledger have the same history, up to the end of the
+// shorter one. passing verifies the log's hash chain again, through the given positions. extend
+// then adds a finding to the log's verdict for each known entry that was found in the ledger. A log
+// that ends before a known entry still fails, because it may have been truncated.
+func (o *otherLedger) extend(
+	v *verify.Verdict, passing func(...juno.Pos) (*verify.Verdict, error),
+) error {
 	if o == nil || !v.Verified() {
 		return nil
 	}
 	head := v.Head()
-	if err := o.shares(head); err != nil {
+	shared, detail, err := head.Index, o.path+" has the same history up to there", o.shares(head)
+	// A recovered ledger or a sandbox also has the entries of its original, but does not continue
+	// it under the same keys.
+	if head.Index > o.head && v.Ledger == o.ledger.Directory().Genesis.ID() {
+		shared, err = o.head, o.precedes(v, passing)
+		detail = fmt.Sprintf("all of %s is intact here; it ends there, so the later entries, up "+
+			"to %d, are not compared", o.path, head.Index)
+	}
+	if err != nil {
 		return err
 	}
 	v.Findings = append(v.Findings, juno.Finding{
-		Check: "against", From: head.Index, To: head.Index + 1, Items: 1, OK: true,
-		Detail: o.path + " has the same history up to there",
+		Check: "against", From: shared, To: shared + 1, Items: 1, OK: true, Detail: detail,
 	})
 	for _, at := range o.known {
 		outcome := known.Log(o.start, head.Index, o.hashAt).Check(at)
@@ -137,6 +147,28 @@ func (o *otherLedger) extend(v *verify.Verdict) error {
 		v.Known = v.Verified()
 	}
 	return nil
+}
+
+// precedes returns an error unless a longer log, with the verdict v, has the ledger's last entry.
+func (o *otherLedger) precedes(
+	v *verify.Verdict, passing func(...juno.Pos) (*verify.Verdict, error),
+) error {
+	if v.Start.Index > o.head {
+		return fmt.Errorf("%w whether it continues %s, which ends with entry %d: it begins with "+
+			"the state at entry %d; verify an export that was made with --whole",
+			known.ErrUndecided, o.path, o.head, v.Start.Index)
+	}
+	last, err := o.ledger.Position(o.head)
+	if err != nil {
+		return err
+	}
+	// The log's own head ties the second reading to the one that was verified in full.
+	again, err := passing(last, v.Head())
+	if err == nil && !again.Verified() {
+		return fmt.Errorf("%w than %s, whose entry %d is %s: %s", known.ErrContradicted, o.path,
+			last.Index, last.Hash, again.Problem())
+	}
+	return err
 }
 
 // describeKnown returns a line for each known entry that the ledger has proven.

@@ -11,6 +11,7 @@ import (
 	"juno/internal/cli"
 	"juno/internal/known"
 	"juno/internal/query"
+	"juno/internal/query/diff"
 	"juno/internal/sql/ties"
 	"juno/verify"
 )
@@ -83,23 +84,19 @@ func (o *otherLedger) compareReceipt(
 func (o *otherLedger) compareRows(
 	ctx context.Context, c cli.Console, r *juno.QueryReceipt,
 ) (ties.Verdict, error) {
-	settings, err := query.FromMap(r.Settings)
+	statement, err := diff.ReceiptQuery(r)
 	if err != nil {
 		return ties.Different, err
 	}
-	text := settings.Prefix() + r.SQL
 	var warnings []string
 	run := func(q juno.Query) (juno.Rows, error) {
 		rows, err := o.ledger.Query(ctx, q)
-		if err != nil || q.Text != text { // The comparison also runs queries of its own.
+		if err != nil || q.Text != statement.Text { // The comparison also runs queries of its own.
 			return rows, err
 		}
 		return warningKeeper{query.Wrap(rows), &warnings}, nil
 	}
-	// Whole refuses a result that lacks dropped entries, and Shared one that depends on the node.
-	verdict, err := ties.CompareReceipt(run, juno.Query{
-		Text: text, Args: r.Args, At: r.At, Whole: true, Shared: true,
-	}, r)
+	verdict, err := ties.CompareReceipt(run, statement, r)
 	// A receipt has its warnings as comments in its SQL text. Print only the others.
 	printWarnings(c, slices.DeleteFunc(warnings,
 		func(warning string) bool { return strings.Contains(r.SQL, warning) }))

@@ -24,18 +24,20 @@ func explainingFiles(command, args string, action cli.Action) cli.Action {
 		//
 		//   - any argument of juno import and juno reconcile, which read statements and journals;
 		//   - a first argument that must be a directory, such as a ledger's;
-		//   - the source of a restore, if it is a snapshot and not an archive or an export.
+		//   - a snapshot, where an archive or an export could be restored or read.
 		restores := command == "juno restore" || command == "juno snapshot import"
 		needsDirectory := strings.HasPrefix(strings.TrimLeft(args, "["), "DIR") &&
 			command != "juno init" && command != "juno verify"
+		readsHistory := command == "juno shell" || command == "juno diff" ||
+			command == "juno dataset"
 		readsBooks := command == "juno import" || command == "juno reconcile"
 		for i, word := range words {
 			if strings.Contains(word, "://") && !strings.HasPrefix(word, "s3://") {
 				continue
 			}
 			kind := salvage.KindOf(word)
-			isInput := readsBooks ||
-				i == 0 && (needsDirectory || restores && kind == salvage.Snapshot)
+			isInput := readsBooks || i == 0 && (needsDirectory && !readsHistory ||
+				(restores || readsHistory) && kind == salvage.Snapshot)
 			if advice := adviseOn(word, kind); isInput && advice != "" {
 				return fmt.Errorf("%s is %s, %s", salvage.NameOf(word), kind, advice)
 			}

@@ -114,7 +114,11 @@ func (p *Program) help(w io.Writer, words []string) error {
 	for _, word := range words {
 		v := find(at.Verbs, word)
 		if v == nil {
-			return Usagef("no subcommand %.40q after %s", word, path)
+			advice := ""
+			if path == p.Name {
+				advice = p.suggestion(word)
+			}
+			return Usagef("no subcommand %.40q after %s%s", word, path, advice)
 		}
 		at = *v
 		path += " " + word

@@ -38,8 +38,8 @@ func listDamage(path string, v *verify.Verdict) {
 	for _, d := range log.Damage() {
 		f := juno.Finding{
 			Check: audit.CheckChain, FirstBad: d.First, Expected: intactBytes, Actual: d.Reason,
-			Detail: fmt.Sprintf("%s at byte %d: no entry is lost; juno scrub repairs it",
-				d.File, d.Offset),
+			Detail: fmt.Sprintf("%s at byte %d: the damaged bytes are outside the entries; juno "+
+				"scrub repairs them", d.File, d.Offset),
 		}
 		// First is 0 if the damage affects no entry.
 		if d.First != 0 {

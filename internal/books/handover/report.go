@@ -90,8 +90,7 @@ func (r *Report) describe() string {
 	}
 	line("proven: debits equal credits, and opening balances plus journal give closing balances")
 	r.describeCoverage(line)
-	line("because %d of the %d voters of epoch %d signed that, and it takes %d: %s", len(p.Signers),
-		p.Voters, p.Epoch, p.Faulty+1, juno.NodeNames(p.Signers))
+	line("%s", p.Reason())
 	for _, s := range p.Witnesses {
 		line("proven: %s has seen that entry, at %s or before; witnesses do not check rows",
 			juno.Clean(s.Name), s.At)

@@ -1,6 +1,7 @@
 package typed
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strconv"
@@ -17,6 +18,7 @@ const AsOfSetting = "juno.as_of"
 // AsOf converts a value of AsOfSetting, such as 1200 or 2026-03-31, to a log index. Warn is called
 // for a date that the ledger's rules version takes for the start of its day.
 type AsOf struct {
+	Name      string // what errors call the value; "" is AsOfSetting
 	Query     Query
 	Rules     *Rules
 	Zone      string     // of times; "" is UTC
@@ -36,7 +38,7 @@ func (a AsOf) Index(ctx context.Context, value string) (juno.Index, error) {
 		return a.indexAt(ctx, value)
 	}
 	if index < 1 || juno.Index(index) > a.Newest {
-		return 0, invalidAsOf("", ": there is no entry %d, the newest is %d", index, a.Newest)
+		return 0, a.invalid("", ": there is no entry %d, the newest is %d", index, a.Newest)
 	}
 	return juno.Index(index), nil
 }
@@ -72,18 +74,19 @@ func (a AsOf) indexAt(ctx context.Context, value string) (juno.Index, error) {
 	rows, err := a.Query(ctx, q)
 	if err != nil {
 		const hint = "It is the number of an entry, or a time such as '2026-03-31 23:59:59'."
-		return 0, invalidAsOf(hint, " %.60q: %v", value, err)
+		return 0, a.invalid(hint, " %.60q: %v", value, err)
 	}
 	defer rows.Close()
 	row, ok := rows.Next()
 	if !ok || row[0].Kind != juno.Integer {
-		return 0, invalidAsOf("", " %.60q: the ledger has no entry before that", value)
+		return 0, a.invalid("", " %.60q: the ledger has no entry before that", value)
 	}
 	return juno.Index(row[0].Integer), nil
 }
 
-func invalidAsOf(hint, format string, args ...any) error {
+func (a AsOf) invalid(hint, format string, args ...any) error {
 	return &juno.QueryError{
-		Code: "22023", Offset: -1, Hint: hint, Message: AsOfSetting + fmt.Sprintf(format, args...),
+		Code: "22023", Offset: -1, Hint: hint,
+		Message: cmp.Or(a.Name, AsOfSetting) + fmt.Sprintf(format, args...),
 	}
 }

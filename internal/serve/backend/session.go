@@ -52,6 +52,15 @@ func (l *Local) Session(name string) (*Session, error) {
 	return s, nil
 }
 
+// ReadingSession returns a session that only reads. name is what the user calls the ledger, and
+// refusal is the error of every write.
+func (l *Local) ReadingSession(name string, refusal error) *Session {
+	return &Session{
+		backend: l, unsigned: refusal,
+		identity: shell.Identity{Ledger: filepath.Base(name), FirstRules: l.Genesis().Contracts},
+	}
+}
+
 // Session returns a session of the connection's client. Call it after nodes have answered, so
 // that it can check whose key the connection has. name is the client that the user named: it is
 // an error if that client cannot sign. If the user named none and it is not clear who signs,

@@ -194,10 +194,10 @@ func (c *candidates) open(run Runner) (juno.Rows, error) {
 func (c *candidates) sortKey(row []juno.Value) string {
 	var b []byte
 	for _, v := range row[len(row)-c.added:] {
-		b = appendValue(b, v)
+		b = AppendValue(b, v)
 	}
 	for _, i := range c.shown {
-		b = appendValue(b, row[i])
+		b = AppendValue(b, row[i])
 	}
 	return string(b)
 }

@@ -180,13 +180,13 @@ func approximately(row []juno.Value) string {
 		if v.Kind == juno.Float {
 			v.Float, _ = strconv.ParseFloat(strconv.FormatFloat(v.Float, 'e', 9, 64), 64)
 		}
-		b = appendValue(b, v)
+		b = AppendValue(b, v)
 	}
 	return string(b)
 }
 
-// appendValue encodes equal numbers alike, such as 2, 2.00 and the float 2.0.
-func appendValue(b []byte, v juno.Value) []byte {
+// AppendValue encodes equal numbers alike, such as 2, 2.00 and the float 2.0.
+func AppendValue(b []byte, v juno.Value) []byte {
 	if v.Kind == juno.Float && v.Float == math.Trunc(v.Float) && math.Abs(v.Float) < 1<<63 {
 		v = juno.Value{Kind: juno.Integer, Integer: int64(v.Float)}
 	}

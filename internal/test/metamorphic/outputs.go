@@ -128,6 +128,15 @@ func (o output) listsBalances() {
 	o.compareBalances(rows)
 }
 
+// addsBalances checks a comparison with the first entry, at which no account has a balance.
+func (o output) addsBalances() {
+	var rows []string
+	for _, record := range must(csv.NewReader(bytes.NewReader(o.text)).ReadAll())[1:] {
+		rows = append(rows, strings.TrimPrefix(strings.Join(record, "|"), "+|"))
+	}
+	o.compareBalances(rows)
+}
+
 // importsAgain imports a journal into a new ledger. The issuance account gets another name, because
 // no entry can post to it.
 func (o output) importsAgain() {

@@ -36,6 +36,10 @@ var reads = []read{
 	{strings.Fields("audit DIR --from 2024-01-01 --to 2024-12-31 -o NEW"), true, output.verifies},
 	{strings.Fields("import DIR STATEMENT --dry-run"), true, shows("interest", "0.01 USD")},
 	{strings.Fields("reconcile DIR STATEMENT"), true, shows("interest", "0.01 USD")},
+	{
+		[]string{"diff", "DIR", "--since", "1", "--format", "csv", "--query", balancesQuery},
+		true, output.addsBalances,
+	},
 	{[]string{"receipt", "DIR", "--query", balancesQuery}, true, output.provesBalances},
 	{[]string{"shell", "DIR", "--as", operator, "-c", explained}, true, output.explainsOpen},
 	{[]string{"shell", "DIR", "--as", operator, "-c", analyzed}, true, shows("actual rows=1 ")},

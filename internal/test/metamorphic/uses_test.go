@@ -76,6 +76,7 @@ var recentHistory = []use{
 	{"genesis", "genesis DIR"},
 	{"receipt", "receipt DIR 500"},
 	{"receipt, of a query", "receipt DIR --query" + oneBalance},
+	{"diff", "diff DIR --since 500 --at 509"},
 	{"log, a range", "log DIR --from 500 --through 509"},
 	{"export, the accounts", "export DIR --table accounts NEW"},
 	{"archive", "archive YESTERDAY --to NEW; archive DIR --to NEW; " + // it reads the newest part

@@ -1,0 +1,172 @@
+package diff
+
+import (
+	"context"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/command/typed"
+	"juno/internal/query"
+	"juno/internal/sql/ties"
+)
+
+// entryTime, as the clock of a statement, makes now() the time of the entry that is read, because
+// a statement's time is never before that. A client of a cluster would replace a zero by its own
+// time.
+const entryTime juno.Millis = 1
+
+var errLocal = &juno.QueryError{
+	Message: "a result that differs from run to run or from node to node cannot be compared",
+	Hint:    "leave out random() and the tables and functions about one node, such as nodes",
+	Offset:  -1, Code: "0A000",
+}
+
+// errTooLarge refuses a result beyond the limits of a receipt, which bound the memory of a
+// comparison.
+var errTooLarge = &juno.QueryError{
+	Message: fmt.Sprintf("a result with more than %d cells or %d MiB cannot be compared",
+		juno.QueryReceiptCellsMax, juno.ReceiptBytesMax>>20),
+	Hint:   "compare a narrower query: add a WHERE clause, or select fewer columns",
+	Offset: -1, Code: "54000",
+}
+
+// digest identifies a row. The sum of the digests of its rows identifies a result, in any order.
+type digest [2]uint64
+
+// salt keeps the author of an entry from choosing rows whose digests add up to another result's.
+var salt = rand.Text()
+
+// reader runs one query at any entry of a ledger.
+type reader struct {
+	ledger  Ledger
+	request query.Request
+	clock   juno.Millis // the value of now(), unless the entry is later
+}
+
+// result is what is known of a result after its last row.
+type result struct {
+	columns []juno.Column
+	head    juno.Head
+	digest  digest
+	notes   []query.Note
+}
+
+func newReader(ledger Ledger, q juno.Query) (reader, error) {
+	request, err := query.Decode(q)
+	// Whole refuses a result that lacks dropped entries, and Shared one that depends on the node.
+	request.Whole, request.Shared = true, true
+	return reader{ledger, request, entryTime}, err
+}
+
+// requestAt returns the request for the result at an entry.
+func (r reader) requestAt(at juno.Index) query.Request {
+	request := r.request
+	request.At = at
+	if query.MayReadClock(request.Query) {
+		request.Default(query.Clock{Statement: r.clock}.Settings())
+	}
+	return request
+}
+
+// read runs the query at an entry, and passes each row with its digest to use, which may be nil.
+func (r reader) read(
+	ctx context.Context, at juno.Index, use func([]juno.Value, digest) error,
+) (result, error) {
+	request := r.requestAt(at)
+	found, err := r.scan(ctx, request.Encode(), use)
+	if errors.Is(err, juno.ErrLocal) {
+		return found, errLocal
+	}
+	return found, request.Locate(err)
+}
+
+func (r reader) scan(
+	ctx context.Context, q juno.Query, use func([]juno.Value, digest) error,
+) (found result, _ error) {
+	rows, err := r.ledger.Query(ctx, q)
+	if err != nil {
+		return found, err
+	}
+	defer rows.Close()
+	found.columns = slices.Clone(rows.Columns())
+	encoded, cells, bytes := []byte(salt), 0, 0
+	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
+		encoded = encoded[:len(salt)]
+		for _, v := range row {
+			encoded, bytes = ties.AppendValue(encoded, v), bytes+len(v.Text)+len(v.Blob)
+		}
+		if cells += len(row); cells > juno.QueryReceiptCellsMax || bytes > juno.ReceiptBytesMax {
+			return found, errTooLarge
+		}
+		hash := sha256.Sum256(encoded)
+		d := digest{binary.BigEndian.Uint64(hash[:]), binary.BigEndian.Uint64(hash[8:])}
+		found.digest = digest{found.digest[0] + d[0], found.digest[1] + d[1]}
+		if use == nil {
+			continue
+		}
+		if err := use(row, d); err != nil {
+			return found, err
+		}
+	}
+	if err := rows.Err(); err != nil {
+		return found, err
+	}
+	// The protocol of a cluster does not carry Whole, so its nodes only report what they lack.
+	if last := query.Wrap(rows).Lacks(); last > 0 {
+		return found, query.NoEntries(last, query.ArchiveHint)
+	}
+	found.head, found.notes = rows.Head(), query.Wrap(rows).Notes()
+	return found, nil
+}
+
+// collect returns the whole result of one of this package's own queries.
+func collect(ctx context.Context, ledger Ledger, q juno.Query) (*juno.FixedRows, error) {
+	t := &juno.FixedRows{}
+	found, err := reader{ledger: ledger}.scan(ctx, q, func(row []juno.Value, _ digest) error {
+		t.Add(appendCopies(nil, row)...)
+		return nil
+	})
+	t.Shape, t.At = found.columns, found.head
+	return t, err
+}
+
+// appendCopies appends copies of cells, because a result may reuse the bytes of its rows.
+func appendCopies(to, cells []juno.Value) []juno.Value {
+	for _, v := range cells {
+		v.Text, v.Blob = strings.Clone(v.Text), slices.Clone(v.Blob)
+		to = append(to, v)
+	}
+	return to
+}
+
+// Newest returns the index of a ledger's newest entry. It fails if the ledger has no entries.
+func Newest(ctx context.Context, ledger Ledger) (juno.Index, error) {
+	t, err := collect(ctx, ledger, juno.Query{Text: "SELECT last_index()"})
+	if err == nil && t.At.Index == 0 {
+		err = errors.New("the ledger has no entries yet")
+	}
+	return t.At.Index, err
+}
+
+// Point returns the entry that a value of juno.as_of stands for, such as 900 or 2026-03-31, or 0
+// for the present. name is what the user calls the value, such as --since. zone is the time zone of
+// a value without an offset. warn is called with the text of a warning.
+func Point(
+	ctx context.Context, ledger Ledger, name, value, zone string, warn func(string),
+) (juno.Index, error) {
+	point := typed.AsOf{
+		Name: name, Query: ledger.Query, Rules: new(typed.Rules), Zone: zone,
+		Warn: func(text, _ string) { warn(text) },
+	}
+	var err error
+	if point.Newest, err = Newest(ctx, ledger); err != nil {
+		return 0, err
+	}
+	return point.Index(ctx, value)
+}

@@ -1,0 +1,196 @@
+package shell
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"juno"
+)
+
+// A variable of \set or \gset is a named value of the bindings. psql pastes a variable into the
+// text of a statement. Here it is always sent as a parameter, so that no value can become SQL.
+
+// variables returns the commands that psql's scripts use for variables and messages.
+func variables() []*backslashCommand {
+	return []*backslashCommand{
+		{
+			name: "set", usage: "[name [value …]]", most: juno.ArgsMax, run: (*session).set,
+			help: "set the variable :name to a text, or list all",
+		},
+		{
+			name: "unset", usage: "name", least: 1, most: 1, run: (*session).unset,
+			help: "delete a variable",
+		},
+		{
+			name: "gset", usage: "[prefix]", most: 1, run: resend(markStore),
+			help: "end a query, and store its row in variables",
+		},
+		{
+			name: "echo", usage: "[-n] [text …]", most: juno.ArgsMax, run: (*session).echo,
+			help: "print a line, with the values of variables",
+		},
+	}
+}
+
+// mention matches :name and :'name', with the character before them. The colon in assets:bank or in
+// a cast begins no variable.
+var mention = regexp.MustCompile(`(^|[^\pL\pN_:]):('\w+'|\w+)`)
+
+// replace calls with for each variable that a text mentions, and puts the result in its place. A
+// name without a value stays as it is, as in psql. If inSQL is true, so do strings and comments.
+func (b *bindings) replace(text string, inSQL bool, with func(name string) string) string {
+	var out strings.Builder
+	var quotes quoteState
+	done := 0
+	for _, m := range mention.FindAllStringSubmatchIndex(text, -1) {
+		colon, name := m[3], strings.Trim(text[m[4]:m[5]], "'")
+		quotes.scan(text[:colon], syntaxSQL)
+		if _, isSet := b.named[name]; isSet && (!inSQL || quotes.closer == "") {
+			delete(b.unused, name)
+			out.WriteString(text[done:colon] + with(name))
+			done = m[5]
+		}
+	}
+	return out.String() + text[done:]
+}
+
+// asParameters returns SQL in which psql's :'name' is written as the parameter :name.
+func (b *bindings) asParameters(text string) string {
+	return b.replace(text, true, func(name string) string { return ":" + name })
+}
+
+// bound returns a statement as it is sent, and its arguments. The dialect postgres
+// has no named parameters, so there each variable becomes a numbered one.
+func (s *session) bound(text string) (string, []juno.Arg) {
+	args := s.arguments(text)
+	if folded, _ := s.withSettings(text); folded.Settings().Dialect != juno.DialectPostgres {
+		return text, args
+	}
+	args = slices.DeleteFunc(args, func(a juno.Arg) bool { return a.Name != "" })
+	numbers := map[string]int{}
+	text = s.bindings.replace(text, true, func(name string) string {
+		if numbers[name] == 0 {
+			args = append(args, juno.Arg{Value: s.bindings.named[name]})
+			numbers[name] = len(args)
+		}
+		return "$" + strconv.Itoa(numbers[name])
+	})
+	return text, args
+}
+
+// set is \set. As in psql, several values are joined without blanks.
+func (s *session) set(_ context.Context, args []string) error {
+	if len(args) == 0 {
+		t := table("name", "type", "value")
+		for _, name := range slices.Sorted(maps.Keys(s.bindings.named)) {
+			v := s.bindings.named[name]
+			t.Add(textValue(name), textValue(v.Kind.String()), textValue(variableText(v)))
+		}
+		return s.answer(t)
+	}
+	one, err := parseBinding(args[0], strings.Join(args[1:], ""))
+	switch {
+	case err != nil:
+		return err
+	case one.name == "":
+		return fmt.Errorf(`%s is no name of a variable; \bind sets a numbered parameter`,
+			clip(args[0]))
+	// A script that relies on this setting of psql would commit what it means to roll back.
+	case one.name == "AUTOCOMMIT" && !strings.EqualFold(one.value.Text, "on"):
+		return errors.New("AUTOCOMMIT is always on; begin a transaction with BEGIN;")
+	}
+	s.bindings.set(one)
+	return nil
+}
+
+func (s *session) unset(_ context.Context, args []string) error {
+	delete(s.bindings.named, args[0])
+	delete(s.bindings.unused, args[0])
+	return nil
+}
+
+// echo is \echo. As in psql, \o does not redirect it.
+func (s *session) echo(_ context.Context, args []string) error {
+	end := "\n"
+	if len(args) > 0 && args[0] == "-n" {
+		args, end = args[1:], ""
+	}
+	text := strings.Join(args, " ")
+	if s.screen.outTerminal {
+		text = cleanLines(text)
+	}
+	_, err := fmt.Fprint(s.screen.out, text, end)
+	return err
+}
+
+// variableText returns a variable's value as the text that a result would show. NULL is empty.
+func variableText(v juno.Value) string {
+	switch v.Kind {
+	case juno.Boolean:
+		return strconv.FormatBool(v.Integer != 0)
+	case juno.LogIndex:
+		return strconv.FormatInt(v.Integer, 10)
+	case juno.Instant:
+		return juno.Millis(v.Integer).String()
+	}
+	return v.Plain()
+}
+
+var errStoreNeedsQuery = errors.New(`\gset must end a query that only reads`)
+
+// storeRow runs a query for \gset, and makes a variable of each column of its only row. If it
+// fails, no variable changes.
+func (s *session) storeRow(ctx context.Context, q juno.Query, prefix string) error {
+	rows, err := s.read(ctx, q)
+	if err != nil {
+		return &failedStatement{q.Text, err}
+	}
+	defer rows.Close()
+	var all []binding
+	row, found := rows.Next()
+	for i, c := range rows.Columns() {
+		if err := juno.CheckArgName(prefix + c.Name); err != nil {
+			return fmt.Errorf(`\gset: name the column %s with AS: %w`, clip(c.Name), err)
+		} else if found {
+			all = append(all, binding{name: prefix + c.Name, value: asArgument(row[i], c.Kind)})
+		}
+	}
+	switch _, more := rows.Next(); {
+	case rows.Err() != nil:
+		return &failedStatement{q.Text, rows.Err()}
+	case !found:
+		return errors.New(`no rows returned for \gset`)
+	case more:
+		return errors.New(`more than one row returned for \gset`)
+	}
+	for _, one := range all {
+		s.bindings.set(one)
+	}
+	s.showNotes(rows)
+	return nil
+}
+
+// asArgument returns a copy of a cell that has the type of its column. As a text, an amount of 9
+// would compare as greater than one of 10.
+func asArgument(v juno.Value, column juno.ValueKind) juno.Value {
+	v.Text, v.Blob = strings.Clone(v.Text), slices.Clone(v.Blob)
+	if v.Kind == juno.Integer && (column == juno.Boolean || column == juno.LogIndex) {
+		v.Kind = column
+	}
+	// The dialect postgres pads amounts with zeros, which an argument may not have.
+	if amount, err := juno.ParseAmount(v.Text); v.Kind == juno.Exact && err == nil {
+		return juno.AmountValue(amount)
+	}
+	// A time with microseconds stays a text, because an argument has only milliseconds.
+	if t, err := juno.ParseMillis(v.Text); column == juno.Instant && err == nil &&
+		t.String() == v.Text {
+		return juno.TimeValue(t)
+	}
+	return v
+}
