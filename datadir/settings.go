@@ -54,6 +54,8 @@ type Settings struct {
 	// SizeBytesMax is the size of the log, the state and the snapshots above which the HTTP and
 	// PostgreSQL ports refuse new writes; 0: no limit.
 	SizeBytesMax int64
+	// ClockTrustedUntil is the last day, in UTC, to which the clock of a single node may leap.
+	ClockTrustedUntil time.Time
 }
 
 // Witness is the key and the URL of a third party that checks that the ledger has only one history.
@@ -152,6 +154,9 @@ const settingsText = `# Settings of this Juno node: lines "name = value".
 # request.
 # scrub_period = 24h
 
+# The last day, such as 2027-03-31, on which a single node accepts that its clock has leapt forward.
+# clock_trusted_until =
+
 # Addresses that override those in the membership: node1=HOST:PORT, node2=HOST:PORT
 # addresses =
 
@@ -243,6 +248,7 @@ var settingNames = []string{
 	"archive_cache_bytes",
 	"scrub_period",
 	"size_bytes_max",
+	"clock_trusted_until",
 }
 
 // set parses and checks the value of one setting, and stores it in s.
@@ -285,6 +291,8 @@ func (s *Settings) set(name, value string) (err error) {
 		s.ArchiveCacheBytes, err = byteCount(value, archiveCacheBytesMin, archiveCacheBytesMax)
 	case "scrub_period":
 		s.ScrubPeriod, err = parseScrubPeriod(value)
+	case "clock_trusted_until":
+		s.ClockTrustedUntil, err = parseDay(value)
 	case "addresses":
 		s.Addresses, err = parseAddresses(value)
 	case "transport":
@@ -304,6 +312,15 @@ func (s *Settings) set(name, value string) (err error) {
 		return fmt.Errorf("%s = %.80q: %w", name, value, err)
 	}
 	return nil
+}
+
+// parseDay returns the start of a day in UTC, or the zero time for an empty text.
+func parseDay(text string) (time.Time, error) {
+	day, err := time.Parse(time.DateOnly, text)
+	if err != nil && text != "" {
+		return day, errors.New("want a day, as 2027-03-31")
+	}
+	return day, nil
 }
 
 // SetTransport writes the setting "transport" into the settings file, and leaves the others alone.

@@ -18,29 +18,33 @@ const (
 	clockBackMax juno.Millis = 60_000
 	// clockForwardMax is how far the clock may jump forward without a warning: 400 days, since some
 	// books are opened once a year.
-	clockForwardMax juno.Millis = 400 * 24 * 3600_000
+	clockForwardMax juno.Millis = 400 * dayMillis
 	// clockReserve is how far ahead of the clock the stored floor is set, so that the queries of
 	// the next second need no sync.
 	clockReserve juno.Millis = 1000
 )
 
-// watchClock wraps a clock so that it warns when a reading is far from the previous one. The first
-// reading is compared with the time of the newest entry. A single voter has no other node's clock
-// to compare its own with.
-func (l *Ledger) watchClock(clock func() juno.Millis) (func() juno.Millis, error) {
-	var last atomic.Int64
-	last.Store(int64(l.Head().Time))
+// watchClock returns the clock of guardClock, which also warns when a reading is far from the
+// previous one. The first reading is compared with the time of the newest entry.
+func (l *Ledger) watchClock(o *Options) (func() juno.Millis, error) {
+	reached := l.Head().Time
 	if log := l.log.wal(); log.LastIndex() >= log.FirstIndex() {
 		e, err := log.Entry(log.LastIndex())
 		if err != nil && !errors.Is(err, wal.ErrCorrupt) {
 			return nil, err
 		}
-		last.Store(int64(max(e.Time, l.Head().Time)))
+		reached = max(reached, e.Time)
 	} else if l.Head().Index == 0 {
 		// An empty ledger may have been created long ago, so only a clock before its creation is
 		// reported.
-		last.Store(int64(max(clock(), l.dir.Genesis.Created)))
+		reached = max(o.Clock(), l.dir.Genesis.Created)
 	}
+	clock, err := l.guardClock(o, reached)
+	if err != nil {
+		return nil, err
+	}
+	var last atomic.Int64
+	last.Store(int64(reached))
 	return func() juno.Millis {
 		now := clock()
 		switch before := juno.Millis(last.Swap(int64(now))); {

@@ -19,6 +19,7 @@ import (
 	"juno/internal/storage/takeover"
 	"juno/internal/storage/walport"
 	"juno/internal/sys/budget"
+	"juno/internal/sys/uptime"
 	"juno/verify"
 	"juno/vfs"
 	"juno/wal"
@@ -70,6 +71,9 @@ type Options struct {
 
 	// spoil, which only tests set, changes the state hashes that the node reports.
 	spoil func(*juno.Hash)
+	// elapsed measures the time against which leaps of Clock are detected. It is nil if the caller
+	// has set Clock.
+	elapsed func() time.Duration
 	// keyless skips reading the node's key, so that it needs no passphrase.
 	keyless bool
 	// updates is true if a copy is opened to append the entries of a source.
@@ -119,6 +123,8 @@ func limits(o *Options) consensus.Limits {
 //
 // A directory that was served with juno gateway --archive commits each entry in that archive first.
 // Open then fails if the archive is out of reach, or if a standby has been promoted.
+//
+// A single node does not start, or stops, with [ErrClockLeap] if the machine's clock leaps ahead.
 func Open(path string, o Options) (*Ledger, error) {
 	l, err := readDirectory(path, &o)
 	if err != nil {
@@ -266,6 +272,7 @@ func ledgerIn(dir *datadir.Directory, o *Options) (_ *Ledger, err error) {
 	}
 	if o.Clock == nil {
 		o.Clock = func() juno.Millis { return juno.Millis(time.Now().UnixMilli()) }
+		o.elapsed = uptime.Start()
 	}
 	if o.Lookup == nil {
 		o.Lookup = os.LookupEnv
@@ -403,6 +410,11 @@ func (l *Ledger) startNode(o *Options) error {
 	for _, text := range l.guard.Warnings() {
 		l.warn(text)
 	}
+	// A refused clock must not leave a copy as the primary, so this precedes the guard.
+	clock, err := l.watchClock(o)
+	if err != nil {
+		return err
+	}
 	if err := l.guard.Begin(l.log.wal().LastIndex()); err != nil {
 		return err
 	}
@@ -415,10 +427,6 @@ func (l *Ledger) startNode(o *Options) error {
 	}
 	stored.Unread = unread
 	l.fresh = fresh{l.db().Applied(), juno.Index(limits(o).CacheEntriesMax)}
-	clock, err := l.watchClock(o.Clock)
-	if err != nil {
-		return err
-	}
 	l.clock.start(l.fsys, l.dir.Path, clock)
 	known, err := l.knownMembers()
 	if err != nil {

@@ -101,6 +101,7 @@ var tenancies = []tenancy{
 	{pkg: "internal/serve", module: "golang.org/x/sys/unix"},
 	{pkg: "internal/storage/copymark", module: "golang.org/x/sys/unix"},
 	{pkg: "internal/sys/peer", module: "golang.org/x/sys/unix"},
+	{pkg: "internal/sys/uptime", module: "golang.org/x/sys/unix"},
 	{pkg: "internal/test/sysfault", module: "golang.org/x/sys/unix"},
 	{pkg: "internal/test/chart", module: "go.yaml.in/yaml/v3"},
 	{pkg: "internal/test/chaos", module: "golang.org/x/sys/unix"},
