@@ -15,7 +15,7 @@ import (
 
 // ErrHistoryLost is returned for a missing or unusable state that had history which neither the log
 // nor an archive has. Options.AcceptLoss gives that history up.
-var ErrHistoryLost = errors.New("a new state would lack the earlier history")
+var ErrHistoryLost = statecopy.ErrHistoryLost
 
 // FirstState returns the first entry after which the state can be read. It is before
 // Ledger.FirstEntry if the log has dropped entries that the state has executed.
@@ -73,13 +73,19 @@ func (l *Ledger) openNeededState() (opened *db.Ledger, err error) {
 // requireArchivedHistory returns ErrHistoryLost unless the archive has the dropped entries. cause
 // says why the state cannot be used.
 func (l *Ledger) requireArchivedHistory(cause error) error {
-	if statecopy.IsArchived(l.derived.ctx, &l.settings, l.cluster, l.Dropped()) {
+	return statecopy.CheckLoss(l.derived.ctx, l.dir, &l.settings, l.Dropped(), cause)
+}
+
+// CheckStateKept returns ErrHistoryLost for a reader that could not use the directory's state,
+// although nothing else has its earlier history. Such a reader still answers for the present, which
+// it has computed from a snapshot.
+func (i internals) CheckStateKept() error {
+	l := i.l
+	if !l.reader.needsState || l.Dropped() == 0 || i.FirstState() < l.Dropped() {
 		return nil
 	}
-	return fmt.Errorf("%w; %w, because the log has dropped entries 1 to %d. Replace that folder "+
-		"by state/ of a recent backup, or let the setting archive name a reachable archive with "+
-		"those entries. To give the history up, run: juno scrub %s --accept-loss", cause,
-		ErrHistoryLost, l.Dropped(), l.dir.Path)
+	return l.requireArchivedHistory(
+		fmt.Errorf("%s is missing, damaged or too old", l.dir.StatePath()))
 }
 
 // releaseState runs before an open ledger replaces a damaged state. A running node of a cluster

@@ -27,6 +27,8 @@ The copy contains the keys and every command acknowledged before the backup bega
 writes, and juno restore makes a ledger from it again. It has state/ only if the log is shortened,
 because nothing else may have the earlier history then. See docs/BACKUP.md.
 
+If a key file is damaged, missing or outdated, the copy is made, but the exit code is 1.
+
 --books copies every book of a gateway, with its tokens and its name, and juno restore --books
 restores them all. A book that fails does not stop the others, and gives exit code 1.
 `,
@@ -36,18 +38,19 @@ restores them all. A book that fails does not stop the others, and gives exit co
 
 func setupBackup(set *flag.FlagSet) cli.Action {
 	root := booksFlag(set)
+	acceptKeys := set.Bool("accept-unusable-keys", false, unusableKeysUsage)
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		if books, err := checkBooksCall(set, words, "COPY"); err != nil {
 			return err
 		} else if books {
-			return backupBooks(ctx, c, *root, words[0])
+			return backupBooks(ctx, c, *root, words[0], *acceptKeys)
 		}
-		return backUp(ctx, c, words)
+		return backUp(ctx, c, words, *acceptKeys)
 	}
 }
 
 // backUp copies the directory words[0] to words[1], and prints what the copy contains.
-func backUp(ctx context.Context, c cli.Console, words []string) error {
+func backUp(ctx context.Context, c cli.Console, words []string, acceptKeys bool) error {
 	if err := cli.RefuseRemote(words[1]); err != nil {
 		return err
 	}
@@ -60,11 +63,12 @@ func backUp(ctx context.Context, c cli.Console, words []string) error {
 		return err
 	}
 	warnOutdated(c, words[0])
+	if err := checkBackupKeys(ctx, c, d, acceptKeys); err != nil {
+		return err
+	}
 	keys := "and its keys"
-	if warnOfKeys(ctx, c, d) {
-		if _, err := d.NodePublic(); err != nil {
-			keys = "but no node key"
-		}
+	if _, err := d.NodePublic(); err != nil {
+		keys = "but no node key"
 	}
 	// The directory is a clients' directory, or its log is empty.
 	if last == 0 {
@@ -102,12 +106,26 @@ func warnOutdated(c cli.Console, path string) {
 	}
 }
 
-// warnOfKeys warns of each key file of a directory that cannot sign. It reports whether it has
-// found such a file.
-func warnOfKeys(ctx context.Context, c cli.Console, dir *datadir.Directory) bool {
+// warnOfKeys warns of each key file of a directory that cannot sign, and returns the problems.
+func warnOfKeys(ctx context.Context, c cli.Console, dir *datadir.Directory) inventory.Problems {
 	problems := inventory.Compare(ctx, dir, dir, 0)
-	for _, text := range problems {
-		warnTo(c)(text)
+	for _, p := range problems {
+		warnTo(c)(p.Text)
 	}
-	return len(problems) > 0
+	return problems
 }
+
+// checkBackupKeys fails for a backup with a key that cannot sign, unless accept is set. The backup
+// stays, because it may be the only copy of the entries.
+func checkBackupKeys(
+	ctx context.Context, c cli.Console, copied *datadir.Directory, accept bool,
+) error {
+	if !warnOfKeys(ctx, c, copied).Lasting() || accept {
+		return nil
+	}
+	return fmt.Errorf("%s has the entries, but a key that cannot sign. Correct the original's "+
+		"file, and take another backup. To accept such a backup, add --accept-unusable-keys",
+		copied.Path)
+}
+
+const unusableKeysUsage = "succeed even if a key file is damaged, missing or outdated"

@@ -25,7 +25,7 @@ const backupRecord health.Job = "backup.round"
 
 // backupBooks copies every book of a root, with its tokens and its name, to a new directory. The
 // copy has the layout of a root.
-func backupBooks(ctx context.Context, c cli.Console, root, to string) error {
+func backupBooks(ctx context.Context, c cli.Console, root, to string, acceptKeys bool) error {
 	// The time is taken before the tokens are read, so the copied tokens are never older.
 	began := juno.Millis(nowMillis())
 	books, err := bookroot.List(root, warnTo(c))
@@ -47,7 +47,7 @@ func backupBooks(ctx context.Context, c cli.Console, root, to string) error {
 			return b.Problem
 		}
 		// A ledger with the wrong name or tokens may still be the only copy of its entries.
-		return errors.Join(backupBook(ctx, c, b, to, began), b.Problem)
+		return errors.Join(backupBook(ctx, c, b, to, began, acceptKeys), b.Problem)
 	})
 	if err != nil {
 		return exitWithBooks(c, err)
@@ -78,6 +78,7 @@ func checkBackupRoot(to string) error {
 // leave a book that looks complete and lacks its tokens.
 func backupBook(
 	ctx context.Context, c cli.Console, b bookroot.Book, to string, began juno.Millis,
+	acceptKeys bool,
 ) error {
 	partial := filepath.Join(to, "."+b.Name+".partial")
 	defer os.RemoveAll(partial) // a failed copy must not take the space of the next books
@@ -96,9 +97,8 @@ func backupBook(
 	if copied, err = finishBookBackup(b, partial, filepath.Join(to, b.Name)); err != nil {
 		return err
 	}
-	warnOfKeys(ctx, c, copied)
-	if _, err := copied.NodePublic(); err != nil {
-		return fmt.Errorf("the backup has no node key, so a restore would be read-only: %w", err)
+	if err := checkBackupKeys(ctx, c, copied, acceptKeys); err != nil {
+		return err
 	}
 	contents := "its keys and tokens"
 	if b.Tokens == nil {

@@ -28,22 +28,26 @@ gives --reason or --number, they must match the order.
 	Setup: setupMode(true),
 }
 
+var errHoldAndRelease = cli.Usagef("give --hold-deadlines or --release-deadlines, not both")
+
 // setupMode returns the setup of juno freeze if halted is true, and otherwise of juno resume.
 func setupMode(halted bool) func(*flag.FlagSet) cli.Action {
 	return func(set *flag.FlagSet) cli.Action {
 		reason := set.String("reason", "", "`text` to record in the log as the reason")
 		number := set.Uint64("number", 0, "sequence `number` of the change, above all earlier "+
 			"ones (default: Unix time in ms)")
-		s, hold, release, yes := signingFlags(set), false, false, new(bool)
+		s, hold, release, accept, yes := signingFlags(set), false, false, false, new(bool)
 		if !halted {
 			set.BoolVar(&hold, "hold-deadlines", false, holdUsage)
 			set.BoolVar(&release, "release-deadlines", false,
 				"end the hold even if juno resume has begun it for a takeover")
+			set.BoolVar(&accept, "accept-loss", false,
+				"make a copy the primary, although it may lack entries and stops nobody")
 			yes = yesFlag(set)
 		}
 		return func(ctx context.Context, c cli.Console, words []string) error {
 			if hold && release {
-				return cli.Usagef("give --hold-deadlines or --release-deadlines, not both")
+				return errHoldAndRelease
 			}
 			change := &juno.ModeChange{Halted: halted, Nonce: *number, Reason: *reason}
 			change.HoldDeadlines = hold
@@ -54,7 +58,7 @@ func setupMode(halted bool) func(*flag.FlagSet) cli.Action {
 			// juno resume on a single-node ledger does not use the network, unless it is given the
 			// clients' directory. --sign-only resumes nothing.
 			if !halted && *s.signOnly == "" && isEmbedded(party) {
-				return (&resumption{c, party, s, change, release, *yes}).run(ctx)
+				return (&resumption{c, party, s, change, release, accept, *yes}).run(ctx)
 			}
 			if party.Members().AdminThreshold == 0 {
 				return fmt.Errorf("%s has no administrators who could halt it: stop the "+

@@ -256,7 +256,7 @@ func TestResumedCopyContinuesItsArchive(t *testing.T) {
 	s.create("lost")
 	s.run("archive", "lost", "--to", "vault")
 	s.run("restore", "vault", "books", "--keys", "lost")
-	s.run("resume", "books")
+	s.run("resume", "books", "--accept-loss")
 	p := s.serve("gateway", "books", "--archive", "vault")
 	p.mustPay(t, "new")
 	s.run("restore", "vault", "check")

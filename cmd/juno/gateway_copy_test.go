@@ -66,7 +66,7 @@ func TestGatewayOnACopy(t *testing.T) {
 	if got, want := p.pay("early"), http.StatusServiceUnavailable; got != want {
 		t.Errorf("a copy answers a payment with %d, want %d", got, want)
 	}
-	s.run("resume", "books")
+	s.run("resume", "books", "--accept-loss")
 	want("off", http.StatusOK, "")
 	p.mustPay(t, "again")
 

@@ -12,7 +12,6 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/keys/cosign"
-	"juno/internal/keys/inventory"
 	"juno/internal/recovery/repair"
 	"juno/internal/recovery/salvage"
 	"juno/internal/serve/archiver"
@@ -100,9 +99,7 @@ func (p *promotion) takeRole(ctx context.Context, l *embedded.Ledger) (plan star
 			warnTo(p.c)(fmt.Sprintf("the newest entries of the archive may be missing: %v", err))
 		}
 	}
-	for _, problem := range inventory.Compare(ctx, l.Directory(), l.Directory(), 0) {
-		warnTo(p.c)(problem)
-	}
+	warnOfKeys(ctx, p.c, l.Directory())
 	if plan.overdue, err = findOverdue(ctx, p.c, l); err != nil {
 		return plan, err
 	}
@@ -165,7 +162,7 @@ func (p *promotion) leaveArchive(ctx context.Context, l *embedded.Ledger) error 
 			"--archive\n", p.path, salvage.NameOf(guard.Archive))
 	}
 	// The next archive need not have what this one had, and no entry may be dropped until it has.
-	return errors.Join(dir.SetArchived(datadir.Archived{}), l.Internal().Coverage().Reach(0),
+	return errors.Join(dir.SetArchived(datadir.Archived{}), l.Internal().Coverage().Forget(),
 		dir.SetArchive(""), guard.Forget(),
 		tail.State{Left: state.Left}.Write(vfs.OS{}, p.path))
 }

@@ -60,8 +60,9 @@ Every administrator gives the same key requests of the new nodes with --member, 
 their own with --from. With the last approval, FILE is the genesis of the recovered ledger. That
 cannot be undone: it also lets any administrator halt the old ledger permanently.
 
-It lists the pending entries whose deadline has passed. If the directories among the sources were
-halted by juno freeze, the recovered ledger begins halted.
+It lists the pending entries whose deadline has passed. A lost command may have voided one, so if
+any entry is pending, the recovered ledger holds its deadlines until juno resume. If the sources
+were halted by juno freeze, it begins halted. If they cannot show that, the command asks to confirm.
 `,
 			Setup: setupApprove,
 		},
@@ -193,8 +194,9 @@ func setupApprove(set *flag.FlagSet) cli.Action {
 		}
 		loses := printRecovery(c, dir, plan, sources)
 		// A restore to a point in time leaves later entries behind on purpose.
-		if head := plan.Head; !head.Mode.Rewound &&
-			(warnOfArchived(ctx, c, head.Pos.Index, sources, from) || loses) {
+		loses = !plan.Head.Mode.Rewound &&
+			(warnOfArchived(ctx, c, plan.Head.Pos.Index, sources, from) || loses)
+		if loses || mode.haltUnknown {
 			err := confirm(c, *yes, "Approve all the same?", "nothing was approved")
 			if err != nil {
 				return err

@@ -18,11 +18,11 @@ var continueVerb = cli.Verb{
 	Name: "continue", Args: "COPY NEWDIR",
 	Summary: "continue a single-node ledger that was restored to a point in time",
 	Help: `  juno restore books before --to 2027-03-31T14:05:00Z
-  juno recover continue before books2 --hold-deadlines
+  juno recover continue before books2
 
 NEWDIR gets the history, the settings and the clients' keys of COPY, with a new identity and a new
-node key. Its genesis records that later entries were left behind. COPY is not changed. See
-docs/BACKUP.md.
+node key. Its genesis records that later entries were left behind. COPY is not changed. If any
+entry is pending, NEWDIR holds its deadlines until juno resume. See docs/BACKUP.md.
 `,
 	Setup: setupContinue,
 }
@@ -32,7 +32,7 @@ docs/BACKUP.md.
 func setupContinue(set *flag.FlagSet) cli.Action {
 	keysPath := set.String("keys", "",
 		"take keys and settings from this `directory`, not from COPY")
-	mode := recoveryModeFlags(set)
+	mode, yes := recoveryModeFlags(set), yesFlag(set)
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		keys, err := datadir.Open(cmp.Or(*keysPath, words[0]))
 		if err != nil {
@@ -54,6 +54,9 @@ func setupContinue(set *flag.FlagSet) cli.Action {
 				"%s COPY --to INDEX|TIME", words[0], shellWord(words[0]))
 		}
 		o, err := mode.choose(ctx, c, from, all)
+		if err == nil && mode.haltUnknown {
+			err = confirm(c, *yes, "Continue all the same?", "the ledger was not continued")
+		}
 		if err != nil {
 			return err
 		}

@@ -16,7 +16,11 @@ import (
 // recoveryMode holds the flags that decide whether a recovered ledger begins halted, or with its
 // deadlines held.
 type recoveryMode struct {
-	hold, resume bool
+	hold, release, resume bool
+	// automatic says that choose has held the deadlines only because entries are pending.
+	automatic bool
+	// haltUnknown says that choose has warned of a halt that the sources may not show.
+	haltUnknown bool
 	// spare, unless it is empty, is the folder for a temporary copy that does not fit into TMPDIR.
 	spare string
 }
@@ -24,6 +28,8 @@ type recoveryMode struct {
 func recoveryModeFlags(set *flag.FlagSet) *recoveryMode {
 	m := &recoveryMode{}
 	set.BoolVar(&m.hold, "hold-deadlines", false, holdUsage)
+	set.BoolVar(&m.release, "release-deadlines", false,
+		"let pending entries end at their deadlines, even if a lost command has voided them")
 	set.BoolVar(&m.resume, "resume", false,
 		"accept commands at once, even if the sources are frozen")
 	return m
@@ -34,8 +40,11 @@ func recoveryModeFlags(set *flag.FlagSet) *recoveryMode {
 func (m *recoveryMode) choose(
 	ctx context.Context, c cli.Console, best *successor.Source, all []*successor.Source,
 ) (o overdue, err error) {
+	if m.hold && m.release {
+		return o, errHoldAndRelease
+	}
 	mode := successor.ModeOf(best, all)
-	mode.HoldDeadlines = mode.HoldDeadlines || m.hold
+	mode.HoldDeadlines = (mode.HoldDeadlines || m.hold) && !m.release
 	// refusal is set if deadlines are to be held, but the ledger's rules cannot hold them. It is
 	// kept apart from err, which is only a warning below.
 	var refusal error
@@ -54,6 +63,9 @@ func (m *recoveryMode) choose(
 	if warning := newest.Warning(); warning != "" {
 		warnTo(c)(warning)
 	}
+	// A lost command may have voided or captured a pending entry. An unread state may have one.
+	m.automatic = (o.pending || err != nil) && !mode.HoldDeadlines && !m.release
+	mode.HoldDeadlines = mode.HoldDeadlines || m.automatic
 	switch {
 	case refusal != nil:
 		return o, refusal
@@ -67,6 +79,16 @@ func (m *recoveryMode) choose(
 		return o, fmt.Errorf("the ledger is frozen, and only rules version %d recovers it frozen. "+
 			"It would accept commands, and end its overdue entries, from its start until you "+
 			"freeze it again. To accept that, add --resume", juno.RulesHold)
+	case m.automatic && o.rules < juno.RulesHold:
+		o.print(c.Out)
+		return o, fmt.Errorf("pending entries would be paid or expire at their deadlines, "+
+			"although a lost command may have voided or captured them, because a hold needs rules "+
+			"version %d. To accept that, add --release-deadlines", juno.RulesHold)
+	}
+	if cause := successor.UnknownHalt(best, all); cause != nil && !mode.Halted && !m.resume {
+		m.haltUnknown = true
+		warnTo(c)(fmt.Sprintf("the ledger may be frozen, and would accept commands again: %v. If "+
+			"it is, run juno freeze as soon as it starts", cause))
 	}
 	o.print(c.Out)
 	o.warnOfContracts(c.Err, mode.HoldDeadlines)
@@ -82,9 +104,17 @@ func (m *recoveryMode) review(file string, plan *successor.Plan, own *successor.
 	if own != nil {
 		asked = own.Mode
 	}
+	// The pending entries of an older source may have ended before the plan's head.
+	if m.automatic && own.Pos != plan.Head.Pos {
+		asked.HoldDeadlines = false
+	}
 	switch theirs := plan.Head.Mode; {
 	case asked.HoldDeadlines && !theirs.HoldDeadlines:
-		return fmt.Errorf("%s does not hold deadlines: begin a new recovery, without --with", file)
+		return fmt.Errorf("%s does not hold deadlines: accept that with --release-deadlines, or "+
+			"begin a new recovery, without --with", file)
+	case m.release && theirs.HoldDeadlines:
+		return fmt.Errorf("%s holds deadlines: omit --release-deadlines, or begin a new recovery",
+			file)
 	case asked.Halted && !theirs.Halted:
 		return fmt.Errorf("your sources are frozen, and %s is not: accept that with --resume, or "+
 			"begin a new recovery, without --with", file)

@@ -86,7 +86,8 @@ files. A bucket with versions is refused in the same way if it hides or has repl
 If the log of SOURCE is shortened, the earlier history comes from its archive, or else from its
 state/. The restore fails if DIR would lack that history, as it would with --to or --sandbox.
 --accept-loss restores without it, and takes the files of a bucket as they are. It also accepts a
-history with a wrong client signature or checkpoint.
+history with a wrong client signature or checkpoint, and a copy that lacks entries of the log in the
+directory of --keys. A key that cannot sign in a new copy needs --accept-unusable-keys.
 `,
 	Args:  "[SOURCE] DIR",
 	Setup: setupRestore,
@@ -207,6 +208,7 @@ func restoreAction(
 		"copy keys and settings from this `directory`, to resume writing")
 	set.BoolVar(&o.AcceptLoss, "accept-loss", false,
 		"go on even if the copy may lack history, or fails a check")
+	set.BoolVar(&o.AcceptUnusableKeys, "accept-unusable-keys", false, unusableKeysUsage)
 	set.BoolVar(&o.Import.TrustState, "trust-state", false,
 		"accept a state that one node has signed and no quorum has certified")
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
@@ -408,9 +410,9 @@ func (r *restored) printNext(c cli.Console) {
 	case r.Rewound:
 		fmt.Fprintf(c.Out, readOnly+"juno recover continue %s NEWDIR --keys DIR\n", dir)
 	case r.CanWrite && r.Voters > 1:
-		fmt.Fprintf(c.Err, "warning: %s has the key of a cluster's node, and has forgotten its "+
-			"votes: do not start it. Use juno node recover, or without a quorum juno recover\n",
-			r.path)
+		fmt.Fprintf(c.Err, "note: %s has the key of a cluster's node, and never starts, because "+
+			"it has forgotten its votes. Use juno node recover, or without a quorum juno "+
+			"recover\n", r.path)
 	case r.CanWrite && r.Original == (juno.ClusterID{}):
 		fmt.Fprintf(c.Out, "it is a copy, and accepts no writes until: %s\n", r.takeover)
 	case r.CanWrite: // a sandbox

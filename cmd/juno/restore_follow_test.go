@@ -110,7 +110,7 @@ func TestStandbyWithAnotherHistoryExits(t *testing.T) {
 	s.run("backup", "east", "north")
 	s.run("shell", "east", "-c", `Open "abandoned"`)
 	s.run("restore", "east", "west", "--update")
-	s.run("resume", "north")
+	s.run("resume", "north", "--accept-loss")
 	s.run("shell", "north", "-c", `Open "one"`, "-c", `Open "two"`)
 	s.run("archive", "north", "--to", "vault")
 	standby := s.follow("west", "--every", "20ms")

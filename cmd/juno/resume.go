@@ -22,6 +22,7 @@ var resumeVerb = cli.Verb{
 	Help: `  juno resume books --hold-deadlines       accept commands; keep overdue entries pending
   juno resume books                        accept commands; end the overdue pending entries
   juno resume books --release-deadlines    the same if its takeover has begun the hold
+  juno resume books --accept-loss          make a restored copy the primary
   juno resume --books tenants              every book of a gateway
 
 It lists the pending entries whose deadline has passed. While deadlines are held, those can still be
@@ -29,10 +30,10 @@ voided or captured. DIR is the clients' directory of a cluster, or the directory
 which a gateway may have open. Administrators approve; in a ledger that has none, the key of its
 node does.
 
-If DIR is a backup or a restored copy without an archive, the command makes it the primary. The copy
-may lack entries, so its deadlines are held if any entry is pending. Send the lost commands again,
-and then end the hold with --release-deadlines. Without that flag, repeating the command keeps the
-hold. The old primary is not fenced, so keep it stopped.
+If DIR is a backup or a restored copy without an archive, --accept-loss makes it the primary. The
+old primary is not fenced, so keep it stopped. The copy may lack entries, so its deadlines are held
+if any entry is pending. Send the lost commands again, and then end the hold with
+--release-deadlines. Without that flag, repeating the command keeps the hold.
 
 A copy with an archive is refused. It needs juno promote, which catches up and fences the old
 primary. See docs/FAILOVER.md, and docs/BACKUP.md for held deadlines.
@@ -74,7 +75,7 @@ type resumption struct {
 	// asked is the change that the command line asks for, without approvals.
 	asked *juno.ModeChange
 	// release is --release-deadlines.
-	release, yes bool
+	release, acceptLoss, yes bool
 }
 
 // resumeState is what a resume finds in a directory.
@@ -166,6 +167,12 @@ func (r *resumption) inspect(ctx context.Context) (found resumeState, err error)
 	}
 	if found.halted, _, err = ledger.Halted(ctx); err != nil || !found.copied {
 		return found, err
+	}
+	if !r.acceptLoss {
+		return found, fmt.Errorf("%s is a copy without an archive, so it may lack the newest "+
+			"entries, and cannot stop the old primary. If the ledger has an archive, use juno "+
+			"promote with --archive. Otherwise stop the old primary for good, and run: juno "+
+			"resume %s --accept-loss", path, shellWord(path))
 	}
 	return found, checkTakeover(ctx, r.c, r.yes, ledger)
 }

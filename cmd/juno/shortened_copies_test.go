@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"regexp"
@@ -25,8 +26,12 @@ func (s site) createShortened(vault string) {
 		settings = fmt.Sprintf("log_kept = archived\narchive = %s\n", s.path(vault))
 	}
 	s.must(os.WriteFile(s.path("books/juno.conf"), []byte(settings), 0o600))
-	texts := []string{"CreateCurrency USD 2", `Open "cash" floor none`, `Open "shop"`}
-	for dropped := juno.Index(0); dropped <= 10; texts = nil {
+	s.shorten(vault, 10, []string{"CreateCurrency USD 2", `Open "cash" floor none`, `Open "shop"`})
+}
+
+// shorten sends the texts, and then pays until the log of books has dropped the entry after index.
+func (s site) shorten(vault string, index juno.Index, texts []string) {
+	for dropped := juno.Index(0); dropped <= index; texts = nil {
 		l, err := embedded.Open(s.path("books"), embedded.Options{SegmentBytes: 4 << 10})
 		s.must(err)
 		bank, err := l.Client("bank")
@@ -122,4 +127,55 @@ func TestNewArchiveOfAShortenedLog(t *testing.T) {
 		s.run("restore", "new", "again")
 		s.wantEarlyBalance("again", s.run("shell", "books", "-c", earlyBalance))
 	})
+}
+
+func TestStateThatIsOlderThanAShortenedLog(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	s.createShortened("")
+	s.run("backup", "books", "monday")
+	s.run("status", "monday")
+	l, err := embedded.Open(s.path("books"), embedded.Options{})
+	s.must(err)
+	head := l.Head().Index
+	s.must(l.Close())
+	s.shorten("", head+1, nil)
+	s.run("status", "books")
+	s.run("verify", "books")
+	s.must(os.RemoveAll(s.path("books/state")))
+	s.must(os.CopyFS(s.path("books/state"), os.DirFS(s.path("monday/state"))))
+	s.fails(3, "state is missing, damaged or too old", "verify", "books")
+	s.follows(s.fails(3, "too old.*", "status", "books"), "give the history up, run: ")
+	s.run("status", "books")
+	s.run("verify", "books")
+}
+
+func TestShortenedLogWithoutItsArchive(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	s.createShortened("vault")
+	s.run("verify", "books")
+	s.must(os.RemoveAll(s.path("vault")))
+	s.fails(3, "absent or empty.* add --earlier=false", "verify", "books")
+	s.run("verify", "books", "--earlier=false")
+
+	s.must(os.RemoveAll(s.path("books/state")))
+	s.follows(s.fails(3, "absent or empty.*", "status", "books"), "lost for good: ")
+	s.run("shell", "books", "-c", `Open "after"`)
+	s.run("status", "books")
+}
+
+func TestPrimaryWithoutItsStateAndItsArchive(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	s.createShortened("vault")
+	s.must(s.serve("gateway", "books", "--archive=vault").Stop())
+	s.must(errors.Join(os.RemoveAll(s.path("vault")), os.RemoveAll(s.path("books/state"))))
+	said := s.fails(3, "(?s).*", "status", "books")
+	if strings.Contains(said, "--detach") {
+		t.Errorf("a remedy needs the lost tail: %s", said)
+	}
+	s.follows(said, "and run: ")
+	s.run("shell", "books", "-c", `Open "after"`)
+	s.run("status", "books")
 }

@@ -72,6 +72,10 @@ could not be read.
 Queries are answered from the folder state/, so that folder is compared with a replay of the log.
 The replay needs up to three times the size of state/ in TMPDIR; --state=false skips that. A flag
 that does not apply to PATH is an error.
+
+A directory fails if it relies on an archive for the entries that its log has dropped, and that
+archive is out of reach or has lost them. The archive of a recovered ledger fails if the files of
+its predecessor are faulty or absent. --earlier=false skips these two checks.
 `,
 	Setup: setupVerify,
 }
@@ -79,7 +83,7 @@ that does not apply to PATH is an error.
 // verifyCall holds the flags of one run of juno verify.
 type verifyCall struct {
 	set                          *flag.FlagSet
-	state                        bool
+	state, earlier               bool
 	from, to                     uint64 // to is exclusive; checkFlags takes it from end
 	end                          rangeEnd
 	memory                       func() int64
@@ -118,6 +122,8 @@ func setupVerify(set *flag.FlagSet) cli.Action {
 	set.BoolVar(&v.replay, "replay", true,
 		"replay the log and compare the state hashes")
 	set.BoolVar(&v.state, "state", true, "compare state/ of a directory with the replay")
+	set.BoolVar(&v.earlier, "earlier", true,
+		"require the archive of a shortened log, and the predecessor of a recovered archive")
 	v.ledger = ledgerFlag(set, "require the ledger with this `hash`")
 	set.BoolVar(&v.unpinned, "unpinned", false, "accept any ledger, even a forger's")
 	set.BoolVar(&v.anyResult, "any-result", false,
@@ -232,7 +238,7 @@ func (v *verifyCall) check(
 	// date.
 	if dir, err := datadir.Open(path); err == nil && verdict.Verified() {
 		warnOfKeys(ctx, c, dir)
-		if verdict.Start.Index > 0 {
+		if verdict.Start.Index > 0 && v.earlier {
 			if err := checkCoverage(ctx, c, path); err != nil {
 				return refuse(c, path, err, v.format)
 			}
@@ -249,7 +255,7 @@ func (v *verifyCall) verdict(
 ) (*verify.Verdict, error) {
 	bar := startPhase(c, "verifying")
 	o.Progress = func(done, total int64) { bar.report(int(done>>10), int(total>>10)) }
-	verdict, err := verifyPath(ctx, c, kind, path, o)
+	verdict, err := v.verifyPath(ctx, c, kind, path, o)
 	bar.stop()
 	// These errors mean that the input is invalid, incomplete, too new or not the expected one,
 	// which is a failed verification. An error that merely prevents reading it has another exit
@@ -261,8 +267,12 @@ func (v *verifyCall) verdict(
 		return nil, refuse(c, path, err, v.format)
 	}
 	if err == nil && kind == kindDirectory {
-		if err := cmp.Or(checkFence(ctx, c, path, verdict), checkStateKept(ctx, path)); err != nil {
-			return nil, refuse(c, path, err, v.format)
+		fault := checkFence(ctx, c, path, verdict)
+		if fault == nil && verdict.Verified() {
+			fault = checkStateKept(c, path)
+		}
+		if fault != nil {
+			return nil, refuse(c, path, fault, v.format)
 		}
 	}
 	if errors.Is(err, audit.ErrMemory) {
@@ -398,11 +408,11 @@ func (v *verifyCall) kindOfURL(ctx context.Context, path string) (pathKind, erro
 }
 
 // verifyPath runs the verifier for a directory, an archive, a snapshot or an export.
-func verifyPath(
+func (v *verifyCall) verifyPath(
 	ctx context.Context, c cli.Console, kind pathKind, path string, o files.Options,
 ) (*verify.Verdict, error) {
 	if kind == kindArchive {
-		return verifyArchive(ctx, c, path, o)
+		return verifyArchive(ctx, c, path, o, v.earlier)
 	}
 	o.Pinned = cmp.Or(o.Pinned, verify.Unpinned) // checkPin has decided whether that is allowed
 	switch kind {

@@ -40,6 +40,7 @@ var verifyFlagKinds = map[string][]pathKind{
 	"replay":     {kindDirectory, kindExport, kindArchive},
 	"memory":     everyKind,
 	"state":      {kindDirectory},
+	"earlier":    {kindDirectory, kindArchive},
 	"against":    everyKind,
 	"genesis":    {kindReceipt},
 }

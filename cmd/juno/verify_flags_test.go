@@ -16,7 +16,7 @@ func TestVerifyFlagsByKind(t *testing.T) {
 		"least": "xxx-x-x", "checkpoint": "xxx----", "from": "xxx----",
 		"hash-only": "xxx----", "signatures": "xxx----", "replay": "xxx----", "memory": "xxxxxxx",
 		"state": "x------", "against": "xxxxxxx", "genesis": "----x--", "through": "xxx----",
-		"unpinned": "xxxxxxx", "any-result": "----x--",
+		"unpinned": "xxxxxxx", "any-result": "----x--", "earlier": "x-x----",
 	}
 	all := flag.NewFlagSet("verify", flag.ContinueOnError)
 	setupVerify(all)

@@ -1,9 +1,8 @@
 // Package inventory compares the key files of a directory with the valid keys of its ledger, so
 // that a copy which could never be written to is noticed before it is needed.
 //
-// It reads public keys only, and needs no passphrase. Its findings are only warnings, because a
-// usable directory may have an outdated file, or lack the key of a client who keeps it
-// elsewhere.
+// It reads public keys only, and needs no passphrase. A client without a key file is no finding,
+// because it may keep its key elsewhere.
 package inventory
 
 import (
@@ -12,6 +11,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"slices"
 
 	"juno"
 	"juno/datadir"
@@ -20,13 +20,29 @@ import (
 	"juno/vfs"
 )
 
-// Compare returns one sentence for each key file in the directory keys that cannot sign at the
+// Problem is a key file that cannot sign, such as alice's file from before her rotation.
+type Problem struct {
+	// Text names the file, the cause and the remedy.
+	Text string
+	// lasting says that the directory needs the key, and has it nowhere.
+	lasting bool
+}
+
+// Problems are the findings about one directory.
+type Problems []Problem
+
+// Lasting reports whether a copy of the directory would lack a key for good.
+func (all Problems) Lasting() bool {
+	return slices.ContainsFunc(all, func(p Problem) bool { return p.lasting })
+}
+
+// Compare returns one problem for each key file in the directory keys that cannot sign at the
 // end of the log in the directory ledger. The two may be the same. after is as in [Read].
 // Without a readable log, or for a holder without a valid key, Compare finds only damaged and
 // missing files.
 func Compare(
 	ctx context.Context, keys, ledger *datadir.Directory, after juno.Index,
-) (problems []string) {
+) (problems Problems) {
 	clients, _ := keys.ClientNames() // an auditor may not be allowed to list them
 	admins, _ := keys.AdminNames()
 	isNode := exists(keys.NodeKeyPath()) || keys.LogBegun()
@@ -38,10 +54,13 @@ func Compare(
 		valid = &Valid{Members: &juno.EpochConfig{}}
 	}
 	check := func(role juno.Role, name string, want juno.PublicKey) {
-		if err := checkFile(keys, role, name, want); err != nil {
-			problems = append(problems, fmt.Sprintf("%s cannot sign: %v; %s", juno.Clean(name), err,
-				remedy(ledger, role, name, want)))
+		err := checkFile(keys, role, name, want)
+		if err == nil {
+			return
 		}
+		advice, lasting := remedy(ledger, role, name, want)
+		text := fmt.Sprintf("%s cannot sign: %v; %s", juno.Clean(name), err, advice)
+		problems = append(problems, Problem{text, lasting})
 	}
 	// A node that a recovery has retired must not sign again, so its key is not missed.
 	if isNode && !exists(keys.NodeKeyPath()+recovery.RetiredSuffix) {
@@ -63,15 +82,22 @@ func Compare(
 }
 
 // remedy returns advice on how a directory gets the valid key, want. If a restore has undone a
-// client's rotation, the directory may still have that key among its replaced ones.
-func remedy(dir *datadir.Directory, role juno.Role, name string, want juno.PublicKey) string {
-	for _, f := range keyfile.Replaced(vfs.OS{}, dir.KeyPath(role, name, false)) {
-		if role == juno.RoleClient && f.Public == want {
-			return fmt.Sprintf("the ledger lacks its rotation, so after the takeover run: juno "+
-				"key rotate %s --as %s", dir.Path, juno.Clean(name))
-		}
+// client's rotation, the directory may still have that key among its replaced ones. Otherwise the
+// problem is lasting.
+func remedy(
+	dir *datadir.Directory, role juno.Role, name string, want juno.PublicKey,
+) (advice string, lasting bool) {
+	kept := slices.ContainsFunc(keyfile.Replaced(vfs.OS{}, dir.KeyPath(role, name, false)),
+		func(f *keyfile.File) bool { return f.Public == want })
+	if kept && role == juno.RoleClient {
+		return fmt.Sprintf("the ledger lacks its rotation, so after the takeover run: juno key "+
+			"rotate %s --as %s", dir.Path, juno.Clean(name)), false
 	}
-	return "take the file from another copy, or see Lost keys in docs/RECOVERY.md"
+	advice = "take the file from another copy, or see Lost keys in docs/RECOVERY.md"
+	if role != juno.RoleNode {
+		advice += "; if its owner keeps the valid key elsewhere, delete the file"
+	}
+	return advice, !kept
 }
 
 // checkFile checks that the key file of a name holds the key want. It accepts any key if want is

@@ -91,10 +91,10 @@ func (r *run) check(to *datadir.Directory, dropped juno.Index) error {
 	}
 	// If a setting is invalid, only the ones that were read before the error apply.
 	settings, _ := r.source.Settings(os.LookupEnv)
-	if !statecopy.IsArchived(r.ctx, &settings, to.Genesis.ID(), dropped) {
-		return fmt.Errorf("the backup would lack the history up to entry %d, which only %s has: "+
-			"%w; check that state with: juno scrub %s", dropped, r.source.StatePath(), failure,
-			r.source.Path)
+	cause := fmt.Errorf("the backup would lack the history that only %s has: %w",
+		r.source.StatePath(), failure)
+	if err := statecopy.CheckLoss(r.ctx, r.source, &settings, dropped, cause); err != nil {
+		return err
 	}
 	r.warn(fmt.Sprintf("the backup needs the archive for the history up to entry %d, because %s "+
 		"was not copied: %v", dropped, r.source.StatePath(), failure))

@@ -10,33 +10,46 @@ import (
 	"juno/internal/recovery/successor"
 )
 
-// checkKeys warns of each key that a restored ledger was meant to get, and that cannot sign in it.
-// If the source is a single node that has lost its node key, checkKeys also copies its other keys
-// and its settings, so that only the node key is missing.
-func (r *run) checkKeys(ctx context.Context, restored *datadir.Directory) {
-	// from is the directory whose key files are compared. keyless says that the ledger has one
-	// voter and that a new copy got no keys, as happens if the source is an archive or lacks its
-	// node key.
+// checkKeys refuses a new copy that was meant to get a key which cannot sign in it.
+func (r *run) checkKeys(ctx context.Context, restored *datadir.Directory) error {
 	from := r.keys
-	if r.copy != nil && r.result.CanWrite {
-		from = r.copy
-	}
-	keyless := from == nil && r.copy == nil && r.result.Voters == 1
-	if keyless {
+	// A single node supplies its own keys, unless it has lost its node key.
+	if from == nil && r.result.Voters == 1 {
 		from = r.dir
 	}
-	if from == nil {
+	if from == nil || r.copy != nil {
+		return nil
+	}
+	problems := inventory.Compare(ctx, from, restored, 0)
+	r.lacksNodeKey = r.keys == nil && len(problems) > 0
+	for _, p := range problems {
+		r.Warn(p.Text)
+	}
+	// A rewound copy is for reading, and the recovery that continues it checks the keys itself.
+	if r.AcceptUnusableKeys || r.result.Rewound || !problems.Lasting() {
+		return nil
+	}
+	return errors.New("nothing was restored, because a key cannot sign. Name a directory with " +
+		"the valid keys in --keys. To restore without them, add --accept-unusable-keys")
+}
+
+// finishKeys runs once the directory is complete. It warns of the keys that an update has outdated.
+// If the source has lost its node key, it copies the other keys and the settings.
+func (r *run) finishKeys(ctx context.Context, restored *datadir.Directory) {
+	from := r.keys
+	if r.result.CanWrite {
+		from = r.copy
+	}
+	if r.copy != nil && from != nil {
+		for _, p := range inventory.Compare(ctx, from, restored, r.result.Kept) {
+			r.Warn(p.Text)
+		}
+	}
+	if !r.lacksNodeKey {
 		return
 	}
-	problems := inventory.Compare(ctx, from, restored, r.result.Kept)
-	for _, text := range problems {
-		r.Warn(text)
-	}
-	if !keyless || len(problems) == 0 {
-		return
-	}
-	_, err := restored.CopyKeys(from)
-	err = errors.Join(err, restored.CopySettings(from), successor.CopyAdminKeys(restored, from))
+	_, err := restored.CopyKeys(r.dir)
+	err = errors.Join(err, restored.CopySettings(r.dir), successor.CopyAdminKeys(restored, r.dir))
 	if err != nil {
 		r.Warn(fmt.Sprintf("not all keys and settings were restored: %v", err))
 	}

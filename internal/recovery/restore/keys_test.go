@@ -12,7 +12,14 @@ import (
 func restoreWarning(t *testing.T, path string, sources ...string) (r Result, warnings string) {
 	o := from("", 0)
 	o.Sources, o.Warn = sources, func(text string) { warnings += text + "\n" }
-	r = must(Run(t.Context(), path, o))
+	r, err := Run(t.Context(), path, o)
+	if (err != nil) != strings.Contains(warnings, "cannot sign") {
+		t.Errorf("the restore gives the error %v after the warnings %q", err, warnings)
+	}
+	if err != nil {
+		o.AcceptUnusableKeys = true
+		r = must(Run(t.Context(), path, o))
+	}
 	return r, warnings
 }
 

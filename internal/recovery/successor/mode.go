@@ -2,9 +2,11 @@ package successor
 
 import (
 	"context"
+	"errors"
 
 	"juno/embedded"
 	"juno/internal/recovery"
+	"juno/internal/recovery/salvage"
 	"juno/internal/recovery/unpack"
 	"juno/internal/storage/halt"
 )
@@ -28,6 +30,23 @@ func HaltOf(all []*Source) (newest halt.State) {
 		newest = newest.Or(s.halt)
 	}
 	return newest
+}
+
+// UnknownHalt returns why the ledger may be halted although HaltOf does not say so, or nil.
+func UnknownHalt(best *Source, all []*Source) error {
+	// Without administrators, nobody can have ordered a halt.
+	if best.Members.AdminThreshold == 0 {
+		return nil
+	}
+	cause := errors.New("every source is an export, which records no halt")
+	for _, s := range all {
+		if s.haltErr != nil {
+			return s.haltErr
+		} else if s.history.Kind != salvage.Export {
+			cause = nil
+		}
+	}
+	return cause
 }
 
 // Inspect calls inspect with the committed state of a source. spare is as for unpack.With.

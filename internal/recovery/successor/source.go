@@ -31,7 +31,9 @@ type Source struct {
 	notes copymark.Notes
 	// halt is the newest halt or resume that the source or its Archive records; see also
 	// Inspect.
-	halt    halt.State
+	halt halt.State
+	// haltErr is why the source may have recorded a halt that could not be read, or nil.
+	haltErr error
 	history *salvage.History
 	warn    func(string)
 }
@@ -72,13 +74,12 @@ func openSource(
 	if dir := h.Dir; dir != nil {
 		settings, _ := dir.Settings(os.LookupEnv) // bad ones name no engine
 		s.notes, s.Engine = copymark.Read(vfs.OS{}, dir.Path), settings.Engine
-		if err := copymark.Check(vfs.OS{}, dir.Path); err != nil {
-			warn(fmt.Sprintf("%v, so a halt or a chosen point in time may be missed", err))
-		}
 		s.Archive = lineage.HistoryArchive(vfs.OS{}, dir.Path, settings.Archive, g)
-		if err := marks.Consult(ctx, s.Archive, g.ID()); err != nil {
-			warn(err.Error())
+		damage := copymark.Check(vfs.OS{}, dir.Path)
+		if damage != nil {
+			warn(fmt.Sprintf("%v, so a halt or a chosen point in time may be missed", damage))
 		}
+		s.haltErr = cmp.Or(damage, marks.Consult(ctx, s.Archive, g.ID()))
 	}
 	s.halt = marks.Halt(ctx, s.Members)
 	return s, err

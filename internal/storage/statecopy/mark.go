@@ -7,15 +7,10 @@
 package statecopy
 
 import (
-	"context"
 	"errors"
 	"io/fs"
 	"path/filepath"
-	"slices"
 
-	"juno"
-	"juno/datadir"
-	"juno/internal/storage/archivefile"
 	"juno/vfs"
 )
 
@@ -41,24 +36,4 @@ func SetNeeded(fsys vfs.FS, dir string, needed bool) error {
 		return err
 	}
 	return fsys.SyncDir(dir)
-}
-
-// IsArchived reports whether the archive of the settings can rebuild a state from entry 1 on, for
-// a log that has dropped the entries up to dropped.
-//
-// Under log_kept = archived, the entries were read back before they were dropped. That archive is
-// not asked, because a node waits for it until an operator gives its entries up.
-func IsArchived(
-	ctx context.Context, s *datadir.Settings, ledger juno.ClusterID, dropped juno.Index,
-) bool {
-	if s.Archive == "" || s.LogKept == datadir.KeepUnarchived {
-		return s.Archive != ""
-	}
-	store, err := archivefile.Open(s.Archive)
-	if err != nil {
-		return false
-	}
-	l, err := archivefile.List(ctx, store, ledger, 0)
-	l.Parts = slices.DeleteFunc(l.Parts, func(p archivefile.Part) bool { return p.State })
-	return err == nil && l.Covers(1, dropped)
 }

@@ -47,7 +47,7 @@ func (g *Guard) takeover(
 	address string, c *Comparison, quote func(string) string,
 ) (command string, needsStop bool) {
 	if address == "" && !IsBound(g.FS, g.Dir) {
-		return "juno resume " + quote(g.Dir), true
+		return "juno resume " + quote(g.Dir) + " --accept-loss", true
 	}
 	command = "juno promote " + quote(g.Dir)
 	if g.Archive == "" {

@@ -21,7 +21,7 @@ func TestRestoreOfBackup(t *testing.T) {
 		backup := r.copyOf(t, "backup", r.facts(t).Backup)
 		dir := filepath.Join(t.TempDir(), "restored")
 		current(t).run(t, "restore", backup, dir)
-		current(t).run(t, "resume", dir)
+		current(t).run(t, "resume", dir, "--accept-loss")
 		hasBalance(t, dir, "shop", "70001")
 	})
 }
@@ -39,7 +39,7 @@ func TestTakeoverOfBackup(t *testing.T) {
 		}
 		hasBalance(t, backup, "shop", "70001")
 		now.refuses(t, "juno resume", "shell", backup, "-c", `Void "rent"`)
-		now.run(t, "resume", backup)
+		now.run(t, "resume", backup, "--accept-loss")
 		hasBalance(t, backup, "shop", "70001")
 		now.run(t, "resume", backup, "--release-deadlines")
 		now.run(t, "archive", backup, "--to", vault)
@@ -57,7 +57,7 @@ func TestHeldDeadlines(t *testing.T) {
 		dir := r.copyOf(t, "held", want)
 		now.shell(t, []string{dir},
 			`Void "rent"`, `Capture "hotel" ref "checkout"`, `Capture "old" ref "taken"`)
-		now.run(t, "resume", dir)
+		now.run(t, "resume", dir, "--accept-loss")
 		hasBalance(t, dir, "shop", "70058")
 		verifies(t, dir, want.Ledger, "")
 	})
@@ -84,7 +84,7 @@ func TestContinuedLedger(t *testing.T) {
 		verifies(t, r.file("continued-receipt.json"), want.Ledger, "")
 		dir := r.copyOf(t, "continued", want)
 		replays(t, []string{dir}, `Post ref "sale" debit "cash" 1 USD, credit "shop" 1 USD`)
-		current(t).run(t, "resume", dir)
+		current(t).run(t, "resume", dir, "--accept-loss")
 		hasBalance(t, dir, "shop", "971")
 		verifies(t, dir, want.Ledger, "")
 	})

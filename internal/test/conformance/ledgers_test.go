@@ -3,6 +3,7 @@ package conformance
 import (
 	"bytes"
 	"fmt"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -79,7 +80,7 @@ func newPartialLedger(t *testing.T) string {
 	run(t, append([]string{"shell", whole}, before...)...)
 	run(t, "snapshot", "export", whole, dir+".juno")
 	run(t, "snapshot", "import", dir+".juno", dir, "--keys", whole)
-	run(t, "resume", dir)
+	run(t, "resume", dir, "--accept-loss")
 	run(t, append([]string{"shell", dir}, after...)...)
 	return dir
 }
@@ -139,7 +140,11 @@ func newPartialCluster(t *testing.T) string {
 	for i, node := range c.Paths {
 		c.Paths[i] = node + "-part"
 		run(t, "snapshot", "export", node, node+".juno")
-		run(t, "snapshot", "import", node+".juno", c.Paths[i], "--keys", node)
+		run(t, "snapshot", "import", node+".juno", c.Paths[i], "--keys", node, "--accept-loss")
+		// All voters have stopped at one entry, so no forgotten vote can matter.
+		if err := os.Remove(filepath.Join(c.Paths[i], "COPY")); err != nil {
+			t.Fatal(err)
+		}
 	}
 	c.StartAll()
 	run(t, append([]string{"shell", "--connect", dir}, after...)...)

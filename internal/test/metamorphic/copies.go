@@ -156,7 +156,7 @@ func restoreHeld(w *world, n *node) {
 		check(os.RemoveAll(n.path))
 		n.path, w.home, w.lost = path, path, nil
 		w.wantRefusingCopy(path)
-		withoutArchive(path, func() { w.juno("resume", path, "--yes") })
+		withoutArchive(path, func() { w.juno("resume", path, "--accept-loss", "--yes") })
 		w.paused.Store(0)
 	})
 	w.checkHeld(n)

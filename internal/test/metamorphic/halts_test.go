@@ -77,7 +77,7 @@ func (w *world) copyWhileHalted() {
 			// This start archives nothing, so the original goes on.
 			check(must(embedded.OpenFor(takeover.AcceptLoss, path, embedded.Options{})).Close())
 			w.wantHalted(path, want, order)
-			w.juno("resume", path)
+			w.juno("resume", path, "--accept-loss")
 			w.wantHalted(path, false, order)
 		}
 		w.wantHalted(made("continued", "recover", "continue", rewound), want, order)

@@ -111,7 +111,7 @@ func (w *world) sendAgain(n *node, rewound string, lost []lostStep) {
 	} else { // as if the original had been exported at that point, and then lost
 		w.juno("snapshot", "export", rewound, path+".juno", "--whole")
 		w.juno("restore", path+".juno", path, "--keys", n.path, "--hold-deadlines")
-		w.juno("resume", path)
+		w.juno("resume", path, "--accept-loss")
 	}
 	queries := w.moneyQueries()
 	want := w.observe(n, 0, queries)

@@ -187,8 +187,8 @@ func (l *life) cutFile() {
 		l.check(os.WriteFile(f.path, whole, 0o600))
 		l.must("scrub", n.path)
 		l.check(os.Rename(l.vault, share))
-		l.must("verify", n.path).says(`entries 1 to \d+ are in neither`)
-		for _, verb := range []string{"status", "scrub"} {
+		l.must("verify", n.path, "--earlier=false")
+		for _, verb := range []string{"verify", "status", "scrub"} {
 			l.run(verb, n.path).exits(cli.ExitVerify).says(`entries 1 to \d+ are in neither`)
 		}
 		l.check(os.Rename(share, l.vault))

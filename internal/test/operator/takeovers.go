@@ -235,7 +235,7 @@ func (l *life) loseRotation() {
 	l.rotateKey()
 	l.stop(l.nodes[0])
 	c := replica{path: l.newPath("restored")}
-	r := l.must("restore", l.vault, c.path, "--keys", l.nodes[0].path)
+	r := l.must("restore", l.vault, c.path, "--keys", l.nodes[0].path, "--accept-loss")
 	l.copies = nil // they lack the new key
 	l.must("promote", c.path, "--accept-loss")
 	if l.topology == Embedded {
@@ -248,7 +248,7 @@ func (l *life) loseRotation() {
 	}
 }
 
-// importOld makes a writable ledger from an export, with the keys of a newer directory.
+// importOld tries to make a writable ledger from an export, with the keys of a newer directory.
 func (l *life) importOld() {
 	n, file := l.nodes[0], l.newPath("export")
 	l.settle()
@@ -256,7 +256,7 @@ func (l *life) importOld() {
 	first := n.Head().Index + 1
 	l.pay()
 	l.pay()
-	l.must("snapshot", "import", file, l.newPath("imported"), "--keys", n.path).
+	l.run("snapshot", "import", file, l.newPath("imported"), "--keys", n.path).exits(1).
 		says(fmt.Sprintf("entries %d to %d", first, n.Head().Index))
 }
 
