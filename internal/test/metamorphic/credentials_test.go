@@ -64,11 +64,12 @@ func TestRevokedCredentials(t *testing.T) {
 // tryTokens serves a root, and requires that only the valid secret reads or writes, on either port.
 func (w *world) tryTokens(t *testing.T, root, valid string, invalid []string) {
 	address, name := testcluster.Address(t, 1), filepath.Base(w.home)
+	web := testcluster.Address(t, 1)
 	gateway := testcluster.Serve(t, exec.Command(w.program, "gateway", "--books", root,
-		"--listen", "127.0.0.1:0", "--pg", address, "--sign-as", operator), "")
+		"--listen", web, "--pg", address, "--sign-as", operator), "")
 	status := func(secret, method, path string) int {
 		body := strings.NewReader(fmt.Sprintf(`{"text": %q}`, onePaymentToY))
-		r := must(http.NewRequestWithContext(w.ctx, method, gateway.URL+"/"+name+path, body))
+		r := must(http.NewRequestWithContext(w.ctx, method, "http://"+web+"/"+name+path, body))
 		r.Header.Set("Content-Type", "application/json")
 		if secret != "" {
 			r.Header.Set("Authorization", "Bearer "+secret)
