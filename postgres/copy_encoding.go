@@ -118,18 +118,16 @@ func encodingOf(o *dialect.CopyOptions) (copyEncoding, error) {
 //
 // Before the result grows, reserve is called with the memory that the conversion takes.
 func (e copyEncoding) decode(data []byte, reserve func(bytes int) error) ([]byte, error) {
-	marked, found := textfile.Marked(data)
+	data, marked := bytes.CutPrefix(data, []byte("\ufeff"))
 	switch {
-	case marked.UnitBytes > 1:
-		return nil, fail("22021", "the data is %s: save it as UTF-8", marked.Name).
-			advise(nothingWritten)
+	case bytes.HasPrefix(data, []byte("\xff\xfe")), bytes.HasPrefix(data, []byte("\xfe\xff")):
+		return nil, fail("22021", "the data is UTF-16: save it as UTF-8").advise(nothingWritten)
 	case bytes.IndexByte(data, 0) >= 0:
 		return nil, fail("22021", "%v", textfile.ErrZeroBytes).advise(nothingWritten)
-	case found && e.table != nil:
+	case marked && e.table != nil:
 		return nil, fail("22021", "the data begins with the byte order mark of UTF-8, but "+
 			"ENCODING is %s", e.name()).advise(nothingWritten)
 	}
-	data = data[len(marked.Mark):]
 	if e.table == nil && utf8.Valid(data) {
 		return data, nil
 	}

@@ -32,7 +32,7 @@ var importVerb = cli.Verb{
 
 FILE is a table (CSV, TSV, xlsx), a bank's statement (OFX, QFX, camt, MT940, MT942, QIF), or
 a journal of Ledger or hledger; - is standard input. A table is a journal (one row per posting), a
-payment list (source and target), or a statement of one --account. Format, encoding, columns and the
+payment list (source and target), or a statement of one --account. Format, separator, columns and the
 forms of dates and numbers are detected. If the file is ambiguous, the error names the flag to set.
 Several files, or a zip archive of them, are one import; a row that two of them have counts once.
 
@@ -72,7 +72,7 @@ var importOptions = [][2]string{
 	{"positive-balance", "the `meaning` of a positive balance of a card or a loan: owed or credit"},
 	{"prices", "set `all` prices of a journal, or none (default: new prices in open periods)"},
 	{"payments", "the `rule` of a payment list: books (credit the source) or wallets (debit it)"},
-	{"encoding", "the text's `encoding`, if it is not Unicode or Windows-1252"},
+	{"encoding", "the text's `encoding`, such as windows-1252, if it is not UTF-8"},
 	{"sheet", "the `name` of the workbook's sheet"},
 	{"bank-account", "the bank's `name` for the account to read, if the file has several"},
 	{"match", "link `all` possible matches with the books, or none (default: only certain ones)"},

@@ -116,8 +116,8 @@ func TestAuditAtTerminal(t *testing.T) {
 	s.enter("TABLE postings;", "account", "amount", "actor", "date", "reference", "memo", "not fit")
 	s.enter("TABLE accounts_history;", "name", "delta", "actor", "committed_at", "not fit")
 	s.enter(`\log`, "log_index", "committed_at", "signer", "command", "shop", "CreateCurrency")
-	s.enter("CREATE TEMP VIEW list AS SELECT * FROM read_\tlis\t');",
-		"line 6 is left out as a total", "read as Windows-1252", "CREATE VIEW")
+	s.enter("CREATE TEMP VIEW list AS SELECT * FROM read_\tlis\t', encoding => 'windows-1252');",
+		"line 6 is left out as a total", "CREATE VIEW")
 	s.enter("CREATE TEMP VIEW paid AS SELECT reference, source, date, amount FROM transfers;",
 		"CREATE VIEW")
 	s.enter("SELECT count(*) AS n FROM paid p JOIN list l ON l.Po\t = p.r\t \\gx", "n", " 2")

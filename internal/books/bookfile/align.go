@@ -21,7 +21,7 @@ type section struct {
 func (f *File) alignRows() error {
 	// Only a CSV or TSV file with a header is aligned. If it has stray quotation marks, the
 	// boundaries of its cells are too uncertain.
-	if f.decoded == nil || f.header == nil || f.strayQuotes {
+	if f.separator == 0 || f.header == nil || f.strayQuotes {
 		return nil
 	}
 	// sections has an element for the index of each header row; it is nil if the rows below fit the

@@ -16,17 +16,14 @@ const csvBuffer = 64 << 10
 // readText fills the spool from a CSV or TSV file. separatorOf chooses the separator from the
 // beginning of the text. After a syntax error, readText tries again with more lenient quoting.
 func (f *File) readText(data *io.SectionReader, separatorOf func(head string) rune) error {
-	text, err := f.options.detectText(data, f.options.encoding)
-	if err != nil {
-		return err
-	}
+	text := f.options.textOf(data)
 	head, err := io.ReadAll(io.LimitReader(text.open(), 4*csvBuffer))
 	if err != nil {
 		return err
 	}
 	separator := separatorOf(string(head))
-	f.decoded, f.separator = text, separator
-	f.format = fmt.Sprintf("%s text separated by %q", text.name, separator)
+	f.separator = separator
+	f.format = fmt.Sprintf("text separated by %q", separator)
 	err = f.readRecords(text, separator, false)
 	var syntax *csv.ParseError
 	if !errors.As(err, &syntax) {

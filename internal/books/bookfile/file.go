@@ -86,8 +86,7 @@ type File struct {
 	lastRowCut bool        // the last row is short and has no line end
 	headWidths map[int]int // by line, the widths of the first rows, with their empty last cells
 
-	decoded     *textFile // nil unless the file is CSV or TSV
-	separator   rune
+	separator   rune     // 0 unless the file is CSV or TSV
 	trimmed     bool     // blanks at the ends of lines were left out
 	strayQuotes bool     // some quotation marks were taken as text
 	widths      []uint16 // the width of each row of a text file, with its empty last cells
@@ -269,10 +268,7 @@ func (f *File) decode(data *io.SectionReader) error {
 	default:
 		err = f.readText(data, f.findSeparator)
 	}
-	if err != nil {
-		return err
-	}
-	return f.noteEncoding(f.decoded)
+	return err
 }
 
 func (f *File) finishRows() error {

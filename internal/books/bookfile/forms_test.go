@@ -93,35 +93,48 @@ func TestEncodingsAndLineEnds(t *testing.T) {
 	if !strings.Contains(want, `"Grüße\nvom Café"; assets:bank -1.5 EUR`) {
 		t.Fatal(want)
 	}
-	for name, e := range map[string]encoding.Encoding{
-		"bom": unicode.UTF8BOM, "1252": charmap.Windows1252, "macintosh": charmap.Macintosh,
-		"16le":      unicode.UTF16(unicode.LittleEndian, unicode.UseBOM),
-		"16be":      unicode.UTF16(unicode.BigEndian, unicode.UseBOM),
-		"16le bare": unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM),
-		"16be bare": unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM),
-		"32":        utf32.UTF32(utf32.LittleEndian, utf32.UseBOM),
+	const other, zero = "line 2: the text is not UTF-8: ", "line 1: the text has a zero byte"
+	for _, c := range []struct {
+		encoding.Encoding
+		option, refusal string
+	}{
+		{unicode.UTF8, "utf-8", ""},
+		{unicode.UTF8BOM, "", ""},
+		{unicode.UTF8BOM, "windows-1252", ""},
+		{unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), "", ""},
+		{unicode.UTF16(unicode.BigEndian, unicode.UseBOM), "windows-1252", ""},
+		{unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM), "", zero},
+		{unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM), "utf-16le", ""},
+		{unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM), "utf-16be", ""},
+		{utf32.UTF32(utf32.LittleEndian, utf32.UseBOM), "", zero},
+		{charmap.Windows1252, "", other + "save it as UTF-8, or name its encoding, such as " +
+			"--encoding windows-1252"},
+		{charmap.Windows1252, "utf-8", other},
+		{charmap.Windows1252, "windows-1252", ""},
+		{charmap.Windows1250, "windows-1250", ""},
+		{charmap.Macintosh, "macintosh", ""},
 	} {
 		for _, end := range []string{"\n", "\r\n", "\r"} {
-			data, err := e.NewEncoder().Bytes([]byte(strings.ReplaceAll(text, "\n", end)))
+			data, err := c.NewEncoder().Bytes([]byte(strings.ReplaceAll(text, "\n", end)))
 			if err != nil {
 				t.Fatal(err)
 			}
-			got := describe(t, data, bank)
-			if name == "macintosh" && strings.Contains(got, "give --encoding") {
-				got = describe(t, data, bank+"; encoding macintosh")
-			}
-			got, note, _ := strings.Cut(got, "note: ")
-			if strings.Contains(note, `gives "Grüße", "Café", "€"`) != (name == "1252") {
-				t.Errorf("%s has the note %q", name, note)
-			}
-			if got != want {
-				t.Errorf("%s, %q: %s", name, end, got)
+			got := describe(t, data, bank+"; encoding "+c.option)
+			if c.refusal == "" && got != want || !strings.Contains(got, c.refusal) {
+				t.Errorf("%v, %q: %s", c, end, got)
 			}
 		}
 	}
-	if got := describe(t, []byte(text+"16.03.2026;S\xfcd;2\n"), bank); !strings.Contains(got,
-		"line 5: the file mixes UTF-8") {
-		t.Error(got)
+	// A fault is found anywhere in a long file, also inside quotation marks.
+	long := text + strings.Repeat("16.03.2026;Süd;2 €\n", 20_000)
+	for last, want := range map[string]string{
+		"17.03.2026;S\xfcd;2\n":    "line 20005: the text is not UTF-8",
+		"17.03.2026;\"S\xc3":       "line 20005: the text is not UTF-8",
+		"17.03.2026;x;-12\x00\x00": "line 20005: the text has a zero byte",
+	} {
+		if got := describe(t, []byte(long+last), bank); !strings.Contains(got, want) {
+			t.Errorf("%q: %.200s", last, got)
+		}
 	}
 }
 
@@ -198,10 +211,11 @@ func TestRulesFile(t *testing.T) {
 		t.Errorf("postings %+v", p)
 	}
 	for text, want := range map[string]string{
-		"\nacount a":   `line 2: "acount" "a": no such option`,
-		"match ( -> a": "missing closing )",
-		"match rent":   "want PATTERN -> ACCOUNT",
-		"decimal ;":    "want one of",
+		"\nacount a":     `line 2: "acount" "a": no such option`,
+		"match ( -> a":   "missing closing )",
+		"match rent":     "want PATTERN -> ACCOUNT",
+		"account B\xe4r": "line 1: the text is not UTF-8: save it as UTF-8",
+		"decimal ;":      "want one of",
 	} {
 		if _, err := load(text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: %v, want %s", text, err, want)
@@ -237,7 +251,7 @@ func TestTextLimits(t *testing.T) {
 		head + "x\n2026-03-15,12":                       "line 3: the file ends in the middle",
 		"":                                              "the file is empty",
 		"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1":              "xls",
-		head + "\xcf\xf0\xe8\xe2\xe5":                   "give --encoding",
+		head + "\xcf\xf0\xe8\xe2\xe5":                   "--encoding windows-1252",
 	} {
 		if got := describe(t, []byte(text), bank+"; currency USD"); !strings.Contains(got, want) {
 			t.Errorf("%.40q: %.200s, want %s", text, got, want)

@@ -19,12 +19,14 @@ func TestCtrlZAfterTheLastLine(t *testing.T) {
 	}
 }
 
-// A Ctrl-Z within a row stays, because the row's reference is derived from its text.
+// A Ctrl-Z within a row is read as ever, because the row's reference is derived from its text.
 func TestLineEndsAcrossChunks(t *testing.T) {
 	for text, want := range map[string]string{
 		"a\n\x1a": "a\n", "a\r\n\x1a": "a\n", "a\n\x1ab\n": "a\n\x1ab\n", "a\x1a": "a\x1a",
+		"a\r\nb\x1ac\r\r\n": "a\nbc\n\n",
 	} {
-		got, err := io.ReadAll(newLineEnds(iotest.OneByteReader(strings.NewReader(text))))
+		file := textFile{data: io.NewSectionReader(strings.NewReader(text), 0, int64(len(text)))}
+		got, err := io.ReadAll(iotest.OneByteReader(file.open()))
 		if string(got) != want || err != nil {
 			t.Errorf("%q: got %q, %v, want %q", text, got, err, want)
 		}

@@ -1,7 +1,6 @@
 package bookfile
 
 import (
-	"bufio"
 	"bytes"
 	"errors"
 	"fmt"
@@ -12,6 +11,8 @@ import (
 	"time"
 
 	"golang.org/x/text/unicode/norm"
+
+	"golang.org/x/text/encoding"
 
 	"juno"
 )
@@ -40,7 +41,7 @@ type Options struct {
 	unit        Unit
 	dateOrder   string
 	decimal     string
-	encoding    string
+	encoding    encoding.Encoding // nil for UTF-8
 	sheet       string
 	bankAccount string
 	path        string // the file's path; empty for a stream
@@ -80,8 +81,7 @@ func (o *Options) Set(name, value string) (err error) {
 	case "decimal":
 		o.decimal, err = oneOf(value, ".", ",")
 	case "encoding":
-		o.encoding = value
-		_, err = namedEncoding(value)
+		o.encoding, err = namedEncoding(value)
 	case "sheet":
 		o.sheet = value
 	case "bank-account":
@@ -225,14 +225,12 @@ func ReadRules(path string, set func(name, value string) error) error {
 		return fmt.Errorf("%s: a rules file has at most %d MiB", path, rulesBytesMax>>20)
 	}
 	content := io.NewSectionReader(bytes.NewReader(data), 0, int64(len(data)))
-	text, err := new(Options).detectText(content, "")
+	text, err := (&textFile{data: content, remedy: "save it as UTF-8"}).readAll()
 	if err != nil {
 		return fmt.Errorf("%s: %w", path, err)
 	}
-	lines := bufio.NewScanner(text.open())
-	lines.Buffer(nil, 4*rulesBytesMax)
-	for n := 1; lines.Scan(); n++ {
-		line := strings.TrimSpace(lines.Text())
+	for i, line := range strings.Split(text, "\n") {
+		line = strings.TrimSpace(line)
 		if line == "" || line[0] == '#' {
 			continue
 		}
@@ -249,10 +247,10 @@ func ReadRules(path string, set func(name, value string) error) error {
 			err = set(name, unquote(value))
 		}
 		if err != nil {
-			return fmt.Errorf("%s: line %d: %.40q %.60q: %w", path, n, name, value, err)
+			return fmt.Errorf("%s: line %d: %.40q %.60q: %w", path, i+1, name, value, err)
 		}
 	}
-	return lines.Err()
+	return nil
 }
 
 // lateComment matches a # that begins a word outside quotation marks.

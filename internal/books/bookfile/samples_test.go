@@ -84,7 +84,7 @@ var samples = []struct {
 	files, options, expected string
 	entries                  int
 }{
-	{"01-german-bank.csv", bank, "", 4},
+	{"01-german-bank.csv", bank + "; encoding windows-1252", "", 4},
 	{"02-debit-credit-columns.csv", bank + "; currency GBP", "", 4},
 	{"03-parentheses.csv", bank + "; currency USD", "", 4},
 	{"04-ambiguous-dates.csv", bank + "; date-order dmy", "", 3},

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/text/encoding/unicode"
+
 	"juno"
 	"juno/internal/books/bookfile/bankfile"
 	"juno/internal/books/bookfile/plaintext"
@@ -67,16 +69,19 @@ type record struct {
 
 // sniff returns the beginning of a text, or "" for any other file.
 func (o *Options) sniff(data *io.SectionReader) (string, error) {
-	// The error is ignored: a beginning that ends within a character is invalid in its encoding,
-	// but still shows the format.
-	start, _ := o.detectText(io.NewSectionReader(data, 0, min(data.Size(), sniffBytes)), o.encoding)
-	if start == nil || isZip(data) {
+	if isZip(data) {
 		return "", nil
 	}
-	sniffed, err := io.ReadAll(start.open())
+	// The format shows whatever the encoding is, so invalid bytes are replaced here. An error about
+	// the text is left to the reader of that format.
+	start := textFile{data: data, encoding: cmp.Or(o.encoding, unicode.UTF8)}
+	sniffed, err := io.ReadAll(io.LimitReader(start.open(), sniffBytes))
+	if _, inText := errors.AsType[*Error](err); inText {
+		err = nil
+	}
 	head := string(sniffed)
 	// Leave out the last line of a longer file, since it is probably cut off.
-	if end := strings.LastIndexByte(head, '\n'); data.Size() > sniffBytes && end > sniffBytes/2 {
+	if end := strings.LastIndexByte(head, '\n'); len(head) == sniffBytes && end > sniffBytes/2 {
 		head = head[:end]
 	}
 	return head, err
@@ -99,11 +104,11 @@ func (f *File) readSource(data *io.SectionReader) (bool, error) {
 		return false, nil
 	}
 	left := int64(sourceBytesMax)
-	text, encoding, err := f.loadText(data, "", &left)
+	text, err := f.loadText(data, "", &left)
 	if err != nil {
 		return true, err
 	}
-	f.source, f.format = new(source), "journal of Ledger or hledger in "+encoding
+	f.source, f.format = new(source), "journal of Ledger or hledger"
 	return true, f.readJournal(text, &left)
 }
 
@@ -119,31 +124,23 @@ var defaultEncoding = regexp.MustCompile(`(?i)utf|ascii`)
 
 // loadText decodes a file, and subtracts its size from *left, the bytes that the limit still
 // allows. declared is the encoding that the file names for itself, or "". Banks declare one
-// encoding and write UTF-8, so the declaration counts only for a text that is not Unicode, and only
-// without --encoding.
-func (f *File) loadText(
-	data *io.SectionReader, declared string, left *int64,
-) (text, encoding string, err error) {
+// encoding and write UTF-8, so the declaration counts only for a text that is not UTF-8, and only
+// if --encoding names no other.
+func (f *File) loadText(data *io.SectionReader, declared string, left *int64) (string, error) {
 	if *left -= data.Size(); *left < 0 {
-		return "", "", fmt.Errorf("a file in this format has at most %d MiB, with those that it "+
+		return "", fmt.Errorf("a file in this format has at most %d MiB, with those that it "+
 			"includes: split it, or import it as CSV", sourceBytesMax>>20)
 	}
-	t, err := f.options.detectText(data, f.options.encoding)
-	_, unknown := namedEncoding(declared)
-	if t != nil && !strings.HasPrefix(t.name, "UTF") && f.options.encoding == "" &&
-		unknown == nil && !defaultEncoding.MatchString(declared) {
-		t, err = f.options.detectText(data, declared)
+	t := f.options.textOf(data)
+	text, err := t.readAll()
+	if err != nil && t.encoding == nil && !defaultEncoding.MatchString(declared) {
+		t.encoding, _ = namedEncoding(declared) // an unknown name gives the same error again
+		text, err = t.readAll()
 	}
 	if err != nil {
-		return "", "", err
+		return "", err
 	}
-	if err := f.noteEncoding(t); err != nil {
-		return "", "", err
-	}
-	var b strings.Builder
-	b.Grow(int(data.Size()))
-	_, err = io.Copy(&b, t.open())
-	return b.String(), t.name, cmp.Or(err, f.rows.ctx.Err())
+	return text, f.rows.ctx.Err()
 }
 
 // sourceTable collects the rows of a source.

@@ -87,11 +87,11 @@ func (f *File) parseBank(
 	format bankfile.Format, data *io.SectionReader, head string,
 ) (*bankfile.File, error) {
 	left := int64(sourceBytesMax)
-	text, encoding, err := f.loadText(data, bankfile.DeclaredEncoding(head), &left)
+	text, err := f.loadText(data, bankfile.DeclaredEncoding(head), &left)
 	if err != nil {
 		return nil, err
 	}
-	f.source, f.format = &source{format: format}, format.Name+" in "+encoding
+	f.source, f.format = &source{format: format}, format.Name
 	o := &f.options
 	options := bankfile.Options{
 		Decimal: o.decimal, Unmarked: o.unmarked, Outgoing: map[string]bool{},

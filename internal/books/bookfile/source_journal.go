@@ -102,7 +102,7 @@ func (f *File) loadIncluded(root *os.Root, name string, left *int64) (string, er
 		return "", err
 	}
 	defer file.Close()
-	text, _, err := f.loadText(io.NewSectionReader(file, 0, info.Size()), "", left)
+	text, err := f.loadText(io.NewSectionReader(file, 0, info.Size()), "", left)
 	return text, err
 }
 

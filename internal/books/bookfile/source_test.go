@@ -137,7 +137,7 @@ func TestIncludes(t *testing.T) {
 func TestSourceBoundary(t *testing.T) {
 	checkBoundaries(t, []boundary{{64 << 20, "at most 64 MiB", func(n int) error {
 		return ofSize(n, func(data *io.SectionReader) error {
-			_, _, err := new(File).loadText(data, "", new(int64(sourceBytesMax)))
+			_, err := new(File).loadText(data, "", new(int64(sourceBytesMax)))
 			return err
 		})
 	}}})

@@ -15,7 +15,7 @@ const (
 )
 
 // typedMark is the prefix of a cell that a workbook stores as a number, or that exactCell makes. It
-// cannot occur in a text, from which NUL is removed.
+// cannot occur in a text, since a file with NUL is refused.
 const typedMark = "\x00"
 
 // row is a record of a file, without its trailing empty cells.

@@ -44,20 +44,6 @@ func (t *tableReader) noteWarnings() error {
 			t.noteSheetNumbers(i)
 		}
 	}
-	return t.noteGuessedEncoding()
-}
-
-func (t *tableReader) noteGuessedEncoding() error {
-	if t.workbook {
-		return nil
-	}
-	sample, err := t.decoded.guessedWords()
-	if sample == "" {
-		return err
-	}
-	t.note("the file is not Unicode, and is read as %s, which gives %s; confirm that with "+
-		"encoding => '%s', or give another, such as 'macintosh' or 'windows-1250'",
-		t.decoded.name, sample, strings.ToLower(t.decoded.name))
 	return nil
 }
 

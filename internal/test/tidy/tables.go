@@ -71,6 +71,7 @@ var tenancies = []tenancy{
 	{pkg: ".", module: "golang.org/x/text", file: "names.go"},
 	{pkg: "internal/command/lookalike", module: "golang.org/x/text"},
 	{pkg: "internal/command/lookalike", module: "github.com/mtibben/confusables"},
+	{pkg: "internal/text/textfile", module: "golang.org/x/text"},
 	{pkg: "internal/books/bookfile", module: "golang.org/x/text"},
 	{pkg: "internal/books/bookfile", module: "github.com/xuri/excelize/v2"},
 	{pkg: "internal/books/importer", module: "github.com/klauspost/compress"},

@@ -9,24 +9,21 @@ import (
 	"strings"
 )
 
-// Scanner reads the lines of a file or a pipe. It never waits for input beyond a line's end.
+// Scanner reads the lines of a file or a pipe. Once it has the three bytes that a byte order mark
+// can take, it never waits for input beyond a line's end.
 type Scanner struct {
 	in           *bufio.Reader
-	begun        bool
 	lineBytesMax int
 	before, last string // the ends before and after the current line
 }
 
 // NewScanner returns a scanner that refuses lines longer than lineBytesMax, without their end.
 func NewScanner(r io.Reader, lineBytesMax int) *Scanner {
-	return &Scanner{in: bufio.NewReaderSize(r, 64<<10), lineBytesMax: lineBytesMax}
+	return &Scanner{in: bufio.NewReader(decoded(r)), lineBytesMax: lineBytesMax}
 }
 
 // Next returns the next line without its end, or io.EOF.
 func (s *Scanner) Next() (string, error) {
-	if !s.begun {
-		s.in, s.begun = decoded(s.in), true
-	}
 	s.before, s.last = s.last, ""
 	var line []byte
 	for {

@@ -34,7 +34,6 @@ func TestEverySavedFormHasTheSameLines(t *testing.T) {
 			for _, data := range [][]byte{
 				[]byte(text), []byte(marked),
 				inUTF16(binary.LittleEndian, marked), inUTF16(binary.BigEndian, marked),
-				inUTF32(binary.LittleEndian, marked), inUTF32(binary.BigEndian, marked),
 			} {
 				if got, err := Lines(data); err != nil || !slices.Equal(got, want) {
 					t.Errorf("Lines(%q) = %q, %v", data, got, err)
@@ -54,14 +53,10 @@ func TestEverySavedFormHasTheSameLines(t *testing.T) {
 
 func TestUnreadableTextIsRefused(t *testing.T) {
 	for data, want := range map[string]string{
-		"#\x00\n\x00":                      "zero bytes",
-		"a\n\xff\xfeb\x00":                 "line 2: the text has zero bytes",
-		"\xff\xfea\x00b":                   "not valid UTF-16",
-		"\xff\xfe\x00\xd8a\x00":            "not valid UTF-16",
-		"\xff\xfe\x01\xd8":                 "not valid UTF-16",
-		"\xfe\xff\xd8\x3d\xde":             "not valid UTF-16",
-		"\xfe\xff\xdc\x00\xdc\x00":         "not valid UTF-16",
-		"\x00\x00\xfe\xff\x00\x11\x00\x00": "not valid UTF-32",
+		"#\x00\n\x00":      "zero bytes",
+		"a\n\xff\xfeb\x00": "line 2: the text has zero bytes",
+		string(inUTF32(binary.LittleEndian, "\ufeffa")): "zero bytes",
+		string(inUTF32(binary.BigEndian, "\ufeffa")):    "zero bytes",
 	} {
 		if _, err := Lines([]byte(data)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %v, want %s", data, err, want)
@@ -71,9 +66,9 @@ func TestUnreadableTextIsRefused(t *testing.T) {
 
 func TestScannerDoesNotReadAhead(t *testing.T) {
 	blocked := errors.New("would block")
-	for _, text := range []string{"a\n", "a\r", "\xff\xfea\x00\n\x00"} {
-		s := NewScanner(io.MultiReader(strings.NewReader(text), iotest.ErrReader(blocked)), 1)
-		if line, err := s.Next(); line != "a" || err != nil {
+	for _, text := range []string{"ab\n", "ab\r", "\xff\xfea\x00b\x00\n\x00"} {
+		s := NewScanner(io.MultiReader(strings.NewReader(text), iotest.ErrReader(blocked)), 2)
+		if line, err := s.Next(); line != "ab" || err != nil {
 			t.Errorf("%q: %q, %v", text, line, err)
 		}
 		if _, err := s.Next(); !errors.Is(err, blocked) {
@@ -91,7 +86,8 @@ func TestSecret(t *testing.T) {
 		secret + "\r\n": secret, "\ufeff" + secret: secret, "\ufeffé\n": "é", " a b \n": " a b ",
 		string(inUTF16(binary.LittleEndian, "\ufeff"+secret+"\r\n")): secret,
 		string(inUTF16(binary.LittleEndian, secret)):                 "",
-		random: random,
+		string(inUTF32(binary.LittleEndian, "\ufeff"+secret)):        "",
+		random: random, "\ufeffa\xff": "\ufeffa\xff", "\xff\xfeé": "\xff\xfeé",
 	} {
 		if got, err := Secret([]byte(data)); got != want || (err != nil) != (want == "") {
 			t.Errorf("%q: got %q, %v", data, got, err)
