@@ -289,12 +289,12 @@ func TestSettings(t *testing.T) {
 	if s, err := d.Settings(none); err != nil || !reflect.DeepEqual(s, DefaultSettings()) {
 		t.Errorf("fresh: %+v, %v, want the defaults", s, err)
 	}
-	text := "snapshots_kept = 7\nlog_kept = certified # not a comment here"
+	text := "snapshots_kept = 7\nlog_kept = certified all"
 	if err := vfs.WriteFile(d.fsys, "/books/juno.conf", []byte(text)); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := d.Settings(none); err == nil {
-		t.Error("a comment behind a value was taken")
+		t.Error("two words were taken for a value")
 	}
 	text = "snapshots_kept = 7\nlog_kept = certified\n" +
 		"addresses = node1=10.0.0.1:7101, node3 = [2001:db8::5]:7103,\n"

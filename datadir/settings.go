@@ -209,11 +209,10 @@ func (d *Directory) writtenSettings(lookup func(string) (string, bool)) (Setting
 		if line == "" || line[0] == '#' {
 			continue
 		}
-		name, value, ok := strings.Cut(line, "=")
-		if !ok {
-			return s, fmt.Errorf("%s:%d: want name = value, got %.80q", file, i+1, line)
+		name, value, err := parseSetting(line)
+		if err != nil {
+			return s, fmt.Errorf("%s:%d: %w", file, i+1, err)
 		}
-		name, value = strings.TrimSpace(name), strings.TrimSpace(value)
 		if before, twice := given[name]; twice && before != value {
 			return s, fmt.Errorf("%s:%d: %s has another value on an earlier line: keep one line",
 				file, i+1, name)
@@ -253,6 +252,10 @@ var settingNames = []string{
 
 // set parses and checks the value of one setting, and stores it in s.
 func (s *Settings) set(name, value string) (err error) {
+	// Only paths, keys and addresses depend on the case of their letters.
+	if name != "archive" && name != "witnesses" && name != "addresses" {
+		value = strings.ToLower(value)
+	}
 	switch name {
 	case "snapshots_kept":
 		s.SnapshotsKept, err = number(value, 1, snapshotsKeptMax)
@@ -351,10 +354,7 @@ func (d *Directory) put(name, value string) error {
 	if err != nil {
 		return fmt.Errorf("set the %s: %w", name, err)
 	}
-	sets := func(line string) bool {
-		before, _, found := strings.Cut(line, "=")
-		return found && strings.TrimSpace(before) == name
-	}
+	sets := func(line string) bool { return settingName(line) == name }
 	at := slices.IndexFunc(lines, sets)
 	if at < 0 { // replace the commented default
 		at = slices.IndexFunc(lines, func(s string) bool { return sets(strings.TrimLeft(s, "# ")) })
@@ -362,7 +362,7 @@ func (d *Directory) put(name, value string) error {
 	if at < 0 {
 		at, lines = len(lines), append(lines, "")
 	}
-	lines[at] = name + " = " + value
+	lines[at] = formatSetting(name, value)
 	// Remove any later lines that set the same name, because two different values are an error.
 	lines = append(lines[:at+1], slices.DeleteFunc(lines[at+1:], sets)...)
 	return vfs.WriteFile(d.fsys, file, []byte(strings.Join(lines, "\n")+"\n"))
@@ -427,7 +427,7 @@ func parseAddresses(text string) (map[juno.NodeID]string, error) {
 			continue
 		}
 		name, address, _ := strings.Cut(part, "=")
-		id, err := juno.ParseNodeID(strings.TrimSpace(name))
+		id, err := juno.ParseNodeID(strings.ToLower(strings.TrimSpace(name)))
 		if err == nil {
 			address = strings.TrimSpace(address)
 			err = juno.CheckAddress(address)

@@ -1,6 +1,7 @@
 package datadir
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -22,6 +23,29 @@ func TestSettingsAreReadOrRefused(t *testing.T) {
 	for _, text := range []string{"# a\rsnapshots_kept = 7\r", "\ufeffsnapshots_kept = 7\r\n"} {
 		if s, err := read(text); err != nil || s.SnapshotsKept != 7 {
 			t.Errorf("%q: %d, %v", text, s.SnapshotsKept, err)
+		}
+	}
+	for text, want := range map[string]string{
+		"LOG_KEPT = Certified # see the runbook\nEngine = 'JUNO'": "certified juno ",
+		`log_kept = "archived"# a "b"`:                            "archived juno ",
+		"archive = s3://b/A#1\t# the bucket":                      "all juno s3://b/A#1",
+		"archive = 's3://b/Ann''s #2' # the bucket":               "all juno s3://b/Ann's #2",
+		"archive = # none":                                        "all juno ",
+		"archive = s3://b/vault #2":                               ":1: archive: if the # is part of the name",
+		`archive = "s3://b/vault`:                                 ":1: archive: end the value with its quotation mark",
+	} {
+		s, err := read(text)
+		got := fmt.Sprint(s.LogKept, " ", s.Engine, " ", s.Archive)
+		if err == nil && got != want || err != nil && !strings.Contains(err.Error(), want) {
+			t.Errorf("%q: got %q, %v, want %q", text, got, err, want)
+		}
+	}
+	for _, address := range []string{"s3://b/vault #2", `s3://b/"a" # 'b'`, `s3://b/a\b#`} {
+		_, _ = read("ARCHIVE = 'old' # replaced")
+		err := d.SetArchive(address)
+		s, errRead := d.Settings(func(string) (string, bool) { return "", false })
+		if s.Archive != address || err != nil || errRead != nil {
+			t.Errorf("%q is read back as %q, %v, %v", address, s.Archive, err, errRead)
 		}
 	}
 	if _, err := read("#\x00 \x00"); err == nil || !strings.Contains(err.Error(), "UTF-16") {
