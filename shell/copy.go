@@ -14,6 +14,7 @@ import (
 	"juno/internal/query"
 	"juno/internal/sql/expand"
 	"juno/internal/sys/home"
+	"juno/internal/text/spreadsheet"
 )
 
 // copyCommand is \copy, which is COPY on one line.
@@ -53,22 +54,25 @@ func (s *session) copyTo(ctx context.Context, text string) error {
 func (s *session) copyRows(c *copyStatement, rows juno.Rows) error {
 	var n shown
 	write := func(out *output) error {
+		if c.raw {
+			out.look.escaper = nil
+		}
 		p := newPrinter(c.format, out, out.look)
 		if csv, ok := p.(*csvPrinter); ok {
 			csv.csvLayout = c.layout
 		}
 		err := s.rows(rows, p, out, noBar(), &n)
-		return errors.Join(err, out.Flush())
+		err = errors.Join(err, out.Flush())
+		if err == nil {
+			s.noteEscaped(out)
+		}
+		return err
 	}
 	if err := s.writeTo(c.path, write); err != nil {
 		return err
 	}
 	for _, note := range query.Wrap(rows).Notes() {
 		s.note(note.String())
-	}
-	if e := c.layout.escaper; e != nil && e.Count > 0 {
-		s.note("note: " + count(e.Count, "text cell", "text cells") + " that a spreadsheet would " +
-			"evaluate got a leading apostrophe; the option RAW writes the exact text")
 	}
 	if n.fractions > 0 {
 		s.note("note: " + count(n.fractions, "row has", "rows have") + " an exact fraction, such " +
@@ -84,7 +88,8 @@ func (s *session) copyRows(c *copyStatement, rows juno.Rows) error {
 func (s *session) writeTo(path string, write func(*output) error) error {
 	if path != "" {
 		return replaceFile(home.Expand(path), func(w io.Writer) error {
-			return write(&output{Writer: bufio.NewWriter(w), look: look{now: s.now}})
+			l := look{now: s.now, escaper: new(spreadsheet.Escaper)}
+			return write(&output{Writer: bufio.NewWriter(w), look: l})
 		})
 	}
 	out, err := s.output()

@@ -11,7 +11,6 @@ import (
 	"juno/internal/sql/parse"
 	"juno/internal/sql/types"
 	"juno/internal/text/csvrow"
-	"juno/internal/text/spreadsheet"
 )
 
 const (
@@ -25,12 +24,13 @@ type copyStatement struct {
 	path   string // empty for STDOUT
 	format Format
 	layout csvLayout
+	raw    bool // texts are written exactly, also to a file
 }
 
 // readCopy parses COPY {table [(columns)] | (query)} TO {file | STDOUT} [[WITH] options].
 func readCopy(text, dialect string, variables *bindings) (_ *copyStatement, err error) {
 	defer parse.Catch(&err)
-	c := &copyStatement{layout: csvLayout{escaper: new(spreadsheet.Escaper)}}
+	c := new(copyStatement)
 	settings := query.Settings{Dialect: dialect}
 	l := parse.NewLexer(text, 0, types.ProfileOf(dialect))
 	to := copyDirection(l)
@@ -122,7 +122,7 @@ func (c *copyStatement) readOptions(p *parse.Parser) {
 			}
 			c.layout.delimiter = csvrow.Delimiter(text[0])
 		case p.Word("raw"):
-			c.layout.escaper = nil
+			c.raw = true
 		default:
 			p.FailHere("FORMAT, HEADER, DELIMITER or RAW")
 		}

@@ -7,7 +7,6 @@ import (
 
 	"juno"
 	"juno/internal/text/csvrow"
-	"juno/internal/text/spreadsheet"
 )
 
 // AppendCSVHeader appends the record of the columns' names to b, as RFC 4180 with LF at its end.
@@ -21,8 +20,7 @@ func AppendCSV(b []byte, values []juno.Value) []byte { return csvrow.Append(b, v
 // csvLayout has the options of COPY. The zero value is the format csv.
 type csvLayout struct {
 	headless  bool
-	delimiter csvrow.Delimiter     // 0: a comma
-	escaper   *spreadsheet.Escaper // nil: texts are written exactly
+	delimiter csvrow.Delimiter // 0: a comma
 }
 
 // csvPrinter prints CSV. On a terminal control characters are replaced.
@@ -49,7 +47,7 @@ func (c *csvPrinter) begin(columns []juno.Column) error {
 }
 
 func (c *csvPrinter) row(values []juno.Value) error {
-	if c.look.terminal || c.escaper != nil {
+	if c.look.terminal || c.look.escaper != nil {
 		values = slices.Clone(values)
 		for i, v := range values {
 			if v.Kind == juno.Text {
@@ -68,11 +66,19 @@ func (c *csvPrinter) end() error { return nil }
 
 // shown returns a text as it is safe for a spreadsheet or a terminal.
 func (c *csvPrinter) shown(text string) string {
-	if c.escaper != nil {
-		text = c.escaper.Text(text)
+	if c.look.escaper != nil {
+		text = c.look.escaper.Text(text)
 	}
 	if c.look.terminal {
 		text = clean(text)
 	}
 	return text
+}
+
+// noteEscaped says how many cells of a result got an apostrophe.
+func (s *session) noteEscaped(out *output) {
+	if e := out.look.escaper; e != nil && e.Count > 0 {
+		s.note("note: " + count(e.Count, "text cell", "text cells") + " that a spreadsheet would " +
+			`evaluate got a leading apostrophe; the option RAW of \copy writes the exact text`)
+	}
 }

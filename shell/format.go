@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/text/spreadsheet"
 )
 
 // Results go to standard output, or to the file of \o. Errors, notes and progress go to standard
@@ -91,6 +92,9 @@ type look struct {
 	// terminal is true if the output goes to a terminal, so that no format may let a control
 	// character through.
 	terminal bool
+	// escaper is set if the output goes to a file that the user has named, which a spreadsheet may
+	// open. Streams are for programs, and get the exact text.
+	escaper *spreadsheet.Escaper
 }
 
 // printer prints one result. The caller calls begin once, then row for each row, and then end. It

@@ -144,6 +144,9 @@ func (s *session) show(rows juno.Rows, f Format, bar *ProgressBar, started time.
 	if err == nil && !f.forPeople() && s.interactive {
 		err = s.footer(s.screen.errs, rows, n.rows, started)
 	}
+	if err == nil {
+		s.noteEscaped(out)
+	}
 	if t, ok := p.(*tablePrinter); ok && t.hidden > 0 && err == nil {
 		s.note(count(t.hidden, "column does", "columns do") +
 			` not fit the screen; \format vertical shows everything`)

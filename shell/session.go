@@ -16,6 +16,7 @@ import (
 	"juno/internal/query"
 	"juno/internal/sql/expand"
 	"juno/internal/sys/home"
+	"juno/internal/text/spreadsheet"
 )
 
 // session is one run of the shell: its settings, and what it writes to.
@@ -441,7 +442,7 @@ func (s *session) output() (*output, error) {
 	w, end := s.screen.out, func() error { return nil }
 	switch {
 	case s.file != nil:
-		l.style, l.terminal = style{}, false
+		l.style, l.terminal, l.escaper = style{}, false, new(spreadsheet.Escaper)
 		w = s.file
 	case s.pager && s.screen.outTerminal:
 		p, err := s.openPager()

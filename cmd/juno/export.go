@@ -40,7 +40,8 @@ object for each row.
 
 In csv, text that a spreadsheet would evaluate (it begins with = + - @, a tab or a line break) is
 written after an apostrophe, and a note says how many cells that changed. Numbers and amounts are
-never changed. --raw writes all text exactly, for programs.
+never changed. juno import and read_csv remove that apostrophe. With --raw, and on standard output,
+all text is exact, for programs.
 
 Amounts are exact, and written as text in every format. In parquet, each also has a column
 NAME_decimal: a DECIMAL(38) with the largest scale of the ledger's currencies, NULL where an amount
@@ -97,6 +98,8 @@ func (e *exportCall) run(ctx context.Context, c cli.Console, path, file string) 
 	if e.raw && e.format != "csv" {
 		return cli.Usagef("--raw applies to csv only, not to --format %s", e.format)
 	}
+	// Standard output is read by a program, and not by a spreadsheet.
+	e.raw = e.raw || file == "-"
 	query, err := e.query()
 	if err != nil {
 		return err

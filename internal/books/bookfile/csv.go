@@ -9,6 +9,8 @@ import (
 	"io"
 	"strings"
 	"unicode/utf8"
+
+	"juno/internal/text/spreadsheet"
 )
 
 const csvBuffer = 64 << 10
@@ -94,6 +96,7 @@ func (f *File) readRecords(text *textFile, separator rune, lazy bool) error {
 		if f.rows.count() < headRowsMax && cleanCell(strings.Join(cells, "")) != "" {
 			f.headWidths[line] = width
 		}
+		f.unescape(cells)
 		if err := f.rows.add(line, cells); err != nil {
 			return err
 		}
@@ -101,6 +104,20 @@ func (f *File) readRecords(text *textFile, separator rune, lazy bool) error {
 		if len(f.widths) < f.rows.count() {
 			f.widths = append(f.widths, uint16(min(width, columnsMax)))
 		}
+	}
+}
+
+// unescape removes the apostrophes with which Juno and other programs keep a spreadsheet from
+// evaluating a text, as in '+4917.
+func (f *File) unescape(cells []string) {
+	for i, cell := range cells {
+		text, escaped := spreadsheet.Unescape(cell)
+		if !escaped {
+			continue
+		}
+		// An escaped ="0041" is that very text. The zero-width space keeps cleanCell from taking it
+		// for a formula, and cleanCell then trims the space.
+		cells[i], f.escaped = "\u200b"+text, true
 	}
 }
 

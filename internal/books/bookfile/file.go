@@ -88,6 +88,7 @@ type File struct {
 
 	separator   rune     // 0 unless the file is CSV or TSV
 	trimmed     bool     // blanks at the ends of lines were left out
+	escaped     bool     // the apostrophes before some formulas were left out
 	strayQuotes bool     // some quotation marks were taken as text
 	widths      []uint16 // the width of each row of a text file, with its empty last cells
 

@@ -53,6 +53,7 @@ func TestReadTable(t *testing.T) {
 		{"a\n2026年1月15日\n", "", "compares as text"},
 		{"ref\n1.23457E+15\n", "", "a spreadsheet has lost"},
 		{"ref\n'0041\n", "", "begin with an apostrophe"},
+		{"a,b,c,d\n'+4917,''=1,'s,\"'=\"\"7\"\"\"\n", "", `[[+4917 '=1 's ="7"]] []`},
 		{"amount\n5\n▲500\n", "", "correct it in the file"},
 		{"ref\n41\n", "", "without leading zeros"},
 		{"a;b\nx;10\ny;20\nRazem;30\nPrinted by Bob;\n", "", "omit => '4'"},

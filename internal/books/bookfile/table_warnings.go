@@ -85,8 +85,8 @@ func (t *tableReader) noteSuspectText(i int) {
 	switch name := t.columnName(i); {
 	case t.hasCell(i, roundedID.MatchString):
 		t.note("column %s has ids such as 1.2E+15, whose digits a spreadsheet has lost", name)
-	case t.hasCell(i, func(cell string) bool { return cell[0] == '\'' }):
-		t.note("column %s has cells that begin with an apostrophe, which spreadsheets hide; "+
+	case t.hasCell(i, func(cell string) bool { return cell[0] == '\'' && allDigits(cell[1:]) }):
+		t.note("column %s has numbers that begin with an apostrophe, which spreadsheets hide; "+
 			"ltrim(x, '''') removes it", name)
 	case t.hasCell(i, eastAsianDate.MatchString):
 		t.note("column %s has dates in an unknown form, and compares as text", name)

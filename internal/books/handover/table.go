@@ -12,10 +12,9 @@ import (
 
 // table writes one CSV file.
 type table struct {
-	w       *bufio.Writer
-	escaper spreadsheet.Escaper
-	cells   []juno.Value
-	line    []byte
+	w     *bufio.Writer
+	cells []juno.Value
+	line  []byte
 }
 
 func newTable(w io.Writer, f *file) *table {
@@ -28,18 +27,15 @@ func newTable(w io.Writer, f *file) *table {
 	return t
 }
 
-// add writes a row. The escaper puts an apostrophe before a text that a spreadsheet would take for
-// a formula. So a text that begins with an apostrophe gets a second one: otherwise the accounts
-// "=a" and "'=a" would be written alike.
+// add writes a row, with an apostrophe before a text that a spreadsheet would take for a formula.
+// So a text that begins with an apostrophe gets a second one: otherwise the accounts "=a" and "'=a"
+// would be written alike. This rule is part of the package's format, so it is not the Escaper's.
 func (t *table) add(row ...juno.Value) error {
 	t.cells = append(t.cells[:0], row...)
 	for i := range t.cells {
-		switch c := &t.cells[i]; {
-		case c.Kind != juno.Text:
-		case strings.HasPrefix(c.Text, "'"):
+		c := &t.cells[i]
+		if c.Kind == juno.Text && (strings.HasPrefix(c.Text, "'") || spreadsheet.Evaluated(c.Text)) {
 			c.Text = "'" + c.Text
-		default:
-			c.Text = t.escaper.Text(c.Text)
 		}
 	}
 	t.line = csvrow.Append(t.line[:0], t.cells)

@@ -27,18 +27,28 @@ type Escaper struct {
 }
 
 // Text returns the content of a text or header cell, after an apostrophe if a spreadsheet would
-// evaluate it.
+// evaluate it. A formula that follows apostrophes gets a further one, so that [Unescape] can tell
+// the text '=1 from the escaped text =1. A lone sign is no formula, and stays as it is.
 func (e *Escaper) Text(text string) string {
-	if !evaluated(text) {
+	if text == "-" || text == "+" || !Evaluated(strings.TrimLeft(text, "'")) {
 		return text
 	}
 	e.Count++
 	return "'" + text
 }
 
-// evaluated reports whether a spreadsheet may take a text for a formula. A leading tab or line end
+// Unescape returns a cell without the apostrophe that [Escaper.Text] has put before it, and reports
+// whether it had one. Any other apostrophe is part of the text, as in 's-Hertogenbosch.
+func Unescape(cell string) (text string, escaped bool) {
+	if cell == "" || cell[0] != '\'' || !Evaluated(strings.TrimLeft(cell, "'")) {
+		return cell, false
+	}
+	return cell[1:], true
+}
+
+// Evaluated reports whether a spreadsheet may take a text for a formula. A leading tab or line end
 // counts too, and other blanks and invisible characters before the formula are skipped.
-func evaluated(text string) bool {
+func Evaluated(text string) bool {
 	if text != "" && strings.IndexByte("\t\r\n", text[0]) >= 0 {
 		return true
 	}
