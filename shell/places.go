@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/books/bookfile"
 	"juno/internal/text/fraction"
 )
 
@@ -57,9 +58,9 @@ func (s *session) readPlaces(ctx context.Context, f Format) {
 func (p *places) currencyColumn(columns []juno.Column) int {
 	found := -1
 	p.whole = make([]bool, len(columns))
-	// Columns such as amount_minor count minor units, such as cents, and are not padded.
+	// Columns such as amount_minor and balance_cents count minor units, and are not padded.
 	for i, c := range columns {
-		p.whole[i] = strings.Contains(strings.ToLower(c.Name), "_minor")
+		p.whole[i] = bookfile.NamesMinorUnit(c.Name)
 		if !strings.EqualFold(c.Name, "currency") {
 			continue
 		}

@@ -32,7 +32,7 @@ var importVerb = cli.Verb{
 
 FILE is a table (CSV, TSV, xlsx), a bank's statement (OFX, QFX, camt, MT940, MT942, QIF), or
 a journal of Ledger or hledger; - is standard input. A table is a journal (one row per posting), a
-payment list (source and target), or a statement of one --account. Format, separator, columns and the
+payment list (source and target), or a statement of one --account. The format, the columns and the
 forms of dates and numbers are detected. If the file is ambiguous, the error names the flag to set.
 Several files, or a zip archive of them, are one import; a row that two of them have counts once.
 

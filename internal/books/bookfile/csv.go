@@ -15,15 +15,17 @@ import (
 
 const csvBuffer = 64 << 10
 
-// readText fills the spool from a CSV or TSV file. separatorOf chooses the separator from the
-// beginning of the text. After a syntax error, readText tries again with more lenient quoting.
-func (f *File) readText(data *io.SectionReader, separatorOf func(head string) rune) error {
+// readText fills the spool from a CSV or TSV file. If separator is 0, it is found in the beginning
+// of the text. After a syntax error, readText tries again with more lenient quoting.
+func (f *File) readText(data *io.SectionReader, separator rune) error {
 	text := f.options.textOf(data)
-	head, err := io.ReadAll(io.LimitReader(text.open(), 4*csvBuffer))
+	head, err := io.ReadAll(io.LimitReader(text.open(), separatorBytes))
 	if err != nil {
 		return err
 	}
-	separator := separatorOf(string(head))
+	if separator == 0 {
+		separator = f.findSeparator(string(head))
+	}
 	f.separator = separator
 	f.format = fmt.Sprintf("text separated by %q", separator)
 	err = f.readRecords(text, separator, false)
@@ -200,52 +202,4 @@ func (l *rowLimit) Read(p []byte) (int, error) {
 		l.last = p[n-1]
 	}
 	return n, err
-}
-
-// findSeparator returns the separator that a first line "sep=" names, or else the one under which
-// the beginning of the file looks most like a table.
-func (f *File) findSeparator(head string) rune {
-	if separator, ok := declaredSeparator(head); ok {
-		return separator
-	}
-	best, bestScore := ',', 0
-	for _, separator := range ",;\t|" {
-		in, score := newCSV(unpadded(strings.NewReader(head), separator), separator, true), 0
-		for range headRowsMax {
-			cells, err := in.Read()
-			if err != nil {
-				break
-			}
-			score += f.tableScore(cleanRow(cells))
-		}
-		if score > bestScore {
-			best, bestScore = separator, score
-		}
-	}
-	return best
-}
-
-// declaredSeparator reads a first line such as "sep=;".
-func declaredSeparator(head string) (separator rune, ok bool) {
-	first, _, _ := strings.Cut(head, "\n")
-	named, ok := strings.CutPrefix(strings.ToLower(strings.Trim(first, `"`)), "sep=")
-	separator, _ = utf8.DecodeRuneInString(named)
-	return separator, ok && strings.ContainsRune(",;\t|:~^", separator)
-}
-
-// tableScore rates a row that was split at a candidate separator. A header scores highest, then a
-// row with a date, and any other row by its number of cells.
-func (f *File) tableScore(cells []string) int {
-	if len(cells) < 2 || len(cells) > columnsMax {
-		return 0
-	}
-	if f.headerScore(cells) > 0 {
-		return 1000 * headRowsMax
-	}
-	for _, cell := range cells {
-		if _, ok := lexDate(cell); ok && !allDigits(cell) {
-			return 1000
-		}
-	}
-	return min(len(cells), 9)
 }

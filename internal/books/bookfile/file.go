@@ -267,7 +267,7 @@ func (f *File) decode(data *io.SectionReader) error {
 	case f.workbook:
 		err = f.readWorkbook(data)
 	default:
-		err = f.readText(data, f.findSeparator)
+		err = f.readText(data, 0)
 	}
 	return err
 }

@@ -37,8 +37,8 @@ func lexClock(cell string) (clock, zone string, ok bool) {
 	return at.Format("15:04:05.999999"), zone, err == nil
 }
 
-// surveyDates returns the type of a column that holds dates, or else typeText.
-func (t *tableReader) surveyDates(i int) string {
+// surveyDates returns the type of the dates in a column, and says how many of its cells they are.
+func (t *tableReader) surveyDates(i int) (string, coverage) {
 	t.dates, t.at[roleDate] = dateColumn{}, i
 	named := t.columns[i].role == roleDate
 	// timed and zoned say that some cell has a time other than midnight, or a zone. unclear is the
@@ -47,13 +47,8 @@ func (t *tableReader) surveyDates(i int) string {
 	var unclear *row
 	fit := t.fit(i, "a date", named, func(r *row) bool {
 		cell := r.raw(i)
-		d, ok := t.dates.lex(cell)
-		switch {
-		case !ok:
-			return false
-		// A bare number, such as 46023 or 20260101, is a date only under a header that names one.
-		case named && d.serial && allDigits(cell):
-		case !isWrittenDate(cell), allDigits(cell) && !named:
+		d, ok := t.lexDate(i, cell)
+		if !ok {
 			return false
 		}
 		clock, zone, ok := lexClock(cell)
@@ -65,20 +60,32 @@ func (t *tableReader) surveyDates(i int) string {
 		return true
 	})
 	switch {
-	case fit != allCells:
-		return typeText
+	case fit == fewCells:
+		return typeText, fit
 	case unclear != nil:
 		t.note("%v", t.fault(unclear, i, "unknown time or zone, so the column has only the days"))
 	case timed && zoned:
-		return typeInstant
+		return typeInstant, fit
 	case timed:
-		return typeTimestamp
+		return typeTimestamp, fit
 	}
-	return typeDate
+	return typeDate, fit
 }
 
-// convertDates decides the order of the dates in column i, and rewrites its cells in ISO 8601.
-func (t *tableReader) convertDates(i int) error {
+// lexDate reads a cell of column i. A bare number, such as 46023 or 20260101, is a date only under
+// a header that names one.
+func (t *tableReader) lexDate(i int, cell string) (dateText, bool) {
+	d, ok := t.dates.lex(cell)
+	if ok && allDigits(cell) {
+		return d, t.columns[i].role == roleDate && (d.serial || isWrittenDate(cell))
+	}
+	return d, ok && isWrittenDate(cell)
+}
+
+// convertDates decides the order of the dates in column i, and rewrites them in ISO 8601. timed
+// says that they keep their times. Other cells stay as they are, so that the dates of a text column
+// compare rightly too.
+func (t *tableReader) convertDates(i int, timed bool) error {
 	if err := t.decideDates(); err != nil {
 		return err
 	}
@@ -91,15 +98,16 @@ func (t *tableReader) convertDates(i int) error {
 			return err
 		}
 	}
-	timed := t.table.Columns[i].Type != typeDate
 	if timed && t.columns[i].role == roleDate {
 		t.inform("column %s has times of day: append ::date to compare whole days",
 			t.columnName(i))
 	}
 	for k, cells := range t.table.Rows {
+		_, isDate := t.lexDate(i, cells[i])
 		switch day := t.date(&t.data[k]); {
-		case day == 0:
+		case isBlank(cells[i]):
 			cells[i] = ""
+		case !isDate:
 		case timed:
 			clock, zone, _ := lexClock(cells[i])
 			cells[i] = day.String() + " " + clock + zone

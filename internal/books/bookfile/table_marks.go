@@ -68,11 +68,14 @@ func (t *tableReader) convertNumbers(i int) error {
 	return nil
 }
 
-// protectText keeps SQL from misreading the numbers in a text column. In a column of mostly numbers
-// whose decimal mark can be decided, it rewrites them with a decimal point. In any other column it
-// warns of the first cell that SQL may misread.
-func (t *tableReader) protectText(i int) {
-	if slices.Contains(t.mixed, i) && t.decideMark(i) == nil {
+// protectText keeps SQL from misreading the numbers in a text column. In a column of mostly
+// numbers, it rewrites them with a decimal point, and fails if their mark is ambiguous. Any other
+// column holds texts or ids, which stay as they are. It warns of the first that SQL may misread.
+func (t *tableReader) protectText(i int) error {
+	if slices.Contains(t.mixed, i) {
+		if err := t.decideMark(i); err != nil {
+			return t.orKeepText(i, err)
+		}
 		mark := t.columns[i].numbers.mark
 		for _, cells := range t.table.Rows {
 			if n, misread := misreadBySQL(cells[i], mark); misread {
@@ -81,7 +84,7 @@ func (t *tableReader) protectText(i int) {
 				}
 			}
 		}
-		return
+		return nil
 	}
 	mark, known := t.fileMark()
 	for k, cells := range t.table.Rows {
@@ -90,9 +93,10 @@ func (t *tableReader) protectText(i int) {
 		if withPoint || withComma && (!known || mark == comma) {
 			t.note("%v", t.fault(&t.data[k], i, "the column is text, which SQL would misread as "+
 				"a number; to calculate with it, give numeric => '%s'", t.table.Columns[i].Name))
-			return
+			break
 		}
 	}
+	return nil
 }
 
 // misreadBySQL reports whether a cell, read with the given decimal mark, is a bare number with a

@@ -2,6 +2,7 @@ package bookfile
 
 import (
 	"errors"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,6 +18,7 @@ type TableOptions struct {
 	shared          Options // the options that an import has too
 	delimiter       rune
 	header          *bool
+	nullPadding     bool // the cells that a row lacks are its last ones
 	skip, footer    *int
 	texts, numerics optionList   // names of columns
 	nulls           optionList   // cells that mean NULL
@@ -50,6 +52,8 @@ func (o *TableOptions) Set(name, value string) (err error) {
 	case "header":
 		o.header = new(bool)
 		*o.header, err = Switch(value)
+	case "null_padding":
+		o.nullPadding, err = Switch(value)
 	case "skip":
 		o.skip, err = lineCount(value)
 	case "footer":
@@ -64,7 +68,7 @@ func (o *TableOptions) Set(name, value string) (err error) {
 		err = o.omit(value)
 	default:
 		err = errors.New("no such option: there are delim, decimal, date_order, encoding, " +
-			"header, skip, footer, omit, nullstr, numeric, text and sheet")
+			"header, skip, footer, omit, null_padding, nullstr, numeric, text and sheet")
 	}
 	return err
 }
@@ -93,4 +97,22 @@ func (o *TableOptions) omit(value string) error {
 		o.omitted[line] = true
 	}
 	return nil
+}
+
+func (o *TableOptions) isText(column string) bool {
+	return o.texts.has(column) || o.texts.has(allColumns)
+}
+
+// omitOption spells the option omit for some lines, and for those that it names already.
+func (t *tableReader) omitOption(lines ...int) string {
+	lines = slices.AppendSeq(slices.Clone(lines), maps.Keys(t.given.omitted))
+	slices.Sort(lines)
+	var items []string
+	for _, line := range slices.Compact(lines) {
+		items = append(items, strconv.Itoa(line))
+	}
+	if len(items) == 1 {
+		return "omit => " + items[0]
+	}
+	return "omit => '" + strings.Join(items, ", ") + "'"
 }

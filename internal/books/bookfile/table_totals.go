@@ -3,151 +3,288 @@ package bookfile
 import (
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
-
-	"juno"
+	"unicode"
 )
 
-// A total that is read as data doubles a sum. Totals can have a label in any language, or none, so
-// they are also found by arithmetic. A match can be chance, so it gives only a warning.
+// A total that is read as data doubles a sum, and a supplier named Total that is left out shortens
+// it. This file says what each row of a Table is named like. The totalSearch, which an import uses
+// too, then compares those rows with the sums.
 
-// totalsListed is how many lines a warning names.
-const totalsListed = 50
+// carriedWords matches the folded label of a balance that is carried over to the next page or
+// period, such as "Übertrag" or "Balance c/f".
+var carriedWords = regexp.MustCompile(`^ubertrag$|^riporto$|^(balance|bal)c[fd]$|carrieddown$`)
 
-// carriedWords matches the folded label of a balance that is carried over from another period, such
-// as "Übertrag" or "Balance b/f".
-var carriedWords = regexp.MustCompile(`^saldo|saldo$|vortrag|^ue?bertrag|^solde|anouveau|` +
-	`^riporto|^(balance|bal)[bc][fd]|(brought|carried|balance)(forward|fwd|down)|` +
-	`^previousbalance`)
+// broughtWords matches the folded label of a balance from an earlier page or period.
+var broughtWords = regexp.MustCompile(`vortrag$|anouveau$|^(balance|bal)b[fd]$|brought(fwd|down)$`)
 
-// columnSum adds the cells of a column.
-type columnSum struct {
-	sum   juno.Amount
-	terms int
+// totalNamer names the rows of a Table for a totalSearch.
+type totalNamer struct {
+	*tableReader
+	search  *totalSearch
+	amounts []bool          // by column, whether its numbers can be amounts, and not only ids
+	cells   map[string]bool // all cells in lower case; filled when a label first needs them
+	labels  memoized[cellLabel]
 }
 
-func (s *columnSum) add(a juno.Amount) {
-	if sum, err := s.sum.Add(a); err == nil { // no cell equals a sum that overflows
-		s.sum, s.terms = sum, s.terms+1
-	}
-}
-
-// explains reports whether a equals the sum, and the sum has at least least terms.
-func (s *columnSum) explains(a juno.Amount, least int) bool {
-	return s.terms >= least && s.sum.Equal(a)
-}
-
-// checkTotals warns of the rows that may be totals, unless footer => 0 says that there are none.
-func (t *tableReader) checkTotals() error {
-	if t.given.footer != nil && *t.given.footer == 0 {
+// cutTotals leaves out each row that is labelled as a total and has the sum of other rows. It
+// refuses a row that may be a total as well as data. The option footer => 0 says that all are data.
+func (t *tableReader) cutTotals() error {
+	// The rows that Juno has exported are all data, whatever their memos say.
+	if t.given.footer != nil && *t.given.footer == 0 || slices.Contains(t.header, "log_index") {
 		return nil
 	}
-	// labelled marks the rows whose text names a total or a balance. totals also gets the rows that
-	// findTotals finds by their amounts.
-	labelled := make([]bool, len(t.data))
-	for k := range t.data {
-		labelled[k] = t.hasTotalLabel(k)
-	}
-	totals := slices.Clone(labelled)
-	for i, c := range t.table.Columns {
-		if c.Type == typeNumeric || c.Type == typeInteger || slices.Contains(t.mixed, i) {
-			t.findTotals(i, labelled, totals)
+	t.kinds = make([]rowKind, t.rows.count())
+	n := totalNamer{tableReader: t, search: newTotalSearch(t.File)}
+	for i, c := range t.columns {
+		n.amounts = append(n.amounts, !t.holdsIDs(i) || t.namesDocument(i) ||
+			t.given.numerics.has(t.table.Columns[i].Name))
+		if c.role == roleCurrency {
+			t.at[roleCurrency] = i
 		}
 	}
-	var lines []string
-	for k, total := range totals {
+	for k := range t.data {
+		n.nameRow(k)
+	}
+	s := n.search
+	if len(s.names) > 0 {
+		t.guessMarks()
+		err := s.run()
+		for _, i := range t.money {
+			t.columns[i].numbers = numberColumn{}
+		}
+		if err != nil {
+			return err
+		}
+	}
+	t.data = slices.DeleteFunc(t.data, func(r row) bool {
+		total := t.kinds[r.index] == totalRow
 		if total {
-			lines = append(lines, strconv.Itoa(t.data[k].line))
+			t.leaveOut(&r, "a total")
+		}
+		return total
+	})
+	return t.refuseUnclear(s.unclear)
+}
+
+// refuseUnclear returns the error for the rows that may be totals as well as data, if there are
+// any. Each remedy is complete: it also leaves out the lines that have been left out so far.
+func (t *tableReader) refuseUnclear(unclear []unclearTotal) error {
+	if len(unclear) == 0 {
+		return nil
+	}
+	var lines []int
+	for _, u := range unclear {
+		lines = append(lines, u.line)
+	}
+	keep := "footer => 0"
+	if len(t.leftOut) > 0 {
+		keep += ", " + t.omitOption(t.leftOut...)
+	}
+	first := slices.MinFunc(unclear, func(a, b unclearTotal) int { return a.line - b.line })
+	return &Error{Line: first.line, Cause: first.cause + ": give " + t.omitOption(lines...) +
+		" to leave out such rows, or " + keep + " if they are data"}
+}
+
+// nameRow tells the search what row k is named like, and in which columns it may have sums.
+func (n *totalNamer) nameRow(k int) {
+	r := &n.data[k]
+	n.kinds[r.index] = dataRow
+	name := n.nameOf(k)
+	var columns []int
+	if name != noTotal {
+		columns = n.sumColumns(r)
+	}
+	if len(columns) == 0 || name < maybeTotal {
+		n.search.lastPlain[r.text(n.at[roleCurrency])] = r.index
+	}
+	if len(columns) == 0 {
+		return
+	}
+	n.search.names[r.index], n.search.columns[r.index] = name, columns
+	for _, i := range columns {
+		if !slices.Contains(n.money, i) {
+			n.money = append(n.money, i)
+		}
+	}
+}
+
+// nameOf returns how surely row k is named like a total. As in an import, a row with a date of its
+// own is a transaction unless its label cannot be the name of a shop.
+func (n *totalNamer) nameOf(k int) (name totalName) {
+	r := &n.data[k]
+	dated := func() bool { return slices.ContainsFunc(r.cells, isWrittenDate) }
+	for i, cell := range r.cells {
+		if cell == "" || len(cell) > 60 || isDigit(cell[0]) {
+			continue
+		}
+		switch label := n.labels.get(cell, labelOf); {
+		case label.name == maybeTotal && dated():
+			name = max(name, maybeTotal)
+		case label.name >= maybeTotal:
+			name = surelyTotal
+		case label.group != "" && !dated() && n.namesGroup(k, i, label.group):
+			name = surelyTotal
+		case label.group != "":
+			name = max(name, unnamedTotal)
+		case label.balance != dataRow && len(n.sumColumns(r)) > 0:
+			n.reportBalance(r, label.balance == closingRow || label.balance == textRow && !dated())
+			return noTotal
+		}
+	}
+	if name == noTotal && k > 1 && (n.isBare(k) || n.isOddLast(k)) {
+		return unnamedTotal
+	}
+	return name
+}
+
+// reportBalance deals with a row that is named like a balance. A balance at the end repeats the rows
+// above it, but an instalment can be called the balance too, so the user must choose. A balance at
+// the beginning counts nothing twice.
+func (n *totalNamer) reportBalance(r *row, closes bool) {
+	if closes {
+		n.search.unclear = append(n.search.unclear,
+			unclearTotal{r.index, r.line, "the row is named like a balance"})
+	} else if len(n.Notes) < notesMax {
+		n.note("line %d is named like a balance, and counts as data; %s leaves it out, and "+
+			"footer => 0 confirms it", r.line, n.omitOption(r.line))
+	}
+}
+
+// cellLabel is what a text says about its row.
+type cellLabel struct {
+	name totalName
+	// group is the rest of a text that begins or ends with a word for a total, in lower case. It is
+	// "north" for "North total", but also "energies" for the supplier "Total Energies".
+	group string
+	// balance is openingRow, closingRow, textRow for another balance, or else dataRow.
+	balance rowKind
+}
+
+// groupEdge matches the words that join a word for a total with the name of a group.
+var groupEdge = regexp.MustCompile(`^(for|of|für|de) |^[ :-]+|[ :-]+$`)
+
+func labelOf(text string) cellLabel {
+	label := cellLabel{balance: dataRow}
+	// In a list of figures, turnover is an ordinary item.
+	if name := totalNameOf(text); name != turnover {
+		label.name = name
+	}
+	isTotal := func(word string) bool {
+		word = fold(word)
+		return totalWords[word] || moreTotalWords[word] || word == "ergebnis"
+	}
+	text = strings.ToLower(text)
+	if first, rest, ok := strings.Cut(text, " "); ok && isTotal(first) {
+		label.group = groupEdge.ReplaceAllString(rest, "")
+	} else if rest, last, ok := strings.CutLast(text, " "); ok && isTotal(last) {
+		label.group = groupEdge.ReplaceAllString(rest, "")
+	}
+	// The label of a total in one currency names no group.
+	if label.group != "" && isKnownUnit(strings.ToUpper(strings.Trim(label.group, "()"))) {
+		label.name = max(label.name, maybeTotal)
+	}
+	switch key := fold(text); {
+	case openingWords[key] || broughtWords.MatchString(key):
+		label.balance = openingRow
+	case closingWords[key] || carriedWords.MatchString(key):
+		label.balance = closingRow
+	case balanceWords[key]:
+		label.balance = textRow
+	}
+	return label
+}
+
+// namesGroup reports whether the label in column i of row k belongs to a total: the rest of it is a
+// cell of the table, as North is for "North total", or it stands where other rows have values.
+func (n *totalNamer) namesGroup(k, i int, group string) bool {
+	if n.cells == nil {
+		n.cells = map[string]bool{}
+		for _, r := range n.data {
+			for _, cell := range r.cells {
+				n.cells[strings.ToLower(cell)] = true
+			}
+		}
+	}
+	own := slices.ContainsFunc(n.data[k].cells, func(cell string) bool {
+		return strings.EqualFold(cell, group)
+	})
+	return n.cells[group] && !own || k > 0 && isValue(n.data[0].raw(i))
+}
+
+// isBare reports whether row k has nothing but amounts, and lacks the first cell that the first row
+// has.
+func (n *totalNamer) isBare(k int) bool {
+	r := &n.data[k]
+	if r.raw(0) != "" || n.data[0].raw(0) == "" {
+		return false
+	}
+	return !slices.ContainsFunc(r.cells, func(cell string) bool {
+		return cell != "" && kindOfCell(cell) != numberCell && !isKnownUnit(cell)
+	})
+}
+
+// isOddLast reports whether row k is the last, and has an amount that would hardly equal the sum
+// of the others by chance. It may then be a total in an unknown language.
+func (n *totalNamer) isOddLast(k int) bool {
+	r := &n.data[k]
+	return k == len(n.data)-1 && slices.ContainsFunc(n.sumColumns(r), func(i int) bool {
+		number, _ := lexQuantity(r.raw(i))
+		mark := point
+		if !number.fits(point) {
+			mark = comma
+		}
+		a, _ := number.value(mark)
+		same := func(other row) bool { return other.raw(i) == r.raw(i) }
+		return isUnlikelySum(a, k) && !slices.ContainsFunc(n.data[:k], same)
+	})
+}
+
+// sumColumns returns the columns in which a total would have its sums. Among the columns where the
+// row has a number, it prefers the ones whose header names money, and then the ones with a decimal
+// mark. So a total need not add up a running balance or a count beside the amounts.
+func (n *totalNamer) sumColumns(r *row) []int {
+	var named, decimal, all []int
+	for i, cell := range r.cells {
+		if !n.amounts[i] || kindOfCell(cell) != numberCell {
+			continue
+		}
+		all = append(all, i)
+		switch {
+		case n.columns[i].role == roleBalance:
+		case n.holdsMoney(i):
+			named = append(named, i)
+		case strings.ContainsAny(cell, markBytes):
+			decimal = append(decimal, i)
 		}
 	}
 	switch {
-	case len(lines) > totalsListed:
-		t.note("%d rows look like totals but count as data, the first in line %s; leave them out "+
-			"with WHERE", len(lines), lines[0])
-	case len(lines) > 0:
-		t.note("a total or balance seems to count as data; omit => '%s' leaves out such lines, "+
-			"and footer => 0 confirms that all are data", strings.Join(lines, ", "))
+	case named != nil:
+		return named
+	case decimal != nil:
+		return decimal
 	}
-	return nil
+	return all
 }
 
-// findTotals sets totals[k] for each row k that is labelled as a total, or whose cell in column i
-// is a sum: of all rows above, of the rows since the last total, or, for the first row, of the rows
-// below. It also checks the total that cutFooter has left out.
-func (t *tableReader) findTotals(i int, labelled, totals []bool) {
-	// all adds every row, items the rows that are no totals, section such rows since the last
-	// total, and below every row but the first.
-	var all, items, section, below columnSum
-	// counting says that the column numbers the rows so far. In 1, 2, 3 the third is no total.
-	counting := t.table.Columns[i].Type == typeInteger
-	for k, cells := range t.table.Rows {
-		a, err := juno.ParseAmount(cells[i])
-		counting = counting && cells[i] == strconv.Itoa(k+1)
-		if err != nil || a.Sign() == 0 {
-			continue
+// guessMarks gives the columns in t.money the decimal marks with which their sums are compared. The
+// marks of the values are decided later, without the totals, and an ambiguous one is refused then.
+func (t *tableReader) guessMarks() {
+	for _, i := range t.money {
+		c := &t.columns[i].numbers
+		for _, r := range t.data {
+			if !strings.ContainsFunc(r.raw(i), unicode.IsDigit) {
+				continue
+			}
+			if number, ok := lexQuantity(r.raw(i)); ok {
+				c.survey(&number, r.index)
+			}
 		}
-		// A sum needs two terms, since equal neighbours are common. One is enough in a row that
-		// looks like a subtotal: it has fewer values than the row above, and an empty first cell.
-		least := 2
-		if t.isSparse(k) && cells[0] == "" {
-			least = 1
-		}
-		// A sparse last row may also hold the amount that brings the sum to zero.
-		sums := section.explains(a, least) || items.explains(a, 2) || all.explains(a, 2) ||
-			k == len(t.data)-1 && t.isSparse(k) && items.explains(a.Neg(), 2)
-		if labelled[k] || sums && !counting {
-			totals[k], section = true, columnSum{}
-		} else {
-			items.add(a)
-			section.add(a)
-		}
-		all.add(a)
-		if k > 0 {
-			below.add(a)
+		switch {
+		case t.options.decimal != "":
+			c.mark = strings.Index(markBytes, t.options.decimal)
+		case c.only[comma] > c.only[point], c.only[point] == 0 && t.separator == ';':
+			c.mark = comma
 		}
 	}
-	// A total can also stand in the first row.
-	if below.terms > 0 {
-		first, err := juno.ParseAmount(t.table.Rows[0][i])
-		totals[0] = totals[0] || err == nil && first.Sign() != 0 && below.explains(first, 2)
-	}
-	if t.total == nil {
-		return
-	}
-	stated, err := t.amountAt(t.total, i, i)
-	if err != nil || stated.present && !stated.Equal(items.sum) && !stated.Equal(all.sum) {
-		t.note("%v", t.fault(t.total, i, "the total differs from the sum of the rows, which is %s",
-			items.sum))
-	}
-}
-
-// isSparse reports whether a row has fewer values than the one above.
-func (t *tableReader) isSparse(k int) bool {
-	filled := func(cells []string) (n int) {
-		for _, cell := range cells {
-			n += min(len(cell), 1)
-		}
-		return n
-	}
-	return k > 0 && filled(t.data[k].cells) < filled(t.data[k-1].cells)
-}
-
-// hasTotalLabel reports whether a row is labelled as a total or balance. A label with more words
-// counts only in a sparse row, because Total Energies is a supplier.
-func (t *tableReader) hasTotalLabel(k int) bool {
-	isLabel := func(text string) bool {
-		key := fold(text)
-		return totalWords[key] || balanceWords[key] || openingWords[key] || closingWords[key] ||
-			carriedWords.MatchString(key)
-	}
-	sparse := t.isSparse(k)
-	return slices.ContainsFunc(t.data[k].cells, func(cell string) bool {
-		if cell == "" || len(cell) > 60 || isDigit(cell[0]) {
-			return false
-		}
-		first, rest, _ := strings.Cut(cell, " ")
-		return isLabel(cell) || rest != "" && isLabel(first) && isKnownUnit(rest) ||
-			sparse && slices.ContainsFunc(words(cell), isLabel)
-	})
 }

@@ -53,7 +53,9 @@ func (t *tableReader) chooseTypes() error {
 				return err
 			}
 		case typeText:
-			t.protectText(i)
+			if err := t.protectText(i); err != nil {
+				return err
+			}
 			t.noteCurrencies(i)
 		}
 	}
@@ -63,7 +65,7 @@ func (t *tableReader) chooseTypes() error {
 // chooseType decides the type of column i, and converts dates. Numbers are converted later, when
 // the decimal marks of all columns are known.
 func (t *tableReader) chooseType(i int) error {
-	c, notes := &t.table.Columns[i], len(t.Notes)
+	c := &t.table.Columns[i]
 	// A column such as "Invoice" can hold ids, dates or amounts, so its cells decide. dated says
 	// that all are dates which do not begin with the year.
 	document := t.namesDocument(i)
@@ -73,7 +75,7 @@ func (t *tableReader) chooseType(i int) error {
 	switch {
 	case t.given.numerics.has(c.Name):
 		return t.forceNumbers(i)
-	case t.given.texts.has(c.Name), t.given.texts.has(allColumns):
+	case t.given.isText(c.Name):
 	case document && !dated && t.hasCell(i, amountForm.MatchString):
 		c.Type = t.surveyNumbers(i)
 		if c.Type == typeNumeric {
@@ -83,18 +85,29 @@ func (t *tableReader) chooseType(i int) error {
 	case t.holdsIDs(i) && !dated:
 		t.noteLostZeros(i)
 	default:
-		c.Type = t.surveyDates(i)
-		if c.Type != typeText {
-			return t.convertDates(i)
+		dates, fit := t.surveyDates(i)
+		if fit == fewCells {
+			c.Type = t.surveyNumbers(i)
+			return nil
 		}
-		c.Type = t.surveyNumbers(i)
-		// A column that is named like a date but stays text gets this note, unless the surveys have
-		// explained its type.
-		if t.columns[i].role == roleDate && c.Type == typeText && len(t.Notes) == notes {
-			t.note("column %s has no dates in a known form, and compares as text", t.columnName(i))
+		if fit == allCells {
+			c.Type = dates
 		}
+		err := t.convertDates(i, dates != typeDate)
+		if fit == mostCells {
+			err = t.orKeepText(i, err)
+		}
+		return err
 	}
 	return nil
+}
+
+// orKeepText adds a further remedy to an error, if any, about the values in a text column.
+func (t *tableReader) orKeepText(i int, err error) error {
+	if err == nil {
+		return nil
+	}
+	return fmt.Errorf("%w; text => '%s' keeps the column as it is", err, t.table.Columns[i].Name)
 }
 
 func (t *tableReader) hasCell(i int, test func(string) bool) bool {
@@ -189,19 +202,18 @@ func (t *tableReader) fit(i int, noun string, suggested bool, fits func(r *row) 
 		return allCells
 	case bad > 0 && (good >= bad || suggested && good > 0):
 		t.note("%v", t.fault(misfit, i, "not %s like the others, so the column is text; %s", noun,
-			misfitRemedy(misfit, i)))
+			t.misfitRemedy(misfit, i)))
 		return mostCells
 	}
 	return fewCells
 }
 
-func misfitRemedy(r *row, i int) string {
+func (t *tableReader) misfitRemedy(r *row, i int) string {
 	if strings.ContainsFunc(r.raw(i), unicode.IsDigit) {
-		return fmt.Sprintf("correct it in the file, or if the line is no data give omit => %d",
-			r.line)
+		return "correct it in the file, or if the line is no data give " + t.omitOption(r.line)
 	}
-	return fmt.Sprintf("nullstr => '%.60s' reads it as NULL, and omit => %d leaves out the line",
-		strings.ReplaceAll(r.raw(i), "'", "''"), r.line)
+	return fmt.Sprintf("nullstr => '%.60s' reads it as NULL, and %s leaves out the line",
+		strings.ReplaceAll(r.raw(i), "'", "''"), t.omitOption(r.line))
 }
 
 // forceNumbers surveys a column that the option numeric names.
@@ -209,7 +221,7 @@ func (t *tableReader) forceNumbers(i int) error {
 	for k := range t.data {
 		r := &t.data[k]
 		if _, ok := lexQuantity(r.raw(i)); !ok && !isBlank(r.raw(i)) {
-			return t.fault(r, i, "not a number; %s", misfitRemedy(r, i))
+			return t.fault(r, i, "not a number; %s", t.misfitRemedy(r, i))
 		}
 	}
 	t.table.Columns[i].Type = t.surveyNumbers(i)

@@ -6,14 +6,16 @@ import (
 	"strings"
 )
 
-// This file finds tables that are valid and are read as they are, but over which a sum or a join
-// probably does not give what the user wants. Each finding is a warning.
+// This file finds the text columns over which a comparison or a join would not give what the user
+// wants. It refuses those that have lost digits or would compare wrongly, and warns of the others.
 
 var (
 	// roundedID matches a long id after a spreadsheet has taken it for a number.
 	roundedID = regexp.MustCompile(`^\d[.,]\d+E\+\d\d$`)
 	// eastAsianDate matches a date with the Chinese, Japanese or Korean words for year and month.
-	eastAsianDate = regexp.MustCompile(`\d ?[年년] ?\d\d? ?[月월]`)
+	eastAsianDate = regexp.MustCompile(`^\d+ ?[年년] ?\d\d? ?[月월] ?\d\d? ?[日일]$`)
+	// dayAndMonth matches the beginning of a date such as 25.01. or 1/25.
+	dayAndMonth = regexp.MustCompile(`^\d\d?[./]\d\d?\b`)
 	// sideMarks are the values of a column that says whether an amount is a debit or a credit.
 	sideMarks = [][]string{
 		{"s", "h"},
@@ -34,10 +36,12 @@ func (t *tableReader) inform(format string, args ...any) {
 	t.table.Harmless[t.Notes[len(t.Notes)-1]] = true
 }
 
-func (t *tableReader) noteWarnings() error {
-	t.noteBrokenRows()
+func (t *tableReader) checkTexts() error {
 	for i, c := range t.table.Columns {
-		if c.Type == typeText && !t.given.texts.has(c.Name) {
+		if c.Type == typeText && !t.given.isText(c.Name) {
+			if err := t.refuseSuspectText(i); err != nil {
+				return err
+			}
 			t.noteSuspectText(i)
 		}
 		if c.Type == typeNumeric && t.workbook {
@@ -47,28 +51,36 @@ func (t *tableReader) noteWarnings() error {
 	return nil
 }
 
-// noteBrokenRows warns of a row whose cells may have shifted, and of rows that a quotation mark has
-// joined. A last row that lacks cells is left to cutFooter.
-func (t *tableReader) noteBrokenRows() {
-	short := slices.IndexFunc(t.data[:max(len(t.data)-1, 0)], func(r row) bool {
-		return int(t.widths[r.index]) < len(t.columns)
-	})
-	if short >= 0 {
-		t.note("line %d has fewer cells than the header, so its last columns are NULL",
-			t.data[short].line)
+// refuseSuspectText refuses a text column with an id that a spreadsheet has rounded, or with a date
+// that could not be rewritten.
+func (t *tableReader) refuseSuspectText(i int) error {
+	named := t.columns[i].role == roleDate
+	for k, cells := range t.table.Rows {
+		cause := ""
+		switch cell := cells[i]; {
+		case len(cell) > 40:
+		case strings.Contains(cell, "E+") && roundedID.MatchString(cell):
+			cause = "a spreadsheet has lost the digits of this id: export the column as text"
+		case named && hasDayAndMonth(cell),
+			!isASCII(cell) && eastAsianDate.MatchString(cell):
+			cause = "the date has an unknown form, and would compare as a text: write it as " +
+				"2026-01-25"
+		}
+		if cause != "" {
+			return t.fault(&t.data[k], i, "%s, or give text => '%s' to keep it as it is", cause,
+				t.table.Columns[i].Name)
+		}
 	}
-	// A cell that begins with the separator and spans lines is what the reader makes of a cell that
-	// is a lone quotation mark.
-	joins := func(cell string) bool {
-		return strings.Contains(cell, "\n") && strings.HasPrefix(cell, string(t.separator))
-	}
-	joined := slices.IndexFunc(t.data, func(r row) bool {
-		return slices.ContainsFunc(r.cells, joins)
-	})
-	if joined >= 0 {
-		t.note("a quotation mark in line %d joins it with the next line; remove it if those are "+
-			"separate rows", t.data[joined].line)
-	}
+	return nil
+}
+
+// hasDayAndMonth reports whether a text is a date such as 25.01. or Jan 25. Such texts do not sort
+// by date.
+func hasDayAndMonth(cell string) bool {
+	all := words(cell)
+	return dayAndMonth.MatchString(cell) ||
+		slices.ContainsFunc(all, func(w string) bool { return months[fold(w)] > 0 }) &&
+			slices.ContainsFunc(all, func(w string) bool { return allDigits(w) && len(w) <= 2 })
 }
 
 // noteSuspectText warns of a text column whose cells will probably not compare or add up as the
@@ -83,13 +95,9 @@ func (t *tableReader) noteSuspectText(i int) {
 		return !t.hasCell(i, other) && t.hasCell(i, is(marks[0])) && t.hasCell(i, is(marks[1]))
 	}
 	switch name := t.columnName(i); {
-	case t.hasCell(i, roundedID.MatchString):
-		t.note("column %s has ids such as 1.2E+15, whose digits a spreadsheet has lost", name)
 	case t.hasCell(i, func(cell string) bool { return cell[0] == '\'' && allDigits(cell[1:]) }):
 		t.note("column %s has numbers that begin with an apostrophe, which spreadsheets hide; "+
 			"ltrim(x, '''') removes it", name)
-	case t.hasCell(i, eastAsianDate.MatchString):
-		t.note("column %s has dates in an unknown form, and compares as text", name)
 	case slices.ContainsFunc(sideMarks, marksSides):
 		t.inform("column %s seems to mark debits and credits: group sums by it", name)
 	}

@@ -17,7 +17,7 @@ const sheetBytesMax = 64 << 20
 // readRows fills the spool.
 func (t *tableReader) readRows(data *io.SectionReader) error {
 	if !t.workbook {
-		return t.readText(data, t.separatorOf)
+		return t.readText(data, t.given.delimiter)
 	}
 	if err := t.readWorkbook(data); err != nil {
 		return err
@@ -47,8 +47,7 @@ func (w workbook) tableCell(cell string, of *sheetCells, line, column int) strin
 	return number
 }
 
-// checkSheet warns of cells whose values may differ from what the user expects of the sheet: merged
-// cells, and numbers with more digits than a spreadsheet keeps.
+// checkSheet warns of merged cells, and refuses a number with more digits than a spreadsheet keeps.
 func (t *tableReader) checkSheet() error {
 	if !t.workbook || len(t.data) == 0 {
 		return nil
@@ -61,13 +60,15 @@ func (t *tableReader) checkSheet() error {
 		t.note("cell %s is merged with others, which do not get its value",
 			cellName(int(m.top), int(m.left)))
 	}
-	for i := range t.columns {
-		if slices.ContainsFunc(t.data, func(r row) bool {
+	for i, c := range t.table.Columns {
+		k := slices.IndexFunc(t.data, func(r row) bool {
 			return t.cells.numeric.has(r.line, i) && allDigits(r.raw(i)) &&
 				len(r.raw(i)) > shownDigits
-		}) {
-			t.note("column %s has numbers of more than %d digits, of which a spreadsheet keeps "+
-				"only the first", t.columnName(i), shownDigits)
+		})
+		if k >= 0 && !t.given.isText(c.Name) && !t.given.numerics.has(c.Name) {
+			return t.fault(&t.data[k], i, "a spreadsheet keeps only the first %d digits of a "+
+				"number: store it as text, or accept it with text => '%s' or numeric => '%[2]s'",
+				shownDigits, c.Name)
 		}
 	}
 	return nil

@@ -48,7 +48,7 @@ func TestReadTableFromWorkbook(t *testing.T) {
 		{set("24.10"), "text=b", "[[0041 24.10] [1.125 46054]] []"},
 		{set(nil), "", "[[0041 ] [1.125 46054]] []"},
 		{set(true), "", "[0041 TRUE]"},
-		{set(1234567890123450000), "", "more than 15 digits"},
+		{set(1234567890123450000), "", "only the first 15 digits"},
 		{format(`dd\.mm\.yy`), "", "{b date}] [[0041 2026-01-02] [1.125 2026-02-01]] []"},
 		{format(`[Red]0 "days"`), "", "{b bigint}"},
 		{format(`[h]:mm`), "", "{b bigint}"},

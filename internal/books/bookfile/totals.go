@@ -106,18 +106,18 @@ func (f *File) checkTotal(r *row, of tallies) error {
 	oneSide := slices.ContainsFunc(r.cells, func(cell string) bool {
 		return len(words(cell)) > 1 && labelKind([]string{cell}) == totalRow
 	})
-	return f.compareTotal(r, of, oneSide)
+	return f.compareTotal(r, f.money, of, oneSide)
 }
 
-// compareTotal returns an error unless each amount in r, apart from its balance, is the sum of its
-// column in of, with or without the skipped rows. With oneSide, the sum of only the incoming or
-// only the outgoing amounts fits too.
-func (f *File) compareTotal(r *row, of tallies, oneSide bool) error {
+// compareTotal returns an error unless each amount of r in some columns, apart from its balance, is
+// the sum of its column in of, with or without the skipped rows. With oneSide, the sum of only the
+// incoming or only the outgoing amounts fits too.
+func (f *File) compareTotal(r *row, columns []int, of tallies, oneSide bool) error {
 	currency := r.text(f.at[roleCurrency])
 	if !isUnit(currency) {
 		currency = ""
 	}
-	for _, column := range f.money {
+	for _, column := range columns {
 		if column == f.at[roleBalance] || !strings.ContainsAny(r.text(column), "0123456789") {
 			continue
 		}
@@ -161,8 +161,9 @@ func spellSums(byCurrency map[string]juno.Amount) string {
 func (f *File) isTotalOf(stated amount, t tally, oneSide bool) bool {
 	sum, size := plus(t.in, t.out), stated.Abs()
 	switch {
-	// Outside the main amount column, such as in a column of fees, the sign does not count.
-	case stated.column != f.at[f.mainAmount()] && size.Equal(sum.Abs()):
+	// Outside the main amount column, such as in a column of fees, the sign does not count. A
+	// table of read_csv has no main column.
+	case !f.options.inSQL && stated.column != f.at[f.mainAmount()] && size.Equal(sum.Abs()):
 		return true
 	// With a direction column the sign does not count either. The total may then also add up the
 	// amounts as they are written, so that 5 in and 3 out give 8.

@@ -55,6 +55,12 @@ var scaledCode = regexp.MustCompile(`^([A-Z]{3})/([1-9]|1[0-8])$`)
 // unitNamedBy returns the unit in the name of a column, or "".
 func unitNamedBy(name string) Unit { return unitAmong(unitWords, name) }
 
+// NamesMinorUnit reports whether the name of a column, such as balance_cents, says that its numbers
+// count fractions of a currency.
+func NamesMinorUnit(name string) bool { return unitNamedBy(name).isMinor() }
+
+func (u Unit) isMinor() bool { return u == MinorUnit || strings.HasPrefix(string(u), "0.") }
+
 // unitAmong returns the unit of the first word of a name that is among some units, or "".
 func unitAmong(units map[string]Unit, name string) Unit {
 	for _, word := range nameWords(name) {

@@ -34,7 +34,10 @@ func (t *table) add(row ...juno.Value) error {
 	t.cells = append(t.cells[:0], row...)
 	for i := range t.cells {
 		c := &t.cells[i]
-		if c.Kind == juno.Text && (strings.HasPrefix(c.Text, "'") || spreadsheet.Evaluated(c.Text)) {
+		if c.Kind != juno.Text {
+			continue
+		}
+		if strings.HasPrefix(c.Text, "'") || spreadsheet.Evaluated(c.Text) {
 			c.Text = "'" + c.Text
 		}
 	}

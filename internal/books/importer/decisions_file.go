@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"juno/internal/books/bookfile"
 	"juno/internal/text/textfile"
 )
 
@@ -52,13 +53,9 @@ func ReadDecisions(name string, r io.Reader) (*Decisions, error) {
 		return nil, fmt.Errorf("%s is %w: %w", name, ErrNoPlan, err)
 	}
 	d := &Decisions{name: name, byRow: map[string]*decision{}}
-	for _, separator := range ",;\t|" {
-		table := csv.NewReader(strings.NewReader(text))
-		table.Comma, table.FieldsPerRecord, table.LazyQuotes = separator, -1, true
-		table.TrimLeadingSpace = separator != '\t'
-		if columns, found := findHeader(table); found {
-			return d, d.read(table, columns)
-		}
+	table := bookfile.NewTableReader(text)
+	if columns, found := findHeader(table); found {
+		return d, d.read(table, columns)
 	}
 	return nil, fmt.Errorf("%s is %w: it has no header with the columns verdict, entries and "+
 		"key; edit a file that --plan has written", name, ErrNoPlan)
@@ -78,7 +75,8 @@ func decisionsText(r io.Reader) (string, error) {
 	}
 	// The columns that are read are ASCII, so a code page needs no conversion.
 	text, err := textfile.Decode(data)
-	return strings.NewReplacer("\r\n", "\n", "\r", "\n", "\x1a", "").Replace(text), err
+	text = strings.TrimSuffix(text, "\x1a") // the Ctrl-Z with which DOS programs end a file
+	return strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text), err
 }
 
 // plainCell returns a cell in lower case, without the quotes, equals signs and invisible characters
