@@ -31,8 +31,9 @@ func TestSettingsAreReadOrRefused(t *testing.T) {
 		"archive = s3://b/A#1\t# the bucket":                      "all juno s3://b/A#1",
 		"archive = 's3://b/Ann''s #2' # the bucket":               "all juno s3://b/Ann's #2",
 		"archive = # none":                                        "all juno ",
-		"archive = s3://b/vault #2":                               ":1: archive: if the # is part of the name",
-		`archive = "s3://b/vault`:                                 ":1: archive: end the value with its quotation mark",
+
+		"archive = s3://b/vault #2": ":1: archive: if the # is part of the name",
+		`archive = "s3://b/vault`:   ":1: archive: end the value with its quotation mark",
 	} {
 		s, err := read(text)
 		got := fmt.Sprint(s.LogKept, " ", s.Engine, " ", s.Archive)

@@ -26,18 +26,18 @@ func (c *numberColumn) surveyLostDigits(n *numberText, index int) {
 	}
 }
 
-// checkLostDigits reports the numbers that surveyLostDigits has found in a column. A number such as
-// 25.000 is reported only under --unit minor: minor units have no fraction, so there it is more
+// checkLostDigits refuses the numbers that surveyLostDigits has found in a column. A number such as
+// 25.000 is refused only under --unit minor: minor units have no fraction, so there it is more
 // likely 25000 than 25.
-func (f *File) checkLostDigits(column int) (err error) {
+func (f *File) checkLostDigits(column int) error {
 	c := &f.columns[column].numbers
 	if c.padded != nil && f.IsTable() {
-		err = f.refuseOrNote(f.Errorf(Cell{*c.padded, column}, "a spreadsheet may have rounded "+
-			"this number: export it with all its digits, and without an exponent"))
+		return f.Errorf(Cell{*c.padded, column}, "a spreadsheet may have rounded this number: "+
+			"export it with all its digits, and without an exponent")
 	}
-	if first := c.thousands[c.mark]; err == nil && first != nil && f.options.unit == MinorUnit {
-		err = f.refuseOrNote(f.Errorf(Cell{*first, column}, "%q is the decimal mark, but "+
-			"here it may separate thousands: export minor units as digits only", markBytes[c.mark]))
+	if first := c.thousands[c.mark]; first != nil && f.options.unit == MinorUnit {
+		return f.Errorf(Cell{*first, column}, "%q is the decimal mark, but here it may separate "+
+			"thousands: export minor units as digits only", markBytes[c.mark])
 	}
-	return err
+	return nil
 }

@@ -127,9 +127,7 @@ func (f *File) adoptPart(p *part) {
 	} else if p.Ambiguity != nil {
 		f.note("%v", inFile(p.name, p.Ambiguity))
 	}
-	if d := p.UnitAmbiguity; d != nil && (f.UnitAmbiguity == nil || !d.Weak) {
-		f.UnitAmbiguity = d
-	}
+	f.UnitAmbiguity = cmp.Or(f.UnitAmbiguity, p.UnitAmbiguity)
 	f.SignAmbiguity = cmp.Or(f.SignAmbiguity, inFile(p.name, p.SignAmbiguity))
 	f.LiabilityAmbiguity = cmp.Or(f.LiabilityAmbiguity, inFile(p.name, p.LiabilityAmbiguity))
 	f.UnmarkedOut = f.UnmarkedOut || p.UnmarkedOut

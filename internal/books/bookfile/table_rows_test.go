@@ -49,14 +49,16 @@ func TestOrdinaryTablesKeepTheirRows(t *testing.T) {
 			"x 5 EUR|y 6 USD",
 		dated + "Total January,,25\n": "2026-01-05 Esso 25",
 		// A sum alone, and the name of a shop, are data.
-		ab + "c,30\n":                                    "a 10|b 20|c 30",
-		ab + "Total Energies,31\n":                       "a 10|b 20|Total Energies 31",
-		ab + "Total,\n":                                  "a 10|b 20|Total ",
-		ab + ",31\n":                                     "a 10|b 20| 31",
-		"a,qty\nLump sum,5\nLump sum,5\n":                "Lump sum 5|Lump sum 5",
-		"a,qty\nTurnover,9\nx,4\ny,5\n":                  "Turnover 9|x 4|y 5",
-		"a,id\nShell,7\nTotal,7\n":                       "Shell 7|Total 7",
-		dated + "2026-01-06,Total,61.2\n":                "2026-01-05 Esso 25|2026-01-06 Total 61.2",
+		ab + "c,30\n":                     "a 10|b 20|c 30",
+		ab + "Total Energies,31\n":        "a 10|b 20|Total Energies 31",
+		ab + "Total,\n":                   "a 10|b 20|Total ",
+		ab + ",31\n":                      "a 10|b 20| 31",
+		"a,qty\nLump sum,5\nLump sum,5\n": "Lump sum 5|Lump sum 5",
+		"a,qty\nTurnover,9\nx,4\ny,5\n":   "Turnover 9|x 4|y 5",
+		"a,id\nShell,7\nTotal,7\n":        "Shell 7|Total 7",
+
+		dated + "2026-01-06,Total,61.2\n": "2026-01-05 Esso 25|2026-01-06 Total 61.2",
+
 		"log_index,memo,amount\n1,Total,5\n1,Total,-5\n": "1 Total 5|1 Total -5",
 		// Titles, units, fences and footers are no data.
 		"name,city,\nAnn,Rome,\nBob,Oslo,y\nCy,Bern,z\n":     "Ann Rome |Bob Oslo y|Cy Bern z",

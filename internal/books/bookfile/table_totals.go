@@ -138,7 +138,7 @@ func (n *totalNamer) nameOf(k int) (name totalName) {
 	return name
 }
 
-// reportBalance deals with a row that is named like a balance. A balance at the end repeats the rows
+// reportBalance reports a row that is named like a balance. A balance at the end repeats the rows
 // above it, but an instalment can be called the balance too, so the user must choose. A balance at
 // the beginning counts nothing twice.
 func (n *totalNamer) reportBalance(r *row, closes bool) {

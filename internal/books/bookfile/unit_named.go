@@ -2,7 +2,6 @@ package bookfile
 
 import (
 	"cmp"
-	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
@@ -10,16 +9,12 @@ import (
 )
 
 // UnitAmbiguity describes a table that names a unit, as the header amount_cents does, although
-// --unit is not given. The amounts are not scaled by that unit, and the caller decides whether to
-// refuse the file.
+// --unit is not given. The caller refuses the file, unless the ledger's currencies count in that
+// unit too.
 type UnitAmbiguity struct {
 	Fault error // describes the finding and its remedy
 	// Minor says that the unit is a fraction of the currency, such as the cent, and not a multiple.
 	Minor bool
-	// Weak says that the finding alone does not justify a refusal, because the amounts may be right
-	// as they are: the user has named the column in --columns, or a column of minor units has
-	// fractions.
-	Weak bool
 }
 
 // unitWords has the words by which a header names a unit.
@@ -43,7 +38,7 @@ var unitWords = func() map[string]Unit {
 }()
 
 // unitAbbreviations has the short words that may name a unit in a header, as in "Amount (p)". They
-// have other meanings too, so they only cause a note.
+// have other meanings too, so they count only at the end of a name.
 var unitAbbreviations = map[string]Unit{
 	"p": MinorUnit, "ct": MinorUnit, "cts": MinorUnit, "ore": MinorUnit, "øre": MinorUnit,
 	"k": "1000", "mn": "1000000",
@@ -53,7 +48,22 @@ var unitAbbreviations = map[string]Unit{
 var scaledCode = regexp.MustCompile(`^([A-Z]{3})/([1-9]|1[0-8])$`)
 
 // unitNamedBy returns the unit in the name of a column, or "".
-func unitNamedBy(name string) Unit { return unitAmong(unitWords, name) }
+func unitNamedBy(name string) Unit {
+	name = otherNumber.ReplaceAllString(name, " ")
+	for _, word := range nameWords(name) {
+		if unit := unitWords[fold(word)]; unit != "" {
+			return unit
+		}
+	}
+	// A database may have folded amountCents to one case.
+	if key := fold(name); strings.HasSuffix(key, "cents") && !strings.HasSuffix(key, "percents") {
+		return MinorUnit
+	}
+	if all := slices.DeleteFunc(words(name), isCurrencyWord); len(all) > 1 {
+		return unitAbbreviations[all[len(all)-1]]
+	}
+	return ""
+}
 
 // NamesMinorUnit reports whether the name of a column, such as balance_cents, says that its numbers
 // count fractions of a currency.
@@ -61,27 +71,52 @@ func NamesMinorUnit(name string) bool { return unitNamedBy(name).isMinor() }
 
 func (u Unit) isMinor() bool { return u == MinorUnit || strings.HasPrefix(string(u), "0.") }
 
-// unitAmong returns the unit of the first word of a name that is among some units, or "".
-func unitAmong(units map[string]Unit, name string) Unit {
-	for _, word := range nameWords(name) {
-		if unit := units[fold(word)]; unit != "" {
-			return unit
+// These words stand around the unit in a remark such as "Amounts in thousands of euros".
+var (
+	beforeUnitWords = keywords("in, en, em, amounts, figures, values, beträge, montants, importes")
+	afterUnitWords  = keywords("of, de, d, unit, units, currency, except, unless")
+	currencyWords   = keywords("euro, euros, dollar, dollars, pounds, francs, franken, us")
+)
+
+func isCurrencyWord(word string) bool {
+	return currencyWords[word] || len(word) == 3 && isKnownUnit(strings.ToUpper(word))
+}
+
+// unitStatedBy returns the unit that a remark such as "All amounts in cents" or "(EUR '000)"
+// states, or "". A mere word is not enough: Thousand Oaks is a town, and a minor can have savings.
+func unitStatedBy(remark string) Unit {
+	isPunctuation := func(r rune) bool { return strings.ContainsRune("()[]:;,.", r) }
+	remark = otherNumber.ReplaceAllString(remark, " ")
+	for phrase := range strings.FieldsFuncSeq(remark, isPunctuation) {
+		all := slices.DeleteFunc(words(phrase), isCurrencyWord)
+		for i, word := range all {
+			introduced := i > 0 && beforeUnitWords[fold(all[i-1])]
+			continued := i+1 < len(all) && afterUnitWords[all[i+1]]
+			unit := unitWords[fold(word)]
+			if introduced {
+				unit = cmp.Or(unit, unitAbbreviations[word])
+			}
+			switch {
+			case unit == "", i > 0 && !introduced, i+1 < len(all) && !continued:
+			case word == "minor" && !continued, word == "000" && strings.TrimSpace(phrase) == word:
+			default:
+				return unit
+			}
 		}
 	}
 	return ""
 }
 
-// findNamedUnit looks for a unit that a table names although --unit is not given. A word in the
-// header of a money column, or a currency such as USD/2 in the first row, is an ambiguity
-// (recordUnitAmbiguity). A title or an abbreviation gives only a note.
+// findNamedUnit sets f.UnitAmbiguity if a table names a unit although --unit is not given: in the
+// header of a money column, by a currency such as USD/2 in the first row, or in a remark.
 func (f *File) findNamedUnit() error {
 	if f.options.unit != "" || f.source != nil || len(f.order) == 0 {
 		return nil
 	}
 	for _, i := range f.money {
 		if unit := unitNamedBy(f.columns[i].name); unit != "" && f.isUsed(i) {
-			return f.recordUnitAmbiguity(unit, Cell{int(f.order[0]), i}, i,
-				"the header names a unit")
+			f.recordUnit(unit, Cell{int(f.order[0]), i}, "the header names a unit")
+			return nil
 		}
 	}
 	var r row
@@ -92,48 +127,36 @@ func (f *File) findNamedUnit() error {
 		m := scaledCode.FindStringSubmatch(cell)
 		if m != nil && isKnownUnit(m[1]) && (f.isUndecided(i) || i == f.at[roleCurrency]) {
 			places, _ := strconv.Atoi(m[2])
-			return f.recordUnitAmbiguity(Unit(lastPlace(places).String()), r.cell(i), f.money[0],
+			f.recordUnit(Unit(lastPlace(places).String()), r.cell(i),
 				"the currency names its decimal places")
-		}
-	}
-	return f.noteHintedUnit()
-}
-
-// noteHintedUnit reports an abbreviated unit in the header, or a unit in a row above the data, such
-// as "Amounts in cents". Neither is certain enough to refuse the file.
-func (f *File) noteHintedUnit() error {
-	note := func(where string, unit Unit) {
-		f.note("%s may name a unit, but the amounts are posted as written: give --unit %s to "+
-			"convert them, or --unit 1 if they are right", where, unit)
-	}
-	for _, i := range f.money {
-		unit := unitAmong(unitAbbreviations, f.columns[i].name)
-		// A database may have folded amountCents to one case.
-		if strings.HasSuffix(fold(f.columns[i].name), "cents") {
-			unit = MinorUnit
-		}
-		if unit != "" && f.isUsed(i) {
-			note("the header "+f.columnName(i), unit)
 			return nil
 		}
 	}
+	return f.findStatedUnit()
+}
+
+// findStatedUnit looks for a unit in the rows above the first row of data and below the last.
+func (f *File) findStatedUnit() error {
+	first, last := int(slices.Min(f.order)), int(slices.Max(f.order))
 	var r row
-	for i := range f.first + 1 {
+	for i, kind := range f.kinds {
+		if first <= i && i <= last+f.continued[last] || i >= f.first && kind != textRow {
+			continue
+		}
 		if err := f.rows.read(i, &r); err != nil {
 			return err
 		}
-		// Skip the header, and the first row after it unless that row is only text.
-		if i == f.first && f.kinds[i] != textRow || slices.Equal(r.cells, f.header) {
+		if slices.Equal(r.cells, f.header) {
 			continue
 		}
 		for column := range r.cells {
-			cell := r.text(column)
-			unit := unitNamedBy(otherNumber.ReplaceAllString(cell, ""))
-			if i == f.first { // A row of units can stand below the header.
-				unit = cmp.Or(unit, unitAmong(unitAbbreviations, cell))
+			unit := unitStatedBy(r.text(column))
+			// A row of units can stand below the header.
+			if i == f.first && slices.Contains(f.money, column) {
+				unit = cmp.Or(unit, unitNamedBy("amount "+r.text(column)))
 			}
 			if unit != "" {
-				note(fmt.Sprintf("%.60q on line %d", cell, r.line), unit)
+				f.recordUnit(unit, r.cell(column), "the text names a unit")
 				return nil
 			}
 		}
@@ -145,31 +168,13 @@ func (f *File) noteHintedUnit() error {
 // account 000-123. It does not match the zeros of "$000" or "EUR '000".
 var otherNumber = regexp.MustCompile(`[\d.,' -]*[1-9][\d.,' -]*`)
 
-// recordUnitAmbiguity sets f.UnitAmbiguity for a unit that the cell at names for the amounts in
-// column. If the header was recognized only by splitting its camel case, it refuses the file
-// instead.
-func (f *File) recordUnitAmbiguity(unit Unit, at Cell, column int, cause string) error {
-	d := &UnitAmbiguity{
-		Minor: unit == MinorUnit || strings.HasPrefix(string(unit), "0."),
-		Weak:  f.columns[column].given,
+// recordUnit sets f.UnitAmbiguity for a unit that a cell names.
+func (f *File) recordUnit(unit Unit, at Cell, cause string) {
+	f.UnitAmbiguity = &UnitAmbiguity{
+		Minor: unit.isMinor(),
 		Fault: f.Errorf(at, "%s: give --unit %s to convert the amounts, or --unit 1 to post them "+
 			"as they are written", cause, unit),
 	}
-	// Earlier releases could not read a header in camel case, such as amountCents, so refusing it
-	// breaks no recurring job.
-	if f.camelCase {
-		return d.Fault
-	}
-	f.UnitAmbiguity = d
-	if d.Weak || !d.Minor {
-		return nil
-	}
-	// Minor units are whole, so a column with fractions was probably converted under its old name.
-	return f.eachRow(func(r *row) error {
-		a, err := f.amountAt(r, column, column)
-		d.Weak = d.Weak || !a.HasScale(0)
-		return err
-	})
 }
 
 // amountFlags returns, for a hint, the flags that make column i the amount, with --unit if its name

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestHintedUnitOnlyGetsANote(t *testing.T) {
+func TestNamedUnits(t *testing.T) {
 	const header, sale = "Date,Description,Amount\n", "2026-03-14,Sale,2550\n"
 	for _, c := range []struct{ above, unit string }{
 		{"Amounts in cents\n" + header, "minor"},
@@ -18,7 +18,18 @@ func TestHintedUnitOnlyGetsANote(t *testing.T) {
 		{"Date,Description,Amount (öre)\n", "minor"},
 		{"Date,Description,Amount (øre)\n", "minor"},
 		{"Date,Description,AMOUNTCENTS\n", "minor"},
+		{"Date,Description,Amount in ct (EUR)\n", "minor"},
+		{"Amounts in thousands of EUR\n" + header, "1000"},
+		{"Alle Beträge in TEUR\n" + header, "1000"},
+		{"Sales (EUR '000)\n" + header, "1000"},
+		{"Unit:,euro cents\n" + header, "minor"},
+		{"Stated in minor units\n" + header, "minor"},
+		{header + sale + "\nAll amounts are in pence.\n", "minor"},
 		{header, ""},
+		{"Thousand Oaks Credit Union\nBranch in Thousand Oaks\n" + header, ""},
+		{"Minor savings\nAnn Lee (minor)\nBranch: 000\nMicro Systems (P) Ltd\n" + header, ""},
+		{"Date,Description,Amount (P&L)\n", ""},
+		{header + sale + ",paid in cents\n", ""},
 		{"Account 000-123 of P Smith\n\"Limit 5,000\"\n" + header, ""},
 		{"Date,Description,Amount,Cents per mile\n", ""},
 	} {
@@ -26,30 +37,28 @@ func TestHintedUnitOnlyGetsANote(t *testing.T) {
 		if strings.Contains(c.above, "AMOUNTCENTS") {
 			options += "; columns AMOUNTCENTS=amount"
 		}
-		f, err := openText(t, c.above+sale, options)
+		text := c.above
+		if !strings.Contains(text, sale) {
+			text += sale
+		}
+		f, err := openText(t, text, options)
 		if err != nil {
 			t.Fatalf("%q: %v", c.above, err)
 		}
-		notes, want := strings.Join(f.Notes, "; "), "--unit "+c.unit
-		if strings.Contains(notes, want) != (c.unit != "") || f.UnitAmbiguity != nil {
-			t.Errorf("%q: got the notes %q and %v, want the unit %q", c.above, notes,
-				f.UnitAmbiguity, c.unit)
+		got := ""
+		if f.UnitAmbiguity != nil {
+			got = f.UnitAmbiguity.Fault.Error()
 		}
-		err = f.Each(func(e *Entry) error {
-			if got := e.Postings[0].Amount.String(); got != "2550" {
-				t.Errorf("%q: the amount is %s, want it as written", c.above, got)
-			}
-			return nil
-		})
-		if err != nil {
-			t.Fatal(err)
+		named := strings.Contains(got, "--unit "+c.unit+" ")
+		if c.unit == "" && got != "" || c.unit != "" && !named {
+			t.Errorf("%q: got %q, want the unit %q", c.above, got, c.unit)
 		}
 	}
 }
 
 func TestCamelCaseIsTheLastAttempt(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
-		{"date,amountCents,itemDescription\n2026-03-14,2550,Sale\n", "give --unit minor"},
+		{"date,amountCents,itemDescription\n2026-03-14,2550,Sale\n", `amount = "amountCents"`},
 		{"date,amountPaid,itemDescription\n2026-03-14,25.50,Sale\n", `amount = "amountPaid"`},
 		{"date,cost,itemDescription\n2026-03-14,25.50,Sale\n", "found no header"},
 		// This file can be read as it is, so cardBalance does not become its balance.

@@ -86,9 +86,9 @@ func TestAmountsThatASpreadsheetHasChanged(t *testing.T) {
 		"1.23457E+11": "a spreadsheet may have rounded",
 		"25.000":      "may separate thousands",
 	} {
-		b, text := newBench(t), paymentList("p1,ann,shop,7,", "p2,ann,shop,"+cell+",")
+		text := paymentList("p1,ann,shop,7,", "p2,ann,shop,"+cell+",")
 		wantUnread(t, text, withRefunds+minor, "line 3, column 4…"+want)
-		b.wantNoted(text, withoutRole+minor, "line 3, column 4…"+want)
+		wantUnread(t, text, withoutRole+minor, "line 3, column 4…"+want)
 	}
 	newBench(t).want(paymentList("p1,ann,shop,25.00,", `p2,ann,shop,"25,000",`,
 		"p3,ann,shop,1.25E+2,", "p4,ann,shop,0.000,"), withRefunds+minor, "4 added")

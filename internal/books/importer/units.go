@@ -1,14 +1,11 @@
 package importer
 
 import (
-	"cmp"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
-	"juno"
 	"juno/internal/books/bookfile"
 	"juno/internal/command/iso4217"
 )
@@ -45,8 +42,8 @@ func cutUnit(recorded string) (selection string, _ bookfile.Unit, header string)
 }
 
 // checkUnit refuses a table without --unit if an earlier import of such a file had a unit other
-// than 1. It also refuses a table that names a unit, as the header amount_cents does, unless the
-// amounts may be right as they are written; then it adds a note.
+// than 1. It also refuses a table that names a unit, as the header amount_cents does, unless its
+// currencies count in that unit too.
 func (c *checker) checkUnit() error {
 	unit, given := c.file.Unit()
 	if unit != bookfile.WholeUnit && c.options.purpose != reconciling {
@@ -69,38 +66,14 @@ func (c *checker) checkUnit() error {
 	if ambiguity == nil {
 		return nil
 	}
-	if right, err := c.mayBeWhole(ambiguity); !right {
-		return cmp.Or(err, ambiguity.Fault)
-	}
-	c.Notes = append(c.Notes, ambiguity.Fault.Error()+"; they are posted as written")
-	return nil
-}
-
-// mayBeWhole reports whether the amounts of a table that names a unit may be right as they are
-// written, so that a recurring job from an earlier release is not stopped. They may be if the
-// finding is weak, if the ledger's currencies count in that unit too, or if the accounts have
-// imported rows already.
-func (c *checker) mayBeWhole(ambiguity *bookfile.UnitAmbiguity) (bool, error) {
-	if ambiguity.Weak {
-		return true, nil
-	}
-	accounts, converts := map[string]bool{}, false
-	err := c.file.Each(func(e *bookfile.Entry) error {
+	return c.file.Each(func(e *bookfile.Entry) error {
 		for _, p := range e.Postings {
-			if !accounts[p.Account] {
-				accounts[strings.Clone(p.Account)] = true
+			if c.books.needsConversion(p.Currency, ambiguity.Minor) {
+				return ambiguity.Fault
 			}
-			converts = converts || c.books.needsConversion(p.Currency, ambiguity.Minor)
 		}
 		return nil
 	})
-	switch {
-	case err != nil || !converts:
-		return err == nil, err
-	case c.file.Shape == bookfile.Statement:
-		return c.books.hasRowsOf(c.account)
-	}
-	return c.books.hasRowsOfAny(accounts)
 }
 
 // needsConversion reports whether amounts in a minor unit, or else in a multiple, must be converted
@@ -112,31 +85,6 @@ func (b *books) needsConversion(currency string, minor bool) bool {
 		places = scale
 	}
 	return minor && places > 0 || !minor && standard
-}
-
-// hasRowsOfAny reports whether a standing imported entry posts to one of some accounts. Below rules
-// version 4 any entry with a reference may be one.
-func (b *books) hasRowsOfAny(accounts map[string]bool) (found bool, err error) {
-	read := readStored(func(s *entry) {
-		imported := !b.isAtomic() || bookfile.IsDerived(s.reference) ||
-			b.runAt(s.index, s.actor) != nil
-		for _, p := range s.postings {
-			found = found || imported && accounts[p.Account]
-		}
-	})
-	if b.isAtomic() && len(b.runs) == 0 && !b.derived {
-		return false, nil
-	}
-	err = b.each(storedWhere+"reversed_by IS NULL", func(row []juno.Value) error {
-		if err := read(row); !found {
-			return err
-		}
-		return errFirst
-	})
-	if errors.Is(err, errFirst) {
-		return true, nil
-	}
-	return false, err
 }
 
 // otherUnits returns the other units in which the ledger may have rows of the file.

@@ -109,18 +109,20 @@ func TestHeaderThatNamesAUnit(t *testing.T) {
 		walletOptions+"; currency USD", "line 2, column 5…give --unit 0.01 ")
 	b.wantCells("SELECT count(*) FROM journal", "0")
 
-	// Each of these may be a right job of an earlier release.
-	const noted = "1 added…posted as written"
+	// These currencies count in the unit that the header names.
 	with := func(pairs ...string) string { return strings.NewReplacer(pairs...).Replace(centsList) }
 	b.do("CreateCurrency EUR 0")
-	b.want(with("world,ann", "a,b", "USD", "EUR"), walletOptions+"; strict", noted)
-	b.want(with("world,ann", "c,d", "2550", "25.50"), walletOptions, noted)
-	b.want(with("world,ann", "e,f", "USD", "CENTS"), walletOptions, noted)
-	b.want(centsList, walletOptions, "give --unit minor")
+	b.want(with("world,ann", "a,b", "USD", "EUR"), walletOptions, "1 added")
+	b.want(with("world,ann", "e,f", "USD", "CENTS"), walletOptions, "1 added")
+
+	const refused = "give --unit minor"
+	b.want(with("2550", "25.50"), walletOptions, refused)
+	b.want(centsList, walletOptions+"; columns amount_cents=amount", refused)
+	b.want("All amounts in cents\n"+with("amount_cents", "amount"), walletOptions, refused)
 	b.wantCells(annsBalances, "")
-	b.want(centsList, walletOptions+"; columns amount_cents=amount", noted)
-	b.want(with("03-01", "03-02"), walletOptions, noted)
-	b.wantCells(annsBalances, "5100")
+	b.want(centsList, walletOptions+"; unit 1", "1 added")
+	b.want(with("03-01", "03-02"), walletOptions, refused)
+	b.wantCells(annsBalances, "2550")
 }
 
 func TestAnotherUnitBooksNoRowAgain(t *testing.T) {
