@@ -13,6 +13,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"juno"
+	"juno/datadir"
 	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
@@ -30,10 +31,11 @@ func TestRevokedCredentials(t *testing.T) {
 		revoked := w.addSecret(w.home)
 		backup, archive, root := t.TempDir(), t.TempDir(), t.TempDir()
 		w.whileStopped(n, func() {
-			w.juno("key", "add", w.home, "thief", "--as", operator)
+			w.juno("key", "new", w.home, "thief", "--as", operator)
 			w.juno("shell", w.home, "--as", "thief", "-c", `Open "before"`)
 			w.juno("backup", "--books", w.temp, backup)
-			w.juno("key", "revoke", w.home, "thief", "--as", operator)
+			key := must(must(datadir.Open(w.home)).ClientPublic("thief"))
+			w.juno("key", "revoke", w.home, key.ID().String(), "--as", operator)
 		})
 		check(os.WriteFile(filepath.Join(w.home, "tokens"), onlyValid, 0o600))
 		stolen := must(os.ReadFile(filepath.Join(backup, name, "keys", "thief.key")))
