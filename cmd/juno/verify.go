@@ -226,7 +226,7 @@ func (v *verifyCall) check(
 		return err
 	}
 	passing := func(known ...juno.Pos) (*verify.Verdict, error) {
-		return verifyPath(ctx, c, kind, path, files.Options{
+		return v.verifyPath(ctx, c, kind, path, files.Options{
 			Pinned: o.Pinned, AlsoKnown: known, HashOnly: true, StateBytesMax: o.StateBytesMax,
 		})
 	}
