@@ -11,12 +11,13 @@ import (
 )
 
 // credential is what selects a line of the token file, which gives each token a name, a role and
-// possibly a scope. It is either a token's secret, or the name of a user, such as ann@example.com,
-// whom a trusted proxy has authenticated. The zero value represents an anonymous request.
+// possibly a scope. It is a token's secret, a session of the web UI, or the name of a user, such
+// as ann@example.com, whom a trusted proxy has authenticated. The zero value represents an
+// anonymous request.
 type credential struct {
-	user   string
-	secret string
-	cookie bool // the secret came from the sign-in form
+	user    string
+	secret  string // the token, or the id of the session
+	session *session
 }
 
 // credentialOf prefers the proxy's user, because such a proxy may forward its own bearer token.
@@ -28,8 +29,16 @@ func (g *Gateway) credentialOf(r *http.Request) credential {
 	if found && strings.EqualFold(scheme, "Bearer") {
 		return credential{secret: secret}
 	}
+	return g.signedIn(r)
+}
+
+// signedIn returns the credential of a request's cookie. The cookie of a session that has ended
+// counts as none.
+func (g *Gateway) signedIn(r *http.Request) credential {
 	if cookie, err := r.Cookie(g.cookieName()); err == nil {
-		return credential{secret: cookie.Value, cookie: true}
+		if s := g.options.Tokens.session(cookie.Value); s != nil {
+			return credential{secret: cookie.Value, session: s}
+		}
 	}
 	return credential{}
 }
@@ -43,9 +52,13 @@ func (c credential) lookup(all []token) token {
 	case c.user != "":
 		return findUser(all, c.user)
 	}
-	found := find(all, sha256.Sum256([]byte(c.secret)))
-	// A cookie may only read, because a browser attaches it to requests that a page triggers.
-	if c.cookie {
+	var found token
+	if c.session == nil {
+		found = find(all, sha256.Sum256([]byte(c.secret)))
+	} else {
+		// A session may only read, because a browser attaches its cookie to requests that a page
+		// triggers.
+		found = find(all, c.session.token)
 		found.role = min(found.role, RoleRead)
 	}
 	if found.expired() {
@@ -73,7 +86,7 @@ func findUser(all []token, name string) (found token) {
 func (c credential) caller(r *http.Request, name string) *caller.Caller {
 	return &caller.Caller{
 		Token: name, Port: "http", Address: proxy.OriginOf(r).Address,
-		Cookie: c.cookie, Secret: c.secret, Log: caller.LogOf(r.Context()),
+		Cookie: c.session != nil, Secret: c.secret, Log: caller.LogOf(r.Context()),
 	}
 }
 

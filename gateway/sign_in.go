@@ -9,15 +9,16 @@ import (
 	"juno/internal/access/proxy"
 )
 
-// signIn is POST /token. A browser cannot put a token into a header by itself, so it gets a cookie.
+// signIn is POST /token. A browser cannot put a token into a header by itself, so it gets the
+// cookie of a session.
 func (g *Gateway) signIn(w http.ResponseWriter, r *http.Request) error {
 	if err := r.ParseForm(); err != nil {
 		return bad("The form cannot be read", "")
 	}
 	given := formCredential(r)
 	// A gateway without tokens has nothing to check.
-	if g.options.Tokens != nil {
-		found := given.lookup(g.options.Tokens.current())
+	if tokens := g.options.Tokens; tokens != nil {
+		found := given.lookup(tokens.current())
 		if found.role == RoleNone {
 			p := given.reject(r, found)
 			if !found.expired() {
@@ -26,18 +27,20 @@ func (g *Gateway) signIn(w http.ResponseWriter, r *http.Request) error {
 			return p
 		}
 		given.caller(r, found.name).LogLogin()
+		tokens.endSession(g.signedIn(r).session) // the new cookie replaces its cookie
+		http.SetCookie(w, g.cookie(r, tokens.beginSession(found.hash)))
 	}
-	http.SetCookie(w, g.cookie(r, given.secret))
 	http.Redirect(w, r, proxy.OriginOf(r).Prefix+requestedPage(r), http.StatusSeeOther)
 	return nil
 }
 
 func formCredential(r *http.Request) credential {
-	return credential{secret: strings.TrimSpace(r.PostForm.Get("token")), cookie: true}
+	return credential{secret: strings.TrimSpace(r.PostForm.Get("token"))}
 }
 
 // signOut is POST /sign-out.
 func (g *Gateway) signOut(w http.ResponseWriter, r *http.Request) error {
+	g.options.Tokens.endSession(g.signedIn(r).session)
 	expired := g.cookie(r, "")
 	expired.MaxAge = -1
 	http.SetCookie(w, expired)
@@ -45,11 +48,11 @@ func (g *Gateway) signOut(w http.ResponseWriter, r *http.Request) error {
 	return nil
 }
 
-// cookie returns the sign-in cookie, whose value is the token itself.
-func (g *Gateway) cookie(r *http.Request, secret string) *http.Cookie {
+// cookie returns the sign-in cookie, whose value is the id of a session.
+func (g *Gateway) cookie(r *http.Request, id string) *http.Cookie {
 	origin := proxy.OriginOf(r)
 	return &http.Cookie{
-		Name: g.cookieName(), Value: secret, Path: origin.Prefix + "/", HttpOnly: true,
+		Name: g.cookieName(), Value: id, Path: origin.Prefix + "/", HttpOnly: true,
 		Secure: origin.Secure, SameSite: http.SameSiteStrictMode,
 	}
 }

@@ -40,7 +40,11 @@ type Tokens struct {
 	all []token // never changed in place
 	// running has the requests that Replace may have to end.
 	running map[*running]struct{}
-	invalid bool // their file is missing, unreadable or has an invalid line
+	// sessions has the sign-ins to the web UI by their key, and signedIn lists them by the hash of
+	// their token, the oldest first.
+	sessions map[[sha256.Size]byte]*session
+	signedIn map[[sha256.Size]byte][]*session
+	invalid  bool // their file is missing, unreadable or has an invalid line
 }
 
 // token is a line of the token file; see ReadTokens. A monitor may see and end the sessions of all

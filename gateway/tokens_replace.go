@@ -27,6 +27,7 @@ func (t *Tokens) Replace(next *Tokens) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.all = all
+	t.endRevokedLocked()
 	for r := range t.running {
 		if now := r.given.lookup(all); now.role < r.needs || !caller.Within(r.sees, now.accounts) {
 			r.revoke()
@@ -57,7 +58,8 @@ func (g *Gateway) identify(r *http.Request, needs Role) (_ *http.Request, done f
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	found := given.lookup(t.all)
-	if found.role < needs { // replaced since it was admitted
+	// The token may have been replaced, or the session ended, since the request was admitted.
+	if found.role < needs || given.session != nil && t.sessions[given.session.key] == nil {
 		return r, func() {}, caller.ErrRevoked
 	}
 	who.Token, this.sees = found.name, found.accounts

@@ -88,11 +88,13 @@ func TestNothingCrossesBetweenBooks(t *testing.T) {
 		h.awaitLog("book=south event=" + event + " token=app")
 	}
 
-	h.want(h.ask("", "POST /north/token token="+secret("north"), "Content-Type", form), "303",
-		"Location:[/north/]", "juno-book-north="+secret("north")+"; Path=/north/;")
+	signedIn := h.ask("", "POST /north/token token="+secret("north"), "Content-Type", form)
+	h.want(signedIn, "303", "Location:[/north/]", "; Path=/north/;")
+	_, session, _ := strings.Cut(signedIn, "juno-book-north=")
+	session, _, _ = strings.Cut(session, ";")
 	for book, status := range map[string]string{"north": "200", "south": "401"} {
-		h.want(h.ask("", "GET /"+book+"/journal", "Cookie", fmt.Sprintf(
-			"juno-book-north=%s; juno-book-south=%[1]s", secret("north"))), status)
+		h.want(h.ask("", "GET /"+book+"/journal", "Cookie",
+			fmt.Sprintf("juno-book-north=%s; juno-book-south=%[1]s", session)), status)
 	}
 }
 

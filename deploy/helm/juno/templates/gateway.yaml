@@ -14,6 +14,10 @@ metadata:
 spec:
   {{- include "juno.fields" (pick $service "type") | indent 2 }}
   selector: {{ $selector }}
+  {{- if gt (int $replicas) 1 }}
+  # A sign-in to the web UI is valid only on the gateway that has accepted it.
+  sessionAffinity: ClientIP
+  {{- end }}
   ports:
     - { name: http, port: 7180 }
     {{- if $values.postgres }}
