@@ -15,7 +15,6 @@ import (
 	"juno/internal/query"
 	"juno/internal/sys/budget"
 	"juno/internal/text/csvrow"
-	"juno/internal/text/spreadsheet"
 )
 
 // These are the media types of query results and of the feed.
@@ -319,24 +318,11 @@ type csvSink struct {
 	b       []byte
 	columns []juno.Column
 	cells   []juno.Value
-	// escaper protects spreadsheets from formulas. It is nil in the API, which changes no text.
-	escaper *spreadsheet.Escaper
-}
-
-func (s *csvSink) text(text string) string {
-	if s.escaper == nil {
-		return text
-	}
-	return s.escaper.Text(text)
 }
 
 func (s *csvSink) begin(columns []juno.Column, _ juno.Head) error {
 	s.columns, s.cells = columns, make([]juno.Value, len(columns))
-	names := make([]juno.Column, len(columns))
-	for i, c := range columns {
-		names[i].Name = s.text(c.Name)
-	}
-	_, err := s.out.Write(csvrow.AppendHeader(nil, names))
+	_, err := s.out.Write(csvrow.AppendHeader(nil, columns))
 	return err
 }
 
@@ -346,8 +332,7 @@ func (s *csvSink) row(values []juno.Value) error {
 		case juno.Null:
 			s.cells[i] = juno.Value{}
 		case juno.Text, juno.Blob:
-			// A blob is escaped too, because its base64 may begin with a plus sign.
-			s.cells[i] = juno.TextValue(s.text(text))
+			s.cells[i] = juno.TextValue(text)
 		default:
 			// The kind juno.Exact keeps a negative number unquoted. As juno.Text, package csvrow
 			// would quote it for its minus sign.

@@ -19,7 +19,7 @@ import (
 var forLimited = func() map[string]bool {
 	all := make(map[string]bool)
 	for method, paths := range map[string]string{
-		"GET": `/v1/head /v1/genesis /v1/epochs /v1/query /sql.csv /v1/accounts /v1/accounts/{name}
+		"GET": `/v1/head /v1/genesis /v1/epochs /v1/query /v1/accounts /v1/accounts/{name}
 			/v1/accounts/{name}/history /v1/balances /v1/journal /v1/entries /v1/entries/{index}
 			/v1/pending /v1/entries/{index}/receipt /v1/keys/{key}
 			/v1/requests/{client}/{number} ` +

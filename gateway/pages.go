@@ -36,7 +36,6 @@ func (g *Gateway) pages() []route {
 	all := []route{
 		{"POST /token", RoleNone, g.signIn, refusePage, false},
 		{"POST /sign-out", RoleNone, g.signOut, refusePage, false},
-		{"GET /sql.csv", RoleRead, g.download, refusePage, false},
 		{"/", RoleNone, g.nothing, refusePage, true},
 	}
 	for _, path := range explorer.Patterns() {

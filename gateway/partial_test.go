@@ -129,8 +129,8 @@ func TestPartialHistory(t *testing.T) {
 		}
 	}
 	for path, want := range map[string]string{
-		"/v1/requests/alice/1":                        "It may have been executed",
-		"/sql.csv?sql=SELECT+count(*)+FROM+transfers": "answer-without-entries-1-to-",
+		"/v1/requests/alice/1":                               "It may have been executed",
+		"/sql?format=csv&sql=SELECT+count(*)+FROM+transfers": "answer-without-entries-1-to-",
 	} {
 		if text, _ := ask(path, "*/*"); !strings.Contains(text, want) {
 			t.Errorf("%s does not say that entries are missing: %s", path, text)

@@ -1,6 +1,7 @@
 package explorer
 
 import (
+	"cmp"
 	"fmt"
 	"net/http"
 	"strconv"
@@ -13,8 +14,11 @@ import (
 // further columns.
 const accountsSQL = "SELECT name, currency, fixed(book_balance, currency) AS balance, %s" +
 	"kind, status AS account_status, updated_index, updated_at FROM accounts " +
-	"WHERE name >= ?1 AND name >= ?3 AND name < ?4 AND (name > ?1 OR currency > ?2) " +
-	"ORDER BY name, currency LIMIT ?5"
+	"WHERE name >= ?1 AND name >= ?3 AND name < ?4 AND (name > ?1 OR currency > ?2) AND " +
+	usedAccount + " ORDER BY name, currency"
+
+// usedAccount leaves out the issuer's account, which every ledger has, until money is issued.
+const usedAccount = "(currency IS NOT NULL OR name <> 'sys:issuance')"
 
 // These columns are NULL for an account without pending entries. The table's column available is
 // the stored balance less the pending debits. So availableColumn leaves it out for assets and
@@ -35,19 +39,19 @@ const (
 const lastRune = "\U0010ffff"
 
 func buildAccounts(v *visit) (any, error) {
-	after, prefix := v.values.Get(paramAfter), v.values.Get("prefix")
-	l := &list{
-		Table: Table{
-			Caption: "Accounts and their balances", Empty: "There is no account yet.",
-		},
-		Search: &search{"prefix", "Name begins with", prefix},
-	}
+	p := &registerPage{Rows: Table{Caption: "Accounts and their balances"}}
+	return p, p.run(v, []string{paramPrefix}, func() error { return p.readAccounts(v) })
+}
+
+// readAccounts reads one page of the balances.
+func (p *registerPage) readAccounts(v *visit) error {
+	prefix, empty := p.filter[paramPrefix], "There is no account yet."
 	if prefix != "" {
-		l.Empty = "No account has a name that begins with " + juno.Clean(prefix) + "."
+		empty = "No account has a name that begins with " + juno.Clean(prefix) + "."
 	}
 	atomic, err := v.atomicRules()
 	if err != nil {
-		return nil, err
+		return err
 	}
 	// shown and saved are the columns on pending entries for the page and for the downloads.
 	shown, saved := "", ""
@@ -56,29 +60,28 @@ func buildAccounts(v *visit) (any, error) {
 		saved = ", fixed(pending_debits, currency) AS pending_debits,\n" +
 			"  fixed(pending_credits, currency) AS pending_credits"
 	}
-	more, err := v.table(&l.Table, listRows, fmt.Sprintf(accountsSQL, shown),
-		juno.TextValue(after), juno.TextValue(v.values.Get(paramIn)), juno.TextValue(prefix),
-		juno.TextValue(prefix+lastRune), juno.IntegerValue(listRows+1))
+	more, err := v.list(&p.Rows, v.size(listRows), fmt.Sprintf(accountsSQL, shown),
+		juno.TextValue(v.values.Get(paramAfter)), juno.TextValue(v.values.Get(paramIn)),
+		juno.TextValue(prefix), juno.TextValue(prefix+lastRune))
 	if err != nil {
-		return nil, err
+		return err
 	}
+	var next []string
 	if more {
-		l.Older = v.here(paramAfter, l.last[0].Text, paramIn, l.last[1].Text)
+		next = []string{paramAfter, p.Rows.last[0].Text, paramIn, p.Rows.last[1].Text}
 	}
-	if after != "" {
-		l.Newer = v.here()
+	v.turn(&p.Rows, next...)
+	if p.Rows.Empty, err = v.none("accounts", empty); err != nil {
+		return err
 	}
-	var c conditions
+	c := conditions{usedAccount}
 	if prefix != "" {
 		c.compare("name >=", prefix)
 		c.compare("name <", prefix+lastRune)
 	}
-	l.Export, err = v.export("accounts", juno.Query{
-		Text: "SELECT name, currency, fixed(book_balance, currency) AS balance, kind, status,\n" +
-			"  updated_index, updated_at" + saved + "\nFROM accounts" + c.where() +
-			"\nORDER BY name, currency",
-	})
-	return l, err
+	return p.offer(v, "accounts", "SELECT name, currency, fixed(book_balance, currency) AS "+
+		"balance, kind, status,\n  updated_index, updated_at"+saved+"\nFROM accounts"+c.where()+
+		"\nORDER BY name, currency", &p.Rows)
 }
 
 // accountPage is the data of the page of one account, with its history.
@@ -102,7 +105,7 @@ const (
 	accountSQL = "SELECT currency, fixed(book_balance, currency) AS balance, %s" +
 		"fixed(floor, currency) AS floor, fixed(ceiling, currency) AS ceiling, " +
 		"version AS changes, updated_index, updated_at " +
-		"FROM accounts WHERE name = ? ORDER BY currency LIMIT ?"
+		"FROM accounts WHERE name = ? ORDER BY currency"
 	storedColumn = "fixed(accounts.balance, currency) AS stored_balance, "
 	// accountFactsSQL has a list of further columns as its format argument.
 	accountFactsSQL = "SELECT status, kind, %stags, guard AS may_spend, owner_key, opened_index, " +
@@ -121,16 +124,16 @@ const (
 )
 
 // historySQL lists the balance changes of the account ?1 before the entry ?2, newest first. It
-// names the other side of each change, and the date and the memos of its postings. ?3 is the limit,
-// and ?4 the account's bookSign.
+// names the other side of each change, and the date and the memos of its postings. ?3 is the
+// account's bookSign, and ?4 and ?5 choose the rows.
 var historySQL = "SELECT (SELECT max(x.date) FROM postings x WHERE " + sameChange +
 	" AND x.account = h.name) AS date, h.log_index, (SELECT group_concat(DISTINCT x.memo) " +
 	"FROM postings x WHERE " + sameChange + " AND x.account = h.name) AS memo, " +
 	counterparties("json_group_array", "h.name", "h.delta < 0", sameChange) +
-	" AS counterparties, fixed(h.delta * ?4, h.currency) AS delta, " +
-	"fixed(h.balance * ?4, h.currency) AS balance, h.currency, h.committed_at, h.actor " +
-	"FROM accounts_history h WHERE h.name = ?1 AND h.log_index < ?2 " +
-	"AND h.currency IS NOT NULL ORDER BY h.log_index DESC LIMIT ?3"
+	" AS counterparties, fixed(h.delta * ?3, h.currency) AS delta, " +
+	"fixed(h.balance * ?3, h.currency) AS balance, h.currency, h.committed_at, h.actor, " +
+	cosignersOf("h") + " FROM accounts_history h WHERE h.name = ?1 AND h.log_index < ?2 " +
+	"AND h.currency IS NOT NULL ORDER BY h.log_index DESC LIMIT ?4 OFFSET ?5"
 
 // chartPoints is how many points a chart aims at. A short range of entries has fewer, and since the
 // step is rounded down, a chart can have up to twice as many.
@@ -141,7 +144,10 @@ func buildAccount(v *visit) (any, error) {
 	who := juno.TextValue(name)
 	a := &accountPage{
 		Name: juno.Clean(name), Balances: Table{Caption: "Balances"},
-		History: Table{Caption: "Changes, the newest first", Stack: true},
+		History: Table{
+			Caption: "Changes, the newest first", Stack: true,
+			Empty: "The balance has never changed.",
+		},
 	}
 	atomic, err := v.atomicRules()
 	if err != nil {
@@ -160,7 +166,7 @@ func buildAccount(v *visit) (any, error) {
 		if parent, err := v.isParent(name); parent || err != nil {
 			return redirection(v.Link("/statement", paramAccount, name)), err
 		}
-		return nil, missing("account " + juno.Clean(name) + " at entry " + indexText(v.At))
+		return nil, v.absentAccount(name)
 	}
 	if a.Tabs, err = v.accountTabs(name); err != nil {
 		return nil, err
@@ -172,25 +178,46 @@ func buildAccount(v *visit) (any, error) {
 	if err := a.balances(v, name, sign, atomic); err != nil {
 		return nil, err
 	}
-	before := v.At + 1
-	if text := v.values.Get(paramBefore); text != "" {
-		if before, err = entryNumber(text); err != nil {
-			return nil, err
-		}
-		a.History.Newer = v.here()
-	}
-	more, err := v.table(&a.History, listRows, historySQL, who, juno.IndexValue(before),
-		juno.IntegerValue(listRows+1), juno.IntegerValue(sign))
-	if err != nil {
+	if err := a.history(v, name, sign); err != nil {
 		return nil, err
-	}
-	if more {
-		a.History.Older = v.here(paramBefore, plain(&a.History.last[1]))
 	}
 	return a, a.chart(v, name)
 }
 
-// balances reads the balances, and links to the pending entries if the account has any. sign is the
+// history reads one page of the changes. An entry has a row for each currency that it changes, so a
+// page can end inside it. The position then says how many of its rows are on earlier pages.
+func (a *accountPage) history(v *visit, name string, sign int64) (err error) {
+	before, size := v.At+1, v.size(listRows)
+	if text := v.values.Get(paramBefore); text != "" {
+		if before, err = entryNumber(text); err != nil {
+			return err
+		}
+	}
+	shown, err := strconv.ParseUint(cmp.Or(v.values.Get(paramIn), "0"), 10, 31)
+	if err != nil {
+		return wrong("%s is not the number of a line", oneLine(v.values.Get(paramIn)))
+	}
+	more, err := v.table(&a.History, size, historySQL, juno.TextValue(name),
+		juno.IndexValue(before), juno.IntegerValue(sign), juno.IntegerValue(int64(size+1)),
+		juno.IntegerValue(int64(shown)))
+	if !more {
+		v.turn(&a.History)
+		return err
+	}
+	last := juno.Index(a.History.last[1].Integer)
+	if last+1 != before {
+		shown = 0
+	}
+	for _, row := range a.History.Rows {
+		if row[1].Text == indexText(last) {
+			shown++
+		}
+	}
+	v.turn(&a.History, paramBefore, indexText(last+1), paramIn, fmt.Sprint(shown))
+	return err
+}
+
+// balances reads the balances, and links to the pending entries of the account. sign is the
 // account's bookSign. If it is negative, the stored balance differs from the book balance, and is
 // shown too.
 func (a *accountPage) balances(v *visit, name string, sign int64, atomic bool) error {
@@ -202,17 +229,20 @@ func (a *accountPage) balances(v *visit, name string, sign int64, atomic bool) e
 	if atomic {
 		further += pendingColumns + available
 	}
-	_, err := v.table(&a.Balances, partsMax, fmt.Sprintf(accountSQL, further),
-		juno.TextValue(name), juno.IntegerValue(partsMax))
+	err := v.paged(&a.Balances, partsMax, fmt.Sprintf(accountSQL, further), juno.TextValue(name))
 	if err != nil || !atomic {
 		return err
 	}
 	row, err := v.one("SELECT 1 FROM accounts WHERE name = ? AND "+hasPending+" LIMIT 1",
 		juno.TextValue(name))
+	// If no entry is open, the link leads to those that have ended.
+	state := anyState
 	if row != nil {
-		a.Tabs = append(a.Tabs,
-			NavLink{Title: "Pending entries", Href: v.Link("/pending", paramAccount, name)})
+		state = openState
 	}
+	a.Tabs = append(a.Tabs, NavLink{
+		Title: "Pending entries", Href: v.Link("/pending", paramAccount, name, paramState, state),
+	})
 	return err
 }
 

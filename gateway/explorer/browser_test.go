@@ -43,7 +43,8 @@ func openBrowser(t *testing.T, more ...chromedp.ExecAllocatorOption) *browser {
 	if !*browserFlag {
 		t.Skip("only with -browser: make test-clients")
 	}
-	o := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.WSURLReadTimeout(browserTime))
+	o := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.WSURLReadTimeout(browserTime),
+		chromedp.Flag("disable-component-update", true), chromedp.Flag("disable-quic", true))
 	if os.Getuid() == 0 { // its sandbox wants another user
 		o = append(o, chromedp.NoSandbox)
 	}
@@ -196,10 +197,21 @@ func (b *browser) silent(expected map[string]bool) {
 // shoot keeps a picture of the page, if somebody wants to see it.
 func (b *browser) shoot(name string) {
 	b.t.Helper()
+	b.keep(name, chromedp.FullScreenshot(100))
+}
+
+// glance is shoot for only the first screen of a long page.
+func (b *browser) glance(name string) {
+	b.t.Helper()
+	b.keep(name, chromedp.CaptureScreenshot())
+}
+
+func (b *browser) keep(name string, take chromedp.Action[[]byte]) {
+	b.t.Helper()
 	if *shotsFlag == "" {
 		return
 	}
-	picture, err := chromedp.Run(b.ctx, chromedp.FullScreenshot(100))
+	picture, err := chromedp.Run(b.ctx, take)
 	if err == nil {
 		err = os.WriteFile(filepath.Join(*shotsFlag, name), picture, 0o600)
 	}

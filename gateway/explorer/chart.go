@@ -45,7 +45,7 @@ func (v *visit) chartOf(report string, f filter, currencies []string) *chartPlac
 	if chosen := v.values.Get(paramChart); slices.Contains(currencies, chosen) {
 		c.Currency = chosen
 	}
-	for _, currency := range currencies[:min(len(currencies), currenciesMax)] {
+	for _, currency := range currencies {
 		c.Currencies = append(c.Currencies,
 			NavLink{currency, v.here(paramChart, currency), currency == c.Currency})
 	}

@@ -113,13 +113,13 @@ var handedOver = []struct{ name, path, want string }{
 	{"", "/statement?account=suspense&reversed=hidden", "EUR 0.00 12.00 5,000.00 4,988.00"},
 	{"cash", "/statement?account=assets:cash&rows=1000", "Capital…2025-12-15"},
 	{"imports", "/imports", "Undone in…december.csv assets:bank 2 0 0 bank…december.csv"},
-	{"", "/imports?account=income", "Nothing matches"},
+	{"", "/imports?account=income", "No imports match"},
 	{"open", "/open-items", "EUR 4,988.00 -265.50 4,722.50…2025-12-10…Cheque 17 -265.50 EUR"},
 	{"", "/open-items?to=2025-12-09", "No item is open"},
 	{"", "/open-items?account=nobody", `no account "nobody"`},
 	{"prices", "/prices?currency=USD", "2025-12-31 1 USD = 0.5 EUR bank…1 USD = 0.92 EUR"},
 	{"restatements", "/restatements", "bank Price USD/EUR: none → 0.5 2025-12-31 at entry"},
-	{"", "/restatements?to=2025-12-30", "Nothing matches"},
+	{"", "/restatements?to=2025-12-30", "No restatements match"},
 }
 
 func TestPagesToHandOver(t *testing.T) {
@@ -138,10 +138,12 @@ func TestPagesToHandOver(t *testing.T) {
 			}
 		}
 	}
-	closed := r.text(r.link("/restatements", `at entry \d+`) + "&convert=EUR")
+	closed := r.text(r.link("/restatements", `at entry \d+`))
 	if strings.Contains(closed, "Restated") || !strings.Contains(closed, "dollars 920.00") {
 		t.Errorf("the balance sheet as closed:\n%s", closed)
 	}
+	r.reads(r.link(handedOver[0].path, `Figures as closed through 2025-12-31, at entry \d+`),
+		"converted to EUR…dollars 920.00")
 }
 
 func TestOverviewHasOneNetIncome(t *testing.T) {

@@ -71,7 +71,9 @@ var examples = [][2]string{
 
 func buildConsole(v *visit) (any, error) {
 	c := &console{
-		SQL: v.values.Get("sql"), Dialect: v.values.Get("dialect"), Zones: times.ZoneNames(),
+		// A form sends the line ends of a text area as CRLF, whatever the reader has typed.
+		SQL:     strings.ReplaceAll(v.values.Get("sql"), "\r\n", "\n"),
+		Dialect: v.values.Get("dialect"), Zones: times.ZoneNames(),
 		TimeZone: strings.TrimSpace(v.values.Get("timezone")),
 	}
 	for _, e := range examples {
@@ -85,8 +87,12 @@ func buildConsole(v *visit) (any, error) {
 		return c, err
 	}
 	q := juno.Query{Text: c.SQL, Dialect: c.Dialect, TimeZone: c.TimeZone}
-	c.Answer = &Table{Caption: "Result", Empty: "No rows."}
-	c.More, err = v.read(c.Answer, consoleRowsMax, c.present, q)
+	c.Answer = &Table{Caption: "Result", Empty: "No rows.", whole: q}
+	if isFile(v.format) {
+		return c, nil
+	}
+	c.More, err = v.read(c.Answer, v.size(consoleRowsMax), c.present, q)
+	v.needsPrintView = c.More
 	var refused *juno.QueryError
 	if errors.As(err, &refused) {
 		c.Answer, c.Error = nil, describe(c.SQL, refused)
@@ -99,6 +105,14 @@ func buildConsole(v *visit) (any, error) {
 		c.Export, err = v.export("answer", q)
 	}
 	return c, err
+}
+
+// file implements saver. The file has only the result, since its columns are the reader's own.
+func (c *console) file(v *visit, _ string) (string, []filePart) {
+	if c.Answer == nil {
+		return "", nil
+	}
+	return v.FileName("answer"), []filePart{v.part(c.Answer, c.present)}
 }
 
 // classExact marks the columns that may hold amounts.
@@ -114,10 +128,11 @@ func (c *console) present(column *juno.Column) presentation {
 		p.class = classExact
 	case column.Kind == juno.Instant && c.TimeZone != "":
 		if zone, err := times.LoadZone(c.TimeZone); err == nil {
-			p.rewrite = func(_ *visit, cell *Cell, value *juno.Value) {
-				if t, err := time.Parse(time.RFC3339, value.Text); err == nil {
-					cell.Text = t.In(zone).Format(time.DateTime + " -07:00")
+			p.spell = func(text string) string {
+				if t, err := time.Parse(time.RFC3339, text); err == nil {
+					return t.In(zone).Format(time.DateTime + " -07:00")
 				}
+				return text
 			}
 		}
 	case column.Name == "source" || column.Name == "target" || column.Name == "account":
@@ -126,8 +141,12 @@ func (c *console) present(column *juno.Column) presentation {
 	return p
 }
 
-// year matches the cells of a column that may hold years, as extract returns them.
-var year = regexp.MustCompile(`^((19|20)\d\d)?$`)
+// year matches the cells of a column that may hold years, as extract returns them. yearHeading
+// matches the headings that say so.
+var (
+	year        = regexp.MustCompile(`^((19|20)\d\d)?$`)
+	yearHeading = regexp.MustCompile(`(?i)year|^(f?y|yr|extract|date_part)$`)
+)
 
 // showAmounts adds thousands separators to exact numbers, except in a column that may hold years.
 // If the result has a column currency, it also pads them to that currency's decimal places, as the
@@ -136,9 +155,11 @@ func (c *console) showAmounts(v *visit) error {
 	t := c.Answer
 	currency := slices.IndexFunc(t.Columns, func(h Heading) bool { return h.Text == "currency" })
 	for i, column := range t.Columns {
-		if column.Class != classExact || !slices.ContainsFunc(t.Rows, func(row []Cell) bool {
-			return !year.MatchString(row[i].Text)
-		}) {
+		// Beside a currency, a number such as 2000 is an amount unless its heading says otherwise.
+		noYear := func(row []Cell) bool { return !year.MatchString(row[i].Text) }
+		years := (currency < 0 || yearHeading.MatchString(column.Text)) &&
+			!slices.ContainsFunc(t.Rows, noYear)
+		if column.Class != classExact || years {
 			continue
 		}
 		// A column such as amount_minor counts minor units, which have no decimal places.

@@ -1,6 +1,7 @@
 package explorer
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -9,27 +10,31 @@ import (
 	"github.com/rogpeppe/go-internal/diff"
 
 	"juno"
+	"juno/internal/access/scope"
 )
 
 // buildContracts lists the current version of each contract. A contract is a program in the ledger,
 // and the table modules has a row for each of its versions.
 func buildContracts(v *visit) (any, error) {
-	t := Table{Caption: "Contracts", Empty: "Nobody has deployed a contract yet."}
-	_, err := v.table(&t, partsMax, "SELECT name AS contract, version, uses, deployed_by, "+
-		"deployed_index, deployed_at FROM modules WHERE current ORDER BY name LIMIT ?",
-		juno.IntegerValue(partsMax))
+	empty, err := v.none("contracts", "Nobody has deployed a contract yet.")
+	if err != nil {
+		return nil, err
+	}
+	t := Table{Caption: "Contracts", Empty: empty}
+	err = v.paged(&t, partsMax, "SELECT name AS contract, version, uses, deployed_by, "+
+		"deployed_index, deployed_at FROM modules WHERE current ORDER BY name")
 	return &tables{Intro: "A contract is a program in the ledger that keeps money, and releases " +
 		"it by its own rules. Open a contract to read the code that runs.", Tables: []Table{t}}, err
 }
 
 // contractPage is one version of a contract.
 type contractPage struct {
-	Name     string
-	Versions []NavLink
-	Facts    []Fact
-	Source   string
-	Changes  []changedLine // the differences from the previous version
-	Tables   []Table
+	Name      string
+	Versions  []NavLink
+	Facts     []Fact
+	Source    string
+	Changes   []changedLine // the differences from the previous version
+	Functions Table
 }
 
 // Heading returns the title of the page.
@@ -43,22 +48,26 @@ func buildContract(v *visit) (any, error) {
 	name := v.values.Get("name")
 	c := &contractPage{Name: juno.Clean(name)}
 	sources := map[int64]string{}
-	shown := int64(0)
-	err := v.each("SELECT version, source, current FROM modules WHERE name = ? ORDER BY version",
-		func(row []juno.Value) {
-			version := row[0].Integer
-			sources[version] = cleanLines(row[1].Text)
-			// The requested version is shown, or else the current one.
-			if row[2].Integer != 0 && shown == 0 ||
-				v.values.Get("version") == strconv.FormatInt(version, 10) {
-				shown = version
-			}
-		}, juno.TextValue(name))
+	// deployed is the log entry of the version that is shown. It is 0 if that is not retained.
+	var shown, deployed int64
+	current, asked := false, v.values.Get("version")
+	err := v.each("SELECT version, source, current, deployed_index FROM modules WHERE name = ? "+
+		"ORDER BY version", func(row []juno.Value) {
+		sources[row[0].Integer] = cleanLines(row[1].Text)
+		// The requested version is shown, or else the current one.
+		if asked == "" && row[2].Integer != 0 || asked == plain(&row[0]) {
+			shown, current, deployed = row[0].Integer, row[2].Integer != 0, row[3].Integer
+		}
+	}, juno.TextValue(name))
 	if err != nil {
 		return nil, err
 	}
 	if len(sources) == 0 {
-		return nil, missing("contract " + c.Name + " at entry " + indexText(v.At))
+		return nil, v.absent("contract "+c.Name, scope.From(v.ctx).CoversModule(name))
+	}
+	if shown == 0 {
+		return nil, missing("version " + oneLine(asked) + " of the contract " + c.Name +
+			" at entry " + indexText(v.At))
 	}
 	// The versions are taken from the rows, because they need not begin at 1.
 	for _, version := range slices.Sorted(maps.Keys(sources)) {
@@ -76,11 +85,25 @@ func buildContract(v *visit) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	functions := Table{Caption: "Functions"}
-	_, err = v.table(&functions, partsMax, "SELECT signature, doc FROM functions WHERE module = ?",
-		juno.TextValue(name))
-	c.Tables = append(c.Tables, functions)
-	return c, err
+	if current {
+		deployed = int64(v.At)
+	}
+	return c, c.readFunctions(v, name, shown, deployed)
+}
+
+// readFunctions reads the functions of a version, as they were at a log index. The table functions
+// lists only the version that runs then.
+func (c *contractPage) readFunctions(v *visit, name string, version, at int64) error {
+	c.Functions = Table{
+		Caption: "Functions", Empty: "The functions of this version are listed only in its source.",
+	}
+	if at == 0 {
+		return nil
+	}
+	return unlessRefused(v.paged(&c.Functions, partsMax, fmt.Sprintf("SELECT signature, doc "+
+		"FROM functions AS OF %[1]d WHERE module = ?1 AND EXISTS (SELECT 1 FROM modules "+
+		"AS OF %[1]d WHERE name = ?1 AND current AND version = ?2)", at), juno.TextValue(name),
+		juno.IntegerValue(version)))
 }
 
 // compare returns a unified diff of two texts.

@@ -48,12 +48,16 @@
 //
 // # Reports
 //
-// A report is one SQL statement that has the filters as literals. Its downloads, its query receipt
-// and its link to the console all use that text, as of the entry that the page shows. On a page of
-// the present, the link to the console and a limited reader's receipt name no entry, and so may be
-// read at a later one. A page shows a bounded part of the rows: a list is split into pages, and a
-// tree adds up the omitted accounts in one row. Amounts are computed exactly; only the coordinates
-// of charts are floating-point numbers.
+// A report is one SQL statement that has the filters as literals. Its exact downloads, its query
+// receipt and its link to the console all use that text, as of the entry that the page shows. On a
+// page of the present, the link to the console and a limited reader's receipt name no entry, and so
+// may be read at a later one.
+//
+// The screen, the print and the files for spreadsheets are renderings of the same tables, which the
+// parameter format chooses (file.go). The screen has a bounded part of the rows: a list is split
+// into pages (paging.go), and a tree adds up the omitted accounts in one row (tree.go). A print has
+// higher bounds, and a file has none. Amounts are computed exactly; only the coordinates of charts
+// are floating-point numbers.
 //
 // # Safety
 //

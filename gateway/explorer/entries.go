@@ -3,25 +3,24 @@ package explorer
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 
 	"juno"
 	"juno/internal/access/scope"
 )
 
-// listRows is how many rows a list shows at once.
-const listRows = 50
-
 // entriesSQL lists the entries from the newest to the oldest, each with its command if it has one.
 // A new leader begins its term with a term-start entry; the second parameter says whether to
-// include such entries if they did nothing. The format argument is the expression that describes an
-// entry without a command, such as dueSQL.
-const entriesSQL = "SELECT l.log_index, l.committed_at, c.client, " +
-	"coalesce(c.body, 'deadline' || nullif(%[1]s, ''), l.kind) AS body, " +
+// include such entries if they did nothing, and the last whether the reader is limited. The format
+// argument is the expression that describes an entry without a command, such as dueSQL.
+const entriesSQL = "SELECT l.log_index, l.committed_at, c.client, c.cosigners, " +
+	"coalesce(c.body, 'deadline' || nullif(%[1]s, ''), " +
+	"iif(?4 AND l.kind = 'command', 'hidden from you', l.kind)) AS body, " +
 	"coalesce(c.error_code, c.status) AS status " +
 	"FROM log l LEFT JOIN commands c ON c.log_index = l.log_index " +
-	"WHERE l.log_index < ? AND (l.kind <> 'term-start' OR ? OR %[1]s <> '') " +
-	"ORDER BY l.log_index DESC LIMIT ?"
+	"WHERE l.log_index < ?1 AND (l.kind <> 'term-start' OR ?2 OR %[1]s <> '') " +
+	"ORDER BY l.log_index DESC LIMIT ?3"
 
 // dueSQL describes the pending entries that the log entry l has captured or expired at their
 // deadline, as in ": captured rent-03". Deadlines take effect in entries without a command. For any
@@ -31,17 +30,11 @@ const dueSQL = "coalesce(CASE WHEN l.kind IN ('noop', 'term-start') THEN coalesc
 	"(SELECT ': expired ' || iif(count(*) > 1, count(*) || ' pending entries', min(o.name)) " +
 	"FROM operations o WHERE o.log_index = l.log_index)) END, '')"
 
-// list is a page that is one table.
-type list struct {
+// entriesPage lists the entries of the log.
+type entriesPage struct {
 	Table
-	Intro  string
-	Search *search
-	Export *exportLinks
-	Live   bool // the page reloads the list when an entry commits
+	Live bool // the page is reloaded when an entry commits
 }
-
-// search is a field that narrows a list.
-type search struct{ Name, Label, Value string }
 
 // entries fills t with at most count entries before an index, newest first. idle includes the
 // term-start entries that did nothing.
@@ -51,12 +44,16 @@ func (v *visit) entries(t *Table, before juno.Index, count int, idle bool) error
 	if err != nil {
 		return err
 	}
+	limited, err := v.limited()
+	if err != nil {
+		return err
+	}
 	due := "''"
 	if atomic {
 		due = dueSQL
 	}
 	_, err = v.table(t, count, fmt.Sprintf(entriesSQL, due), juno.IndexValue(before),
-		juno.BooleanValue(idle), juno.IntegerValue(int64(count)))
+		juno.BooleanValue(idle), juno.IntegerValue(int64(count)), juno.BooleanValue(limited))
 	return err
 }
 
@@ -69,7 +66,7 @@ func buildEntries(v *visit) (any, error) {
 		}
 		before = min(n, before)
 	}
-	l := &list{Table: Table{Caption: "Entries, the newest first"}, Live: !v.Past && before > v.At}
+	l := &entriesPage{Table{Caption: "Entries, the newest first"}, !v.Past && before > v.At}
 	// This list includes every entry, so the links to other pages can be computed from the indexes.
 	if err := v.entries(&l.Table, before, listRows, true); err != nil {
 		return nil, err
@@ -77,7 +74,7 @@ func buildEntries(v *visit) (any, error) {
 	if before <= v.At {
 		l.Newer = v.here()
 		if newer := before + listRows; newer <= v.At {
-			l.Newer = v.here(paramBefore, indexText(newer))
+			l.First, l.Newer = l.Newer, v.here(paramBefore, indexText(newer))
 		}
 	}
 	if before > listRows+1 {
@@ -101,14 +98,16 @@ type entryPage struct {
 	Older       string
 	Status      Cell
 	Body        string // the text of the command, as its client signed it
+	Hidden      bool   // the entry has a command that the reader may not see
 	Command     []Fact
 	Log         []Fact
 	Posted      []posted // the journal entries that it has posted
 	AllPostings string   // a link to all of them, if some are not shown
 	Settled     []*settled
-	AllSettled  string // a link to all of them, if some are not shown
-	Tags        Table  // the tags that a Tag command has set or removed
-	Life        Table  // the history of its payment
+	AllSettled  string    // a link to all of them, if some are not shown
+	Tags        Table     // the tags that a Tag command has set or removed
+	Payments    []NavLink // choose the payment of Life, if the entry concerns several
+	Life        Table     // the history of a payment
 	Transfers   Table
 	Changes     Table
 	Signatures  Table
@@ -122,18 +121,18 @@ func (e *entryPage) Heading() string { return "Entry " + indexText(e.Index) }
 const (
 	entryLogSQL = "SELECT committed_at, kind, term, leader, bytes, hash, prev_hash, " +
 		"payload_hash FROM log WHERE log_index = ?"
-	entryCommandSQL = "SELECT status, client, key_id, request_id, kind, error_code, " +
+	entryCommandSQL = "SELECT status, client, cosigners, key_id, request_id, kind, error_code, " +
 		"result, cost FROM commands WHERE log_index = ?"
 	entryTransfersSQL = "SELECT memo, source, target, " +
 		"fixed(amount, currency) AS amount, currency, kind FROM transfers " +
-		"WHERE log_index = ? ORDER BY op LIMIT ?"
-	entryDiffsSQL  = "SELECT item, before, after FROM diffs WHERE log_index = ? LIMIT ?"
+		"WHERE log_index = ? ORDER BY op"
+	entryDiffsSQL  = "SELECT item, before, after FROM diffs WHERE log_index = ?"
 	entryProofsSQL = "SELECT node, key_id, covers_from, log_index AS covers_to, signed_hash " +
-		"FROM proofs WHERE covers_from <= ? AND log_index >= ? ORDER BY log_index LIMIT ?"
+		"FROM proofs WHERE covers_from <= ? AND log_index >= ? ORDER BY log_index"
 )
 
-// partsMax limits the transfers, changes and signatures that are shown for one entry. Several other
-// tables that have no next page use it as their limit too.
+// partsMax is how many rows a page has of a table that is usually short, such as the transfers of
+// one entry, or the keys.
 const partsMax = 200
 
 func buildEntry(v *visit) (any, error) {
@@ -144,7 +143,7 @@ func buildEntry(v *visit) (any, error) {
 	if index > v.At {
 		return nil, missing("entry " + indexText(index) + " (the last is " + indexText(v.At) + ")")
 	}
-	at, most := juno.IndexValue(index), juno.IntegerValue(partsMax)
+	at := juno.IndexValue(index)
 	e := &entryPage{
 		Index: index, Receipt: v.Prefix + "/v1/entries/" + indexText(index) + "/receipt",
 		Transfers:  Table{Caption: "Transfers", Stack: true},
@@ -181,19 +180,24 @@ func buildEntry(v *visit) (any, error) {
 			return nil, err
 		}
 	}
-	if _, err = v.table(&e.Transfers, partsMax, entryTransfersSQL, at, most); err != nil {
+	// The postings of journal entries say the same as their transfers.
+	if e.Posted == nil {
+		if err := v.paged(&e.Transfers, partsMax, entryTransfersSQL, at); err != nil {
+			return nil, err
+		}
+	}
+	if err := v.paged(&e.Changes, partsMax, entryDiffsSQL, at); err != nil {
 		return nil, err
 	}
-	if _, err = v.table(&e.Changes, partsMax, entryDiffsSQL, at, most); err != nil {
-		return nil, err
-	}
-	_, err = v.table(&e.Signatures, partsMax, entryProofsSQL, at, at, most)
+	err = v.paged(&e.Signatures, partsMax, entryProofsSQL, at, at)
 	// A limited reader may not read the signatures, which is no error of the page. Such a reader is
 	// offered a receipt only for a command that it can see.
 	if errors.Is(err, scope.ErrForbidden) {
-		if err = nil; e.Command == nil {
-			e.Receipt = ""
+		if e.Command == nil {
+			isCommand := func(f Fact) bool { return f.Name == "Kind" && f.Text == "command" }
+			e.Receipt, e.Hidden = "", slices.ContainsFunc(e.Log, isCommand)
 		}
+		return e, nil
 	}
 	return e, err
 }
@@ -208,8 +212,13 @@ func (e *entryPage) books(v *visit, command string) error {
 	if err != nil || !atomic {
 		return err
 	}
-	if err := e.pending(v, command); err != nil {
+	if err := e.pending(v); err != nil {
 		return err
+	}
+	if command != "" {
+		if err := e.tags(v, command); err != nil {
+			return err
+		}
 	}
 	return e.life(v)
 }

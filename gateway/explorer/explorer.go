@@ -20,6 +20,7 @@ import (
 	"juno"
 	"juno/internal/access/proxy"
 	"juno/internal/access/scope"
+	"juno/internal/query"
 )
 
 // Ledger is the source of everything that the pages show. Its methods may be called from many
@@ -74,8 +75,8 @@ func pages() []page {
 		{"/", "Overview", "overview", buildOverview, groupLedger},
 		{"/entries", "Entries", "list", buildEntries, groupLedger},
 		{"/entries/{index}", "Entry", "entry", buildEntry, ""},
-		{"/transfers", "Transfers", "transfers", buildTransfers, groupLedger},
-		{"/accounts", "Accounts", "list", buildAccounts, groupLedger},
+		{"/transfers", "Transfers", "register", buildTransfers, groupLedger},
+		{"/accounts", "Accounts", "register", buildAccounts, groupLedger},
 		{"/account", "Account", "account", buildAccount, ""},
 		{"/find", "Search", "tables", buildFind, ""},
 		{"/currencies", "Currencies", "tables", buildCurrencies, groupLedger},
@@ -88,6 +89,7 @@ func pages() []page {
 		{"/trial-balance", "Trial balance", "tree", trialBalance.build, groupBooks},
 		{"/balance-sheet", "Balance sheet", "tree", balanceSheet.build, groupBooks},
 		{"/income-statement", "Income statement", "tree", incomeStatement.build, groupBooks},
+		{"/cash", "Cash", "tree", cashAccounts.build, ""},
 		{"/imports", "Imports", "register", importRegister.build, groupBooks},
 		{"/open-items", "Open items", "register", buildOpenItems, groupBooks},
 		{"/prices", "Prices", "register", priceRegister.build, groupBooks},
@@ -105,7 +107,7 @@ func pages() []page {
 var forLimited = strings.Fields(`/ /entries /entries/{index} /transfers /accounts /account
 	/currencies /contracts /contract /tree /journal /statement /trial-balance /balance-sheet
 	/income-statement /sql /verify /keys /find /chart /pending /imports /open-items /prices
-	/restatements`)
+	/restatements /cash`)
 
 // admit refuses a path that the reader may not open.
 func (v *visit) admit(path string) error {
@@ -178,8 +180,8 @@ func timeFor(u *url.URL) time.Duration {
 	report := slices.ContainsFunc(pages(), func(p page) bool {
 		return p.path == u.Path && p.group == groupBooks
 	})
-	if report || slices.Contains([]string{"/sql", "/transfers", "/find"}, u.Path) ||
-		u.Query().Has("report") {
+	if report || slices.Contains([]string{"/sql", "/transfers", "/find", "/cash"}, u.Path) ||
+		u.Query().Has("report") || u.Query().Has(paramFormat) {
 		return answerWithin
 	}
 	return buildWithin
@@ -193,13 +195,19 @@ func (e *Explorer) Serve(w http.ResponseWriter, r *http.Request) error {
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), timeFor(r.URL))
 	defer cancel()
+	// A file is streamed for as long as its statements may run. They may run twice, and must then
+	// see the same current time.
+	if isFile(r.URL.Query().Get(paramFormat)) {
+		ctx = query.WithClock(r.Context(),
+			query.Clock{Statement: juno.Millis(time.Now().UnixMilli())})
+	}
 	v, err := e.visit(ctx, r)
 	if err != nil {
 		return err
 	}
 	defer v.endQueries()
 	// The gateway has set this header if its node may be behind the others.
-	v.Stale = w.Header().Get("Juno-Warning")
+	v.Stale = w.Header().Get(warningHeader)
 	path := r.URL.Path
 	if v.index != "" {
 		path = "/entries/{index}"
@@ -223,26 +231,35 @@ func (e *Explorer) Serve(w http.ResponseWriter, r *http.Request) error {
 		if p.path != r.URL.Path && (p.group != "" || !strings.HasSuffix(r.Pattern, p.path)) {
 			continue
 		}
-		v.page = p.path
-		body, err := p.build(v)
-		if err != nil {
-			return err
-		}
-		if to, moved := body.(redirection); moved {
-			http.Redirect(w, r, string(to), http.StatusSeeOther)
-			return nil
-		}
-		// A page's data can override its status and its title.
-		title, status := p.title, http.StatusOK
-		if s, ok := body.(interface{ Status() int }); ok {
-			status = cmp.Or(s.Status(), status)
-		}
-		if t, ok := body.(interface{ Heading() string }); ok {
-			title = t.Heading()
-		}
-		return answer(w, status, p.template, frame{v, title, body})
+		return v.serve(w, &p)
 	}
 	return missing("page " + juno.Clean(r.URL.Path))
+}
+
+// serve builds a page, and responds with it in the format that the address asks for.
+func (v *visit) serve(w http.ResponseWriter, p *page) error {
+	v.page = p.path
+	body, err := p.build(v)
+	if err != nil {
+		return err
+	}
+	if to, moved := body.(redirection); moved {
+		w.Header().Set("Location", string(to))
+		w.WriteHeader(http.StatusSeeOther)
+		return nil
+	}
+	// A page's data can override its status and its title.
+	title, status := p.title, http.StatusOK
+	if s, ok := body.(interface{ Status() int }); ok {
+		status = cmp.Or(s.Status(), status)
+	}
+	if t, ok := body.(interface{ Heading() string }); ok {
+		title = t.Heading()
+	}
+	if isFile(v.format) {
+		return v.save(w, body, title)
+	}
+	return answer(w, status, p.template, frame{v, title, body})
 }
 
 // redirection is the result of a page's build function if the browser is to go to another address.
@@ -311,17 +328,19 @@ var problemHeadings = map[int]string{
 
 // Refuse responds with a page that says what is wrong, and what the reader can do.
 func (e *Explorer) Refuse(w http.ResponseWriter, p Problem) {
-	v := &visit{site: e, ctx: context.Background(), path: "/", values: url.Values{}, Bare: p.Bare}
-	if !v.Bare {
-		v.Newest = e.ledger.Head()
-		v.At, v.Time = v.Newest.Index, v.Newest.Time
-	}
+	v := &visit{site: e, ctx: context.Background(), path: "/", values: url.Values{}}
 	// The gateway passes an ErrorPage as the writer, which has the request. With any other writer,
 	// the page's links have no prefix.
 	refusal, known := w.(proxy.ErrorPage)
-	if known {
-		origin := proxy.OriginOf(refusal.Request)
-		v.ctx, v.Prefix, v.Book = refusal.Request.Context(), origin.Prefix, origin.Book
+	if address, err := url.Parse(refusal.Page); known && err == nil {
+		v = e.newVisit(refusal.Request.Context(), refusal.Request, address)
+		v.page = v.path
+	}
+	// The error page keeps the page and the point in time, so that the slider and the links lead
+	// on from there. If the address names no valid entry, they lead to the present.
+	v.Bare = p.Bare
+	if !v.Bare {
+		_ = v.locate()
 	}
 	heading := cmp.Or(problemHeadings[p.Status], http.StatusText(p.Status))
 	shown := frame{v, heading, struct {

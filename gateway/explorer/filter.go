@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"juno"
+	"juno/internal/access/scope"
 )
 
 // The parameters that narrow a report.
@@ -29,7 +30,11 @@ const (
 	paramOrder     = "order"
 	paramYear      = "year" // the first day of the financial year
 	paramReversed  = "reversed"
-	paramRows      = "rows" // the number of rows on a page
+	paramRows      = "rows"   // the number of rows on a page
+	paramPrefix    = "prefix" // the beginning of an account's name
+	paramKind      = "kind"   // of an account
+	// paramSubaccounts has the value without if paramAccount names only the account itself.
+	paramSubaccounts, without = "subaccounts", "without"
 )
 
 const (
@@ -72,7 +77,13 @@ var fields = map[string]filterField{
 		Label: "Reversed pairs", Placeholder: "automatic",
 		Choices: []string{reversedHidden, reversedShown},
 	},
-	paramRows: {Label: "Rows", Placeholder: "100", Choices: []string{"1000", "5000"}},
+	paramRows:   {Label: "Rows", Placeholder: "default", Choices: []string{"1000", "5000"}},
+	paramPrefix: {Label: "Name begins with", Type: "search"},
+	paramKind: {
+		Label: "Kind", Placeholder: "any",
+		Choices: []string{"asset", "liability", "equity", "income", "expense"},
+	},
+	paramSubaccounts: {Label: "Subaccounts", Placeholder: "included", Choices: []string{without}},
 }
 
 // filter has the validated values of a form, by parameter, such as {"from": "2026-01-01"}.
@@ -89,15 +100,49 @@ type report struct {
 	Error    *sqlError // why there is no result
 	Export   *exportLinks
 
+	Empty    string    // the text of a page without rows that has no Table
+	AsClosed []NavLink // the page as it was before the books were restated
+
 	filter filter
 	status int
+	parts  []filePart // the tables of its file
+}
+
+// file implements saver.
+func (r *report) file(v *visit, title string) (string, []filePart) {
+	if r.Export == nil {
+		return "", nil
+	}
+	return r.Export.Name, append(r.parts, v.about(title, r))
+}
+
+// offer sets the page's downloads. The exact ones have the rows of a statement, and the files for
+// spreadsheets have all rows of the tables.
+func (r *report) offer(v *visit, name, statement string, tables ...*Table) (err error) {
+	for _, t := range tables {
+		r.parts = append(r.parts, v.part(t, asWritten))
+	}
+	r.Export, err = v.export(name, juno.Query{Text: statement})
+	return err
+}
+
+// none returns the text for a result without things, such as "transfers". unfiltered is the text if
+// the ledger has none at all.
+func (r *report) none(v *visit, things, unfiltered string) (string, error) {
+	matches := "No " + things + " match the filters."
+	switch {
+	case r.filter[paramAccount] != "": // the reader sees this account, so nothing of it is hidden
+		return matches, nil
+	case r.Filtered:
+		return v.none(things, matches)
+	}
+	return v.none(things, unfiltered)
 }
 
 // Narrowed returns the filters that a printed page must name, because it has no form.
 func (r *report) Narrowed() (all []filterField) {
-	inTitle := []string{paramFrom, paramTo, paramConvert, paramBy, paramRows, paramReversed}
 	for _, f := range r.Fields {
-		if f.Value != "" && f.Label != "" && !slices.Contains(inTitle, f.Name) {
+		if f.Value != "" && f.Label != "" && f.Name != paramRows {
 			all = append(all, filterField{Label: f.Label, Value: oneLine(f.Value)})
 		}
 	}
@@ -114,13 +159,48 @@ func (r *report) run(v *visit, params []string, build func() error) error {
 	err := r.readForm(v, params)
 	if err != nil {
 		r.status = http.StatusBadRequest
-	} else if err = r.suggest(v); err == nil {
+	} else if err = r.lookUpNames(v, params); err == nil {
 		err = build()
 	}
 	var refused *juno.QueryError
-	if errors.As(err, &refused) {
+	switch {
+	case err == nil || isFile(v.format):
+		return err
+	case errors.As(err, &refused):
 		r.Error = &sqlError{Message: juno.Clean(refused.Message), Hint: juno.Clean(refused.Hint)}
-		r.Export, r.Subtitle, err = nil, "", nil
+	case errors.As(err, new(missing)):
+		r.Error, r.status = &sqlError{Message: err.Error()}, http.StatusNotFound
+	case errors.Is(err, scope.ErrForbidden):
+		r.Error, r.status = &sqlError{Message: err.Error()}, http.StatusForbidden
+	default:
+		return err
+	}
+	r.Export, r.Subtitle = nil, ""
+	return nil
+}
+
+// lookUpNames fails if the filter names an account or a currency that the reader does not see,
+// because an empty result would say that it has no rows. It corrects the case of a currency.
+func (r *report) lookUpNames(v *visit, params []string) (err error) {
+	currencies := []string{paramCurrency, paramConvert}
+	for _, name := range currencies {
+		if typed := r.filter[name]; typed != "" {
+			v.prefetch(currencySQL, juno.TextValue(typed))
+		}
+	}
+	if slices.Contains(params, paramAccount) {
+		err = r.suggest(v)
+	}
+	account := r.filter[paramAccount]
+	if err == nil && account != "" && !slices.Contains(r.Accounts, account) {
+		err = v.checkAccount(account)
+	}
+	for i := 0; i < len(r.Fields) && err == nil; i++ {
+		if f := &r.Fields[i]; f.Value != "" && slices.Contains(currencies, f.Name) {
+			if r.filter[f.Name], err = v.currency(f.Value); err == nil {
+				f.Value = r.filter[f.Name]
+			}
+		}
 	}
 	return err
 }
@@ -139,7 +219,8 @@ func (r *report) readForm(v *visit, params []string) (first error) {
 		if value != "" {
 			r.filter[name] = value
 		}
-		r.Fields, r.Filtered = append(r.Fields, field), r.Filtered || field.Value != ""
+		r.Fields, r.Filtered = append(r.Fields, field), r.Filtered ||
+			field.Value != "" && name != paramRows
 	}
 	from, to := r.filter[paramFrom], r.filter[paramTo]
 	if first == nil && to != "" && to < from {
@@ -184,7 +265,8 @@ func checkFilter(f *filterField) (string, error) {
 func (r *report) suggest(v *visit) error {
 	seen := map[string]bool{}
 	root, _, _ := strings.Cut(r.filter[paramAccount], separator)
-	const text = "SELECT name FROM accounts WHERE name >= ? AND name < ? ORDER BY name LIMIT ?"
+	const text = "SELECT name FROM accounts WHERE name >= ? AND name < ? AND " + usedAccount +
+		" ORDER BY name LIMIT ?"
 	return v.each(text, func(row []juno.Value) {
 		for _, name := range lineage(row[0].Text, 0) {
 			if !seen[name] && len(r.Accounts) < suggestionsMax && name == juno.Clean(name) {

@@ -3,11 +3,11 @@ package explorer
 import (
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 
 	"juno"
 	"juno/internal/access/scope"
+	"juno/internal/command/journal"
 )
 
 // The statements return the kind of a match, its name, and its log index unless it is an account.
@@ -37,13 +37,21 @@ const (
 	anyCasePendingSQL = " UNION ALL SELECT '" + pendingMatch + "', reference, log_index " +
 		"FROM pending_entries WHERE regexp(?1, reference)"
 
+	// refusedMatchesSQL extends that statement. A refused command uses up no reference, so only its
+	// text has one. ?3 is the regular expression for that text, and ?4 the reference.
+	refusedMatchesSQL = " UNION ALL SELECT 'Refused command', ?4, log_index FROM commands " +
+		"WHERE status = 'refused' AND regexp(?3, body)"
+
 	pendingMatch = "Pending entry"
 )
 
 // findInAnyCase calls add for the references, payment ids and codes that differ from a text only in
-// upper and lower case. It reads the whole journal, so it gives up after buildWithin, and then
-// returns false. It also returns false if the statement is refused.
-func (v *visit) findInAnyCase(text string, add func([]juno.Value)) (complete bool, _ error) {
+// upper and lower case, and for the refused commands that name it. It reads the whole log, so it
+// gives up after buildWithin, and then returns false. It also returns false if the statement is
+// refused. most limits the matches.
+func (v *visit) findInAnyCase(
+	text string, most juno.Value, add func([]juno.Value),
+) (complete bool, _ error) {
 	statement := fmt.Sprintf(anyCaseMatchesSQL, "entry_references")
 	if scope.From(v.ctx).Limited() {
 		statement = fmt.Sprintf(anyCaseMatchesSQL, "journal") + anyCasePendingSQL
@@ -56,8 +64,9 @@ func (v *visit) findInAnyCase(text string, add func([]juno.Value)) (complete boo
 	hurried.ctx = ctx
 	hurried.beginQueries()
 	defer hurried.endQueries()
-	err := hurried.each(statement+" LIMIT ?2", add, juno.TextValue("^"+anyCase(text)+"$"),
-		juno.IntegerValue(listRows+1))
+	err := hurried.each(statement+refusedMatchesSQL+" LIMIT ?2", add,
+		juno.TextValue("^"+anyCase(text)+"$"), most,
+		juno.TextValue(`(?i)\b(ref|id)\s*`+anyCase(journal.Quote(text))), juno.TextValue(text))
 	if err != nil && ctx.Err() != nil && v.ctx.Err() == nil {
 		return false, nil
 	}
@@ -73,9 +82,11 @@ func buildFind(v *visit) (any, error) {
 		Columns: []Heading{{Text: "Found"}, {Text: "Name"}, {"Entry", classNumber}},
 		Empty:   "No entry, reference, payment id or account matches.",
 	}
+	most, seen := juno.IntegerValue(int64(v.skipped(&t)+v.size(listRows)+1)), map[string]bool{}
 	// add adds a match, unless an earlier one leads to the same page.
 	add := func(kind, name, index, href string) {
-		if !slices.ContainsFunc(t.Rows, func(row []Cell) bool { return row[1].Href == href }) {
+		if !seen[href] {
+			seen[href] = true
 			link := Cell{Text: juno.Clean(name), Href: href, Class: classParty}
 			t.Rows = append(t.Rows, []Cell{{Text: kind}, link, {Text: index, Class: classNumber}})
 		}
@@ -101,16 +112,14 @@ func buildFind(v *visit) (any, error) {
 	}
 	err := v.each(exactMatchesSQL+" UNION ALL "+references, addRow, juno.TextValue(text))
 	if err == nil {
-		err = v.each(codeMatchesSQL+" LIMIT ?2", addRow, juno.TextValue(text),
-			juno.IntegerValue(listRows+1))
+		err = v.each(codeMatchesSQL+" LIMIT ?2", addRow, juno.TextValue(text), most)
 	}
 	if err == nil {
-		err = v.each(nameMatchesSQL, addRow, juno.TextValue(anyCase(text)),
-			juno.IntegerValue(listRows+1))
+		err = v.each(nameMatchesSQL, addRow, juno.TextValue(anyCase(text)), most)
 	}
 	complete := true
 	if err == nil && len(t.Rows) == 0 {
-		complete, err = v.findInAnyCase(text, addRow)
+		complete, err = v.findInAnyCase(text, most, addRow)
 	}
 	page := &tables{Further: []NavLink{
 		{Title: "Search in memos and tags", Href: v.Link("/journal", paramText, text)},
@@ -123,14 +132,12 @@ func buildFind(v *visit) (any, error) {
 	case err != nil:
 		return nil, err
 	case !complete:
-		page.Intro = "The search for other spellings in upper and lower case was not completed. " +
+		page.Intro = "The search for other spellings and for refused commands was not completed. " +
 			"Enter the reference exactly as it was written."
 	case len(t.Rows) == 1:
 		return redirection(t.Rows[0][1].Href), nil
-	case len(t.Rows) > listRows:
-		t.Rows = t.Rows[:listRows]
-		page.Intro = "There are more matches than are listed. Enter a longer part of the name."
 	}
+	t.Rows = pageOf(v, &t, listRows, t.Rows)
 	page.Tables = []Table{t}
 	return page, nil
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -24,6 +25,7 @@ type journalEntry struct {
 	Index                        int64
 	Href                         string
 	Date, Reference, Memo, Actor string
+	Cosigners                    Cell
 	Tags                         []NavLink
 	Reverses, ReversedBy         Cell
 	Partial                      bool   // it reverses only a part
@@ -31,35 +33,46 @@ type journalEntry struct {
 	Captures                     Cell
 	Forced                       bool
 	Postings                     []posting
-	More                         string // the number of postings that are not shown, as text
+	omitted                      int // the number of postings that are not shown
+}
+
+// More says how many postings are not shown, or returns "".
+func (e *journalEntry) More() string {
+	if e.omitted == 0 {
+		return ""
+	}
+	return counted(e.omitted, "more posting")
 }
 
 type posting struct{ Account, Href, Debit, Credit, Currency string }
 
 const (
-	// These limit the postings and tags that a list shows of one journal entry. The page of its log
-	// entry shows more.
+	// These limit the debits, the credits and the tags that the screen shows of one journal entry.
+	// The page of its log entry and a print show more.
 	postingsShownMax, tagsShownMax = 12, 6
+	// entriesPerStatement bounds the entries that one statement names in its text.
+	entriesPerStatement = 500
 
 	// The format argument of both statements is the positions of the journal entries, as VALUES.
-	// shownEntriesSQL has a second one, with four more columns.
+	// shownEntriesSQL has a second one, with five more columns.
 	shownEntriesSQL = "WITH m(log_index, entry) AS (VALUES %s) " +
 		"SELECT j.log_index, j.entry, j.date, j.reference, j.memo, j.actor, j.tags, j.reverses, " +
 		"j.reversed_by, %s FROM m JOIN journal j ON j.log_index = m.log_index AND " +
-		"j.entry = m.entry ORDER BY j.log_index DESC, j.entry DESC"
+		"j.entry = m.entry"
 	shownPostingsSQL = "WITH m(log_index, entry) AS (VALUES %s) " +
 		"SELECT * FROM (SELECT p.log_index, p.entry, p.account, p.side, " +
 		"fixed(p.amount, p.currency) AS amount, p.currency, " +
 		"count(*) OVER (PARTITION BY p.log_index, p.entry) AS postings, " +
-		"row_number() OVER (PARTITION BY p.log_index, p.entry ORDER BY p.op, p.side DESC) AS n " +
+		"p.op, row_number() OVER (PARTITION BY p.log_index, p.entry, p.side ORDER BY p.op) AS n " +
 		"FROM m JOIN postings p ON p.log_index = m.log_index AND p.entry = m.entry) r " +
-		"WHERE n <= ? ORDER BY n"
-	// journalSQL is the statement of the downloads, with a row for each posting. It has three
+		"WHERE n <= ? ORDER BY op, side DESC"
+	// journalSQL is the statement of the downloads, with a row for each posting. It has four
 	// format arguments: the alias of the scanned table, the FROM and WHERE clauses of the matching
-	// entries, and optional leading terms of ORDER BY.
+	// entries, optional leading terms of ORDER BY, and optional further columns.
 	journalSQL = "SELECT e.log_index, e.entry, e.date, e.reference, e.memo, e.tags, l.account,\n" +
 		"  iif(l.side = 'D', fixed(l.amount, l.currency), NULL) AS debit,\n" +
-		"  iif(l.side = 'C', fixed(l.amount, l.currency), NULL) AS credit, l.currency, e.actor\n" +
+		"  iif(l.side = 'C', fixed(l.amount, l.currency), NULL) AS credit, l.currency, " +
+		"e.actor%[4]s\n" +
 		"FROM (SELECT DISTINCT %[1]s.log_index, %[1]s.entry %[2]s) m\n" +
 		"JOIN journal e ON e.log_index = m.log_index AND e.entry = m.entry\n" +
 		"LEFT JOIN postings l ON l.log_index = m.log_index AND l.entry = m.entry\n" +
@@ -74,7 +87,13 @@ func buildJournal(v *visit) (any, error) {
 	p := &journalPage{}
 	params := []string{
 		paramAccount, paramFrom, paramTo, paramText, paramCurrency, paramMin, paramMax,
-		paramReference, paramTag, paramOrder,
+		paramReference, paramTag, paramOrder, paramRows,
+	}
+	// The links of reports set these filters. The form shows them only then.
+	for _, name := range []string{paramKind, paramSubaccounts} {
+		if v.values.Get(name) != "" {
+			params = append(params, name)
+		}
 	}
 	return p, p.run(v, params, func() error {
 		m, err := v.matching(p.filter)
@@ -85,20 +104,21 @@ func buildJournal(v *visit) (any, error) {
 		if m.date != "" {
 			order = "e.date DESC, "
 		}
-		p.Export, err = v.export("journal",
-			juno.Query{Text: fmt.Sprintf(journalSQL, m.alias, m.from(), order)})
+		// The screen groups the postings by entry, and a file has a row for each.
+		postings := &Table{whole: juno.Query{
+			Text: fmt.Sprintf(journalSQL, m.alias, m.from(), order, ", "+cosignersOf("e")),
+		}}
+		err = p.offer(v, "journal", fmt.Sprintf(journalSQL, m.alias, m.from(), order, ""), postings)
+		if err != nil || isFile(v.format) {
+			return err
+		}
+		p.Empty, err = p.none(v, "journal entries", "There is no journal entry yet.")
 		if err != nil {
 			return err
 		}
 		places, err := m.places(v, before, &p.Pager)
-		if err != nil || len(places) == 0 {
-			return err
-		}
-		// read returns the entries in the order of the log, so a list by date is sorted again.
-		if err = p.read(v, places); order != "" {
-			slices.SortStableFunc(p.Entries, func(a, b *journalEntry) int {
-				return strings.Compare(b.Date, a.Date)
-			})
+		for i := 0; i < len(places) && err == nil; i += entriesPerStatement {
+			err = p.read(v, places[i:min(i+entriesPerStatement, len(places))])
 		}
 		return err
 	})
@@ -124,7 +144,14 @@ func (v *visit) matching(f filter) (*match, error) {
 		if err != nil {
 			return nil, err
 		}
+		if f[paramSubaccounts] == without {
+			condition = "p.account = " + quoted(account)
+		}
 		postings.conditions = append(postings.conditions, condition)
+	}
+	if kind := f[paramKind]; kind != "" {
+		postings.conditions = append(postings.conditions, "EXISTS (SELECT 1 FROM accounts k "+
+			"WHERE k.name = p.account AND k.kind = "+quoted(kind)+")")
 	}
 	postings.conditions.amounts("p", f)
 	if key, value, hasValue := strings.Cut(f[paramTag], "="); f[paramTag] != "" {
@@ -205,16 +232,16 @@ func (m *match) places(v *visit, before place, pager *Table) ([]place, error) {
 		first, start = m.date, juno.TextValue(day)
 		keys, order = keys+", "+first, first+" DESC, "+order
 	}
-	// A page needs listRows+1 entries, and each distinct value has at least one. One more value is
+	// A page needs size+1 entries, and each distinct value has at least one. One more value is
 	// read, because all entries with the starting value may be on earlier pages.
-	const values = listRows + 2
+	size := v.size(listRows)
+	values := size + 2
 	var reach Table
 	_, err := v.table(&reach, values, "SELECT DISTINCT "+first+" "+m.from(first+" <= ?1")+
-		" ORDER BY "+first+" DESC LIMIT ?2", start, juno.IntegerValue(values))
-	if pager.Lacks = reach.Lacks; before.index <= v.At {
-		pager.Newer = v.here()
-	}
+		" ORDER BY "+first+" DESC LIMIT ?2", start, juno.IntegerValue(int64(values)))
+	pager.Lacks = reach.Lacks
 	if err != nil || len(reach.Rows) == 0 {
+		v.turn(pager)
 		return nil, err
 	}
 	if m.table == "postings" { // DISTINCT costs memory, and only postings repeat an entry
@@ -228,11 +255,12 @@ func (m *match) places(v *visit, before place, pager *Table) ([]place, error) {
 	err = v.each("SELECT "+keys+" "+from+" ORDER BY "+order+" LIMIT ?5", func(row []juno.Value) {
 		all = append(all, placeOf(row))
 	}, start, reach.last[0], juno.IndexValue(before.index), juno.IntegerValue(before.number),
-		juno.IntegerValue(listRows+1))
-	if len(all) > listRows {
-		all = all[:listRows]
-		pager.Older = v.here(paramBefore, all[listRows-1].String())
+		juno.IntegerValue(int64(size+1)))
+	var next []string
+	if len(all) > size {
+		all, next = all[:size], []string{paramBefore, all[size-1].String()}
 	}
+	v.turn(pager, next...)
 	return all, err
 }
 
@@ -252,15 +280,18 @@ func (v *visit) dateOf(at place) (string, error) {
 
 func placeOf(row []juno.Value) place { return place{juno.Index(row[0].Integer), row[1].Integer} }
 
-// read reads the journal entries at the given positions.
+// read adds the journal entries at the given positions, in their order.
 func (p *journalPage) read(v *visit, places []place) error {
 	values := make([]string, len(places))
+	byPlace := map[place]*journalEntry{}
 	for i, at := range places {
-		values[i] = fmt.Sprintf("(%d, %d)", at.index, at.number)
+		values[i], byPlace[at] = fmt.Sprintf("(%d, %d)", at.index, at.number), &journalEntry{}
+		p.Entries = append(p.Entries, byPlace[at])
 	}
-	list, byPlace := strings.Join(values, ", "), map[place]*journalEntry{}
+	list := strings.Join(values, ", ")
+	most := juno.IntegerValue(int64(v.shownOfEntry(postingsShownMax)))
 	postings := fmt.Sprintf(shownPostingsSQL, list)
-	v.prefetch(postings, juno.IntegerValue(postingsShownMax))
+	v.prefetch(postings, most)
 	atomic, err := v.atomicRules()
 	if err != nil {
 		return err
@@ -270,26 +301,23 @@ func (p *journalPage) read(v *visit, places []place) error {
 	if atomic {
 		further = reversesPart + ", " + refundedSoFar + ", j.captures_reference"
 	}
-	err = v.each(fmt.Sprintf(shownEntriesSQL, list, further+", j.forced"), func(row []juno.Value) {
-		e := &journalEntry{
+	further += ", j.forced, " + cosignersOf("j")
+	err = v.each(fmt.Sprintf(shownEntriesSQL, list, further), func(row []juno.Value) {
+		*byPlace[placeOf(row)] = journalEntry{
 			Index: row[0].Integer, Href: toEntry(v, plain(&row[0])), Date: row[2].Text,
 			Reference: oneLine(row[3].Text), Memo: oneLine(row[4].Text),
-			Actor: oneLine(row[5].Text), Tags: v.tags(row[6].Text),
+			Actor: oneLine(row[5].Text), Tags: v.tags(row[6].Text, plain(&row[0])),
 			Reverses: v.entryCell(&row[7]), ReversedBy: v.entryCell(&row[8]),
 			Partial: row[9].Integer != 0, Refunded: grouped(row[10].Text),
 			Captures: Cell{Text: oneLine(row[11].Text), Href: toPending(v, row[11].Text)},
-			Forced:   row[12].Integer != 0,
+			Forced:   row[12].Integer != 0, Cosigners: v.names(row[13].Text, toClient),
 		}
-		byPlace[placeOf(row)], p.Entries = e, append(p.Entries, e)
 	})
 	if err != nil {
 		return err
 	}
-	return v.each(postings, func(row []juno.Value) {
+	err = v.scan(postings, func(row []juno.Value) error {
 		e := byPlace[placeOf(row)]
-		if e == nil {
-			return
-		}
 		line := posting{
 			Account: oneLine(row[2].Text), Href: v.dated("/statement", paramAccount, row[2].Text),
 			Credit: grouped(row[4].Text), Currency: oneLine(row[5].Text),
@@ -297,11 +325,20 @@ func (p *journalPage) read(v *visit, places []place) error {
 		if row[3].Text == "D" {
 			line.Debit, line.Credit = line.Credit, ""
 		}
-		e.Postings = append(e.Postings, line)
-		if n := int(row[6].Integer) - postingsShownMax; n > 0 {
-			e.More = counted(n, "more posting")
-		}
-	}, juno.IntegerValue(postingsShownMax))
+		e.Postings, e.omitted = append(e.Postings, line), int(row[6].Integer)-len(e.Postings)-1
+		return v.keep(cellBytes + len(line.Account) + len(line.Href))
+	}, most)
+	cut := func(e *journalEntry) bool { return e.omitted > 0 }
+	v.needsPrintView = v.needsPrintView || slices.ContainsFunc(p.Entries, cut)
+	return err
+}
+
+// shownOfEntry returns how many postings or tags of one entry a list shows. A print has all.
+func (v *visit) shownOfEntry(usual int) int {
+	if v.format == formatPrint {
+		return math.MaxInt32
+	}
+	return usual
 }
 
 func (v *visit) entryCell(index *juno.Value) Cell {
@@ -311,15 +348,18 @@ func (v *visit) entryCell(index *juno.Value) Cell {
 	return Cell{Text: plain(index), Href: toEntry(v, plain(index))}
 }
 
-// tags returns the tags in a JSON object, each with a link to the entries that have it.
-func (v *visit) tags(object string) (all []NavLink) {
+// tags returns the tags in a JSON object, each with a link to the entries that have it. index is
+// the log entry that has them.
+func (v *visit) tags(object, index string) (all []NavLink) {
 	var tags map[string]string
 	if json.Unmarshal([]byte(object), &tags) != nil {
 		return nil // the entry has none
 	}
 	for i, key := range sortedKeys(tags) {
-		if i == tagsShownMax {
-			return append(all, NavLink{Title: counted(len(tags)-i, "more tag")})
+		if i == v.shownOfEntry(tagsShownMax) {
+			v.needsPrintView = true
+			return append(all,
+				NavLink{Title: counted(len(tags)-i, "more tag"), Href: toEntry(v, index)})
 		}
 		tag := NavLink{Title: oneLine(key + ": " + tags[key])}
 		if filter := key + "=" + tags[key]; len(filter) <= filterBytesMax &&

@@ -2,36 +2,65 @@ package explorer
 
 import (
 	"context"
+	"slices"
+	"strconv"
 	"strings"
 
 	"juno"
 	"juno/internal/command/typed"
 )
 
-// life adds the history of a payment, from its pending entry to its refunds, to the page of an
-// entry that concerns only one payment.
-func (e *entryPage) life(v *visit) error {
-	var events []juno.PaymentEvent
-	var err error
-	query := func(_ context.Context, q juno.Query) (juno.Rows, error) { return v.start(q) }
-	// The page is about one payment if it has a single journal entry, or none and a single pending
-	// entry.
-	switch {
-	case len(e.Posted) == 1:
-		events, err = typed.LifeOfEntry(v.ctx, query, e.Index, e.Posted[0].place, v.At)
-	case len(e.Posted) == 0 && len(e.Settled) == 1:
-		var placed []juno.Value
-		name := e.Settled[0].name
-		placed, err = v.one("SELECT log_index FROM pending_entries WHERE reference = ? AND "+
-			"actor = ?", juno.TextValue(name.Reference), juno.TextValue(name.Client))
-		if placed != nil {
-			index := juno.Index(placed[0].Integer)
-			events, err = typed.LifeOfPending(v.ctx, query, name.Reference, index, v.At)
+// paramPayment chooses one of the payments that a log entry concerns, counted from 1.
+const paramPayment = "payment"
+
+// payment is a pending entry, or if it has no name, the journal entry at a place of the page's log
+// entry.
+type payment struct {
+	title string
+	name  pendingName
+	place int64
+}
+
+// payments returns the payments that the entry concerns. A capture belongs to its pending entry.
+func (e *entryPage) payments() (all []payment) {
+	for _, s := range e.Settled {
+		p := payment{title: oneLine(s.name.reference), name: s.name}
+		if !slices.Contains(all, p) {
+			all = append(all, p)
 		}
 	}
+	for i, p := range e.Posted {
+		if !p.captures || e.Settled == nil {
+			all = append(all, payment{title: "Journal entry " + strconv.Itoa(i+1), place: p.place})
+		}
+	}
+	return all
+}
+
+// life adds the history of a payment, from its pending entry to its refunds. If the entry concerns
+// several payments, the reader chooses one, and by default sees the first.
+func (e *entryPage) life(v *visit) (err error) {
+	payments := e.payments()
+	if len(payments) == 0 {
+		return nil
+	}
+	chosen, _ := strconv.Atoi(v.values.Get(paramPayment)) // anything else chooses the first
+	chosen = min(max(chosen, 1), len(payments))
+	for i := 1; i <= len(payments) && len(payments) > 1; i++ {
+		e.Payments = append(e.Payments,
+			NavLink{payments[i-1].title, v.here(paramPayment, strconv.Itoa(i)), i == chosen})
+	}
+	var events []juno.PaymentEvent
+	query := func(_ context.Context, q juno.Query) (juno.Rows, error) { return v.start(q) }
+	if p := payments[chosen-1]; p.name.index != 0 {
+		events, err = typed.LifeOfPending(v.ctx, query, p.name.reference, juno.Index(p.name.index),
+			v.At)
+	} else {
+		events, err = typed.LifeOfEntry(v.ctx, query, e.Index, p.place, v.At)
+	}
 	// A single event would only repeat what the page shows.
-	if err != nil || len(events) < 2 {
-		return err
+	if len(events) < 2 {
+		events = nil
 	}
 	e.Life = Table{Caption: "History of the payment", Stack: true, Columns: []Heading{
 		{"Entry", classNumber},
@@ -40,11 +69,11 @@ func (e *entryPage) life(v *visit) error {
 		{"Refers to", ""},
 		{"Amount", classMoney},
 	}}
-	if len(events) > partsMax {
-		e.Life.Caption += ": the first " + counted(partsMax, "event")
-		events = events[:partsMax]
+	e.Life.Empty = "The payment has no other events."
+	if err != nil {
+		return err
 	}
-	for _, event := range events {
+	for _, event := range pageOf(v, &e.Life, partsMax, events) {
 		if event.Force {
 			event.Event += " with force"
 		}

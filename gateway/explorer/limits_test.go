@@ -21,6 +21,8 @@ func TestShownLimits(t *testing.T) {
 	}
 	statements = append(statements, post+" "+strings.Join(postings, ", "))
 	r.site.submit(t, "bank", "Group { "+strings.Join(statements, "; ")+" }")
+	r.site.submit(t, "bank", `Post ref "long" `+strings.Repeat(`debit "assets:bank" 37 USD, `, 13)+
+		`credit "income:sales" 481 USD`)
 	rows := url.QueryEscape("SELECT 'ro' || 'w#' FROM generate_series(1, 501)")
 	for _, c := range []struct {
 		path, text string
@@ -28,7 +30,10 @@ func TestShownLimits(t *testing.T) {
 	}{
 		{"/sql?sql=" + rows, "row#", 500},
 		{"/journal?reference=wide", "shown", 6},
-		{"/journal?reference=wide", "731 QQ", 12},
+		{"/journal?reference=wide&format=print", "shown", 7},
+		{"/journal?reference=long", "37.00", 12},
+		{"/journal?reference=long", "481.00 USD 1 more posting", 1},
+		{"/journal?reference=long&format=print", "37.00", 13},
 		{"/tree?account=many", "731 QQ", 2 * 6}, // the account and the total
 	} {
 		if page := r.text(c.path); strings.Count(page, c.text) != c.want {

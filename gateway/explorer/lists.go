@@ -1,9 +1,11 @@
 package explorer
 
 import (
+	"encoding/json"
 	"strconv"
 
 	"juno"
+	"juno/internal/access/scope"
 )
 
 // tables is a page that consists of one or more tables.
@@ -13,11 +15,15 @@ type tables struct {
 	Further []NavLink // links to further results
 }
 
+// usedCurrency leaves out the built-in currency XXX, which every ledger has, while none of it is in
+// circulation.
+const usedCurrency = "(name <> 'XXX' OR supply <> 0)"
+
 func buildCurrencies(v *visit) (any, error) {
 	t := Table{Caption: "Currencies", Empty: "There is no currency yet.", Stack: true}
-	_, err := v.table(&t, listRows*4, "SELECT name AS currency, scale AS decimal_places, "+
+	err := v.paged(&t, partsMax, "SELECT name AS currency, scale AS decimal_places, "+
 		"fixed(supply, name) AS in_circulation, issuer AS account, created_index "+
-		"FROM currencies ORDER BY name LIMIT ?", juno.IntegerValue(listRows*4))
+		"FROM currencies WHERE "+usedCurrency+" ORDER BY name")
 	return &tables{Tables: []Table{t}, Intro: "Money is in circulation once an operator has " +
 		"issued it. The issuer's account then owes that amount, so all balances of a currency " +
 		"add up to zero."}, err
@@ -28,12 +34,13 @@ const clientLooksBack = 5000
 
 func buildKeys(v *visit) (any, error) {
 	client := v.values.Get("client")
-	keys := Table{Caption: "Keys", Empty: "There is no key of that name.", Stack: true}
-	// The list has no next page, so partsMax bounds it.
-	_, err := v.table(&keys, partsMax, "SELECT subject AS client, role, key_id, valid_from_index, "+
+	keys := Table{Caption: "Keys", Stack: true}
+	err := v.paged(&keys, partsMax, "SELECT subject AS client, role, key_id, valid_from_index, "+
 		"valid_to_index, introduced_by, revoked_by FROM keys WHERE ?1 = '' OR subject = ?1 "+
-		"ORDER BY subject, valid_from_index LIMIT ?2", juno.TextValue(client),
-		juno.IntegerValue(partsMax))
+		"ORDER BY subject, valid_from_index, key_id", juno.TextValue(client))
+	if err == nil && client != "" && keys.Rows == nil && keys.Newer == "" {
+		err = v.absent("client "+oneLine(client), scope.From(v.ctx).Client() == client)
+	}
 	if err != nil || client == "" {
 		return &tables{
 			Intro: "Every command is signed with the key of a client. A key that was replaced " +
@@ -46,12 +53,15 @@ func buildKeys(v *visit) (any, error) {
 		Empty:   "None.", Stack: true,
 	}
 	from := v.At - min(v.At, clientLooksBack)
-	_, err = v.table(&commands, listRows, "SELECT log_index, committed_at, body, "+
-		"coalesce(error_code, status) AS status FROM commands WHERE client = ? AND log_index > ? "+
-		"ORDER BY log_index DESC LIMIT ?", juno.TextValue(client), juno.IndexValue(from),
-		juno.IntegerValue(listRows))
-	all := v.Link("/sql", "sql", "SELECT log_index, committed_at, body, status\n"+
-		"FROM commands WHERE client = "+quoted(client)+"\nORDER BY log_index DESC LIMIT 100")
+	// The column cosigners is a JSON array that is encoded in the same way.
+	name, _ := json.Marshal(client) // a string cannot fail
+	signed := "(client = " + quoted(client) + " OR instr(cosigners, " + quoted(string(name)) +
+		") > 0)"
+	err = v.paged(&commands, listRows, "SELECT log_index, committed_at, client AS signer, "+
+		"cosigners, body, coalesce(error_code, status) AS status FROM commands WHERE "+signed+
+		" AND log_index > ? ORDER BY log_index DESC", juno.IndexValue(from))
+	all := v.Link("/sql", "sql", "SELECT log_index, committed_at, client, cosigners, body, "+
+		"status\nFROM commands WHERE "+signed+"\nORDER BY log_index DESC")
 	return &tables{
 		Tables:  []Table{keys, commands},
 		Further: []NavLink{{Title: "All commands of the client, in SQL", Href: all}},
@@ -61,15 +71,14 @@ func buildKeys(v *visit) (any, error) {
 func buildEvidence(v *visit) (any, error) {
 	now := v.present() // a node's evidence is not in the log, so it has no past
 	evidence := Table{Caption: "Evidence", Empty: "No node has contradicted itself."}
-	_, err := now.table(&evidence, partsMax, "SELECT found_at, node, kind, "+
-		"log_index AS about_entry, evidence_id FROM evidence ORDER BY found_at DESC LIMIT ?",
-		juno.IntegerValue(partsMax))
+	err := now.paged(&evidence, partsMax, "SELECT found_at, node, kind, "+
+		"log_index AS about_entry, evidence_id FROM evidence ORDER BY found_at DESC")
 	if err != nil {
 		return nil, err
 	}
 	denied := Table{Caption: "Denied commands", Empty: "No command was denied."}
-	_, err = now.table(&denied, partsMax, "SELECT at, client, reason, command_hash "+
-		"FROM denied ORDER BY at DESC LIMIT ?", juno.IntegerValue(partsMax))
+	err = now.paged(&denied, partsMax, "SELECT at, client, reason, command_hash "+
+		"FROM denied ORDER BY at DESC")
 	return &tables{
 		Intro: "Evidence is a pair of contradictory messages that one node has signed, which " +
 			"proves that node faulty. A denied command was turned away before it reached the " +

@@ -10,6 +10,9 @@ import (
 const (
 	// cellBytes is a Cell or a Heading without its texts.
 	cellBytes = 128
+	// nodeBytes is a node of a tree without its name and its sums. sumBytes is a sum without its
+	// amounts, each of which takes amountBytes.
+	nodeBytes, sumBytes, amountBytes = 160, 48, 24
 	// pageCopies is the memory for each byte of a rendered page, whose buffer grows by doubling.
 	pageCopies = 3
 )

@@ -2,13 +2,11 @@ package explorer
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
 	"juno"
-	"juno/internal/access/scope"
 )
 
 // overview is the first page. It shows the condition of the ledger and its newest entries.
@@ -30,21 +28,21 @@ type Figure struct{ Name, Value, Note string }
 // supplySQL needs no scan of the accounts, because a currency's issuer owes exactly the amount in
 // circulation.
 const supplySQL = "SELECT name AS currency, fixed(supply, name) AS in_circulation " +
-	"FROM currencies ORDER BY name LIMIT ?"
+	"FROM currencies WHERE " + usedCurrency + " ORDER BY name"
 
 // overviewRows is how many entries and currencies the first page shows.
 const overviewRows = 12
 
 func buildOverview(v *visit) (any, error) {
 	o := &overview{
-		Live:    !v.Past,
+		Live:    !v.Past && v.skip == 0,
 		Supply:  Table{Caption: "Money in circulation", Empty: "There is no currency yet."},
 		Entries: Table{Caption: "Newest entries", Empty: "There is no command yet."},
 	}
 	// These statements are run below, by bookkeeping and readSupply.
 	v.prefetch(kindsSQL, juno.IntegerValue(overviewBalancesMax+1))
 	v.prefetch(issuedSQL)
-	v.prefetch(supplySQL, juno.IntegerValue(overviewRows))
+	v.prefetch(supplySQL + v.limit(&o.Supply, overviewRows))
 	limited, err := v.limited()
 	if err != nil {
 		return nil, err
@@ -143,25 +141,7 @@ func (o *overview) readSupply(v *visit) error {
 			return err
 		}
 	}
-	_, err := v.table(&o.Supply, overviewRows, supplySQL, juno.IntegerValue(overviewRows))
-	return err
-}
-
-// limitedSQL reads a table that limited readers are refused, to find out whether the reader is one.
-const limitedSQL = "SELECT 1 FROM guards LIMIT 1"
-
-// limited reports whether the reader has a scope. The scope can come from the reader's token. It
-// can also come from the key with which the gateway reads, and then only the ledger knows it.
-func (v *visit) limited() (bool, error) {
-	if scope.From(v.ctx).Limited() {
-		return true, nil
-	}
-	// Every limited reader is refused this table, and it needs no entry of the log.
-	_, err := v.one(limitedSQL)
-	if errors.Is(err, scope.ErrForbidden) {
-		return true, nil
-	}
-	return false, err
+	return v.paged(&o.Supply, overviewRows, supplySQL)
 }
 
 // readLimited shows a reader with a scope its own accounts and postings, instead of the money in
@@ -170,11 +150,11 @@ func (o *overview) readLimited(v *visit) error {
 	o.Figures = []Figure{
 		{"Entries", grouped(indexText(v.At)), "your access is limited to some accounts"},
 	}
-	o.Supply = Table{Caption: "Your accounts", Empty: "There is no account yet."}
-	o.Entries = Table{Caption: "Newest postings", Empty: "No money has moved yet.", Stack: true}
+	o.Supply = Table{Caption: "Your accounts", Empty: "You have no account yet."}
+	o.Entries = Table{Caption: "Newest postings", Empty: "You have no postings.", Stack: true}
 	most := juno.IntegerValue(overviewRows)
-	_, err := v.table(&o.Supply, overviewRows, "SELECT name, currency, fixed(book_balance, "+
-		"currency) AS balance FROM accounts ORDER BY name, currency LIMIT ?", most)
+	err := v.paged(&o.Supply, overviewRows, "SELECT name, currency, fixed(book_balance, "+
+		"currency) AS balance FROM accounts ORDER BY name, currency")
 	if err != nil {
 		return err
 	}

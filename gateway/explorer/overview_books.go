@@ -2,6 +2,8 @@ package explorer
 
 import (
 	"errors"
+	"slices"
+	"strings"
 
 	"juno"
 	"juno/internal/command/journal"
@@ -13,10 +15,14 @@ type bookkeeping struct {
 	Reconciled Table
 }
 
+// moneyLine is an amount with its currency, such as {"1,200.00", "EUR"}.
+type moneyLine struct{ Amount, Currency string }
+
 // bookFigure is a sum of balances in each currency.
 type bookFigure struct {
 	Name, Href, Note string
 	Lines            []moneyLine
+	accounts         []string // that have a balance, if the statement names them
 }
 
 const (
@@ -27,11 +33,8 @@ const (
 	// kindsSQL counts the balances up to a limit, and those among them that have a kind.
 	kindsSQL = "SELECT count(*), count(kind) FROM " +
 		"(SELECT kind FROM accounts WHERE name > '' LIMIT ?) a"
-	// cashSQL adds up the assets in whose names a segment begins with a word such as cash or bank.
-	// hledger recognizes cash by a similar rule.
-	cashSQL = "SELECT currency, sum(book_balance) FROM balances(?1) WHERE kind = 'asset' AND " +
-		`regexp('(?i)(^|:)(cash|bank|checking|cheque|savings?|current)\b', account) ` +
-		"GROUP BY currency"
+	// cashSQL lists the balances that count as cash.
+	cashSQL = "SELECT currency, book_balance, account FROM balances(?1) WHERE " + isCash
 	// resultSQL returns the net income from the day ?2 to the day ?1, in each currency.
 	// convertedResultSQL takes the first day, the last day and the currency to convert to.
 	resultSQL = "SELECT currency, total FROM income_statement(?2, ?1) " +
@@ -51,7 +54,7 @@ const (
 		"count(*) FILTER (WHERE NOT holds) OVER (PARTITION BY account, currency) AS broken, " +
 		"row_number() OVER (PARTITION BY account, currency ORDER BY date DESC) AS n " +
 		"FROM assertions WHERE date >= ?) a WHERE n = 1 " +
-		"ORDER BY holds, account, currency LIMIT ?"
+		"ORDER BY holds, account, currency"
 )
 
 // hasKinds reads the first overviewBalancesMax+1 balances. It reports whether one of them has a
@@ -80,6 +83,7 @@ func (v *visit) bookkeeping() (*bookkeeping, error) {
 		return nil, err
 	}
 	b, today := &bookkeeping{}, v.today()
+	b.Reconciled = Table{Caption: "Last reconciliation", Stack: true, Empty: notReconciled}
 	year := yearStart(today)
 	suspenseSQL := "SELECT currency, sum(net_debit) FROM balances(?1) WHERE " +
 		within("account", journal.Suspense) + " GROUP BY currency"
@@ -89,22 +93,22 @@ func (v *visit) bookkeeping() (*bookkeeping, error) {
 		args []juno.Value
 	}{
 		{
-			bookFigure{"Cash", v.Link("/balance-sheet", paramTo, today), "on " + today, nil},
+			bookFigure{Name: "Cash", Href: v.Link("/cash", paramTo, today), Note: "on " + today},
 			cashSQL,
 			[]juno.Value{juno.TextValue(today)},
 		},
 		{
 			bookFigure{
-				"Net income", v.Link("/income-statement", paramFrom, year, paramTo, today),
-				"since " + year, nil,
+				Name: "Net income", Note: "since " + year,
+				Href: v.Link("/income-statement", paramFrom, year, paramTo, today),
 			},
 			resultSQL,
 			[]juno.Value{juno.TextValue(today), juno.TextValue(year)},
 		},
 		{
 			bookFigure{
-				"Suspense", v.Link("/journal", paramAccount, journal.Suspense),
-				"debits less credits that still need an account", nil,
+				Name: "Suspense", Href: v.Link("/journal", paramAccount, journal.Suspense),
+				Note: "debits less credits that still need an account",
 			},
 			suspenseSQL,
 			[]juno.Value{juno.TextValue(lastDate)},
@@ -113,13 +117,12 @@ func (v *visit) bookkeeping() (*bookkeeping, error) {
 	// Assertions are shown from the beginning of last year. A date is the number YYYYMMDD, so the
 	// subtraction goes back one year.
 	since := juno.TextValue(yearStart((journal.DateOf(v.Time) - 1_00_00).String()))
-	v.prefetch(reconciledSQL, since, juno.IntegerValue(overviewRows))
+	v.prefetch(reconciledSQL+v.limit(&b.Reconciled, overviewRows), since)
 	for _, f := range figures {
 		v.prefetch(f.text, f.args...)
 	}
 	for _, f := range figures {
-		var err error
-		f.Lines, err = v.moneyLines(f.text, f.args)
+		err := f.read(v, f.text, f.args)
 		if f.text == resultSQL && len(f.Lines) > 1 && err == nil {
 			err = v.convertResult(&f.bookFigure, year, today)
 		}
@@ -129,15 +132,11 @@ func (v *visit) bookkeeping() (*bookkeeping, error) {
 			return nil, err
 		}
 	}
-	b.Reconciled = Table{
-		Caption: "Last reconciliation", Stack: true,
-		Empty: "No balance was reconciled this year or last year. The command Assert records " +
-			"that an account agrees with the bank's balance.",
-	}
-	_, err := v.table(&b.Reconciled, overviewRows, reconciledSQL, since,
-		juno.IntegerValue(overviewRows))
-	return b, unlessRefused(err)
+	return b, unlessRefused(v.paged(&b.Reconciled, overviewRows, reconciledSQL, since))
 }
+
+const notReconciled = "No balance was reconciled this year or last year. The command Assert " +
+	"records that an account agrees with the bank's balance."
 
 // convertResult replaces the net incomes in several currencies by one amount, in the currency that
 // most accounts with a kind have. If a price is missing, it leaves them unconverted.
@@ -146,32 +145,52 @@ func (v *visit) convertResult(f *bookFigure, from, to string) error {
 	if row == nil {
 		return err
 	}
-	lines, err := v.moneyLines(convertedResultSQL,
+	var converted bookFigure
+	err = converted.read(v, convertedResultSQL,
 		[]juno.Value{juno.TextValue(from), juno.TextValue(to), row[0]})
 	f.Href = v.Link("/income-statement", paramFrom, from, paramTo, to, paramConvert, row[0].Text)
 	if err != nil {
 		f.Note += ", not converted" // the linked page says why
 		return unlessRefused(err)
 	}
-	f.Lines, f.Note = lines, f.Note+", converted"
+	f.Lines, f.Note = converted.Lines, f.Note+", converted"
 	return nil
 }
 
-// moneyLines returns the amounts of a statement that selects a currency and an amount.
-func (v *visit) moneyLines(text string, args []juno.Value) ([]moneyLine, error) {
+// read adds up the rows of a statement that selects a currency, an amount and optionally an
+// account. The note then names the accounts.
+func (f *bookFigure) read(v *visit, text string, args []juno.Value) error {
 	var all sums
 	err := v.scan(text, func(row []juno.Value) error {
 		amount, err := amountOf(&row[1])
 		if err != nil {
 			return err
 		}
-		return all.add(row[0].Text, []juno.Amount{amount})
+		if len(row) > 2 {
+			f.accounts = append(f.accounts, juno.Clean(row[2].Text))
+		}
+		return all.add(sum{row[0].Text, []juno.Amount{amount}})
 	}, args...)
 	if len(all) == 0 || err != nil {
-		return []moneyLine{{Amount: "0"}}, err
+		// There is nothing to show, and the account suspense need not even exist.
+		f.Lines, f.Href = []moneyLine{{Amount: "0"}}, ""
+		return err
 	}
-	// The amounts are formatted like one cell of a tree with a single column.
-	w := &treeWriter{visit: v, shownTree: shownTree{Columns: []string{""}}}
-	cells := w.cells(all)
-	return cells[0], w.err
+	if names := slices.Compact(f.accounts); len(names) > namesMax {
+		f.Note += ", in " + counted(len(names), "account")
+	} else if names != nil {
+		f.Note += ", in " + strings.Join(names, ", ")
+	}
+	for i, s := range all {
+		if i == currenciesMax {
+			f.Lines = append(f.Lines, moneyLine{Amount: counted(len(all)-i, "other")})
+			break
+		}
+		amount, err := v.money(s.amounts[0], s.currency)
+		if err != nil {
+			return err
+		}
+		f.Lines = append(f.Lines, moneyLine{amount, juno.Clean(s.currency)})
+	}
+	return nil
 }

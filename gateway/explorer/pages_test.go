@@ -33,16 +33,17 @@ var sights = []struct {
 	{"account", "/account?name=alice", 200, "-412.50"},
 	{"transfers", "/transfers", 200, "Rent for March"},
 	{"journal", "/journal", 200, "Rent for March"},
-	{"", "/journal?reference=r", 200, "No journal entry matches"},
+	{"", "/journal?reference=r", 200, "No journal entries match"},
 	{"", "/journal?before=x", 400, "x is not the position"},
-	{"", "/pending", 200, "No pending entry matches."},
+	{"", "/pending", 200, "There are no pending entries"},
 	{"", "/pending?state=x", 400, "x is not a state"},
 	{"currencies", "/currencies", 200, "1,250.00"},
 	{"tree", "/tree", 200, "Accounts without a kind"},
 	{"statement", "/statement?account=alice", 200, "Rent for March"},
 	{"", "/statement", 200, "Enter an account"},
-	{"", "/journal?account=alice&tag=a&text=b&min=1", 200, "No journal entry matches"},
+	{"", "/journal?account=alice&tag=a&text=b&min=1", 200, "No journal entries match"},
 	{"filter", "/journal?from=x", 400, "x is not a date"},
+	{"", "/cash", 200, "No account of these kinds"},
 	{"", "/trial-balance", 200, "1,250.00"},
 	{"", "/balance-sheet", 200, "Liabilities and equity"},
 	{"", "/income-statement", 200, "No account of these kinds"},
@@ -56,7 +57,7 @@ var sights = []struct {
 	{"nodes", "/nodes", 200, "the ledger was created"},
 	{"evidence", "/evidence", 200, "No command was denied."},
 	{"verify", "/verify", 200, "juno verify receipt.json"},
-	{"", "/account?name=alice&at=2", 404, "account alice at entry 2"},
+	{"", "/account?name=alice&at=2", 404, "account &#34;alice&#34; at entry 2"},
 	{"script", "/account?name=" + url.QueryEscape(scriptName), 200, "&lt;script&gt;"},
 	{"", "/account?name=" + url.QueryEscape(turnedName), 200, `a\u202egpj.exe`},
 	{"long", "/account?name=" + longName, 200, longName},
@@ -161,7 +162,7 @@ func TestLinks(t *testing.T) {
 				t.Errorf("%s: status %d", path, status)
 			}
 			if strings.HasPrefix(path, "/v1/") || strings.HasPrefix(path, "/static/") ||
-				strings.HasPrefix(path, "/sql.csv") {
+				strings.Contains(path, "format=") {
 				continue
 			}
 			text = regexp.MustCompile(`<a href="[^"]*">Back to now`).ReplaceAllString(text, "")

@@ -60,6 +60,11 @@ const (
 		"  fixed(p.released, p.currency) AS released\nFROM pending_entries e\n" +
 		"LEFT JOIN pending_postings p ON " + samePending + "%s\n" +
 		"ORDER BY e.reference, e.log_index, p.side DESC, p.account, p.currency"
+	// savedPendingSQL reads that statement for a file, with the headings of the screen.
+	savedPendingSQL = "SELECT reference, log_index, actor AS placed_by, holder, memo, state, " +
+		"expires_at, scheduled, ended_index, account, " +
+		"iif(side = 'D', 'debit', 'credit') AS side, amount AS pending, captured, released, " +
+		"currency FROM "
 	samePending = "p.reference = e.reference AND p.log_index = e.log_index"
 
 	// pendingPostingsSQL has the references and log indexes of pending entries as its format
@@ -76,6 +81,10 @@ var pendingStates = []string{openState, "captured", "voided", "expired", anyStat
 
 func buildPending(v *visit) (any, error) {
 	state := cmp.Or(v.values.Get(paramState), openState)
+	// Whoever looks for a reference wants its entry, even if that has ended.
+	if !v.values.Has(paramState) && v.values.Get(paramReference) != "" {
+		state = anyState
+	}
 	if !slices.Contains(pendingStates, state) {
 		return nil, wrong("%s is not a state: choose one of %s", juno.Clean(state),
 			strings.Join(pendingStates, ", "))
@@ -84,8 +93,20 @@ func buildPending(v *visit) (any, error) {
 	for _, s := range pendingStates {
 		p.Tabs = append(p.Tabs, NavLink{capital(s), v.here(paramState, s), s == state})
 	}
-	return p, p.run(v, []string{paramAccount, paramReference, paramText}, func() (err error) {
-		p.Fields = append(p.Fields, filterField{Name: paramState, Type: "hidden", Value: state})
+	params := []string{paramAccount, paramReference, paramText, paramRows}
+	return p, p.run(v, params, func() (err error) {
+		things := "pending entries"
+		p.Subtitle = "In any state"
+		if state != anyState {
+			p.Subtitle = "In the state " + state
+			things += " in the state " + state
+		}
+		if chosen := v.values.Get(paramState); chosen != "" && chosen != openState {
+			p.Fields = append(p.Fields, filterField{Name: paramState, Type: "hidden", Value: state})
+		}
+		if p.Empty, err = p.none(v, things, "There are no "+things+"."); err != nil {
+			return err
+		}
 		if has, err := v.atomicRules(); !has {
 			return err
 		}
@@ -112,46 +133,67 @@ func buildPending(v *visit) (any, error) {
 			c = append(c, contains("e.memo", text))
 			table, search = "pending_entries", slices.Clone(c)
 		}
-		p.Export, err = v.export("pending",
-			juno.Query{Text: fmt.Sprintf(pendingExportSQL, c.where())})
-		if err != nil {
+		// The screen groups the postings by entry, and a file has a row for each.
+		text := fmt.Sprintf(pendingExportSQL, c.where())
+		postings := &Table{whole: juno.Query{Text: savedPendingSQL + "(" + text + ") r"}}
+		err = p.offer(v, "pending", text, postings)
+		if err != nil || isFile(v.format) {
 			return err
 		}
-		return p.read(v, table, search, c)
+		return p.readPage(v, table, search, c)
 	})
 }
 
-// read reads one page of the pending entries that c selects. They are listed by reference and log
-// index, but are stored by reference and client, and several clients may use the same reference. To
-// avoid sorting all of them, read first finds the references that the page can have, in table under
-// the conditions search.
-func (p *pendingPage) read(v *visit, table string, search, c conditions) (err error) {
-	after, in := v.values.Get(paramAfter), juno.Index(0)
-	if after != "" {
-		if in, err = entryNumber(v.values.Get(paramIn)); err != nil {
+// readPage reads the page that the address asks for; see read.
+func (p *pendingPage) readPage(v *visit, table string, search, c conditions) (err error) {
+	after := pendingName{reference: v.values.Get(paramAfter)}
+	if after.reference != "" {
+		in, err := entryNumber(v.values.Get(paramIn))
+		if err != nil {
 			return err
 		}
-		p.Pager.Newer = v.here()
+		after.index = int64(in)
 	}
+	for size := v.size(listRows); len(p.Entries) < size; {
+		count := min(size-len(p.Entries), entriesPerStatement)
+		after, err = p.read(v, table, search, c, after, count)
+		if err != nil || after.index == 0 {
+			v.turn(&p.Pager)
+			return err
+		}
+	}
+	v.turn(&p.Pager, paramAfter, after.reference, paramIn, fmt.Sprint(after.index))
+	return nil
+}
+
+// read adds up to count pending entries that c selects, beginning after a given one. If there are
+// more, it returns the last one that it has added.
+//
+// The entries are listed by reference and log index, but are stored by reference and client, and
+// several clients may use the same reference. To avoid sorting all of them, read first finds the
+// references that they can have, in table under the conditions search.
+func (p *pendingPage) read(
+	v *visit, table string, search, c conditions, after pendingName, count int,
+) (last pendingName, err error) {
 	// The page continues after the reference ?1 and the log index ?2. later relies on another
 	// condition to exclude the references before ?1.
 	const later = "(e.reference > ?1 OR e.log_index > ?2)"
 	search = append(search, "e.reference >= ?1", later)
 	args := []juno.Value{
-		juno.TextValue(after), juno.IntegerValue(int64(in)), juno.IntegerValue(listRows + 1),
+		juno.TextValue(after.reference), juno.IntegerValue(after.index),
+		juno.IntegerValue(int64(count + 1)),
 	}
 	var references []string
 	err = v.each(fmt.Sprintf(pendingReferencesSQL, table, search.where()),
 		func(row []juno.Value) { references = append(references, quoted(row[0].Text)) }, args...)
 	if err != nil || references == nil {
-		return err
+		return last, err
 	}
 	c = append(c, "e.reference IN ("+strings.Join(references, ", ")+")", later)
 	var names []pendingName
 	err = v.each(fmt.Sprintf(pendingEntriesSQL, c.where()), func(row []juno.Value) {
-		if len(names) == listRows {
-			last := names[listRows-1]
-			p.Pager.Older = v.here(paramAfter, last.reference, paramIn, fmt.Sprint(last.index))
+		if len(names) == count {
+			last = names[count-1]
 			return
 		}
 		names = append(names, pendingName{row[0].Text, row[1].Integer})
@@ -163,10 +205,10 @@ func (p *pendingPage) read(v *visit, table string, search, c conditions) (err er
 			Scheduled: row[9].Integer != 0,
 		})
 	}, args...)
-	if err != nil {
-		return err
+	if err != nil || names == nil {
+		return last, err
 	}
-	return p.readPostings(v, names)
+	return last, p.readPostings(v, names)
 }
 
 // pendingName identifies a pending entry without its client, which a limited reader may not see.
@@ -175,7 +217,7 @@ type pendingName struct {
 	index     int64 // the log entry that placed it
 }
 
-// readPostings adds the postings to p.Entries. names identifies those entries, in the same order.
+// readPostings adds the postings to the last of p.Entries, which names identifies in their order.
 func (p *pendingPage) readPostings(v *visit, names []pendingName) error {
 	values := make([]string, len(names))
 	for i, name := range names {
@@ -183,15 +225,17 @@ func (p *pendingPage) readPostings(v *visit, names []pendingName) error {
 	}
 	counts := make([]int, len(names))
 	text := fmt.Sprintf(pendingPostingsSQL, strings.Join(values, ", "))
-	return v.each(text, func(row []juno.Value) {
+	entries, most := p.Entries[len(p.Entries)-len(names):], v.shownOfEntry(postingsShownMax)
+	return v.scan(text, func(row []juno.Value) error {
 		i := slices.Index(names, pendingName{row[0].Text, row[1].Integer})
 		if i < 0 {
-			return
+			return nil
 		}
-		e := p.Entries[i]
-		if counts[i]++; counts[i] > postingsShownMax {
-			e.More = counted(counts[i]-postingsShownMax, "more posting")
-			return
+		e := entries[i]
+		counts[i]++
+		if counts[i] > most {
+			e.More, v.needsPrintView = counted(counts[i]-most, "more posting"), true
+			return nil
 		}
 		line := pendingPosting{
 			Account: oneLine(row[2].Text), Href: toAccount(v, row[2].Text), Side: "credit",
@@ -205,5 +249,6 @@ func (p *pendingPage) readPostings(v *visit, names []pendingName) error {
 			line.Pending = grouped(row[4].Text)
 		}
 		e.Postings = append(e.Postings, line)
+		return v.keep(cellBytes + len(line.Account) + len(line.Href))
 	})
 }

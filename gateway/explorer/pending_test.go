@@ -85,7 +85,7 @@ func TestPendingPages(t *testing.T) {
 		"/accounts?at=4":          {"ann USD 2,000.00", "!Pending", "!Available"},
 		"/account?name=ann":       {"Pending debits Available", "745.00 7.00 738.00"},
 		"/account?name=ann&at=5":  {"2,000.00 50.00 1,950.00", "Pending entries"},
-		"/account?name=ann&at=8":  {"1,935.00", "!Pending", "!Available"},
+		"/account?name=ann&at=8":  {"1,935.00", "!Pending debits", "!Available"},
 		"/account?name=cash":      {"2,000.00 -2,000.00 3.00 -2,000.00", "!Available"},
 		"/account?name=shop&at=5": {"USD 0.00 50.00 0.00", "Currencies EUR, USD"},
 		"/account?name=idle":      {"Status blocked", "!Currencies"},
@@ -96,9 +96,9 @@ func TestPendingPages(t *testing.T) {
 			"debit ann 40.00 USD 30.00 USD",
 		},
 		"/pending?at=20":                  {"scheduled for 2026-01-05 11:00:00 UTC"},
-		"/pending?state=captured":         {"captured in 8", "ann 65.00 USD 5.00 USD", "!open"},
-		"/pending?state=expired":          {"x expired in 21"},
-		"/pending?state=all&reference=v":  {"voided in 12", "holder bob", "!auth"},
+		"/pending?state=captured":         {"at entry 8", "ann 65.00 USD 5.00 USD", "!open"},
+		"/pending?state=expired":          {"x expired at entry 21"},
+		"/pending?state=all&reference=v":  {"voided at entry 12", "holder bob", "!auth"},
 		"/pending?state=all&account=cash": {"open pending", "!auth"},
 		"/pending?after=a&in=x":           {"x is not the number of an entry"},
 
@@ -127,7 +127,8 @@ func TestPendingPages(t *testing.T) {
 		"/entries/22": {"Captures rent", "ann 1,200.00 USD", "rent was captured here."},
 		"/entries":    {"deadline: captured rent", "deadline: expired x"},
 		"/journal": {
-			"reverses a part of 7", "10.00 reversed captures auth", "reverses 15", "!open",
+			"reverses a part of entry 7", "10.00 reversed captures auth", "reverses entry 15",
+			"!open",
 		},
 	})
 	if rows := r.download("/pending?state=captured"); len(rows) != 4 ||
@@ -178,7 +179,7 @@ func TestPendingPagesOfLimitedToken(t *testing.T) {
 		"/find?q=top":        {"No entry, reference"},
 		"/find?q=4.0":        {"No entry, reference"},
 		"/find?q=nn":         {"No entry, reference"},
-		"/find?q=auth":       {"captured in 8", "credit shop 65.00 USD", "!ann"},
+		"/find?q=auth":       {"captured at entry 8", "credit shop 65.00 USD", "!ann"},
 		"/pending?at=7":      {"credit shop 40.00 USD 30.00 USD", "!ann"},
 		"/account?name=shop": {"1,255.00 4.00 1,255.00"},
 		"/entries":           {"deadline: captured rent"},
@@ -188,7 +189,7 @@ func TestPendingPagesOfLimitedToken(t *testing.T) {
 	})
 }
 
-// TestPendingInAtomicBatch: no query sees the state between two commands of an atomic batch.
+// TestPendingInAtomicBatch: each command of an atomic batch shows its own change.
 func TestPendingInAtomicBatch(t *testing.T) {
 	r := servePending(t, gateway.Options{})
 	bank, err := r.site.ledger.Client("bank")
@@ -201,9 +202,9 @@ func TestPendingInAtomicBatch(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for i, want := range []string{"b was placed here", "b was voided here"} {
+	for i, want := range []string{"State after pending", "debit 9.00 9.00 0.00 USD"} {
 		r.says(map[string][]string{fmt.Sprint("/entries/", outcomes[i].Index): {
-			want, "atomic batch", "debits 16 credits 0", "!State after",
+			want, "debits 16 credits 0",
 		}})
 	}
 }
@@ -229,7 +230,7 @@ func TestLongPendingList(t *testing.T) {
 	if n := len(seen); n != 79 || !slices.IsSorted(seen) || len(slices.Compact(seen)) != n {
 		t.Errorf("%d entries: %q", n, seen)
 	}
-	r.says(map[string][]string{"/entries/3": {"r'19 was placed", "!r'20 was", "All operations"}})
+	r.says(map[string][]string{"/entries/3": {"r'19 was placed", "!r'20 was", "All their changes"}})
 }
 
 // TestPagesUnderEarlierRules: nodes of a release have none of the names that pending entries bring.
@@ -250,7 +251,7 @@ func TestPagesUnderEarlierRules(t *testing.T) {
 	(&reader{t: t, site: &site{Server: server}}).says(map[string][]string{
 		"/": {"Post ref"}, "/entries/1": {"term-start"}, "/entries/3": {"a 1.00 USD b 1.00 USD"},
 		"/journal": {"reference r"}, "/accounts": {"b USD 1.00"}, "/account?name=b": {"USD 1.00"},
-		"/pending": {"No pending entry matches."},
+		"/pending": {"There are no pending entries"},
 	})
 }
 
@@ -268,7 +269,7 @@ func TestReversalsInSeveralCurrencies(t *testing.T) {
 	r.says(map[string][]string{
 		fmt.Sprint("/entries/", last-2): {fmt.Sprint("Reverses ", last-3), "!a part"},
 		fmt.Sprint("/entries/", last):   {fmt.Sprint("Reverses a part of ", last-1)},
-		"/journal":                      {fmt.Sprint("reverses a part of ", last-1)},
+		"/journal":                      {fmt.Sprint("reverses a part of entry ", last-1)},
 	})
 }
 

@@ -24,10 +24,31 @@ type layout struct {
 	// periods are the values of the SQL column period, one for each column except a total. It is
 	// nil unless the report is by period.
 	periods []string
-	// spans are the first and the last day of each column, if each is a period.
+	// spans are the first and the last day of each column.
 	spans []span
 	// totaled says that a last column adds up the periods.
 	totaled bool
+	// year is the first day of the financial year, or empty. In a report by period, the other years
+	// begin on the same day of the same month.
+	year string
+}
+
+// yearOf returns the first day of the financial year in which a column ends, or "" if the report
+// does not separate that year from the earlier ones.
+func (l *layout) yearOf(s span) string {
+	switch {
+	case l.periods == nil:
+		return l.year
+	case l.year == "":
+		return yearStart(s.to)
+	}
+	first, _ := time.Parse(time.DateOnly, l.year) // the filters are valid dates
+	last, _ := time.Parse(time.DateOnly, s.to)
+	years := last.Year() - first.Year()
+	if first.AddDate(years, 0, 0).After(last) {
+		years--
+	}
+	return max(addDate(l.year, years, 0), firstDate)
 }
 
 // span is the accounting dates of a column, such as {"2026-01-01", "2026-03-31"}.
@@ -59,6 +80,7 @@ func (v *visit) periodLayout(f filter, ofDays bool) (l layout, _ error) {
 	if err != nil || row == nil {
 		return l, err
 	}
+	l.year = f[paramYear]
 	f[paramTo] = cmp.Or(f[paramTo], max(cmp.Or(row[1].Text, v.today()), f[paramFrom]))
 	if f[paramBy] == "year" && f[paramFrom] == "" && row[0].Text != "" {
 		f[paramFrom] = yearStart(min(row[0].Text, f[paramTo]))
@@ -104,6 +126,19 @@ func (f filter) byPeriods(function string) string {
 	return "SELECT period, first_day, last_day, " + financialColumns + function + "_by(" +
 		quoted(f[paramBy]) + ", " + quoted(f[paramFrom]) + ", " + quoted(f[paramTo]) +
 		f.converted() + ")" + f.ofTree("account", "section")
+}
+
+// sheetsByFinancialYear is byPeriods for a balance sheet whose years do not begin on January 1, as
+// balance_sheet_by assumes.
+func (f filter) sheetsByFinancialYear(l layout) string {
+	sheets := make([]string, len(l.periods))
+	for i, s := range l.spans {
+		sheets[i] = "SELECT " + quoted(l.periods[i]) + " AS period, " + quoted(s.from) +
+			" AS first_day, " + quoted(s.to) + " AS last_day, *\n    FROM " +
+			f.sheet(s.to, l.yearOf(s))
+	}
+	return "SELECT period, first_day, last_day, " + financialColumns + "(" +
+		strings.Join(sheets, "\n  UNION ALL ") + ") b" + f.ofTree("account", "section")
 }
 
 // converted returns the last argument of a financial report, if it has a reporting currency.

@@ -63,10 +63,10 @@ func TestAmountsLinkToTheirPostings(t *testing.T) {
 	r := serveBooks(t)
 	const path = "/income-statement?by=month&currency=USD&from=2025-02-05&to=2025-03-20"
 	for amount, want := range map[string]string{
-		"1,000.00": "/statement?account=income%3Asales&from=2025-02-05&to=2025-02-28",
+		"1,000.00": "/journal?currency=USD&from=2025-02-05&kind=income&to=2025-02-28", // the total
 		"900.00":   "/statement?account=expenses%3Arent&from=2025-03-01&to=2025-03-20",
 	} {
-		if got := r.link(path, "<div>"+amount); got != want {
+		if got := r.link(path, amount); got != want {
 			t.Errorf("%s links to %q, want %s", amount, got, want)
 		}
 		r.reads(want, amount)

@@ -1,6 +1,8 @@
 package explorer
 
 import (
+	"slices"
+
 	"juno"
 )
 
@@ -10,7 +12,8 @@ type posted struct {
 	Facts    []Fact
 	Postings Table
 
-	place int64
+	place    int64
+	captures bool // it captures a pending entry
 }
 
 const (
@@ -46,7 +49,7 @@ const (
 		"WHERE x.log_index = j.log_index AND x.entry = j.entry)) END"
 	postingsSQL = "SELECT account, iif(side = 'D', fixed(amount, currency), NULL) AS debit, " +
 		"iif(side = 'C', fixed(amount, currency), NULL) AS credit, currency FROM postings " +
-		"WHERE log_index = ? AND entry = ? ORDER BY op LIMIT ?"
+		"WHERE log_index = ? AND entry = ? ORDER BY op"
 )
 
 // journal adds the journal entries of a journal command to its page.
@@ -68,8 +71,9 @@ func (e *entryPage) journal(v *visit, atomic bool) error {
 		if p.Facts, err = v.facts(facts, at, place); err != nil {
 			return err
 		}
-		more, err := v.table(&p.Postings, partsMax, postingsSQL, at, place,
-			juno.IntegerValue(partsMax+1))
+		p.captures = slices.ContainsFunc(p.Facts, func(f Fact) bool { return f.Name == "Captures" })
+		more, err := v.list(&p.Postings, v.size(partsMax), postingsSQL, at, place)
+		v.needsPrintView = v.needsPrintView || more
 		if err != nil {
 			return err
 		}

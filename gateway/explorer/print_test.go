@@ -70,15 +70,22 @@ func (b *browser) print(name string, width int64) {
 	if err != nil {
 		b.t.Fatal(err)
 	}
-	if *shotsFlag == "" {
-		return
+	if *shotsFlag != "" {
+		b.pdf(name)
 	}
+}
+
+// pdf prints the page as the browser's own command does, and keeps the file if somebody wants to
+// see it.
+func (b *browser) pdf(name string) []byte {
+	b.t.Helper()
 	pdf, err := chromedp.Call(b.ctx, page.PrintToPDF,
 		page.PrintToPDFParams{PreferCSSPageSize: new(true)})
-	if err == nil {
+	if err == nil && *shotsFlag != "" {
 		err = os.WriteFile(filepath.Join(*shotsFlag, name+".pdf"), pdf.Data, 0o600)
 	}
 	if err != nil {
 		b.t.Fatal(err)
 	}
+	return pdf.Data
 }

@@ -3,7 +3,6 @@ package explorer
 import (
 	"cmp"
 	"fmt"
-	"strconv"
 
 	"juno"
 )
@@ -13,12 +12,13 @@ type register struct {
 	name         string // the name of its downloads
 	intro, empty string
 	params       []string
+	public       bool // a limited reader sees all rows
 	statement    func(f filter) string
 	// shown is the select list by which the page reads that statement.
 	shown string
 }
 
-// registerPage is the data of a register's template.
+// registerPage is the data of a page that is one list with filters, and possibly a summary.
 type registerPage struct {
 	report
 	Intro   string
@@ -43,7 +43,7 @@ var importRegister = register{
 }
 
 var priceRegister = register{
-	name: "prices", params: []string{paramFrom, paramTo, paramCurrency, paramRows},
+	name: "prices", public: true, params: []string{paramFrom, paramTo, paramCurrency, paramRows},
 	intro: "A price applies from its date until the next price of the same currencies.",
 	empty: "There is no price yet. An operator sets one with a command such as " +
 		"Price 2026-01-31 USD 0.92 EUR.",
@@ -75,7 +75,8 @@ var restatementRegister = register{
 		"CASE change WHEN 'price' THEN 'Price ' WHEN 'kind' THEN 'Kind of ' ELSE 'Entry ' END || " +
 		"subject || ': ' || coalesce(old_value, 'none') || ' → ' || new_value AS restated, " +
 		"iif(first_day = last_day, '', coalesce(first_day || ' to ', 'up to ')) || last_day " +
-		"AS closed_days, closed_through || ' ' || closed_index AS as_closed",
+		"AS closed_days, closed_index || ' ' || iif(change = 'price', last_day || ' ' || " +
+		"substr(subject, instr(subject, '/') + 1), closed_through) AS as_closed",
 }
 
 // openItemRegister lists the open items of a bank account: its entries that no imported bank
@@ -84,12 +85,8 @@ var restatementRegister = register{
 var openItemRegister = register{
 	name: "open-items", params: []string{paramAccount, paramTo, paramRows},
 	intro: "Entries of a bank account that no imported statement has cleared. The cleared " +
-		"balance should equal the bank's. Amounts are debits less credits.",
+		"balance should equal the bank's. Amounts have the sign of the account's statement.",
 	empty: "No item is open.",
-	statement: func(f filter) string {
-		return "SELECT date, log_index, reference, memo, fixed(amount, currency) AS amount, " +
-			"currency, cleared_on\nFROM " + f.openItems()
-	},
 	shown: "*",
 }
 
@@ -102,38 +99,51 @@ func (f filter) openItems() string {
 
 func (r *register) build(v *visit) (any, error) {
 	p := &registerPage{Intro: r.intro}
-	return p, p.run(v, r.params, func() error { return r.fill(v, p) })
+	return p, p.run(v, r.params, func() error { return r.fill(v, p, r.statement(p.filter)) })
 }
 
-// fill reads one page of the register's rows, and adds the links to its downloads.
-func (r *register) fill(v *visit, p *registerPage) (err error) {
-	f, text := p.filter, r.statement(p.filter)
-	if f[paramFrom] != "" || f[paramTo] != "" {
+// fill reads one page of the rows of the register's statement, and adds its downloads.
+func (r *register) fill(v *visit, p *registerPage, statement string) (err error) {
+	if f := p.filter; f[paramFrom] != "" || f[paramTo] != "" {
 		p.Subtitle = f.period()
 	}
 	p.Rows = Table{Caption: capital(r.name), Empty: r.empty, Stack: true}
+	tables := []*Table{&p.Rows}
+	switch {
 	// Open items, the only register with a summary, use the account to choose the list and not to
 	// narrow it.
-	if p.Filtered && p.Summary == nil {
-		p.Rows.Empty = "Nothing matches the filters."
+	case p.Summary != nil:
+		tables = append(tables, p.Summary)
+	case r.public && p.Filtered:
+		p.Rows.Empty = "No " + r.name + " match the filters."
+	case !r.public:
+		p.Rows.Empty, err = p.none(v, r.name, r.empty)
 	}
-	if err := v.paged(&p.Rows, f, "SELECT "+r.shown+" FROM ("+text+") r"); err != nil {
+	if err == nil {
+		err = v.paged(&p.Rows, statementRows, "SELECT "+r.shown+" FROM ("+statement+") r")
+	}
+	if err != nil {
 		return err
 	}
-	p.Export, err = v.export(r.name, juno.Query{Text: text})
-	return err
+	return p.offer(v, r.name, statement, tables...)
 }
 
 const (
 	// bankAccountsSQL lists the accounts that have an import which was not undone.
 	bankAccountsSQL = "SELECT DISTINCT account FROM imports WHERE account IS NOT NULL " +
 		"AND undone_by IS NULL ORDER BY account LIMIT ?"
-	// clearedSQL computes the cleared balance, which is the book balance less the open items. It
-	// has a call of open_items as its format argument.
-	clearedSQL = "SELECT currency, fixed(sum(book) - sum(item), currency) AS cleared_balance, " +
-		"fixed(sum(item), currency) AS open_items, fixed(sum(book), currency) AS book_balance " +
-		"FROM (SELECT currency, net_debit AS book, 0 AS item FROM balances(?) WHERE account = ? " +
-		"UNION ALL SELECT currency, 0, amount FROM %s) b GROUP BY currency ORDER BY currency"
+	// openItemsSQL and clearedSQL have two format arguments: a call of open_items, and the sign
+	// that the account's statement gives to a debit.
+	openItemsSQL = "SELECT date, log_index, reference, memo, " +
+		"fixed(%[2]d * amount, currency) AS amount, currency, cleared_on\nFROM %[1]s"
+	// clearedSQL computes the cleared balance, which is the book balance less the open items.
+	clearedSQL = "SELECT ?2 AS account, currency, " +
+		"fixed(%[2]d * (sum(book) - sum(item)), currency) AS cleared_balance, " +
+		"fixed(%[2]d * sum(item), currency) AS open_items, " +
+		"fixed(%[2]d * sum(book), currency) AS book_balance " +
+		"FROM (SELECT currency, net_debit AS book, 0 AS item FROM balances(?1) " +
+		"WHERE account = ?2 UNION ALL SELECT currency, 0, amount FROM %[1]s) b " +
+		"GROUP BY currency ORDER BY currency"
 )
 
 // buildOpenItems shows the chosen account, or else the first for which a statement was imported.
@@ -148,43 +158,29 @@ func buildOpenItems(v *visit) (any, error) {
 			p.Tabs = append(p.Tabs, NavLink{
 				juno.Clean(name), v.dated(v.path, paramAccount, name), name == f[paramAccount],
 			})
-		}, juno.IntegerValue(overviewRows))
-		if err != nil || f[paramAccount] == "" {
-			p.Rows.Empty = "No bank statement was imported."
+		}, juno.IntegerValue(overviewRows+1))
+		if err != nil {
+			return err
+		}
+		if len(p.Tabs) > overviewRows {
+			p.Tabs[overviewRows] = NavLink{Title: "More accounts", Href: v.Link("/imports")}
+		}
+		if f[paramAccount] == "" {
+			p.Rows.Empty, err = v.none("bank statements", "No bank statement was imported.")
+			return err
+		}
+		credit, err := v.bookSign(f[paramAccount], false)
+		if err != nil {
 			return err
 		}
 		// The form's first field is the account. It must show the default that was chosen above.
 		p.Fields[0].Value, p.Fields[0].Placeholder = f[paramAccount], ""
 		p.Summary = &Table{Caption: "Balances", Empty: "The balance is zero.", Stack: true}
-		_, err = v.table(p.Summary, partsMax, fmt.Sprintf(clearedSQL, f.openItems()),
+		err = v.paged(p.Summary, partsMax, fmt.Sprintf(clearedSQL, f.openItems(), -credit),
 			juno.TextValue(cmp.Or(f[paramTo], lastDate)), juno.TextValue(f[paramAccount]))
 		if err != nil {
 			return err
 		}
-		return r.fill(v, p)
+		return r.fill(v, p, fmt.Sprintf(openItemsSQL, f.openItems(), -credit))
 	})
-}
-
-// paged shows the page of a statement's rows that the address asks for.
-func (v *visit) paged(t *Table, f filter, text string) error {
-	rows, skip := uint64(statementRows), uint64(0)
-	if n, err := strconv.ParseUint(f[paramRows], 10, 31); err == nil {
-		rows = n
-	}
-	if after := v.values.Get(paramAfter); after != "" {
-		var err error
-		if skip, err = strconv.ParseUint(after, 10, 31); err != nil {
-			return wrong("%s is not the number of a line", juno.Clean(after))
-		}
-		t.Newer = v.here()
-		if skip > rows {
-			t.Newer = v.here(paramAfter, fmt.Sprint(skip-rows))
-		}
-	}
-	more, err := v.table(t, int(rows), text+" LIMIT ? OFFSET ?", juno.IntegerValue(int64(rows+1)),
-		juno.IntegerValue(int64(skip)))
-	if more {
-		t.Older = v.here(paramAfter, fmt.Sprint(skip+rows))
-	}
-	return err
 }

@@ -19,7 +19,7 @@ type treeReport struct {
 	// turnover is the report that is shown instead if the filter has a first date.
 	turnover *treeReport
 	// statement returns the SQL of the downloads and the receipt.
-	statement func(f filter) string
+	statement func(f filter, l layout) string
 	// read is the select list by which the page reads that statement: section, account, currency,
 	// amounts.
 	read string
@@ -28,32 +28,13 @@ type treeReport struct {
 	total string
 }
 
-// treePage is the data of a treeReport's template.
-type treePage struct {
-	report
-	Chart    *chartPlace
-	Sections []shownTree
-	Results  []shownTree // sections without accounts, such as the net income
-	InOrder  []shownTree // Sections and Results together
-	Foldable bool
-	Wide     bool   // all sections are in one table
-	Totaled  bool   // its last column adds up the periods
-	Unit     string // the heading that names the currency of that table, if it has only one
-}
-
-// Totals returns the sections whose totals are shown above a report that has results.
-func (p *treePage) Totals() []shownTree { return slices.Concat(p.Sections, p.Results) }
-
-// Sides returns the sections in one or two columns. The second begins with the income, if that is
-// not first, and otherwise with the second section.
-func (p *treePage) Sides() [][]shownTree {
-	if len(p.Sections) < 2 {
-		return [][]shownTree{p.Sections}
-	}
-	isIncome := func(t shownTree) bool { return t.Title == "Income" }
-	left := max(slices.IndexFunc(p.Sections, isIncome), 1)
-	return [][]shownTree{p.Sections[:left], p.Sections[left:]}
-}
+// These sections are computed by the ledger, and have no accounts.
+const (
+	sectionRetained  = "retained earnings"
+	sectionEarnings  = "current year earnings"
+	sectionExchange  = "exchange difference"
+	sectionNetIncome = "net income"
+)
 
 // sections has the name and the title of the sections of all reports, in their order. The name is
 // the value of the SQL column section. The trial balance has only the section with the empty name.
@@ -65,21 +46,40 @@ var sections = [][2]string{
 	{"income", "Income"},
 	{"expense", "Expenses"},
 	{"unclassified", "Accounts without a kind"},
-	{"retained earnings", "Retained earnings"},
-	{"current year earnings", "Current year earnings"},
-	{"exchange difference", "Exchange difference"},
+	{sectionRetained, "Retained earnings"},
+	{sectionEarnings, "Current year earnings"},
+	{sectionExchange, "Exchange difference"},
 	{"liabilities and equity", "Liabilities and equity"},
-	{"net income", "Net income"},
+	{sectionNetIncome, "Net income"},
 }
 
 var accountTree = treeReport{
 	name: "accounts", params: []string{paramAccount, paramCurrency}, columns: []string{"Balance"},
-	statement: func(f filter) string {
+	statement: func(f filter, _ layout) string {
 		return "SELECT coalesce(kind, 'unclassified') AS section, name AS account, currency,\n" +
 			"  fixed(book_balance, currency) AS balance\nFROM accounts" +
-			f.ofTree("name", "coalesce(kind, 'unclassified')") + "\nORDER BY name, currency"
+			f.ofTree("name", "coalesce(kind, 'unclassified')", usedAccount) +
+			"\nORDER BY name, currency"
 	},
 	read: "SELECT section, account, currency, balance",
+}
+
+// isCash recognizes the assets that count as cash by the words in their names. The word current
+// counts only in "current account" or at the end, since current assets include the inventory.
+const isCash = "kind = 'asset'\n" +
+	"  AND regexp('(?i)(^|[^a-z])((cash|bank|checking|cheque|savings?|current.account)([^a-z]|$)" +
+	"|current$)', account)\n" +
+	"  AND NOT regexp('(?i)receivable|inventory|loan|advance|guarantee', account)"
+
+// cashAccounts lists the accounts that the overview adds up as cash.
+var cashAccounts = treeReport{
+	name: "cash", params: []string{paramAccount, paramTo, paramCurrency},
+	columns: []string{"Balance"}, read: accountTree.read,
+	statement: func(f filter, _ layout) string {
+		return "SELECT kind AS section, account, currency, fixed(book_balance, currency) AS " +
+			"balance\nFROM balances(" + quoted(cmp.Or(f[paramTo], lastDate)) + ")" +
+			f.ofTree("account", "kind", isCash)
+	},
 }
 
 const (
@@ -96,26 +96,25 @@ var financialParams = []string{
 }
 
 var balanceSheet = treeReport{
-	name: "balance-sheet", params: financialParams,
+	name: "balance-sheet", params: slices.Concat(financialParams, []string{paramYear}),
 	columns: []string{"Balance"}, charted: true, read: financialRead,
 	total: "liabilities and equity",
-	statement: func(f filter) string {
-		if f[paramBy] != "" {
+	statement: func(f filter, l layout) string {
+		switch {
+		case f[paramBy] != "" && f[paramYear] != "":
+			return f.sheetsByFinancialYear(l)
+		case f[paramBy] != "":
 			return f.byPeriods("balance_sheet")
 		}
-		args := quoted(cmp.Or(f[paramTo], lastDate))
-		if f[paramYear] != "" {
-			args += cmp.Or(f.converted(), ", NULL") + ", " + quoted(f[paramYear])
-		}
-		return "SELECT " + financialColumns + "balance_sheet(" + args + ")" +
+		return "SELECT " + financialColumns + f.sheet(cmp.Or(f[paramTo], lastDate), f[paramYear]) +
 			f.ofTree("account", "section")
 	},
 }
 
 var incomeStatement = treeReport{
 	name: "income-statement", params: financialParams,
-	columns: []string{"Amount"}, charted: true, read: financialRead, total: "net income",
-	statement: func(f filter) string {
+	columns: []string{"Amount"}, charted: true, read: financialRead, total: sectionNetIncome,
+	statement: func(f filter, _ layout) string {
 		if f[paramBy] != "" {
 			return f.byPeriods("income_statement")
 		}
@@ -125,10 +124,20 @@ var incomeStatement = treeReport{
 	},
 }
 
+// sheet returns the call of the balance sheet of a day. year is the first day of its financial
+// year, or empty.
+func (f filter) sheet(day, year string) string {
+	args := quoted(day) + f.converted()
+	if year != "" {
+		args = quoted(day) + cmp.Or(f.converted(), ", NULL") + ", " + quoted(year)
+	}
+	return "balance_sheet(" + args + ")"
+}
+
 // ofTree returns the WHERE clause of a treeReport, given the expressions for its account and its
-// section.
-func (f filter) ofTree(account, section string) string {
-	var c conditions
+// section, and further conditions.
+func (f filter) ofTree(account, section string, further ...string) string {
+	c := conditions(further)
 	c.within(account, f[paramAccount])
 	c.compare("currency =", f[paramCurrency])
 	c.compare(section+" =", f[paramSection])
@@ -148,6 +157,8 @@ func (r *treeReport) build(v *visit) (any, error) {
 		for _, s := range sections[1:] { // only the link "more accounts" sets this parameter
 			if s[0] == v.values.Get(paramSection) {
 				p.filter[paramSection], p.Filtered = s[0], true
+				p.Fields = append(p.Fields,
+					filterField{Name: paramSection, Label: "Section", Type: "hidden", Value: s[0]})
 			}
 		}
 		if r.turnover != nil && p.filter[paramFrom] != "" {
@@ -166,13 +177,19 @@ func (r *treeReport) layout(v *visit, f filter, closedThrough string) (layout, e
 	if f[paramConvert] != "" { // a conversion needs a day for its closing rate
 		f[paramTo] = cmp.Or(f[paramTo], max(v.today(), f[paramFrom]))
 	}
+	l := layout{headings: r.columns}
+	for range r.columns {
+		l.spans = append(l.spans, span{f[paramFrom], f[paramTo]})
+	}
+	var err error
 	switch r.name {
 	case "balance-sheet":
 		f[paramYear] = cmp.Or(f[paramYear], yearStart(cmp.Or(f[paramTo], v.today())))
 	case "trial-balance":
-		return layout{headings: r.columns}, f.chooseTrialYear(closedThrough)
+		err = f.chooseTrialYear(closedThrough)
 	}
-	return layout{headings: r.columns}, nil
+	l.year = f[paramYear]
+	return l, err
 }
 
 // fill reads the report for the page's filter, and adds its sections, subtitle, chart and downloads
@@ -195,6 +212,7 @@ func (r *treeReport) fill(v *visit, p *treePage) error {
 	refused := err != nil && unlessRefused(err) == nil
 	if refused && f[paramYear] != chosenYear && f[paramConvert] == "" {
 		delete(f, paramYear) // the ledger may lack the history of the year
+		l.year = ""
 		trees, err = r.sum(v, f, l)
 	}
 	if err == nil && r.name == "balance-sheet" {
@@ -203,22 +221,31 @@ func (r *treeReport) fill(v *visit, p *treePage) error {
 	if err != nil {
 		return err
 	}
-	if err := p.show(v, trees, l); err != nil {
-		return err
-	}
 	if r.name != accountTree.name {
 		p.Subtitle = r.subtitle(f, closedThrough)
 	}
-	if f[paramConvert] == "" && r.charted && !p.Wide && len(p.Sections) > 0 {
+	table := &treeTable{trees, f, l}
+	p.parts = []filePart{table.part(v)}
+	if err := p.offer(v, r.name, r.statement(f, l)); err != nil || isFile(v.format) {
+		return err
+	}
+	if err := p.show(v, table); err != nil {
+		return err
+	}
+	if f[paramConvert] == "" && r.charted && p.Grids == nil && len(p.Sections) > 0 {
 		p.Chart = v.chartOf(r.name, f, usedCurrencies(trees))
 	}
-	p.Export, err = v.export(r.name, juno.Query{Text: r.statement(f)})
+	p.Empty, err = p.none(v, "accounts with a balance", "No account of these kinds has a balance.")
+	if len(v.notes) > 0 && closedThrough != "" && err == nil {
+		p.AsClosed, err = v.asClosedLinks(cmp.Or(f[paramTo], lastDate))
+	}
 	return err
 }
 
 func (r *treeReport) subtitle(f filter, closedThrough string) string {
 	text := f.period()
-	if r.name == "balance-sheet" && f[paramTo] != "" && monthsOf[f[paramBy]] == 0 {
+	ofDay := r.name == "balance-sheet" || r.name == "cash"
+	if ofDay && f[paramTo] != "" && monthsOf[f[paramBy]] == 0 {
 		text = "At the end of " + f[paramTo]
 	}
 	if f[paramConvert] != "" {
@@ -236,18 +263,16 @@ func (r *treeReport) subtitle(f filter, closedThrough string) string {
 // addEarnings moves the earnings and the exchange difference of a balance sheet into its equity.
 // The ledger computes them as sections without accounts; the page shows each as one row.
 func addEarnings(trees map[string]*tree) error {
-	for _, section := range []string{
-		"retained earnings", "current year earnings", "exchange difference",
-	} {
+	for _, section := range []string{sectionRetained, sectionEarnings, sectionExchange} {
 		earnings := trees[section]
 		if earnings == nil {
 			continue
 		}
-		equity := cmp.Or(trees["equity"], &tree{section: "equity"})
+		equity := cmp.Or(trees["equity"], &tree{section: "equity", limits: earnings.limits})
 		trees["equity"], equity.computed = equity, append(equity.computed, earnings)
 		delete(trees, section)
-		for _, currency := range sortedKeys(earnings.root.total) {
-			if err := equity.root.total.add(currency, earnings.root.total[currency]); err != nil {
+		for _, s := range earnings.root.total {
+			if err := equity.root.total.add(s); err != nil {
 				return err
 			}
 		}
@@ -268,13 +293,13 @@ func (r *treeReport) sum(v *visit, f filter, l layout) (map[string]*tree, error)
 		read += " WHERE amount IS NOT NULL OR section = " + quoted(r.total)
 	}
 	amounts := make([]juno.Amount, len(l.headings))
-	text := "WITH r AS (" + r.statement(f) + ") " + read + " ORDER BY " + treeOrder("account")
+	text := "WITH r AS (" + r.statement(f, l) + ") " + read + " ORDER BY " + treeOrder("account")
 	err := v.scan(text, func(row []juno.Value) (err error) {
 		t := trees[row[0].Text]
 		if t == nil {
 			t = &tree{
 				section: row[0].Text, root: node{name: f[paramAccount]},
-				after: v.values.Get(paramAfter),
+				after: v.values.Get(paramAfter), limits: v.treeLimits(),
 			}
 			trees[t.section] = t
 		}
@@ -288,44 +313,13 @@ func (r *treeReport) sum(v *visit, f filter, l layout) (map[string]*tree, error)
 				amounts[i], err = amountOf(&row[3])
 			}
 		}
-		return cmp.Or(err, t.add(&balance{row[1].Text, row[2].Text, amounts}))
+		before := t.bytes
+		if err == nil {
+			err = t.add(&balance{row[1].Text, sum{row[2].Text, amounts}})
+		}
+		return cmp.Or(err, v.keep(t.bytes-before))
 	})
 	return trees, err
-}
-
-// show formats the trees as the sections of the page, in the order of the list sections.
-func (p *treePage) show(v *visit, trees map[string]*tree, l layout) error {
-	columns, currencies := l.headings, usedCurrencies(trees)
-	p.Wide, p.Totaled = l.periods != nil || len(columns) > 2, l.totaled
-	// bare says that the amounts are shown without their currency, because there is only one and a
-	// heading names it.
-	bare := (p.Wide || len(columns) > 1) && len(currencies) == 1
-	if bare && p.Wide {
-		p.Unit = "In " + juno.Clean(currencies[0])
-	} else if bare {
-		// A report that is not wide and has several columns has exactly two, such as Debit and
-		// Credit.
-		unit := " (" + juno.Clean(currencies[0]) + ")"
-		columns = []string{columns[0] + unit, columns[1] + unit}
-	}
-	for _, s := range sections {
-		t := trees[s[0]]
-		if t == nil {
-			continue
-		}
-		shown, err := v.showTree(t, s[1], columns, l.spans, bare)
-		switch {
-		case err != nil:
-			return err
-		case len(shown.Rows) == 0 && t.root.name == "":
-			p.Results = append(p.Results, shown)
-		default:
-			p.Sections = append(p.Sections, shown)
-		}
-		p.InOrder, p.Foldable = append(p.InOrder, shown), p.Foldable ||
-			slices.ContainsFunc(shown.Rows, func(r shownRow) bool { return r.Parent })
-	}
-	return nil
 }
 
 // usedCurrencies returns the currencies of a report, the one that most rows have first.
@@ -333,8 +327,8 @@ func usedCurrencies(trees map[string]*tree) []string {
 	uses := map[string]int{}
 	var count func(n *node)
 	count = func(n *node) {
-		for currency := range n.total {
-			uses[currency]++
+		for _, s := range n.total {
+			uses[s.currency]++
 		}
 		for _, child := range n.children {
 			count(child)

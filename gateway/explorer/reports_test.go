@@ -103,7 +103,7 @@ func TestReports(t *testing.T) {
 		{"/balance-sheet?currency=USD", "Retained earnings 87.50 USD " +
 			"Current year earnings 0.00 USD Total 9,007,199,254,741,080.51 USD " +
 			"Liabilities and equity 9,007,199,254,741,270.51 USD"},
-		{"/balance-sheet?to=2024-12-31", "No account with a balance matches"},
+		{"/balance-sheet?to=2024-12-31", "No accounts with a balance match"},
 		{"/income-statement", "Net income 250,000 JPY 87.50 USD"},
 		{"/income-statement?from=2025-03-01&to=2025-03-30", "Net income -912.50 USD"},
 		{"/income-statement?from=2025-03-01&at=7", "Net income 250,000 JPY 0.00 USD"},
@@ -118,9 +118,10 @@ func TestReports(t *testing.T) {
 		{"/account?name=expenses:rent", "8 =Rent 100% assets:bank 2 , assets:bank 900.00"},
 		{"/transfers?reference=rent", "expenses:rent assets:bank 2 400.00 USD"},
 		{"/transfers?reference=rent", "expenses:rent assets:bank 500.00 USD"},
+		{"/journal?account=assets:b", `There is no account "assets:b"`},
 		{"/journal?min=12,50", "12,50 is not an amount"},
 		{"/journal?text=%00", "is not valid text"},
-		{"/journal?text=" + strings.Repeat("a", 1024), "No journal entry matches"},
+		{"/journal?text=" + strings.Repeat("a", 1024), "No journal entries match"},
 		{"/journal?text=" + strings.Repeat("a", 1025), "1025 bytes, and may have at most 1024"},
 		{"/statement?account=assets&to=2025-02-30", "2025-02-30 is not a date"},
 		{"/income-statement?from=2025-02-01&to=2025-01-01", "ends before it begins"},
@@ -143,7 +144,6 @@ func TestFilters(t *testing.T) {
 		"/journal":                                 "8 7 6 5",
 		"/journal?at=6":                            "6 5",
 		"/journal?account=assets:bank":             "8 7 5", // not "assets:bank 2"
-		"/journal?account=assets:b":                "",
 		"/journal?from=2025-03-01&to=2025-03-30":   "8",
 		"/journal?min=1,000&max=1190&currency=USD": "6",
 		"/journal?account=expenses&max=500":        "8",
@@ -183,10 +183,10 @@ func TestFilters(t *testing.T) {
 func TestReportDownloads(t *testing.T) {
 	r := serveBooks(t)
 	for i, c := range []struct{ path, file, want string }{
-		{"/tree?account=income&currency=JPY", "accounts", `income,income:sales,JPY,250000`},
-		{"/trial-balance?account=liabilities", "trial-balance", `liabilities:vat,USD,,190.00`},
-		{"/balance-sheet?account=liabilities:vat", "balance-sheet", `vat,USD,190.00,190.00`},
-		{"/income-statement?to=2025-02-28", "income-statement", `net income,,USD,,1000.00`},
+		{"/tree?account=income&currency=JPY", "accounts", `income:sales,account,JPY,250000`},
+		{"/trial-balance?account=liabilities", "trial-balance", `vat,account,USD,,190.00`},
+		{"/balance-sheet?account=liabilities:vat", "balance-sheet", `vat,account,USD,190.00`},
+		{"/income-statement?to=2025-02-28", "income-statement", `income,Total,total,USD,1000.00`},
 		{"/journal?reference=rent", "journal-4-escaped", `'=Rent 100%,,expenses:rent,900.00,,USD`},
 		{"/statement?account=liabilities", "statement", `vat,assets:bank 2,,190.00,190.00,USD`},
 		{"/sql?sql=SELECT+count(*)+FROM+log", "answer", "\n14\n"},

@@ -143,12 +143,15 @@ func serveEmpty(t testing.TB, o gateway.Options) *site {
 
 func serveRules(t testing.TB, o gateway.Options, rules uint8) *site {
 	t.Helper()
+	return serveClients(t, o, rules, "bank", "alice", "bob")
+}
+
+func serveClients(t testing.TB, o gateway.Options, rules uint8, clients ...string) *site {
+	t.Helper()
 	s := &site{}
 	s.clock.Store(int64(begin))
 	path := t.TempDir()
-	_, err := oldrules.Create(path, datadir.Options{
-		Clients: []string{"bank", "alice", "bob"}, Created: begin,
-	}, rules)
+	_, err := oldrules.Create(path, datadir.Options{Clients: clients, Created: begin}, rules)
 	if err != nil {
 		t.Fatal(err)
 	}

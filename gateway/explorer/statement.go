@@ -1,7 +1,7 @@
 package explorer
 
 import (
-	"encoding/json"
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -42,27 +42,31 @@ const (
 	summarySQL = "SELECT currency, " +
 		"fixed(total(iif(line = 'opening', book_balance, NULL)), currency) AS opening, " +
 		"fixed(total(debit), currency) AS debits, fixed(total(credit), currency) AS credits, " +
-		"fixed(total(iif(line = 'closing', book_balance, NULL)), currency) AS closing " +
-		"FROM %s GROUP BY currency ORDER BY currency LIMIT ?"
+		"fixed(total(iif(line = 'closing', book_balance, NULL)), currency) AS closing, " +
+		"fixed(total(iif(line = 'closing', book_balance, NULL)) - " +
+		"total(iif(line = 'opening', book_balance, NULL)), currency) AS net_change " +
+		"FROM %s GROUP BY currency ORDER BY currency"
 	// sumsSQL returns the same rows as summarySQL, but avoids sorting all lines. It reads only the
 	// opening balances, which are the first lines, and adds up the postings. Its format arguments
 	// are the source of the lines, the conditions on postings, and the sign of a credit.
 	sumsSQL = "SELECT currency, fixed(total(opening), currency) AS opening, " +
 		"fixed(total(debit), currency) AS debits, fixed(total(credit), currency) AS credits, " +
-		"fixed(total(opening) + %[3]d * (total(credit) - total(debit)), currency) AS closing " +
+		"fixed(total(opening) + %[3]d * (total(credit) - total(debit)), currency) AS closing, " +
+		"fixed(%[3]d * (total(credit) - total(debit)), currency) AS net_change " +
 		"FROM (SELECT currency, book_balance AS opening, NULL AS debit, NULL AS credit " +
-		"FROM (SELECT line, currency, book_balance FROM %[1]s LIMIT ?1) a WHERE line = 'opening' " +
+		"FROM (SELECT line, currency, book_balance FROM %[1]s " +
+		"LIMIT (SELECT count(*) FROM currencies)) a WHERE line = 'opening' " +
 		"UNION ALL SELECT currency, NULL, iif(side = 'D', sum(amount), NULL), " +
 		"iif(side = 'C', sum(amount), NULL) FROM postings p%[2]s GROUP BY currency, side) b " +
-		"GROUP BY currency ORDER BY currency LIMIT ?1"
+		"GROUP BY currency ORDER BY currency"
 	// linesSQL has two format arguments: the expression for the counterparties, and the source of
 	// the lines.
 	linesSQL = "SELECT s.date, s.line, s.log_index, s.reference, s.memo, s.account,\n" +
 		"  %s AS counterparties,\n" +
 		"  fixed(s.debit, s.currency) AS debit, fixed(s.credit, s.currency) AS credit,\n" +
 		"  fixed(s.book_balance, s.currency) AS balance, s.currency\nFROM %s"
-	// shownLinesSQL has the format arguments of linesSQL, and two optional columns: the account, if
-	// the statement has subaccounts, and whether a line is cleared.
+	// shownLinesSQL has the format arguments of linesSQL, and optional columns in two places: the
+	// reference and the account, and whether a line is cleared.
 	shownLinesSQL = "SELECT s.date, s.log_index, s.memo, %[3]s %[1]s AS counterparties, " +
 		"fixed(s.debit, s.currency) AS debit, fixed(s.credit, s.currency) AS credit, " +
 		"fixed(s.book_balance, s.currency) AS balance, s.currency%[4]s FROM %[2]s"
@@ -111,7 +115,7 @@ func (s *statementPage) read(v *visit, account string) (err error) {
 			NavLink{"Open items", v.dated("/open-items", paramAccount, account), false})
 	}
 	text := fmt.Sprintf(linesSQL, lineCounterparties("group_concat"), source+c.where())
-	if s.Export, err = v.export("statement", juno.Query{Text: text}); err != nil {
+	if err := s.offer(v, "statement", text, &s.Lines, &s.Summary); err != nil {
 		return err
 	}
 	var currencies []string
@@ -120,7 +124,11 @@ func (s *statementPage) read(v *visit, account string) (err error) {
 	}
 	s.Chart = v.chartOf("statement", s.filter, currencies)
 	// The list leaves out the opening and closing lines, which the summary shows.
-	return s.lines(v, source+append(c, "s.line = 'posting'").where())
+	err = s.lines(v, source+append(c, "s.line = 'posting'").where())
+	if len(s.Summary.Warnings)+len(s.Lines.Warnings) > 0 && err == nil {
+		s.AsClosed, err = v.asClosedLinks(cmp.Or(s.filter[paramTo], lastDate))
+	}
+	return err
 }
 
 // summary reads the totals of each currency. It prefers the faster sums of the postings. It adds up
@@ -138,9 +146,7 @@ func (s *statementPage) summary(v *visit, account, lines string) error {
 			return err
 		}
 	}
-	_, err := v.table(&s.Summary, partsMax, fmt.Sprintf(summarySQL, lines),
-		juno.IntegerValue(partsMax))
-	return err
+	return v.paged(&s.Summary, partsMax, fmt.Sprintf(summarySQL, lines))
 }
 
 // readSums reads the summary into t by sumsSQL. lines is the source of the statement's lines.
@@ -158,20 +164,18 @@ func (s *statementPage) readSums(v *visit, t *Table, account, lines string) erro
 	c.compare("p.currency =", s.filter[paramCurrency])
 	c.compare("p.date >=", s.filter[paramFrom])
 	c.compare("p.date <=", s.filter[paramTo])
-	_, err = v.table(t, partsMax, fmt.Sprintf(sumsSQL, lines, c.where(), sign),
-		juno.IntegerValue(partsMax))
-	return err
+	return v.paged(t, partsMax, fmt.Sprintf(sumsSQL, lines, c.where(), sign))
 }
 
 // lines reads one page of the postings.
 func (s *statementPage) lines(v *visit, source string) error {
-	own := ""
-	if s.parent {
-		own = "s.account, "
+	own := v.inFile("s.reference, ")
+	if s.parent || isFile(v.format) {
+		own += "s.account, "
 	}
 	read := func(cleared string) error {
 		s.Lines = Table{Caption: "Postings by date", Empty: "No postings.", Stack: true}
-		return v.paged(&s.Lines, s.filter, fmt.Sprintf(shownLinesSQL,
+		return v.paged(&s.Lines, statementRows, fmt.Sprintf(shownLinesSQL,
 			lineCounterparties("json_group_array"), source, own, cleared))
 	}
 	err := read(s.bank.clearedColumn(s.filter))
@@ -214,32 +218,6 @@ func counterparties(aggregate, account, paid, same string) string {
 		"FROM postings x\n      WHERE " + same + "\n      AND x.side = iif(" + paid +
 		", 'C', 'D'))\n    ELSE (SELECT " + aggregate + "(DISTINCT " + other + ")" + transfers +
 		") END"
-}
-
-// partiesMax is how many counterparties a cell names.
-const partiesMax = 3
-
-// parties returns a cell with links to the accounts in a JSON array.
-func (v *visit) parties(array string) Cell {
-	var names []string
-	if json.Unmarshal([]byte(array), &names) != nil {
-		return Cell{}
-	}
-	var parts []Cell
-	for _, name := range names[:min(len(names), partiesMax)] {
-		if name == "" { // NULL: it is outside the reader's scope
-			parts = append(parts, Cell{Text: "another account"})
-			continue
-		}
-		parts = append(parts, Cell{Text: juno.Clean(name), Href: toAccount(v, name)})
-	}
-	if n := len(names) - partiesMax; n > 0 {
-		parts = append(parts, Cell{Text: "and " + counted(n, "other")})
-	}
-	if parts == nil {
-		return Cell{}
-	}
-	return Cell{Parts: &parts}
 }
 
 const accountExistsSQL = "SELECT name FROM accounts WHERE name = ? LIMIT 1"

@@ -19,16 +19,17 @@ type Table struct {
 	Rows    [][]Cell
 	Empty   string // the text that is shown if there are no rows
 	Stack   bool   // on a narrow screen, the cells of a row are below each other
-	// Newer links to the previous page of the list, or in some lists to the first. Older links to
-	// the next page. They are empty at its ends.
-	Newer, Older string
+	// Newer links to the previous page of the list, and Older to the next. They are empty at its
+	// ends. First links to the first page, unless that is this one or the previous one.
+	First, Newer, Older string
 	// Lacks is the last entry that the node has not retained, if the statement needed such entries;
 	// otherwise it is 0. It is also 0 if the result has more rows than are shown.
 	Lacks juno.Index
 	// Warnings are the statement's warnings about its result.
 	Warnings []string
 
-	last []juno.Value // the unformatted values of the last row that is shown
+	last  []juno.Value // the unformatted values of the last row that is shown
+	whole juno.Query   // the statement of all rows, for a file
 }
 
 // Heading is the title and the CSS class of a column.
@@ -76,6 +77,8 @@ type presentation struct {
 	optional bool
 	// rewrite, if not nil, changes a cell that is not NULL.
 	rewrite func(v *visit, c *Cell, value *juno.Value)
+	// spell, if not nil, returns the text that stands for a value, on the screen and in a file.
+	spell func(text string) string
 }
 
 // badgeOf returns the CSS class of a status, so that failures stand out and successes do not.
@@ -113,10 +116,11 @@ func toAccount(v *visit, text string) string {
 func party(heading string) presentation {
 	return presentation{
 		heading: heading, class: classParty, href: toAccount,
-		rewrite: func(_ *visit, c *Cell, value *juno.Value) {
-			if value.Text == journal.Transit {
-				c.Text = "several accounts"
+		spell: func(name string) string {
+			if name == journal.Transit {
+				return "several accounts"
 			}
+			return name
 		},
 	}
 }
@@ -125,14 +129,14 @@ func party(heading string) presentation {
 // not use it.
 var presentations = map[string]presentation{
 	"log_index":        {heading: "Entry", class: classNumber + " index", href: toEntry},
-	"updated_index":    {heading: "Changed in", class: numberWide, href: toEntry},
+	"updated_index":    {heading: "Changed in entry", class: numberWide, href: toEntry},
 	"updated_at":       {heading: "Changed at (UTC)", class: timeWide},
-	"opened_index":     {heading: "Opened in", class: classNumber, href: toEntry},
+	"opened_index":     {heading: "Opened in entry", class: classNumber, href: toEntry},
 	"committed_at":     {heading: "Time (UTC)", class: timeWide},
 	"client":           {heading: "Client", href: toClient},
 	"contract":         {heading: "Contract", href: toContract},
-	"created_index":    {heading: "Created in", class: classNumber, href: toEntry},
-	"deployed_index":   {heading: "Deployed in", class: classNumber, href: toEntry},
+	"created_index":    {heading: "Created in entry", class: classNumber, href: toEntry},
+	"deployed_index":   {heading: "Deployed in entry", class: classNumber, href: toEntry},
 	"deployed_by":      {heading: "Deployed by", class: classWide, href: toClient},
 	"deployed_at":      {heading: "Deployed at (UTC)", class: timeWide},
 	"signature":        {heading: "Function", class: classHash},
@@ -153,7 +157,7 @@ var presentations = map[string]presentation{
 	"currency":         {heading: "Currency", class: "unit"},
 	"date":             {heading: "Date", class: classTime},
 	"reverses":         {heading: "Reverses", class: classNumber, href: toEntry},
-	"reversed_by":      {heading: "Reversed in", class: numberWide, href: toEntry},
+	"reversed_by":      {heading: "Reversed in entry", class: numberWide, href: toEntry},
 	"debit":            {heading: "Debit", class: classMoney},
 	"credit":           {heading: "Credit", class: classMoney},
 	"stored_balance":   {heading: "Stored balance", class: moneyWide},
@@ -175,9 +179,17 @@ var presentations = map[string]presentation{
 	"source":           party("Debited"),
 	"target":           party("Credited"),
 	"counterparties": {
-		heading: "Counterparty", class: classParty,
-		rewrite: func(v *visit, c *Cell, value *juno.Value) { *c = v.parties(value.Text) },
+		heading: "Counterparty", class: classParty, spell: spellNames,
+		rewrite: func(v *visit, c *Cell, value *juno.Value) { *c = v.names(value.Text, toAccount) },
 	},
+	"cosigners": {
+		heading: "Cosigned by", class: classLabeled, optional: true, spell: spellNames,
+		rewrite: func(v *visit, c *Cell, value *juno.Value) { *c = v.names(value.Text, toClient) },
+	},
+	"pending":        {heading: "Pending", class: classMoney},
+	"net_change":     {heading: "Net change", class: classMoney},
+	"entry":          {heading: "Number in entry", class: classNumber},
+	"ended_index":    {heading: "Ended in entry", class: classNumber, href: toEntry},
 	"account":        party("Account"),
 	"balance":        {heading: "Balance", class: classMoney},
 	"amount":         {heading: "Amount", class: classMoney},
@@ -200,7 +212,7 @@ var presentations = map[string]presentation{
 	"released":          {heading: "Released", class: classMoney, optional: true},
 	"pending_after":     {heading: "Pending after", class: classMoney},
 	"pending_reference": {heading: "Reference", href: toPending},
-	"placed_index":      {heading: "Placed in", class: classNumber, href: toEntry},
+	"placed_index":      {heading: "Placed in entry", class: classNumber, href: toEntry},
 	"state_after":       {heading: "State after", badge: true},
 	"expires_at":        {heading: "Deadline (UTC)", class: classTime},
 	"deadline_before":   {heading: "Deadline before (UTC)", class: classTime},
@@ -210,11 +222,13 @@ var presentations = map[string]presentation{
 	"refunded":          {heading: "Reversed so far", class: classMoney},
 	"original_tags":     {heading: "Tags as posted"},
 
-	"signer":          {heading: "Signed by", class: classLabeled, href: toClient},
-	"import_id":       {heading: "Id", class: classHash},
-	"file_name":       {heading: "File", class: classMemo},
-	"recategorized":   {heading: "Recategorized", class: classNumber, optional: true},
-	"undone_by":       {heading: "Undone in", class: classNumber, href: toEntry, optional: true},
+	"signer":        {heading: "Signed by", class: classLabeled, href: toClient},
+	"import_id":     {heading: "Id", class: classHash},
+	"file_name":     {heading: "File", class: classMemo},
+	"recategorized": {heading: "Recategorized", class: classNumber, optional: true},
+	"undone_by": {
+		heading: "Undone in entry", class: classNumber, href: toEntry, optional: true,
+	},
 	"cleared":         {heading: "Bank", badge: true},
 	"cleared_on":      {heading: "Cleared later on", class: classLabeled, optional: true},
 	"cleared_balance": {heading: "Cleared balance", class: classMoney},
@@ -222,15 +236,22 @@ var presentations = map[string]presentation{
 	"book_balance":    {heading: "Book balance", class: classMoney},
 	"restated":        {heading: "Change", class: classMemo},
 	"closed_days":     {heading: "Closed days", class: classLabeled},
-	"as_closed":       {heading: "Figures as closed", class: classLabeled, rewrite: asClosed},
+	"as_closed": {
+		heading: "Figures as closed", class: classLabeled, rewrite: asClosed, spell: spellClosed,
+	},
 }
 
-// asClosed turns a closing date and the log index of the command that closed the books, as in
-// "2025-12-31 4711", into a link to the balance sheet as of that entry.
+// asClosed links to the balance sheet as it was closed. The value has the log index of the command
+// that closed the books, the day of the sheet, and for a price its currency: "4711 2025-12-31 EUR".
 func asClosed(v *visit, c *Cell, value *juno.Value) {
-	day, index, _ := strings.Cut(value.Text, " ")
-	c.Text = "at entry " + juno.Clean(index)
-	c.Href = v.present().Link("/balance-sheet", paramTo, day, paramAt, index)
+	index, rest, _ := strings.Cut(value.Text, " ")
+	day, currency, _ := strings.Cut(rest, " ")
+	c.Href = v.Link("/balance-sheet", paramTo, day, paramAt, index, paramConvert, currency)
+}
+
+func spellClosed(value string) string {
+	index, _, _ := strings.Cut(value, " ")
+	return "at entry " + index
 }
 
 // asWritten returns the presentation of a column of a page's own statement.
@@ -321,6 +342,9 @@ func (t *Table) dropOptional(shown []presentation) {
 // cell returns a value as a column shows it.
 func (p *presentation) cell(v *visit, column *juno.Column, value *juno.Value) Cell {
 	c := cellOf(column, value)
+	if p.spell != nil && value.Kind != juno.Null {
+		c.Text = oneLine(p.spell(value.Text))
+	}
 	if p.rewrite != nil && value.Kind != juno.Null {
 		p.rewrite(v, &c, value)
 	}

@@ -8,21 +8,15 @@ import (
 	"juno"
 )
 
-// transfersPage lists payments from the newest.
-type transfersPage struct {
-	report
-	Table Table
-}
-
 const (
 	// transfersSQL is the statement of the downloads, and shownTransfersSQL is the statement of the
 	// page. Its last column, transfer_id, is not shown. It has the form of a place, and gives the
-	// link to the next page.
+	// link to the next page. Its format argument is a list of further columns.
 	transfersSQL = "SELECT t.transfer_id, t.log_index, t.date, t.source, t.target,\n" +
 		"  fixed(t.amount, t.currency) AS amount, t.currency, t.kind, t.reference, t.memo,\n" +
 		"  t.actor, t.committed_at\nFROM transfers t"
 	shownTransfersSQL = "SELECT t.date, t.log_index, t.memo, t.source, t.target, " +
-		"fixed(t.amount, t.currency) AS amount, t.currency, t.committed_at, t.transfer_id " +
+		"fixed(t.amount, t.currency) AS amount, t.currency, t.committed_at, %st.transfer_id " +
 		"FROM transfers t"
 	transfersOrder = "\nORDER BY t.log_index DESC, t.op DESC"
 )
@@ -32,17 +26,16 @@ func buildTransfers(v *visit) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &transfersPage{Table: Table{
-		Caption: "Transfers, the newest first", Empty: "No money has moved yet.", Stack: true,
-	}}
+	p := &registerPage{Rows: Table{Caption: "Transfers, the newest first", Stack: true}}
 	params := []string{
 		paramAccount, paramFrom, paramTo, paramCurrency, paramMin, paramMax, paramReference,
-		paramText,
+		paramText, paramRows,
 	}
-	return p, p.run(v, params, func() error { return p.read(v, before) })
+	return p, p.run(v, params, func() error { return p.readTransfers(v, before) })
 }
 
-func (p *transfersPage) read(v *visit, before place) (err error) {
+// readTransfers reads one page of the payments, from the newest.
+func (p *registerPage) readTransfers(v *visit, before place) (err error) {
 	// In double-entry books, the columns Debited and Credited can seem reversed, so the page
 	// explains them.
 	if kinds, _, err := v.hasKinds(); err != nil {
@@ -68,24 +61,22 @@ func (p *transfersPage) read(v *visit, before place) (err error) {
 	if text := p.filter[paramText]; text != "" {
 		c = append(c, contains("t.memo", text))
 	}
-	if p.Filtered {
-		p.Table.Empty = "No transfer matches the filters."
+	if p.Rows.Empty, err = p.none(v, "transfers", "No money has moved yet."); err != nil {
+		return err
 	}
-	p.Export, err = v.export("transfers",
-		juno.Query{Text: transfersSQL + c.where() + transfersOrder})
-	if err != nil {
+	if err := p.offer(v, "transfers", transfersSQL+c.where()+transfersOrder, &p.Rows); err != nil {
 		return err
 	}
 	c = append(c, "t.log_index <= ?1 AND (t.log_index < ?1 OR t.op < ?2)")
-	more, err := v.table(&p.Table, listRows, shownTransfersSQL+c.where()+transfersOrder+" LIMIT ?3",
-		juno.IndexValue(before.index), juno.IntegerValue(before.number),
-		juno.IntegerValue(listRows+1))
+	text := fmt.Sprintf(shownTransfersSQL,
+		v.inFile("t.kind, t.reference, t.actor, "+cosignersOf("t")+", "))
+	more, err := v.list(&p.Rows, v.size(listRows), text+c.where()+transfersOrder,
+		juno.IndexValue(before.index), juno.IntegerValue(before.number))
+	var next []string
 	if more {
-		p.Table.Older = v.here(paramBefore, p.Table.last[len(p.Table.last)-1].Text)
+		next = []string{paramBefore, p.Rows.last[len(p.Rows.last)-1].Text}
 	}
-	if before.index <= v.At {
-		p.Table.Newer = v.here()
-	}
+	v.turn(&p.Rows, next...)
 	return err
 }
 

@@ -46,7 +46,7 @@ var trialBalance = treeReport{
 	name:    "trial-balance",
 	params:  []string{paramAccount, paramFrom, paramTo, paramYear, paramCurrency},
 	columns: []string{"Debit", "Credit"},
-	statement: func(f filter) string {
+	statement: func(f filter, _ layout) string {
 		function := "balances(" + quoted(cmp.Or(f[paramTo], lastDate)) + ")"
 		return "SELECT account, currency,\n" +
 			"  iif(net_debit > 0, fixed(net_debit, currency), NULL) AS debit,\n" +
@@ -57,7 +57,7 @@ var trialBalance = treeReport{
 	read: trialRead + "debit, credit",
 	turnover: &treeReport{
 		name: "trial-balance", columns: []string{"Opening", "Debits", "Credits", "Closing"},
-		statement: func(f filter) string {
+		statement: func(f filter, _ layout) string {
 			function := "trial_balance_for(" + quoted(f[paramFrom]) + ", " +
 				quoted(cmp.Or(f[paramTo], lastDate)) + ")"
 			return "SELECT account, currency, fixed(opening, currency) AS opening,\n" +

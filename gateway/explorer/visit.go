@@ -8,6 +8,7 @@ import (
 	"maps"
 	"net/http"
 	"net/url"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,6 +16,7 @@ import (
 	"juno"
 	"juno/internal/access/caller"
 	"juno/internal/access/proxy"
+	"juno/internal/access/scope"
 	"juno/internal/query"
 	"juno/internal/query/nearby"
 	"juno/internal/recovery"
@@ -28,11 +30,19 @@ type visit struct {
 	page   string // the pattern of that path, such as /entries/{index}
 	index  string // the entry that the path names, such as 7
 	values url.Values
+	format string         // the value of paramFormat; empty for the screen
+	skip   int            // the value of paramSkip
 	moved  bool           // the reader has chosen a point in time, and is redirected to it
 	scales map[string]int // decimal places of the currencies that were looked up
 
 	queries *nearby.Prefetcher[juno.Rows]
 	kept    int // the estimated memory of the page's tables; see keep
+
+	// needsPrintView says that the screen leaves out rows, or has tables that do not fit on paper.
+	needsPrintView bool
+	// Limited says that the reader is known to have a scope, and unlimited that it is known to have
+	// none. The method limited finds out.
+	Limited, unlimited bool
 
 	// Prefix is the path under which a proxy serves the pages. Every link begins with it.
 	Prefix string
@@ -42,69 +52,110 @@ type visit struct {
 	// Newest is the last entry of the ledger. At is the entry as of which the page is read.
 	Newest juno.Head
 	At     juno.Index
-	Time   juno.Millis // the commit time of At
+	Time   juno.Millis // the commit time of At; 0 on an error page of the past
 	Past   bool        // the address names At
 	Bare   bool        // the page shows nothing of the ledger; see Problem.Bare
 
 	// Vouchers says which nodes of a cluster have confirmed a result of the page. Each confirmed
 	// result overwrites it. It is empty if the gateway reads its own node.
 	Vouchers string
-	// Notes are the warnings of statements that are not shown as a Table. A Table has its own.
-	Notes []string
+	// remarks are of the statements that are not shown as a Table. A Table has its own.
+	remarks
 	// Stale is the gateway's warning about the whole page. Statements may repeat it.
 	Stale string
 }
 
-// These URL parameters choose the point in time, the read consistency and the position in a list.
-// Every page accepts them.
+// These URL parameters choose the point in time and the read consistency. Every page accepts them.
 const (
 	paramAt     = "at"     // the point in time, as the number of an entry
 	paramMoment = "moment" // the reader's input for paramAt: an entry, a time, or empty for now
 	paramRead   = "read"   // the read consistency, which the gateway applies
 	paramNewest = "newest" // the right end of the slider when the page was loaded
-	paramBefore = "before" // the position before which a list continues
-	paramAfter  = "after"  // the name, or the number of rows, after which it continues
-	paramIn     = "in"     // the currency or log index that goes with that name
 )
 
 // stays reports whether a parameter is kept when the reader chooses another point in time. A filter
 // is kept, and the position in a list is not.
 func stays(name string) bool {
-	return !slices.Contains([]string{
-		paramAt, paramMoment, paramNewest, paramBefore, paramAfter, paramIn,
+	return !slices.Contains(positionParams, name) && !slices.Contains([]string{
+		paramAt, paramMoment, paramNewest, paramBack, paramSkip, paramOf, paramFormat,
 	}, name)
+}
+
+// newVisit returns a visit of an address in the present, which cannot run statements yet.
+func (e *Explorer) newVisit(ctx context.Context, r *http.Request, address *url.URL) *visit {
+	origin := proxy.OriginOf(r)
+	return &visit{
+		site: e, ctx: ctx, path: address.Path, values: address.Query(), Prefix: origin.Prefix,
+		Book: origin.Book, Limited: scope.From(ctx).Limited(),
+	}
+}
+
+// locate sets the entry that the address names, or else the newest one.
+func (v *visit) locate() error {
+	v.Newest = v.site.ledger.Head()
+	v.At, v.Time = v.Newest.Index, v.Newest.Time
+	text := v.values.Get(paramAt)
+	if text == "" {
+		return nil
+	}
+	at, err := entryNumber(text)
+	if err != nil {
+		return err
+	}
+	if at > v.Newest.Index {
+		return missing(fmt.Sprintf("entry %d (the last is %d)", at, v.Newest.Index))
+	}
+	v.At, v.Past, v.Time = at, true, 0
+	return nil
 }
 
 // visit begins a request, and finds the entry as of which its page is read.
 func (e *Explorer) visit(ctx context.Context, r *http.Request) (*visit, error) {
-	v := &visit{
-		site: e, ctx: ctx, path: r.URL.Path, index: r.PathValue("index"), values: r.URL.Query(),
-		Newest: e.ledger.Head(), Prefix: proxy.OriginOf(r).Prefix, Book: proxy.OriginOf(r).Book,
+	v := e.newVisit(ctx, r, r.URL)
+	v.index, v.format = r.PathValue("index"), v.values.Get(paramFormat)
+	if v.format != "" && v.format != formatPrint && !isFile(v.format) {
+		return nil, wrong("%s is not a format: choose csv, xlsx or print", oneLine(v.format))
+	}
+	if isFile(v.format) { // a file has all rows, from the first on
+		maps.DeleteFunc(v.values, func(name string, _ []string) bool {
+			return !stays(name) && name != paramAt
+		})
+	}
+	if text := v.values.Get(paramSkip); text != "" {
+		skip, err := strconv.ParseUint(text, 10, 31)
+		if err != nil {
+			return nil, wrong("%s is not the number of a line", oneLine(text))
+		}
+		v.skip = int(skip)
 	}
 	v.beginQueries()
-	v.At, v.Time = v.Newest.Index, v.Newest.Time
-	if v.values.Has(paramMoment) {
-		v.moved = true
-		return v, v.choose(strings.TrimSpace(v.values.Get(paramMoment)))
+	v.moved = v.values.Has(paramMoment)
+	if v.moved {
+		v.values.Del(paramAt)
 	}
-	text := v.values.Get(paramAt)
-	if text == "" {
-		return v, nil
-	}
-	at, err := entryNumber(text)
-	if err != nil {
+	if err := v.locate(); err != nil {
 		return nil, err
 	}
-	if at > v.Newest.Index {
-		return nil, missing(fmt.Sprintf("entry %d (the last is %d)", at, v.Newest.Index))
+	if v.moved {
+		return v, v.choose(strings.TrimSpace(v.values.Get(paramMoment)))
 	}
-	v.At, v.Past = at, true
-	row, err := v.one("SELECT committed_at FROM log WHERE log_index = ?", juno.IndexValue(at))
+	if !v.Past {
+		return v, nil
+	}
+	row, err := v.one("SELECT committed_at FROM log WHERE log_index = ?", juno.IndexValue(v.At))
+	v.Time = v.Newest.Time
 	if err == nil && row != nil {
 		v.Time, err = juno.ParseMillis(row[0].Text)
 	}
 	return v, err
 }
+
+var (
+	// typedEntry is the number of an entry, also as pages and warnings write it: AS OF 24.
+	typedEntry = regexp.MustCompile(`^(?i:as of |entry |#)? *([0-9][0-9,]*)$`)
+	// typedSecond is a time that ends with whole seconds, and an optional offset.
+	typedSecond = regexp.MustCompile(`^(.*[ T]\d\d:\d\d:\d\d) ?(Z|[+-]\d\d:\d\d)?$`)
+)
 
 // choose sets the point in time from the reader's input: the number of an entry, a time, or nothing
 // for the present. On the SQL console, a time is in the console's time zone.
@@ -113,12 +164,24 @@ func (v *visit) choose(moment string) error {
 	if moment == "" || moment == v.values.Get(paramNewest) {
 		return nil
 	}
-	if n, err := strconv.ParseUint(strings.ReplaceAll(moment, ",", ""), 10, 63); err == nil {
+	digits := typedEntry.ReplaceAllString(moment, "$1")
+	if n, err := strconv.ParseUint(strings.ReplaceAll(digits, ",", ""), 10, 63); err == nil {
 		v.At, v.Past = min(max(juno.Index(n), 1), v.Newest.Index), true
 		return nil
 	}
+	text, instant := "SELECT index_at(?1)", moment
+	if before, utc := strings.CutSuffix(moment, " UTC"); utc {
+		instant = before + "Z"
+	}
+	// Pages show times without their milliseconds, so such a time means the end of its second.
+	// That can be after the newest entry, where index_at has no answer yet.
+	if typedSecond.MatchString(instant) {
+		instant = typedSecond.ReplaceAllString(instant, "$1.999$2")
+		text = "SELECT CASE WHEN committed_at <= ?1 THEN log_index ELSE index_at(?1) END " +
+			"FROM log WHERE log_index = " + indexText(v.At)
+	}
 	row, err := firstRow(v.start(juno.Query{
-		Text: "SELECT index_at(?)", Args: juno.Args(juno.TextValue(moment)),
+		Text: text, Args: juno.Args(juno.TextValue(instant)),
 		TimeZone: strings.TrimSpace(v.values.Get("timezone")),
 	}))
 	var refused *juno.QueryError
@@ -130,7 +193,8 @@ func (v *visit) choose(moment string) error {
 		return err
 	}
 	// The first entry is only a fallback, because index_at refuses a time before it.
-	if v.At, v.Past = 1, true; row != nil && row[0].Integer > 0 {
+	v.At, v.Past = 1, true
+	if row != nil && row[0].Integer > 0 {
 		v.At = juno.Index(row[0].Integer)
 	}
 	return nil
@@ -139,42 +203,82 @@ func (v *visit) choose(moment string) error {
 // here returns the address of the current page, at the point in time that is shown. It keeps the
 // filters and drops the position in a list. pairs are further parameters, as for Link.
 func (v *visit) here(pairs ...string) string {
-	values := url.Values{}
-	for name, all := range v.values {
-		if stays(name) {
-			values[name] = all
-		}
-	}
-	return v.address(v.path, values, pairs)
+	return v.address(v.path, v.Kept(), pairs)
 }
 
 // Link returns the address of a page at the point in time that is shown. pairs are the names and
 // values of its parameters. A parameter with an empty value is left out.
 func (v *visit) Link(path string, pairs ...string) string {
-	return v.address(path, url.Values{}, pairs)
+	return v.address(path, nil, pairs)
 }
 
-// dated is Link for a report, and also passes on the accounting dates of the current page.
+// dated is Link for a report, and also passes on the accounting dates and the reporting currency of
+// the current page.
 func (v *visit) dated(path string, pairs ...string) string {
 	return v.Link(path, append(pairs, paramFrom, v.values.Get(paramFrom), paramTo,
-		v.values.Get(paramTo))...)
+		v.values.Get(paramTo), paramConvert, v.values.Get(paramConvert))...)
 }
 
-// address returns the address of a path with the parameters in values and pairs. It adds the point
-// in time and the read consistency of this visit, and modifies values.
-func (v *visit) address(path string, values url.Values, pairs []string) string {
-	for i := 0; i+1 < len(pairs); i += 2 {
-		if pairs[i+1] != "" {
-			values.Set(pairs[i], pairs[i+1])
+// address returns the address of a path with the parameters in params and pairs, in the order of
+// their names. It adds the point in time and the read consistency of this visit. A report has a
+// link for each amount, so this avoids the map of url.Values.
+func (v *visit) address(path string, params []Param, pairs []string) string {
+	set := func(name, value string) {
+		if value == "" {
+			return
 		}
+		at, found := slices.BinarySearchFunc(params, name,
+			func(p Param, name string) int { return strings.Compare(p.Name, name) })
+		if !found {
+			params = slices.Insert(params, at, Param{Name: name})
+		}
+		params[at].Value = value
 	}
+	params = slices.Grow(params, len(pairs)/2+2)
 	if v.Past {
-		values.Set(paramAt, strconv.FormatUint(uint64(v.At), 10))
+		set(paramAt, indexText(v.At))
 	}
-	if read := v.values.Get(paramRead); read != "" {
-		values.Set(paramRead, read)
+	set(paramRead, v.Read())
+	for i := 0; i+1 < len(pairs); i += 2 {
+		set(pairs[i], pairs[i+1])
 	}
-	return v.Prefix + (&url.URL{Path: path, RawQuery: values.Encode()}).String()
+	text, mark := []byte(v.Prefix+(&url.URL{Path: path}).EscapedPath()), byte('?')
+	for _, p := range params {
+		text = append(append(append(text, mark), url.QueryEscape(p.Name)...), '=')
+		text, mark = append(text, url.QueryEscape(p.Value)...), '&'
+	}
+	return string(text)
+}
+
+// rendered returns the address of this page in a format. It names the entry that is shown, so that
+// the result matches the page even if more entries commit.
+func (v *visit) rendered(format string) string {
+	if v.At == 0 {
+		return v.here(paramFormat, format)
+	}
+	return v.here(paramFormat, format, paramAt, indexText(v.At))
+}
+
+// PrintView returns the address of the page that the browser prints instead of this one, or "" if
+// this one can be printed as it is.
+func (v *visit) PrintView() string {
+	if !v.needsPrintView || v.format == formatPrint {
+		return ""
+	}
+	return v.rendered(formatPrint)
+}
+
+// Source names the ledger and the entry that a print or a file shows.
+func (v *visit) Source() string {
+	text := "Ledger "
+	if v.Book != "" {
+		text = "Book " + v.Book + ", ledger "
+	}
+	text += v.site.id + ", as of entry " + indexText(v.At)
+	if v.Time != 0 {
+		text += ", " + shortTime(v.Time.String()) + " UTC"
+	}
+	return text
 }
 
 // present returns a copy of the visit that reads at the newest entry. A node's own status is not in
@@ -326,23 +430,11 @@ func (v *visit) scan(text string, use func(row []juno.Value) error, args ...juno
 	for {
 		row, more := rows.Next()
 		if !more {
-			v.note(rows)
+			v.note(rows, v.Stale)
 			return rows.Err()
 		}
 		if err := use(row); err != nil {
 			return err
-		}
-	}
-}
-
-// note adds the warnings of a finished statement to v.Notes, each once.
-func (v *visit) note(rows juno.Rows) {
-	for _, n := range query.Wrap(rows).Notes() {
-		if n.Text == v.Stale {
-			continue
-		}
-		if text := capital(juno.Clean(n.Text)); !slices.Contains(v.Notes, text) {
-			v.Notes = append(v.Notes, text)
 		}
 	}
 }
@@ -361,12 +453,3 @@ func entryNumber(text string) (juno.Index, error) {
 func wrong(format string, args ...any) error {
 	return &juno.QueryError{Message: fmt.Sprintf(format, args...), Offset: -1}
 }
-
-// missing is the error for a thing that does not exist, such as missing("contract hold").
-type missing string
-
-// Error implements error.
-func (m missing) Error() string { return "There is no " + string(m) }
-
-// Unwrap gives the page the status 404.
-func (missing) Unwrap() error { return juno.ErrMissing }

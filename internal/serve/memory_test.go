@@ -157,7 +157,7 @@ func TestAnswersReserveMemory(t *testing.T) {
 			"/v1/query" + link:                    nil,
 			"/v1/query" + link + "&format=csv":    nil,
 			"/v1/query" + link + "&format=ndjson": nil,
-			"/sql.csv" + link:                     nil,
+			"/sql" + link + "&format=csv":         nil,
 			"/sql" + link:                         nil,
 		} {
 			answer := w.request("loader", path, body)

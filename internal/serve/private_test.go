@@ -72,7 +72,7 @@ GET /v1/requests/bank/7
 GET /v1/requests/zebraone/1
 GET /v1/query?read=local&sql=SELECT+*+FROM+accounts
 GET /v1/query?format=csv&sql=SELECT+*+FROM+transfers
-GET /sql.csv?sql=SELECT+*+FROM+postings
+GET /sql?format=csv&sql=SELECT+*+FROM+postings
 POST /v1/query {"sql":"SELECT balance('zebraone', 'USD')"}
 POST /v1/query {"sql":"SELECT * FROM zebraone.rows"}
 POST /v1/query {"sql":"EXPLAIN CALL ObserveAccounts AS bank"}
@@ -98,6 +98,9 @@ GET /statement?account=zebraone
 GET /trial-balance
 GET /balance-sheet
 GET /income-statement
+GET /cash
+GET /balance-sheet?format=csv
+GET /journal?format=print
 GET /imports
 GET /open-items
 GET /prices

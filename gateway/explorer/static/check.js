@@ -13,6 +13,7 @@ async function check({file, ledger, genesis}) {
 			return {proven, query};
 		}
 		const whole = new TextDecoder().decode(bytes.subarray(0, 5)) === "juno ";
+		if (!whole && !hasFormat(bytes)) return {refused: NO_RECEIPT};
 		return {proven: whole ? verifyExport(bytes, ledger) : verify(bytes, ledger, [], 0, own)};
 	} catch (err) {
 		if (err instanceof Refused) {
@@ -21,6 +22,18 @@ async function check({file, ledger, genesis}) {
 		return {refused: `The check failed: ${err}`};
 	}
 }
+
+// hasFormat reports whether a file is JSON that names its format, as every receipt does.
+function hasFormat(bytes) {
+	try {
+		return "format" in JSON.parse(new TextDecoder().decode(bytes));
+	} catch {
+		return false;
+	}
+}
+
+const NO_RECEIPT = "This file is neither a receipt nor an export of a ledger. A file of rows " +
+	"proves nothing: use the button Receipt of its page.";
 
 // headline returns the class and the text of the badge.
 function headline(refused, declined) {
@@ -76,13 +89,14 @@ function result({sql, settings, args, columns, rows}) {
 }
 
 // show writes a verdict into the page, as text alone.
-function show(place, {proven = [], refused, declined, query}) {
+function show(place, name, {proven = [], refused, declined, query}) {
 	const title = document.createElement("p");
 	const badge = document.createElement("span");
 	const [kind, text] = headline(refused, declined);
 	badge.className = `badge ${kind}`;
 	badge.textContent = text;
 	title.append(badge, refused ? ` ${refused}` : "");
+	add(add(title, "small", "File: "), "bdi", name);
 	const lines = document.createElement("ul");
 	for (const line of proven) {
 		lines.appendChild(document.createElement("li")).textContent = line;
@@ -95,12 +109,13 @@ if (globalThis.document) {
 	document.addEventListener("change", ({target}) => {
 		const file = target.id === "evidence" && target.files[0];
 		if (!file) return;
+		target.value = ""; // or choosing the same path again, after an edit, would be no change
 		const place = document.getElementById("verdict");
 		place.textContent = `Checking ${file.name} …`;
 		worker?.terminate(); // it may be busy with another file
 		worker = new Worker(import.meta.url, {type: "module"});
-		worker.onmessage = ({data}) => show(place, data);
-		worker.onerror = ({message}) => show(place, {refused: `The check failed: ${message}`});
+		worker.onmessage = ({data}) => show(place, file.name, data);
+		worker.onerror = ({message}) => show(place, file.name, {refused: `The check failed: ${message}`});
 		worker.postMessage({file, ledger: target.dataset.ledger, genesis: target.dataset.genesis});
 	});
 } else {

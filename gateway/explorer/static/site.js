@@ -1,30 +1,102 @@
-// What needs script: the list that follows the log, the charts, trees that fold, query receipts, a
-// slider that moves the page while it is held, Ctrl+Enter in the console.
+// What needs script: the list that follows the log, the charts, trees that fold, downloads that
+// report their failure, complete prints, a slider that moves the page while it is held, and
+// Ctrl+Enter in the console.
 "use strict";
 
 // prefix is the path under which a proxy serves the gateway.
 const prefix = document.body.dataset.prefix;
 
-// follow waits for the next entry, or ten seconds, then asks the page for what may have changed.
+const byId = (id) => document.getElementById(id);
+const parse = (html) => new DOMParser().parseFromString(html, "text/html");
+const slider = document.querySelector(".slide [type=range]");
+
+const typed = new Map(); // what the reader has entered and not sent yet, by the field's name
+let wanted; // the address that the page moves to next
+let moving = false;
+
+// fetchPage returns the document at an address, which may be an error page.
+async function fetchPage(address) {
+	const answer = await fetch(address, {headers: {Accept: "text/html"}});
+	if (answer.status === 401) location.assign(address); // the sign-in page leads back to it
+	const page = parse(await answer.text());
+	if (!page.getElementById("when")) throw new Error(`status ${answer.status}`);
+	return {page, ok: answer.ok, url: answer.url};
+}
+
+// swap replaces parts of this page by those of another. It keeps the focus and the reader's input.
+function swap(page, ids) {
+	const focus = document.activeElement.id;
+	for (const id of ids) byId(id).replaceWith(page.getElementById(id));
+	for (const field of document.querySelectorAll(":is(#main, #find) [name]:not([type=hidden])")) {
+		if (typed.has(field.name)) field.value = typed.get(field.name);
+	}
+	byId(focus)?.focus({preventScroll: true});
+	// A slider that is held must keep its scale, or the same pixel would mean another entry.
+	if (!wanted && !slider.matches(":active")) {
+		const next = page.querySelector(".slide [type=range]");
+		slider.max = slider.form.elements.newest.value = next.max;
+		slider.value = next.value;
+	}
+	prepare();
+}
+
+// move shows the page at the point in time that a form names. Of the requests that arrive while one
+// is running, only the last is sent.
+async function move(form) {
+	wanted = `${form.action}?${new URLSearchParams(new FormData(form))}`;
+	if (moving) return;
+	for (moving = true; wanted;) {
+		const address = wanted;
+		wanted = undefined;
+		try {
+			const {page, url} = await fetchPage(address);
+			swap(page, ["top", "when", "exact", "nav", "main"]);
+			document.title = page.title;
+			history.replaceState(null, "", url);
+		} catch (problem) {
+			fail(address, problem);
+		}
+	}
+	moving = false;
+}
+
+// fail replaces the figures, which belong to another point in time than the one that was chosen.
+function fail(address, problem) {
+	const make = (tag, properties) => Object.assign(document.createElement(tag), properties);
+	const warning = make("p", {className: "warning", role: "alert"});
+	warning.append(`The page could not be loaded (${problem.message}). `,
+		make("a", {href: address, textContent: "Try again"}));
+	byId("when").replaceChildren(make("strong", {textContent: "Not loaded"}));
+	byId("main").replaceChildren(make("h1", {textContent: "No answer"}), warning);
+	delete byId("main").dataset.print;
+}
+
+// refresh waits for the next entry, or ten seconds, and then reloads the content.
+async function refresh(live) {
+	try {
+		const next = Number(live.dataset.newest) + 1;
+		const answer = await fetch(`${prefix}/v1/entries?from=${next}&limit=1&follow=1`,
+			{signal: AbortSignal.timeout(10_000)});
+		await answer.text();
+		if (!answer.ok && answer.status !== 401) throw new Error(answer.statusText);
+	} catch (problem) {
+		if (problem.name !== "TimeoutError") throw problem;
+	}
+	const {page, ok} = await fetchPage(location.href);
+	if (!ok) throw new Error("no page");
+	if (live.isConnected && !moving && byId("follow").ariaPressed === "true") {
+		swap(page, ["when", "main"]);
+	}
+}
+
+// follow keeps a live page up to date, except while the reader is using it.
 async function follow() {
-	let failed = 0;
-	for (;;) {
-		const live = document.getElementById("live");
-		const button = document.getElementById("follow");
-		const busy = live && (live.matches(":hover") || live.contains(document.activeElement));
+	for (let failed = 0; ;) {
+		const live = byId("live"), button = byId("follow");
+		const busy = live?.matches(":hover") || document.querySelector("#main :focus:not(#follow)");
 		if (live && !document.hidden && !busy && button.ariaPressed === "true") {
-			const next = Number(live.dataset.newest) + 1;
-			try {
-				const answer = await fetch(`${prefix}/v1/entries?from=${next}&limit=1&follow=1`,
-					{signal: AbortSignal.timeout(10_000)});
-				if (!answer.ok) throw new Error(answer.statusText);
-				await answer.text();
-				failed = 0;
-			} catch (problem) {
-				failed = problem.name === "TimeoutError" ? 0 : failed + 1;
-			}
+			failed = await refresh(live).then(() => 0, () => failed + 1);
 			button.classList.toggle("lost", failed > 0);
-			if (!failed) htmx.trigger("#live", "entry");
 		}
 		await new Promise((wake) => setTimeout(wake, 500 * 2 ** Math.min(failed, 6)));
 	}
@@ -90,10 +162,10 @@ async function draw(part) {
 		if (!place.isConnected) chart.destroy(), charts.delete(place);
 	}
 	for (const place of part.querySelectorAll("[data-chart]")) {
-		const answer = await fetch(place.dataset.chart);
-		const points = await answer.json();
+		const points = await fetch(place.dataset.chart).then((answer) => answer.json())
+			.catch(() => ({title: "the gateway has not answered"}));
 		if (!place.isConnected) continue;
-		if (!answer.ok || points.labels?.length === 0) {
+		if (points.title || points.labels?.length === 0) {
 			place.textContent = `No chart: ${points.title ?? "there are no entries in these dates"}.`;
 			place.className = "hint";
 			continue;
@@ -120,6 +192,10 @@ function fold() {
 	for (const body of document.querySelectorAll(".tree tbody")) {
 		let below = Infinity;
 		for (const row of body.rows) {
+			if (row.matches(".continued")) {
+				row.hidden = row.previousElementSibling.hidden;
+				continue;
+			}
 			const depth = Number(row.dataset.depth), button = row.querySelector("button");
 			row.hidden = depth > below;
 			if (!row.hidden) below = button && folded.has(button.value) ? depth : Infinity;
@@ -128,46 +204,81 @@ function fold() {
 	}
 }
 
-// saveReceipt asks for the query receipt that a button describes, and saves it as a file.
-async function saveReceipt(button) {
-	const status = button.parentElement.querySelector("[role=status]");
-	status.textContent = "Collecting the signatures …";
+// save fetches a file, and saves it only if it is complete. It tells the reader the outcome beside
+// the control that was used. If name is empty, the response names the file.
+async function save(control, name, address, options) {
+	const status = control.parentElement.querySelector("[role=status]");
+	status.textContent = "Preparing the file …";
 	try {
-		const answer = await fetch(`${prefix}/v1/query/receipt`,
-			{method: "POST", headers: {"Content-Type": "application/json"}, body: button.value});
+		const answer = await fetch(address, options);
 		if (!answer.ok) {
-			const {title, hint} = await answer.json();
+			const {title, hint} = await answer.json().catch(() => ({title: `status ${answer.status}`}));
 			throw new Error(hint ? `${title} (${hint})` : title);
 		}
+		const file = await answer.blob().catch(() => {
+			throw new Error("the transfer ended before the file was complete");
+		});
 		const link = document.createElement("a");
-		link.href = URL.createObjectURL(await answer.blob());
-		link.download = button.dataset.receipt;
+		link.href = URL.createObjectURL(file);
+		link.download = name || answer.headers.get("Content-Disposition").split('"')[1];
 		link.click();
 		setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
-		status.textContent = `Saved ${link.download}. Check it on the Verify page, or with juno verify.`;
+		status.textContent = `Saved ${link.download}.` +
+			(name.includes("receipt") ? " Check it on the Verify page, or with juno verify." : "");
 	} catch (problem) {
-		status.textContent = `No receipt: ${problem.message}`;
+		status.textContent = `Nothing was saved: ${problem.message}`;
 	}
 }
+
+// prepare completes content that has just arrived.
+function prepare() {
+	if (matchMedia("(max-width: 40rem)").matches) { // the form would fill the screen
+		document.querySelector(".filters:not([data-needed])")?.removeAttribute("open");
+	}
+	fold();
+	draw(byId("main"));
+}
+
+// The screen may have only a part of the rows, so the browser prints the page's print view instead.
+// The request must be synchronous, because the browser lays out the paper when the handler returns.
+addEventListener("beforeprint", () => {
+	const shown = byId("main"), request = new XMLHttpRequest();
+	if (!shown.dataset.print) return;
+	request.open("GET", shown.dataset.print, false);
+	request.send();
+	if (request.status !== 200) return; // the print then says that it may be incomplete
+	shown.replaceWith(parse(request.responseText).getElementById("main"));
+	fold();
+	addEventListener("afterprint", () => byId("main").replaceWith(shown), {once: true});
+});
 
 matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => {
 	for (const chart of charts.values()) chart.redraw(false);
 });
 
 // The page follows the slider while it moves, and ends where the slider does.
-let moving = 0;
-document.addEventListener("input", (event) => {
-	if (event.target.type !== "range" || moving) return;
-	moving = setTimeout(() => {
-		moving = 0;
-		htmx.trigger(event.target.form, "moved");
-	}, 100);
+document.addEventListener("input", ({target}) => {
+	if (target === slider) move(slider.form);
+	else if (target.closest("#main, #find")) typed.set(target.name, target.value);
+});
+document.addEventListener("submit", (event) => {
+	if (!event.target.matches(".exact")) return;
+	event.preventDefault();
+	move(event.target);
 });
 document.addEventListener("click", (event) => {
+	const link = event.target.closest("a[download], a.print");
+	if (link) {
+		event.preventDefault();
+		return link.matches(".print") ? print() : save(link, link.download, link.href);
+	}
 	const button = event.target.closest("button");
 	if (!button) return;
 	if (button.id === "follow") button.ariaPressed = String(button.ariaPressed !== "true");
-	if (button.dataset.receipt) saveReceipt(button);
+	if (button.dataset.receipt) {
+		save(button, button.dataset.receipt, `${prefix}/v1/query/receipt`,
+			{method: "POST", headers: {"Content-Type": "application/json"}, body: button.value});
+	}
 	if (button.matches(".fold") && !folded.delete(button.value)) folded.add(button.value);
 	if (button.dataset.fold === "none") folded.clear();
 	if (button.dataset.fold === "all") {
@@ -180,11 +291,5 @@ document.addEventListener("keydown", (event) => {
 		event.target.form.requestSubmit();
 	}
 });
-document.addEventListener("htmx:load", (event) => {
-	if (matchMedia("(max-width: 40rem)").matches) { // the form would fill the screen
-		event.target.querySelector(".filters:not([data-needed])")?.removeAttribute("open");
-	}
-	fold();
-	draw(event.target);
-});
+prepare();
 follow();

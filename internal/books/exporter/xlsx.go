@@ -17,6 +17,10 @@ import (
 // exactDigits is how many significant digits a spreadsheet keeps of a number.
 const exactDigits = 15
 
+// cellBytes is the XML around the value of a cell. compression is the least factor by which the XML
+// of ordinary rows shrinks in the file.
+const cellBytes, compression = 50, 4
+
 // The number formats of cells.
 const (
 	textFormat = "@"
@@ -24,9 +28,9 @@ const (
 	timeFormat = "yyyy-mm-dd hh:mm:ss.000"
 )
 
-// workbook writes rows to as many sheets as they need. name is the name of the first sheet, and
+// Workbook writes rows to as many sheets as they need. name is the name of the first sheet, and
 // styles has the id of the style for each number format.
-type workbook struct {
+type Workbook struct {
 	file    *excelize.File
 	name    string
 	columns []juno.Column
@@ -37,6 +41,9 @@ type workbook struct {
 	// one.
 	sheet        *excelize.StreamWriter
 	sheets, line int
+
+	cells []any // of the row that is being added
+	bytes int   // the estimated size of the sheets as XML
 }
 
 // WriteXLSX writes rows as a workbook. Numbers, times and the dates in a column named "date" are
@@ -47,39 +54,78 @@ func WriteXLSX(w io.Writer, name string, rows juno.Rows) error {
 }
 
 func writeXLSX(w io.Writer, name string, rows juno.Rows, rowsMax int) (err error) {
-	b := &workbook{
-		file: excelize.NewFile(), name: name, columns: rows.Columns(), rowsMax: rowsMax,
-		styles: map[string]int{},
-	}
-	defer func() { err = errors.Join(err, b.file.Close()) }()
-	if err := b.nextSheet(); err != nil {
+	b, err := NewWorkbook(name, rows.Columns())
+	if err != nil {
 		return err
 	}
-	cells := make([]any, len(b.columns))
+	defer func() { err = errors.Join(err, b.Close()) }()
+	b.rowsMax = rowsMax
 	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
-		if b.line == b.rowsMax {
-			if err := b.nextSheet(); err != nil {
-				return err
-			}
-		}
-		for i, v := range row {
-			if cells[i], err = b.cell(b.columns[i], v); err != nil {
-				return fmt.Errorf("row %d, column %s: %w", b.line+1, b.columns[i].Name, err)
-			}
-		}
-		if err := b.add(cells); err != nil {
+		if err := b.Add(row); err != nil {
 			return err
 		}
 	}
-	if err := errors.Join(rows.Err(), b.sheet.Flush()); err != nil {
+	if err := rows.Err(); err != nil {
+		return err
+	}
+	return b.Write(w)
+}
+
+// NewWorkbook begins a workbook as WriteXLSX writes it. The caller must close it.
+func NewWorkbook(name string, columns []juno.Column) (*Workbook, error) {
+	b := &Workbook{
+		file: excelize.NewFile(), name: name, columns: columns, rowsMax: excelize.TotalRows,
+		styles: map[string]int{},
+	}
+	if err := b.nextSheet(); err != nil {
+		return nil, errors.Join(err, b.Close())
+	}
+	return b, nil
+}
+
+// Add appends a row, which may have more cells than there are columns.
+func (b *Workbook) Add(row []juno.Value) error {
+	if b.line == b.rowsMax {
+		if err := b.nextSheet(); err != nil {
+			return err
+		}
+	}
+	b.cells = b.cells[:0]
+	for i, v := range row {
+		var column juno.Column
+		if i < len(b.columns) {
+			column = b.columns[i]
+		}
+		cell, err := b.cell(column, v)
+		if err != nil {
+			return fmt.Errorf("row %d, column %s: %w", b.line+1, column.Name, err)
+		}
+		b.cells, b.bytes = append(b.cells, cell), b.bytes+cellBytes+len(v.Text)
+	}
+	return b.add(b.cells)
+}
+
+// MemoryBytes estimates the memory that the workbook needs until it is closed. The library keeps
+// one chunk of a sheet in a buffer that grows by doubling, and the rest in a temporary file. Write
+// compresses the whole file in memory.
+func (b *Workbook) MemoryBytes() int {
+	return 2*min(b.bytes, excelize.StreamChunkSize) + b.bytes/compression
+}
+
+// Write completes the workbook, and writes its file.
+func (b *Workbook) Write(w io.Writer) error {
+	if err := b.sheet.Flush(); err != nil {
 		return err
 	}
 	return b.file.Write(w)
 }
 
+// Close removes the workbook's temporary files.
+func (b *Workbook) Close() error { return b.file.Close() }
+
 // nextSheet ends the current sheet and begins another with the header. Further sheets are named
 // "NAME 2" and so on.
-func (b *workbook) nextSheet() (err error) {
+func (b *Workbook) nextSheet() (err error) {
 	name := b.name
 	if b.sheets++; b.sheets == 1 {
 		err = b.file.SetSheetName(b.file.GetSheetName(0), name)
@@ -104,14 +150,14 @@ func (b *workbook) nextSheet() (err error) {
 	return errors.Join(err, b.add(header))
 }
 
-func (b *workbook) add(cells []any) error {
+func (b *Workbook) add(cells []any) error {
 	b.line++
 	return b.sheet.SetRow("A"+strconv.Itoa(b.line), cells)
 }
 
 // cell returns a value as a typed cell, or as text if a spreadsheet could not hold it exactly in
 // its type.
-func (b *workbook) cell(c juno.Column, v juno.Value) (any, error) {
+func (b *Workbook) cell(c juno.Column, v juno.Value) (any, error) {
 	text := v.Plain()
 	switch {
 	case v.Kind == juno.Null:
@@ -134,7 +180,7 @@ func (b *workbook) cell(c juno.Column, v juno.Value) (any, error) {
 		if t, err := time.Parse(time.RFC3339, text); err == nil {
 			return b.styled(t, timeFormat)
 		}
-	case c.Name == "date":
+	case strings.EqualFold(c.Name, "date"):
 		// An earlier date stays text. Spreadsheets have no days before 1900, and wrongly count a 29
 		// February 1900.
 		if t, err := time.Parse(time.DateOnly, text); err == nil && text >= "1900-03-01" {
@@ -160,7 +206,7 @@ func controlPicture(r rune) rune {
 }
 
 // styled returns a cell with a number format, and creates the style at its first use.
-func (b *workbook) styled(value any, format string) (_ any, err error) {
+func (b *Workbook) styled(value any, format string) (_ any, err error) {
 	style, ok := b.styles[format]
 	if !ok {
 		style, err = b.file.NewStyle(&excelize.Style{CustomNumFmt: &format})

@@ -148,7 +148,7 @@ func (f httpFront) tell(t *testing.T, text string, prove bool) map[string]string
 	}
 	shown := map[string]string{
 		"page":     send(http.MethodGet, "/sql?sql="+url.QueryEscape(text), "text/html"),
-		"download": send(http.MethodGet, "/sql.csv?sql="+url.QueryEscape(text), "text/csv"),
+		"download": send(http.MethodGet, "/sql?format=csv&sql="+url.QueryEscape(text), "*/*"),
 	}
 	for _, form := range []string{
 		"application/json", "application/x-ndjson", "text/csv", "application/vnd.apache.parquet",
