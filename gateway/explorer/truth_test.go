@@ -89,7 +89,10 @@ func TestHiddenMissingAndEmpty(t *testing.T) {
 		"/contracts":             {"Nobody has deployed", "!hidden"},
 		"/journal?reference=top": {"!hidden"},
 	})
-	r.reads(r.link("/account?name=ann&at=8", "Pending entries"), "auth…captured at entry 8")
+	const tab = `href="/pending?account=ann&amp;at=8&amp;state=all">Pending entries`
+	if _, page, _ := r.get("/account?name=ann&at=8"); !strings.Contains(page, tab) {
+		t.Errorf("an account without an open hold has no link to the ended ones:\n%s", page)
+	}
 
 	r = signIn(t, servePending(t, withTokens(t, shopToken)).site.URL, "testpassword")
 	r.says(map[string][]string{
@@ -155,16 +158,13 @@ func (r *reader) checkPage(path, at string, limited bool) {
 }
 
 func TestFunctionsOfAVersion(t *testing.T) {
-	const module = `(module m (guard-ref "ops") (defpub %s ((n Rat)) Rat n))`
-	r := serveCommands(t, gateway.Options{}, fmt.Sprintf(module, "older"),
-		fmt.Sprintf(module, "newer"))
-	for version, want := range map[string]string{"1": "older", "2": "newer", "": "newer"} {
-		_, functions, _ := strings.Cut(r.text("/contract?name=m&version="+version), "Functions")
-		if !strings.Contains(functions, want) ||
-			strings.Contains(functions, "older") == strings.Contains(functions, "newer") {
-			t.Errorf("version %q has the functions %s", version, functions)
-		}
-	}
+	const module = `(module m (guard-ref "ops") (defpub older ((n Rat)) Rat n)`
+	r := serveCommands(t, gateway.Options{}, module+")", module+" (defpub newer ((n Rat)) Rat n))")
+	r.says(map[string][]string{
+		"/contract?name=m&version=1": {"m.older", "!m.newer"},
+		"/contract?name=m&version=2": {"m.older", "m.newer"},
+		"/contract?name=m":           {"m.older", "m.newer"},
+	})
 	r.reads("/contract?name=m&version=3", "There is no version 3")
 }
 
