@@ -91,6 +91,9 @@ func (c *Client) submit(
 	if err != nil {
 		return nil, err
 	}
+	if err := c.rules.RequireFor(ctx, c.queryTyped, texts...); err != nil {
+		return nil, err
+	}
 	// Find out which request numbers are used, unless that is known well enough.
 	switch {
 	case len(texts) == 0:

@@ -133,7 +133,10 @@ func (b *batch) entry(e *juno.Entry, r *juno.Result) {
 	b.last, b.time = e.Index, e.Time
 	b.times = append(b.times, e.Time)
 	if *r != store.Accepted {
-		key, value := store.AppendResultKey(nil, e.Index), store.AppendResult(nil, r)
+		// Reserve space for the result's numbers and hash too, so that the value need not grow.
+		const fixedBytes = 64
+		value := store.AppendResult(make([]byte, 0, store.ResultBytes(r)+fixedBytes), r)
+		key := store.AppendResultKey(nil, e.Index)
 		b.others = append(b.others, store.RecordAt(key, value, e.Index))
 		b.bytes, b.gas = b.bytes+len(value), b.gas+r.Gas
 	}

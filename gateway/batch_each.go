@@ -52,6 +52,10 @@ func (g *Gateway) signEach(
 	if err != nil {
 		return err
 	}
+	// The signer makes this check too, but only after the key has been used up.
+	if err := g.rules.RequireFor(r.Context(), g.ledger.Query, all.Texts...); err != nil {
+		return err
+	}
 	if err := g.claimKey(r, key); err != nil {
 		return err
 	}

@@ -9,6 +9,7 @@ import (
 	"net/http"
 
 	"juno"
+	"juno/internal/command/journal"
 	"juno/internal/command/typed"
 	"juno/internal/query"
 )
@@ -24,7 +25,7 @@ type headerJSON struct {
 	conditionalJSON
 }
 
-// postingJSON has either a debit or a credit.
+// postingJSON has either a debit or a credit. In a sweep, they can be "all" and "rest".
 type postingJSON struct {
 	Account  string  `json:"account"`
 	Debit    *string `json:"debit,omitempty"`
@@ -51,8 +52,15 @@ func (p *postingJSON) posting() (juno.Posting, error) {
 	if text == nil || p.Debit != nil && p.Credit != nil {
 		return juno.Posting{}, errors.New("want either debit or credit")
 	}
-	amount, err := juno.ParseAmount(*text)
-	return juno.Posting{Account: p.Account, Side: side, Amount: amount, Currency: p.Currency}, err
+	posting := juno.Posting{
+		Account: p.Account, Side: side, Currency: p.Currency,
+		All: *text == journal.All, Rest: *text == journal.Rest,
+	}
+	var err error
+	if !posting.All && !posting.Rest {
+		posting.Amount, err = juno.ParseAmount(*text)
+	}
+	return posting, err
 }
 
 // journalEntryJSON is an entry to be posted.

@@ -62,10 +62,11 @@ func (j *newPendingJSON) write() (typed.Write, error) {
 type amendmentJSON struct {
 	journalEntryJSON
 	deadlineJSON
-	Entry string     `json:"entry"`
-	Of    optional   `json:"of"`
-	Index entryIndex `json:"index"`
-	Keep  bool       `json:"keep"`
+	Entry   string     `json:"entry"`
+	Of      optional   `json:"of"`
+	Index   entryIndex `json:"index"`
+	Keep    bool       `json:"keep"`
+	Prorata bool       `json:"prorata"`
 	// A capture without these fields takes the whole amount, so null must not mean absent. Part
 	// hides the embedded Postings, which has the same JSON name.
 	Amount   notNull[optional]      `json:"amount"`
@@ -94,7 +95,7 @@ func (j *amendmentJSON) amendment() (juno.Amendment, error) {
 	a := juno.Amendment{
 		Of: j.Of.text, Reference: e.Reference, Memo: e.Memo, ID: e.ID, Date: e.Date, Tags: e.Tags,
 		Currency: currency.text, Postings: e.Postings, Keep: j.Keep, Until: until, For: after,
-		Force: j.Force, Index: juno.Index(j.Index),
+		Force: j.Force, Index: juno.Index(j.Index), Prorata: j.Prorata,
 	}
 	empty := notEmpty(map[string]optional{"of": j.Of, "amount": amount, "currency": currency})
 	if err := cmp.Or(errEntry, errDeadline, empty); err != nil {

@@ -15,12 +15,13 @@ var journalClauses = map[string][]string{
 	"SetAccount": {"status", "kind", "floor", "ceiling", "currencies", "tag"},
 	"Post":       {"ref", "date", "memo", "tag", "force", "pending", "debit", "credit", "run"},
 	"Reverse": {
-		"of", "index", "ref", "date", "memo", "tag", "amount", "debit", "credit", "force",
+		"of", "index", "ref", "date", "memo", "tag", "amount", "prorata", "debit", "credit",
+		"force",
 	},
 	"Capture": {
-		"of", "ref", "date", "memo", "tag", "amount", "debit", "credit", "keep", "force",
+		"of", "ref", "date", "memo", "tag", "amount", "prorata", "debit", "credit", "keep", "force",
 	},
-	"Adjust": {"of", "ref", "memo", "amount", "debit", "credit", "until", "for"},
+	"Adjust": {"of", "ref", "memo", "amount", "prorata", "debit", "credit", "until", "for"},
 	"Void":   {"of", "index", "ref", "memo"},
 	"Tag":    {"of", "ref", "memo"},
 	"Price":  {"ref", "memo"},
@@ -124,11 +125,15 @@ func (c *completer) journal(text string, skip int) completion {
 	case len(tokens) > 1 && tokens[len(tokens)-2] == "for":
 		candidates = []string{"seconds", "minutes", "hours", "days"}
 	case last[0] >= '0' && last[0] <= '9' && !slices.Contains(beforeDate, tokens[len(tokens)-2]) ||
-		last[0] == '-':
+		last[0] == '-' || followsAccount(tokens, 1) && (last == "all" || last == "rest"):
 		// A currency follows an amount.
 		return choose(start-skip, word, c.names(placesText))
-	case len(tokens) > 1 && slices.Contains([]string{"debit", "credit"}, tokens[len(tokens)-2]):
-		// An amount follows the account of a posting, so there is nothing to offer.
+	case followsAccount(tokens, 0):
+		// An amount follows the account of a posting. It is rarely a word, so offer that only once
+		// it is begun.
+		if verb == "Post" && word != "" {
+			candidates = computedAmounts[tokens[len(tokens)-2]]
+		}
 	case verb == "Post" && slices.Contains(statement, "pending"):
 		candidates = pendingClauses
 	default:
@@ -139,6 +144,15 @@ func (c *completer) journal(text string, skip int) completion {
 		spaced[i] = candidates[i] + " "
 	}
 	return choose(start-skip, word, spaced)
+}
+
+// computedAmounts has the word that a sweep has in place of the amount of a debit and of a credit.
+var computedAmounts = map[string][]string{"debit": {"all"}, "credit": {"rest"}}
+
+// followsAccount reports whether the account of a posting is followed by exactly n of the tokens.
+func followsAccount(tokens []string, n int) bool {
+	side := len(tokens) - n - 2
+	return side >= 0 && computedAmounts[tokens[side]] != nil
 }
 
 // lastIndex returns the position of the last occurrence of a token, or 0 if there is none.

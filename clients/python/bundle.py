@@ -50,7 +50,7 @@ class Module:
 
 def bundle() -> str:
     modules = {path.stem: Module(path) for path in sorted(PACKAGE.glob("[a-z]*.py"))}
-    names = [name for module in modules.values() for name in module.names]
+    names = [name for module in modules.values() for name in set(module.names)]
     if twice := {name for name in names if names.count(name) > 1}:
         sys.exit(f"defined in two modules: {twice}")
     graphlib.TopologicalSorter({name: m.needs for name, m in modules.items()}).prepare()  # no cycle

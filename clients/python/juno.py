@@ -75,6 +75,7 @@ from typing import TypeVar
 from typing import TypedDict
 from typing import cast
 from typing import get_args
+from typing import overload
 
 
 # --- errors ---------------------------------------------------------------------------------------
@@ -1978,6 +1979,8 @@ Amount = Decimal | Fraction | int | str  # never a float
 
 AMOUNT_PATTERN = re.compile(r"-?[0-9]+(\.[0-9]+|%0*[1-9][0-9]*)?")
 AMOUNT_DIGITS_MAX = 1000  # far beyond the ledger's 512 bits; bounds the work for 1E+999999999
+# What a sweep has in place of the amount of a debit and of a credit.
+SWEEP_WORDS = {"debit": "all", "credit": "rest"}
 
 
 def amount_value(amount: Amount) -> Fraction:
@@ -2091,13 +2094,44 @@ class Posting:
     currency: str
 
 
-def debit(account: str, amount: Amount, currency: str) -> Posting:
+@dataclass(frozen=True)
+class SweepPosting:
+    """A line of a new entry whose amount the ledger computes. A debit of "all" takes what its
+    account has available above its floor, and a credit of "rest" balances the entry.
+
+    ledger.post([debit("seller", "all", "USD"), credit("bank", "rest", "USD")], reference="p-7")
+    """
+
+    account: str
+    side: Literal["debit", "credit"]
+    amount: Literal["all", "rest"]
+    currency: str
+
+
+# The ignored overlap is that "all" and "rest" are also strings, and so have the type Amount.
+@overload
+def debit(  # type: ignore[misc]
+    account: str, amount: Literal["all"], currency: str
+) -> SweepPosting: ...
+@overload
+def debit(account: str, amount: Amount, currency: str) -> Posting: ...
+def debit(account: str, amount: Amount, currency: str) -> Posting | SweepPosting:
     """Returns a posting that lowers the stored balance of an account."""
+    if amount == "all":
+        return SweepPosting(account, "debit", "all", currency)
     return Posting(account, "debit", parse_amount(amount_text(amount)), currency)
 
 
-def credit(account: str, amount: Amount, currency: str) -> Posting:
+@overload
+def credit(  # type: ignore[misc]
+    account: str, amount: Literal["rest"], currency: str
+) -> SweepPosting: ...
+@overload
+def credit(account: str, amount: Amount, currency: str) -> Posting: ...
+def credit(account: str, amount: Amount, currency: str) -> Posting | SweepPosting:
     """Returns a posting that raises the stored balance of an account."""
+    if amount == "rest":
+        return SweepPosting(account, "credit", "rest", currency)
     return Posting(account, "credit", parse_amount(amount_text(amount)), currency)
 
 
@@ -2122,7 +2156,7 @@ class Condition:
 class NewEntry:
     """An entry for Ledger.post_all, with the arguments of Ledger.post."""
 
-    postings: Sequence[Posting]
+    postings: Sequence[Posting | SweepPosting]
     _: KW_ONLY
     id: Identifier = ...
     reference: Identifier = ...
@@ -2256,6 +2290,8 @@ REFERENCE_FIRST = re.compile(
     r"( +cleared)? +on +[0-9-]+( +cleared)?)"
     rf'( +(of|id){NEXT_TEXT})* +(ref|key) +"[^"]'
 )
+STRING = re.compile(r'"(?:[^"\\]|\\.)*"', re.DOTALL)
+COMPUTED_WORD = re.compile(r'(?<=[ \t\r\n"])(all|prorata)\b')
 # A string, a comment, or the beginning of a Hoplite primitive, which is the group.
 PRIMITIVE = re.compile(r'"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)', re.DOTALL)
 # The beginning of a program, which is the group, or of a journal command.
@@ -2343,6 +2379,13 @@ def is_idempotent(text: str) -> bool:
     idempotency key. The command may be the first statement of a group that expects versions. The
     ledger applies such a text once, under however many request numbers it is signed."""
     return bool(REFERENCE_FIRST.match(text)) and language_of(text) == 3
+
+
+def computed_word(text: str) -> str:
+    """Returns "all" or "prorata" if a command leaves amounts to the ledger, and otherwise "". It
+    stops at a program, in which those words mean nothing special."""
+    found = COMPUTED_WORD.search(STRING.sub('""', text).partition("(")[0])
+    return found[0] if found and language_of(text) == 3 else ""
 
 
 def marks_are_text(text: str, program: bool) -> bool:
@@ -3310,6 +3353,10 @@ def bare_word(word: str, pattern: str, what: str) -> str:
     return word
 
 
+def currency_word(currency: str) -> str:
+    return bare_word(currency, CURRENCY_PATTERN, "a currency such as USD")
+
+
 def key_of(key: Identifier, writes: Sequence[Write]) -> str | None:
     """Returns the idempotency key of a call. A key, a reference or an id that is None most likely
     comes from a missing field, so it is an error if a retry would then pay again."""
@@ -3346,6 +3393,11 @@ class Clauses:
         self.body: dict[str, Any] = {}
         self.needs, self.rules = "", RULES_ATOMIC
 
+    def require(self, what: str, rules: int) -> None:
+        """Notes a clause that a rules version adds, unless another clause needs a later one."""
+        if rules >= self.rules:
+            self.needs, self.rules = what, rules
+
     def write(self, method: str, path: str) -> Write:
         return Write(" ".join(self.words), method, path, self.body, self.needs, self.rules)
 
@@ -3367,7 +3419,7 @@ class Clauses:
 
     def money(self, amount: Amount, currency: str) -> str:
         text = amount_text(amount)
-        self.words += [text, bare_word(currency, CURRENCY_PATTERN, "a currency such as USD")]
+        self.words += [text, currency_word(currency)]
         return text
 
     def limit(self, field: str, limit: Floor | None, choices: tuple[str, ...]) -> None:
@@ -3404,13 +3456,18 @@ class Clauses:
             self.body["memo"] = memo
         self.tags(tags)
 
-    def postings(self, postings: Iterable[Posting]) -> None:
+    def postings(self, postings: Iterable[Posting | SweepPosting]) -> None:
         lines: list[dict[str, str]] = []
         for p in postings:
             self.words[-1] += "," if lines else ""
             self.words.append(bare_word(p.side, "debit|credit", "debit or credit"))
             self.words.append(quote_name(p.account, "account"))
-            amount = self.money(p.amount, p.currency)
+            if p.amount == SWEEP_WORDS[p.side]:
+                amount = SWEEP_WORDS[p.side]
+                self.words += [amount, currency_word(p.currency)]
+                self.require("all", RULES_SHARES)
+            else:
+                amount = self.money(p.amount, p.currency)
             if amount.startswith("-"):
                 raise ValueError(f"{amount}: a posting has no sign; swap debit and credit instead")
             lines.append({"account": p.account, p.side: amount, "currency": p.currency})
@@ -3429,7 +3486,7 @@ class Clauses:
         """Is flag for words that a rules version adds."""
         self.flag(words, field, given)
         if given:
-            self.needs, self.rules = words, rules
+            self.require(words, rules)
 
     def force(self, given: bool, rules: int = RULES_PAYMENTS) -> None:
         self.later_flag("force", "force", given, rules)
@@ -3441,7 +3498,7 @@ class Clauses:
             raise TypeError("index is an int, and goes with the entry's reference")
         self.words += ["index", bare_word(str(index), "[1-9][0-9]{0,17}", "a log index")]
         self.body["index"] = index
-        self.needs, self.rules = "naming an entry by its index", RULES_PARTIES
+        self.require("naming an entry by its index", RULES_PARTIES)
 
     def reversed_entry(
         self, field: str, reference: str | None, payment_id: str | None, of: str | None
@@ -3455,7 +3512,7 @@ class Clauses:
         else:
             raise TypeError("want the entry's reference, with or without of, or else payment_id")
         if payment_id is not None or of is not None:
-            self.needs, self.rules = "Reverse with of or a payment id", RULES_PAYMENTS
+            self.require("Reverse with of or a payment id", RULES_PAYMENTS)
 
     def deadline(
         self, until: datetime.datetime | str | None, duration: datetime.timedelta | str | None
@@ -3475,10 +3532,16 @@ class Clauses:
             self.name("of", "of", client)
 
     def part(
-        self, amount: Amount | None, currency: str | None, postings: Iterable[Posting] | None
+        self,
+        amount: Amount | None,
+        currency: str | None,
+        postings: Iterable[Posting] | None,
+        prorata: bool,
     ) -> bool:
         """Says whether there is one. An empty list of postings is an error, not the whole entry."""
         if amount is None and currency is None:
+            if prorata:
+                raise ValueError("prorata needs the amount to divide")
             if postings is not None:
                 self.postings(postings)
             return postings is not None
@@ -3488,6 +3551,7 @@ class Clauses:
         self.body.update(amount=self.money(amount, currency), currency=currency)
         if self.body["amount"].startswith("-"):
             raise ValueError(f"{self.body['amount']}: the amount has no sign")
+        self.later_flag("prorata", "prorata", prorata, RULES_SHARES)
         return True
 
     def currencies(self, currencies: Currencies | None) -> None:
@@ -3498,7 +3562,7 @@ class Clauses:
             self.body["currencies"] = bare_word(currencies, "any", '"any" or a list of currencies')
             self.words += ["currencies", "any"]
             return
-        codes = sorted(bare_word(c, CURRENCY_PATTERN, "a currency such as USD") for c in currencies)
+        codes = sorted(map(currency_word, currencies))
         if not codes or len(set(codes)) < len(codes):
             raise ValueError('currencies: want "any", or one or more different currencies')
         self.words += ["currencies", ", ".join(codes)]
@@ -3536,7 +3600,9 @@ def entry_write(e: NewEntry) -> Write:
 
 
 def text_write(text: str) -> Write:
-    return Write(text, "POST", "/v1/commands", {"text": text}, pays_again=not is_idempotent(text))
+    needs, pays_again = computed_word(text), not is_idempotent(text)
+    rules = RULES_SHARES if needs else RULES_ATOMIC
+    return Write(text, "POST", "/v1/commands", {"text": text}, needs, rules, pays_again)
 
 
 # --- calls ----------------------------------------------------------------------------------------
@@ -3676,6 +3742,8 @@ def field_text(before: str, value: Any) -> str:
         return amount_text(value)
     if follows(r"(floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,"):
         return bare_word(value, CURRENCY_PATTERN, "a currency such as USD")
+    if follows(r"debit \? all|credit \? rest"):
+        return bare_word(value, CURRENCY_PATTERN, "a currency such as USD")
     if follows(r"SetQuota \? [^ ]+"):
         return bare_word(value, "[KMGT]iB", "KiB, MiB, GiB or TiB")
     return quote(value)
@@ -3802,7 +3870,7 @@ class Commands(Generic[Written]):
 
     def post(
         self,
-        postings: Iterable[Posting],
+        postings: Iterable[Posting | SweepPosting],
         *,
         id: Identifier = ...,
         reference: Identifier = ...,
@@ -3871,6 +3939,7 @@ class Commands(Generic[Written]):
         payment_id: str | None = None,
         amount: Amount | None = None,
         currency: str | None = None,
+        prorata: bool = False,
         postings: Iterable[Posting] | None = None,
         id: Identifier = ...,
         reference: Identifier = ...,
@@ -3881,14 +3950,15 @@ class Commands(Generic[Written]):
         expect: Iterable[Condition] = (),
         idempotency_key: Identifier = ...,
     ) -> Written:
-        """Reverses a part of an entry: an amount, or postings with the sides of the refund. The
-        entry is named as for reverse."""
+        """Reverses a part of an entry: an amount, or postings with the sides of the refund.
+        prorata divides the amount among the entry's postings, in proportion to what is left of
+        each. The entry is named as for reverse."""
         c = Clauses("Reverse")
         c.needs = "reversing a part of an entry"
         c.reversed_entry("entry", entry, payment_id, of)
         c.index(index)
         c.header(id, reference, date, memo, tags)
-        if not c.part(amount, currency, postings):
+        if not c.part(amount, currency, postings, prorata):
             raise ValueError("a refund has an amount or postings; reverse takes back all")
         c.force(force, RULES_PARTIES)
         write = with_conditions(c.payment("/v1/journal/refunds", id, reference), expect)
@@ -3916,7 +3986,7 @@ class Commands(Generic[Written]):
 
     def post_pending(
         self,
-        postings: Iterable[Posting],
+        postings: Iterable[Posting | SweepPosting],
         *,
         reference: str,
         memo: str | None = None,
@@ -3955,6 +4025,7 @@ class Commands(Generic[Written]):
         of: str | None = None,
         amount: Amount | EllipsisType = ...,
         currency: str | None = None,
+        prorata: bool = False,
         postings: Iterable[Posting] | EllipsisType = ...,
         keep: bool = False,
         id: Identifier = ...,
@@ -3968,14 +4039,14 @@ class Commands(Generic[Written]):
     ) -> Written:
         """Posts a pending entry, or a part. The rest is released, or with keep stays pending.
         entry is its reference, and of the client that placed it, by default this one. force also
-        takes more than is pending, or an entry that has expired."""
+        takes more than is pending, or an entry that has expired. prorata is as for refund."""
         c = amendment("Capture", entry)
         c.of(of)
         c.header(id, reference, date, memo, tags)
         if amount is None or postings is None:  # most likely unset, and it would take everything
             raise TypeError("amount and postings cannot be None: leave them out")
         part = None if amount is ... else amount, currency, None if postings is ... else postings
-        if not c.part(*part) and keep:
+        if not c.part(*part, prorata) and keep:
             raise ValueError("keep needs an amount or postings: without them nothing is left")
         c.flag("keep", "keep", keep)
         c.force(force)
@@ -3990,6 +4061,7 @@ class Commands(Generic[Written]):
         of: str | None = None,
         amount: Amount | None = None,
         currency: str | None = None,
+        prorata: bool = False,
         postings: Iterable[Posting] | None = None,
         until: datetime.datetime | str | None = None,
         duration: datetime.timedelta | str | None = None,
@@ -3998,11 +4070,12 @@ class Commands(Generic[Written]):
         expect: Iterable[Condition] = (),
         idempotency_key: str | None = None,
     ) -> Written:
-        """Sets what is pending of an entry from now on, its deadline, or both."""
+        """Sets what is pending of an entry from now on, its deadline, or both. prorata is as for
+        refund."""
         c = amendment("Adjust", entry)
         c.of(of)
         c.header(None, reference, None, memo, None)
-        has_part = c.part(amount, currency, postings)
+        has_part = c.part(amount, currency, postings, prorata)
         if not c.deadline(until, duration) and not has_part:
             raise ValueError("adjust needs an amount, postings or a deadline")
         write = with_conditions(c.write("POST", "/v1/pending/adjustments"), expect)
@@ -4381,8 +4454,9 @@ def prove_taken(gateway: Gateway, ledger: bytes, payload: bytes) -> None:
 # Derives what a feed line says of a journal command from the text that was signed.
 #
 # The ledger applied the text, so it is well formed. What only execution determines is not compared:
-# the postings of a program, those of a Reverse or a Capture that it does not state, what a Capture
-# inherits, a future date that a Reverse inherits, and the entries after a program or a Do in a group.
+# the postings of a program, those of a Reverse or a Capture that it does not state, the amount of a
+# sweep, what a Capture inherits, a future date that a Reverse inherits, and the entries after a
+# program or a Do in a group.
 
 
 JOURNAL_TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+', re.DOTALL)
@@ -4472,8 +4546,7 @@ def is_deadline_step(entry: dict[str, Any], day: str) -> bool:
     [told] = entry["journal"]
     capture = new_statement("Capture", told.get("captures"), told.get("captures_actor"))
     capture.header["reference"] = capture.target
-    sums = totals(told["postings"], "side", "currency")
-    balanced = all(sums.get(("debit", c)) == sums.get(("credit", c)) for _, c in sums)
+    balanced = is_balanced(told["postings"])
     return "pending" not in entry and balanced and entry_matches(capture, told, day)
 
 
@@ -4505,9 +4578,26 @@ def postings_match(statement: Thing, told: list[dict[str, Any]]) -> bool:
     if not statement.postings:
         return True
     if statement.verb == "Post":
-        return bool([p | {"amount": amount_text(p["amount"])} for p in told] == statement.postings)
+        shown = [p | {"amount": amount_text(p["amount"])} for p in told]
+        expected = [
+            p | {"amount": line["amount"]} if is_computed(p) else p
+            for p, line in zip(statement.postings, shown, strict=False)
+        ]
+        return shown == expected and len(told) == len(statement.postings) and is_balanced(told)
     by = "account", "side", "currency"  # the ledger sums and orders the postings of a part
     return totals(told, *by) == totals(statement.postings, *by)
+
+
+def is_computed(posting: dict[str, Any]) -> bool:
+    """Says whether a posting of a statement leaves its amount to the ledger."""
+    return posting["amount"] in SWEEP_WORDS.values()
+
+
+def is_balanced(postings: list[dict[str, Any]]) -> bool:
+    """Says whether no amount is negative, and the debits equal the credits in each currency."""
+    sums = totals(postings, "side", "currency")
+    unsigned = all(amount_value(p["amount"]) >= 0 for p in postings)
+    return unsigned and all(sums.get(("debit", c)) == sums.get(("credit", c)) for _, c in sums)
 
 
 def totals(postings: Iterable[dict[str, Any]], *by: str) -> dict[tuple[str, ...], Fraction]:
@@ -4567,7 +4657,8 @@ def read_clause(statement: Thing, word: str, tokens: Iterator[str]) -> None:
     elif word in ("debit", "credit"):
         account, amount, currency = itertools.islice(tokens, 3)
         posting = {"account": unquote(account), "side": word, "currency": currency}
-        statement.postings.append(posting | {"amount": amount_text(amount)})
+        text = amount if amount in SWEEP_WORDS.values() else amount_text(amount)
+        statement.postings.append(posting | {"amount": text})
 
 
 # --- deals ----------------------------------------------------------------------------------------
@@ -4919,7 +5010,8 @@ class Dealer:
 # --- feed_changes ---------------------------------------------------------------------------------
 # Checks the fields that pending=all adds to a line of the feed, as far as its command states them.
 #
-# The amounts of a change depend on the state, so only those of a new pending entry are compared.
+# The amounts of a change depend on the state, so only those that a new pending entry states are
+# compared.
 
 
 CHANGE_EVENTS = PENDING_EVENTS | {"Capture": "captured"}
@@ -4979,7 +5071,13 @@ def change_matches(statement: Thing, told: Any) -> bool:
         return True
     by, lines = ("account", "side", "currency"), told["postings"]
     new = all(p["delta"] == p["amount"] for p in lines)
-    return new and totals(lines, *by) == totals(statement.postings, *by)
+    # A change has one sum for each side, so leave out the sides that have a computed amount.
+    swept = [[p[name] for name in by] for p in statement.postings if is_computed(p)]
+    shown, written = (
+        totals((p for p in postings if [p[name] for name in by] not in swept), *by)
+        for postings in (lines, statement.postings)
+    )
+    return new and shown == written and is_balanced(lines)
 
 
 # --- feed -----------------------------------------------------------------------------------------
@@ -5781,7 +5879,9 @@ class Ledger(Gateway, Commands[Outcome]):
         """Signs a command and submits it. It signs again only if that cannot execute the command
         twice: another one provably has its number, or it has a reference."""
         warn_of_empty_group(text)
-        return self._send(text, tries)
+        with deadline_after(self._timeout):
+            self._require_rules(computed_word(text), RULES_SHARES)
+            return self._send(text, tries)
 
     def _send(self, text: str, tries: int | None = None) -> Outcome:
         with deadline_after(self._timeout), self._turns.take(alone=False):
@@ -5837,7 +5937,9 @@ class Ledger(Gateway, Commands[Outcome]):
         own keys, and which submit then sends. A cosigner is a client's name or a key id."""
         with deadline_after(self._timeout):
             self._require_rules("a deal", RULES_PARTIES)
-            return self._dealer.propose(deal_text(command), cosigners, until)
+            text = deal_text(command)
+            self._require_rules(computed_word(text), RULES_SHARES)
+            return self._dealer.propose(text, cosigners, until)
 
     def read_deal(self, file: bytes) -> Deal:
         """Returns everything that cosign would sign, and the deal's state. Check the sender, the

@@ -10,9 +10,11 @@ export interface Posting<A extends Amount = Amount> {
 	amount: A;
 	currency: string;
 }
-/** Returns a posting that lowers the stored balance of an account. */
+/** Returns a posting that lowers the stored balance of an account. In a new entry, the amount "all"
+ * takes what the account has available above its floor. */
 export declare function debit(account: string, amount: Amount, currency: string): Posting;
-/** Returns a posting that raises the stored balance of an account. */
+/** Returns a posting that raises the stored balance of an account. The amount "rest" balances an
+ * entry that debits "all". */
 export declare function credit(account: string, amount: Amount, currency: string): Posting;
 interface Keyed {
 	/** A call that repeats this key returns the first outcome. */
@@ -127,6 +129,8 @@ interface Deadline {
 interface Part {
 	amount?: Amount;
 	currency?: string;
+	/** Divides the amount among the entry's postings, in proportion to what is left of each. */
+	prorata?: boolean;
 	postings?: readonly Posting[];
 }
 export interface PendingOptions extends Omit<EntryOptions, "id" | "date">, Deadline, Conditional {

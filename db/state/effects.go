@@ -1,6 +1,9 @@
 package state
 
-import "juno/internal/command/effects"
+import (
+	"juno/internal/command/effects"
+	"juno/internal/command/journal"
+)
 
 // View is the state right before an entry: the elements as all earlier entries have left them.
 type View interface {
@@ -36,6 +39,8 @@ type Effects struct {
 	// pending entries at their deadlines.
 	statements []effects.Applied
 	movements  effects.Movements // memory for computing Ops
+	// reserved has the pending postings whose amounts the ledger has computed; see movesDigest.
+	reserved []journal.Posting
 	// arena holds the keys and the new values of Writes, except the values that staged.put has
 	// replaced.
 	arena []byte
@@ -46,5 +51,5 @@ func (fx *Effects) Reset() {
 	clear(fx.Writes)
 	clear(fx.Ops)
 	fx.Writes, fx.Ops, fx.arena = fx.Writes[:0], fx.Ops[:0], fx.arena[:0]
-	fx.statements = fx.statements[:0]
+	fx.statements, fx.reserved = fx.statements[:0], fx.reserved[:0]
 }

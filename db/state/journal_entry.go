@@ -20,6 +20,11 @@ func (j *journalRun) book(i int, st *effects.Applied) error {
 			return err
 		}
 	}
+	if e.Sweeps() {
+		if err := j.sweep(i, st); err != nil {
+			return err
+		}
+	}
 	var err error
 	// The value of this statement will begin at this offset in the value of the command.
 	valueAt := len(j.value)

@@ -2,6 +2,7 @@ package state
 
 import (
 	"encoding/hex"
+	"slices"
 
 	"juno"
 	"juno/internal/command/journal"
@@ -93,8 +94,11 @@ func (r *run) lastChange() (juno.Index, error) {
 
 // checkMoves refuses a group whose payments differ from its "expect moves".
 func (j *journalRun) checkMoves() error {
-	if j.parsed.Moves == "" ||
-		j.parsed.Moves == movesDigest(appendJournalOps(nil, &j.fx.movements, j.fx.statements)) {
+	if j.parsed.Moves == "" {
+		return nil
+	}
+	ops := appendJournalOps(nil, &j.fx.movements, j.fx.statements)
+	if j.parsed.Moves == movesDigest(ops, j.fx.reserved) {
 		return nil
 	}
 	// The refusal concerns the whole group, so it must not name a statement.
@@ -106,7 +110,18 @@ const movesTag = "juno1/moves"
 
 // movesDigest returns the digest of payments as "expect moves" takes it: the journal.Digest, in
 // hex, of movesTag and each payment's source, target, currency (text each) and amount.
-func movesDigest(ops []Op) string {
+//
+// The text of a pending sweep, or of an Adjust with prorata, does not say what it reserves. So its
+// postings, which are in reserved, follow as payments that lack the source or the target.
+func movesDigest(ops []Op, reserved []journal.Posting) string {
+	ops = slices.Clip(ops)
+	for _, p := range reserved {
+		op := Op{Target: p.Account, Currency: p.Currency, Amount: p.Amount}
+		if p.Debit {
+			op.Source, op.Target = op.Target, ""
+		}
+		ops = append(ops, op)
+	}
 	b := []byte(movesTag)
 	for i := range ops {
 		op := &ops[i]

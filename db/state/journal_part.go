@@ -8,21 +8,29 @@ import (
 )
 
 // partOf returns the part of an earlier entry that e, a Reverse, a Capture or an Adjust, names. e
-// gives either postings or, for an entry with one debit and one credit, just an amount.
+// gives postings, or an amount with the word prorata, or, for an entry with one debit and one
+// credit, just an amount.
 //
 // The argument whole has the earlier entry's postings, with one posting for each side. The result
 // has the same sides, with the amounts that e gives them, and zero for a side that e does not list.
 // For example, if whole debits a with 10 and credits b with 8 and c with 2, the part "debit a 2,
 // credit c 2" gives the amounts 2, 0 and 2. The argument name is the entry's reference, for
-// refusals.
+// refusals, and state is as for prorated.
 func (r *run) partOf(
-	name string, whole []journal.Posting, e *journal.Entry,
+	name string, whole []journal.Posting, e *journal.Entry, state string,
 ) ([]journal.Posting, error) {
+	if e.Prorata {
+		return r.prorated(name, whole, e.Amount, state)
+	}
 	given := e.Postings
 	if a := e.Amount; a != nil {
-		if len(whole) != 2 || whole[0].Debit == whole[1].Debit {
+		if !isPair(whole) {
+			remedy := "list the postings"
+			if r.progress.follows(juno.RulesShares) {
+				remedy = "add prorata to divide it, or list the postings"
+			}
 			return nil, refuse(juno.CodeAmount, "%q is not one debit and one credit, so an amount "+
-				"does not say enough: list the postings", name)
+				"does not say enough: %s", name, remedy)
 		}
 		if whole[0].Currency != a.Currency || whole[1].Currency != a.Currency {
 			return nil, refuse(juno.CodeCurrency, "%q is not in %s", name, a.Currency)
@@ -59,6 +67,11 @@ func (r *run) partOf(
 	return part, sum.err()
 }
 
+// isPair reports whether postings are one debit and one credit.
+func isPair(postings []journal.Posting) bool {
+	return len(postings) == 2 && postings[0].Debit != postings[1].Debit
+}
+
 // linesOf returns the postings to book for a Reverse, a Capture or an Adjust, given its result of
 // partOf. The order of postings determines who pays whom. Since juno.RulesHold, the postings that
 // the statement lists therefore stay as they were written, apart from the zeros that
@@ -72,7 +85,7 @@ func (r *run) linesOf(part []journal.Posting, e *journal.Entry) []journal.Postin
 
 // deduct subtracts a result of partOf from the postings whole, in place, and refuses a part that is
 // too large. The word state describes whole in the refusal, such as "pending".
-func deduct(name string, whole, part []journal.Posting, state string) error {
+func (r *run) deduct(name string, whole, part []journal.Posting, state string) error {
 	// Check the debits first, so that the refusal of too large an amount names its debit.
 	for _, debit := range []bool{true, false} {
 		for i := range whole {
@@ -81,13 +94,28 @@ func deduct(name string, whole, part []journal.Posting, state string) error {
 			}
 			left, err := whole[i].Amount.Sub(part[i].Amount)
 			if err != nil || left.Sign() < 0 {
-				return refuse(juno.CodeExcess, "a %s of %s %s is more than the %s %s of %q",
-					sideName(debit), part[i].Amount, part[i].Currency, whole[i].Amount, state, name)
+				named := r.progress.follows(juno.RulesShares) && r.scope.Covers(part[i].Account)
+				return r.refuseExcess(name, &part[i], named, whole[i].Amount, state)
 			}
 			whole[i].Amount = left
 		}
 	}
 	return nil
+}
+
+// refuseExcess returns the refusal of a posting that is more than is left of its side. If named is
+// true, the refusal names the posting's account.
+func (r *run) refuseExcess(
+	name string, p *journal.Posting, named bool, left juno.Amount, state string,
+) error {
+	account := ""
+	if named && p.Debit {
+		account = " from " + p.Account
+	} else if named {
+		account = " to " + p.Account
+	}
+	return r.refuseIn(p.Currency, juno.CodeExcess, "a %s of %s %s%s is more than the %s %s of %q",
+		sideName(p.Debit), p.Amount, p.Currency, account, left, state, name)
 }
 
 func sideName(debit bool) string {

@@ -142,6 +142,9 @@ func (j *journalRun) difference(st *journal.Statement, first *journal.Reference)
 	case st.Entry.Program != "":
 		return "a program is compared as written, so 80 is not 80.00, and so are the date, the " +
 			"memo and the tags"
+	case st.Entry.Sweeps():
+		return "a sweep is compared as written, and has other postings or another clause; look " +
+			"the reference up before taking a new one"
 	case j.progress.follows(juno.RulesHold) && (st.Verb == journal.Reverse || st.Target != nil):
 		return "it has another verb, entry, amount or clause, or names the same entry in another " +
 			"way, such as with of or id; look the reference up before taking a new one"
@@ -164,6 +167,10 @@ func (j *journalRun) difference(st *journal.Statement, first *journal.Reference)
 	reordered.Entry.Force = !reordered.Entry.Force
 	if j.digest(reordered.AppendContent) == first.Content {
 		return "only one of them has force"
+	}
+	if j.progress.follows(juno.RulesShares) {
+		return "it has the same postings, but another date, memo or tags, or they came from a " +
+			"program, a reversal or a sweep"
 	}
 	return "it has the same postings, but another date, memo or tags, or they came from a " +
 		"program or a reversal"

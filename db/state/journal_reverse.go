@@ -189,11 +189,17 @@ func (j *journalRun) reversePart(
 	if err != nil {
 		return nil, refuseSum
 	}
-	part, err := j.partOf(name, left, given)
+	// For the same reason, first check every account that prorata may debit.
+	if given.Prorata {
+		if err := j.checkReversalScope(name, journal.WithoutZeros(left)); err != nil {
+			return nil, err
+		}
+	}
+	part, err := j.partOf(name, left, given, "left")
 	if err != nil {
 		return nil, err
 	}
-	if err := deduct(name, left, part, "left"); err != nil {
+	if err := j.deduct(name, left, part, "left"); err != nil {
 		// The refusal of deduct quotes an amount that is left. With two postings, that is an amount
 		// which the sender can see. With more, it may be a hidden one.
 		if j.hides(e) && len(left) > 2 {

@@ -136,7 +136,11 @@ func (j *journalRun) settle(i int, st *effects.Applied) error {
 	case journal.Capture:
 		err = j.capture(i, p, st)
 	case journal.Adjust:
-		err = j.adjustPending(i, p, &st.Statement)
+		if st.Entry.Prorata {
+			err = j.adjustProrata(i, p, st)
+		} else {
+			err = j.adjustPending(i, p, &st.Statement)
+		}
 	default:
 		err = j.void(p)
 	}
@@ -277,7 +281,7 @@ func (p *pendingEntry) exchanges() bool {
 func (j *journalRun) adjustPending(i int, p *pendingEntry, st *journal.Statement) (err error) {
 	wanted := p.Postings
 	if st.Entry.HasPart() {
-		if wanted, err = j.partOf(p.name.Reference, p.Postings, &st.Entry); err != nil {
+		if wanted, err = j.partOf(p.name.Reference, p.Postings, &st.Entry, ""); err != nil {
 			return err
 		}
 	}
@@ -314,6 +318,29 @@ func (j *journalRun) adjustPending(i int, p *pendingEntry, st *journal.Statement
 		j.setLines(p, j.linesOf(wanted, &st.Entry))
 	}
 	return j.setDeadline(i, p, st.Target.Deadline)
+}
+
+// adjustProrata executes an Adjust with the word prorata, and records the shares in the result.
+func (j *journalRun) adjustProrata(i int, p *pendingEntry, st *effects.Applied) error {
+	// The refusal would tell whether the amount is above or below the pending total. So a sender
+	// who can neither raise nor lower it is refused first.
+	err := j.checkHolder(p, nil, "adjust")
+	if _, refused := errors.AsType[*Refusal](err); refused {
+		err = j.checkPayersInScope(p, p.Postings)
+	}
+	if err != nil {
+		return err
+	}
+	// An entry that has ended may have no proportions left, which must not hide the real cause.
+	if err := j.checkOpen(p); err != nil {
+		return err
+	}
+	if err := j.adjustPending(i, p, &st.Statement); err != nil {
+		return err
+	}
+	st.Entry.Postings = p.lines()
+	j.fx.reserved = append(j.fx.reserved, st.Entry.Postings...)
+	return j.record(i, st.Recorded())
 }
 
 // raise reserves additional amounts for a pending entry. That needs the authority of every payer in

@@ -20,7 +20,11 @@ func (j *journalRun) capture(i int, p *pendingEntry, st *effects.Applied) (err e
 	pending := p.lines()
 	part, lines := slices.Clone(p.Postings), pending
 	if e.HasPart() {
-		if part, err = j.partOf(p.name.Reference, p.Postings, e); err != nil {
+		state := "pending"
+		if e.Force && !keep { // such a capture may exceed what is pending
+			state = ""
+		}
+		if part, err = j.partOf(p.name.Reference, p.Postings, e, state); err != nil {
 			return err
 		}
 		lines = j.linesOf(part, e)
@@ -140,7 +144,7 @@ func (r *run) payPending(p *pendingEntry, part, lines []journal.Posting) error {
 // deductPending calls deduct, and makes sure that the refusal quotes no amount that the sender may
 // not see.
 func (r *run) deductPending(p *pendingEntry, left, part []journal.Posting) error {
-	err := deduct(p.name.Reference, left, part, "pending")
+	err := r.deduct(p.name.Reference, left, part, "pending")
 	if err == nil || p.name.Client == r.client {
 		return err
 	}

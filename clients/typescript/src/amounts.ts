@@ -3,6 +3,9 @@
 const AMOUNT = /^(-?\d+)(?:\.(\d+)|%(0*[1-9]\d*))?$/;
 const DIGITS_MAX = 1000; // far beyond the ledger's 512 bits
 
+/** What a sweep has in place of the amount of a debit and of a credit. */
+export const SWEEP_WORDS = { debit: "all", credit: "rest" } as const;
+
 const gcd = (a: bigint, b: bigint): bigint => (b ? gcd(b, a % b) : a);
 
 /** Writes an amount as the ledger does: the shortest decimal, or else a ratio. */

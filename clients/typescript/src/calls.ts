@@ -168,6 +168,9 @@ function fieldText(before: string, value: Argument): string {
   if (follows(/(floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,/)) {
     return bareWord(text, CURRENCY, "a currency such as USD");
   }
+  if (follows(/debit \? all|credit \? rest/)) {
+    return bareWord(text, CURRENCY, "a currency such as USD");
+  }
   if (follows(/SetQuota \? [^ ]+/)) return bareWord(text, "[KMGT]iB", "KiB, MiB, GiB or TiB");
   return quote(text);
 }

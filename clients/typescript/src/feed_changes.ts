@@ -1,10 +1,12 @@
 // Checks the fields that pending=all adds to a line of the feed, as far as its command states them.
 //
-// The amounts of a change depend on the state, so only those of a new pending entry are compared.
+// The amounts of a change depend on the state, so only those that a new pending entry states are
+// compared.
 
 import type { Entry, JournalEntry, PendingChange } from "./feed.ts";
 import type { Statement } from "./feed_journal.ts";
-import { expectedActor, PENDING_EVENTS, readStatements, sameTotals } from "./feed_journal.ts";
+import { expectedActor, isBalanced, isComputed, PENDING_EVENTS } from "./feed_journal.ts";
+import { readStatements, sameTotals } from "./feed_journal.ts";
 
 const CHANGE_EVENTS: Record<string, string> = { ...PENDING_EVENTS, Capture: "captured" };
 
@@ -56,5 +58,10 @@ function changeMatches(statement: Statement, told?: PendingChange): boolean {
   if (!told || !same(nameOf(told), [CHANGE_EVENTS[verb], target, of])) return false;
   if (verb !== "pending") return true;
   const isNew = told.postings.every((p) => p.delta === p.amount);
-  return isNew && sameTotals(told.postings, postings, "account", "side", "currency");
+  // A change has one sum for each side, so leave out the sides that have a computed amount.
+  const by = ["account", "side", "currency"] as const;
+  const swept = postings.filter(isComputed);
+  const stated = (all: typeof postings) =>
+    all.filter((p) => !swept.some((q) => by.every((name) => p[name] === q[name])));
+  return isNew && sameTotals(stated(told.postings), stated(postings), ...by) && isBalanced(told.postings);
 }

@@ -1,11 +1,11 @@
 // Derives what a feed line says of a journal command from the text that was signed.
 //
 // The ledger applied the text, so it is well formed. What only execution determines is not
-// compared: the postings of a program, those of a Reverse or a Capture that it does not state, what
-// a Capture inherits, a future date that a Reverse inherits, and the entries after a program or a
-// Do in a group.
+// compared: the postings of a program, those of a Reverse or a Capture that it does not state, the
+// amount of a sweep, what a Capture inherits, a future date that a Reverse inherits, and the entries
+// after a program or a Do in a group.
 
-import { amountText } from "./amounts.ts";
+import { amountText, SWEEP_WORDS } from "./amounts.ts";
 import type { Entry, JournalEntry, PendingEvent } from "./feed.ts";
 import { canonical, type Fields } from "./json.ts";
 
@@ -111,8 +111,7 @@ export function isDeadlineStep({ journal, pending }: Entry, day: string): boolea
   if (pending || journal.length !== 1 || !told?.captures || !told.captures_actor) return false;
   const capture = newStatement("Capture", told.captures, told.captures_actor);
   capture.header.reference = told.captures;
-  const side = (name: string) => told.postings.filter((p) => p.side === name);
-  return sameTotals(side("debit"), side("credit"), "currency") && entryMatches(capture, told, day);
+  return isBalanced(told.postings) && entryMatches(capture, told, day);
 }
 
 /** Says whether a journal entry is that of a Post, a Reverse or a Capture. */
@@ -143,7 +142,18 @@ function postingsMatch({ verb, amount, postings }: Statement, told: Posting[]): 
   // The ledger sums and orders the postings of a part.
   if (verb !== "Post") return sameTotals(told, postings, "account", "side", "currency");
   const shortest = told.map((p) => ({ ...p, amount: amountText(p.amount) }));
-  return canonical(shortest) === canonical(postings);
+  const expected = postings.map((p, i) => (isComputed(p) ? { ...p, amount: shortest[i]?.amount } : p));
+  return canonical(shortest) === canonical(expected) && isBalanced(told);
+}
+
+/** Says whether a posting of a statement leaves its amount to the ledger. */
+export const isComputed = (p: Posting) => p.amount === SWEEP_WORDS[p.side];
+
+/** Says whether no amount is negative, and the debits equal the credits in each currency. */
+export function isBalanced(postings: Posting[]): boolean {
+  const side = (name: string) => postings.filter((p) => p.side === name);
+  const unsigned = postings.every((p) => !p.amount.startsWith("-"));
+  return unsigned && sameTotals(side("debit"), side("credit"), "currency");
 }
 
 /** Says whether two lists have equal sums of the postings that agree in some fields. */
@@ -195,7 +205,8 @@ function readClause(statement: Statement, word: string, next: () => string): voi
   if (word === "tag") statement.tags.push([unquote(next()), unquote(next())]);
   if (word === "amount") statement.amount = { amount: next(), currency: next() };
   if (word === "debit" || word === "credit") {
-    const [account, amount, currency] = [unquote(next()), amountText(next()), next()];
+    const [account, written, currency] = [unquote(next()), next(), next()];
+    const amount = written === SWEEP_WORDS[word] ? written : amountText(written);
     statement.postings.push({ account, side: word, amount, currency });
   }
 }

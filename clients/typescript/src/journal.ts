@@ -13,12 +13,14 @@ export interface Posting<A extends Amount = Amount> {
   currency: string;
 }
 
-/** Returns a posting that lowers the stored balance of an account. */
+/** Returns a posting that lowers the stored balance of an account. In a new entry, the amount "all"
+ * takes what the account has available above its floor. */
 export function debit(account: string, amount: Amount, currency: string): Posting {
   return { account, side: "debit", amount, currency };
 }
 
-/** Returns a posting that raises the stored balance of an account. */
+/** Returns a posting that raises the stored balance of an account. The amount "rest" balances an
+ * entry that debits "all". */
 export function credit(account: string, amount: Amount, currency: string): Posting {
   return { account, side: "credit", amount, currency };
 }

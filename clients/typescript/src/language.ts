@@ -92,6 +92,14 @@ function marksAreText(text: string, program: boolean): boolean {
   return !quoted && depth === 0;
 }
 
+/** Returns "all" or "prorata" if a command leaves amounts to the ledger. It stops at a program, in
+ * which those words mean nothing special. */
+export function computedWord(text: string): string | undefined {
+  const [words = ""] = text.replace(/"(?:[^"\\]|\\.)*"/gs, '""').split("(", 1);
+  const found = /[ \t\r\n"](all|prorata)\b/.exec(words);
+  return found && languageOf(text) === 3 ? found[1] : undefined;
+}
+
 const REFERENCE_FIRST =
   /^[ \t\r\n]*(Group( +expect +"([^"\\]|\\.)*" +[0-9A-Z]+ +version +[0-9]+)* +\{ +)?(Post|Group|(Reverse( +id)?|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2}( +cleared)? +on +[0-9-]+( +cleared)?)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/;
 

@@ -10,11 +10,13 @@ export interface Deadline {
   duration?: string;
 }
 
-/** A part of an entry: an amount with its currency, for an entry of one debit and one credit, or
- * else postings. */
+/** A part of an entry: an amount with its currency, or postings. The amount needs prorata unless
+ * the entry is one debit and one credit. */
 export interface Part {
   amount?: Amount;
   currency?: string;
+  /** Divides the amount among the entry's postings, in proportion to what is left of each. */
+  prorata?: boolean;
   postings?: readonly Posting[];
 }
 

@@ -1,16 +1,16 @@
 // The typed writes, each as a request to a gateway and as the text of a journal command. Every
 // value in a text is either quoted or checked against a pattern, so none is read as syntax.
 
-import { amountText } from "./amounts.ts";
+import { amountText, SWEEP_WORDS } from "./amounts.ts";
 import { hex, utf8 } from "./bytes.ts";
 import { durationText, untilText } from "./deadlines.ts";
 import type { AccountChange, AccountSettings, Amount, EntryOptions } from "./journal.ts";
 import type { Keyed, NewAccount, Posting, PostOptions } from "./journal.ts";
-import { isIdempotent, languageOf } from "./language.ts";
+import { computedWord, isIdempotent, languageOf } from "./language.ts";
 import type { AdjustOptions, Amendment, CaptureOptions, Deadline, Part } from "./pending.ts";
 import type { EntryName, PendingOptions, RefundOptions, ReverseOptions } from "./pending.ts";
 import type { VoidOptions } from "./pending.ts";
-import { RULES_PARTIES, RULES_PAYMENTS } from "./rules.ts";
+import { RULES_PARTIES, RULES_PAYMENTS, RULES_SHARES } from "./rules.ts";
 
 export interface Write {
   text: string; // if the client signs
@@ -142,10 +142,15 @@ class Clauses {
     return { ...this.write("POST", path), paysAgain, unset };
   }
 
+  /** Notes a clause that a rules version adds, unless another clause needs a later one. */
+  private require(what: string, rules: number) {
+    if (rules >= (this.rules ?? 0)) [this.needs, this.rules] = [what, rules];
+  }
+
   /** Is flag for words that a rules version adds. */
   laterFlag(words: string, field: string, given: boolean | undefined, rules: number) {
     this.flag(words, field, given);
-    if (given) [this.needs, this.rules] = [words, rules];
+    if (given) this.require(words, rules);
   }
 
   force(given?: boolean, rules = RULES_PAYMENTS) {
@@ -158,16 +163,14 @@ class Clauses {
     }
     this.words.push("index", bareWord(String(index), "[1-9]\\d{0,14}", "a log index"));
     this.body.index = index;
-    [this.needs, this.rules] = ["naming an entry by its index", RULES_PARTIES];
+    this.require("naming an entry by its index", RULES_PARTIES);
   }
 
   /** Names the entry of a Reverse, and adds the header. */
   reversal(field: string, entry: EntryName, options: ReverseOptions) {
     const [byID, hasOf] = [typeof entry === "object", options.of !== undefined];
     if (byID && hasOf) throw new TypeError("a payment id names an entry without of");
-    if (byID || hasOf) {
-      [this.needs, this.rules] = ["Reverse with of or a payment id", RULES_PAYMENTS];
-    }
+    if (byID || hasOf) this.require("Reverse with of or a payment id", RULES_PAYMENTS);
     if (typeof entry === "object") {
       checkNames(entry, ["paymentId"]);
       this.name("id", "payment_id", entry.paymentId);
@@ -225,6 +228,11 @@ class Clauses {
       if (i) this.words.push(`${this.words.pop()},`);
       this.words.push(bareWord(side, "debit|credit", "debit or credit"));
       this.words.push(quoteName(account, "account"));
+      if (amount === SWEEP_WORDS[side]) {
+        this.words.push(amount, bareWord(currency, CURRENCY, "a currency such as USD"));
+        this.require("all", RULES_SHARES);
+        return { account, [side]: amount, currency };
+      }
       const text = this.money(amount, currency);
       if (text[0] !== "-") return { account, [side]: text, currency };
       throw new RangeError(`${text}: a posting has no sign; swap debit and credit instead`);
@@ -259,8 +267,9 @@ class Clauses {
   }
 
   /** Says whether there is one. An empty list of postings is an error, not the whole entry. */
-  part({ amount, currency, postings }: Part): boolean {
+  part({ amount, currency, prorata, postings }: Part): boolean {
     if (amount === undefined && currency === undefined) {
+      if (prorata) throw new RangeError("prorata needs the amount to divide");
       if (postings !== undefined) this.postings(postings);
       return postings !== undefined;
     }
@@ -271,6 +280,7 @@ class Clauses {
     const text = this.money(amount, currency);
     if (text[0] === "-") throw new RangeError(`${text}: the amount has no sign`);
     Object.assign(this.body, { amount: text, currency });
+    this.laterFlag("prorata", "prorata", prorata, RULES_SHARES);
     return true;
   }
 
@@ -312,7 +322,13 @@ export function post(postings: readonly Posting[], options: PostOptions): Write 
 /** Returns the write of a command of any language. */
 export function command(text: string): Write {
   const paysAgain = !isIdempotent(text);
-  return { text, method: "POST", path: "/v1/commands", body: { text }, paysAgain };
+  return { text, method: "POST", path: "/v1/commands", body: { text }, paysAgain, ...needsOf(text) };
+}
+
+/** Returns the rules version that a command needs for its computed amounts, if it has any. */
+export function needsOf(text: string): Pick<Write, "needs" | "rules"> {
+  const needs = computedWord(text);
+  return needs ? { needs, rules: RULES_SHARES } : {};
 }
 
 export function reverse(reverses: EntryName, options: ReverseOptions): Write {
@@ -331,7 +347,7 @@ function about(verb: string, entry: string, options: object, known: string[]): C
 }
 
 export function refund(entry: EntryName, options: RefundOptions): Write {
-  const known = [...HEADER, ...PART, "of", "index", "force", "expect"];
+  const known = [...HEADER, ...PART, "prorata", "of", "index", "force", "expect"];
   const c = new Clauses("Reverse", options, known);
   c.needs = "reversing a part of an entry";
   c.reversal("entry", entry, options);
@@ -366,7 +382,7 @@ export function postPending(postings: readonly Posting[], options: PendingOption
 }
 
 export function capture(entry: string, options: CaptureOptions): Write {
-  const known = [...HEADER, ...PART, "of", "keep", "force", "expect"];
+  const known = [...HEADER, ...PART, "prorata", "of", "keep", "force", "expect"];
   const c = about("Capture", entry, options, known);
   c.amendment(options);
   const whole = !c.part(options);
@@ -387,7 +403,8 @@ export function capture(entry: string, options: CaptureOptions): Write {
 }
 
 export function adjust(entry: string, options: AdjustOptions): Write {
-  const c = about("Adjust", entry, options, [...AMENDMENT, ...PART, ...DEADLINE, "expect"]);
+  const known = [...AMENDMENT, ...PART, "prorata", ...DEADLINE, "expect"];
+  const c = about("Adjust", entry, options, known);
   c.amendment(options);
   const hasPart = c.part(options);
   if (!c.deadline(options) && !hasPart) {

@@ -3,6 +3,7 @@ package effects
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"juno"
 	"juno/db/hopper"
@@ -12,12 +13,12 @@ import (
 
 // OpStatement is the kind of a heading in the effects of a result: the operations after it belong
 // to one statement. A Reverse, a Capture and a program get a heading, and so does a statement with
-// facts in Resolved. What other statements did follows from their text, so a command that has only
-// those has no effects.
+// computed amounts or with facts in Resolved. What other statements did follows from their text, so
+// a command that has only those has no effects.
 //
 // The heading reuses the fields of hopper.Op. Its Version is the place of the statement in the
 // command. Its Name and Value are the reference and the client of Applied.Refunded, if that is set.
-// For a Capture, its Name is Resolved.Stored.
+// For a Capture, its Name is Resolved.Stored. For a sweep, its Amount is Resolved.Swept.
 const OpStatement hopper.OpKind = "statement"
 
 // These operations can follow an OpStatement since juno.RulesParties. They record Resolved.Found
@@ -43,9 +44,10 @@ const (
 	opAssert     hopper.OpKind = "assert"
 )
 
-// Applied is a statement that the ledger executed. If it is a Post, a Reverse or a Capture, its
-// Entry has the postings, whichever way the text gave them. The date is as written, or else
-// Resolved.Dated: 0 stands for the commit day. The Entry of a Do has only its memo.
+// Applied is a statement that the ledger executed. If it is a Post, a Reverse, a Capture or an
+// Adjust with prorata, its Entry has the postings with their amounts, whichever way the text gave
+// them. The date is as written, or else Resolved.Dated: 0 stands for the commit day. The Entry of a
+// Do has only its memo.
 type Applied struct {
 	journal.Statement
 	Ops []hopper.Op // the operations of Entry.Program, or of a Do
@@ -65,6 +67,9 @@ type Resolved struct {
 
 	// Dated is the date that a Reverse without one has taken from a postdated entry.
 	Dated journal.Date
+	// Swept is the amount of the debit "all" in a sweep, which is never zero. The postings follow
+	// from it and the text.
+	Swept juno.Amount
 }
 
 // StoredName returns the name under which the state keeps the statement, or "" if it has none.
@@ -89,6 +94,9 @@ func (a *Applied) AppendHeading(ops []hopper.Op, place int) []hopper.Op {
 	o := hopper.Op{Kind: OpStatement, Version: place, Name: a.Stored}
 	if a.Refunded.Client != "" {
 		o.Name, o.Value = a.Refunded.Reference, hopper.Text(a.Refunded.Client)
+	}
+	if a.Swept.Sign() != 0 {
+		o.Amount = hopper.RatOfAmount(a.Swept)
 	}
 	ops = append(ops, o)
 	if a.Dated != 0 {
@@ -158,6 +166,11 @@ func distribute(all []Applied, effects string) error {
 	var current *Applied
 	for _, o := range did.Ops {
 		switch {
+		case o.Kind == OpStatement && o.Version < len(all) && all[o.Version].Entry.Sweeps():
+			current = &all[o.Version]
+			if err := current.takeSwept(&o); err != nil {
+				return err
+			}
 		case o.Kind == OpStatement && o.Version < len(all):
 			if current = &all[o.Version]; current.Verb == journal.Do {
 				current.Ops = []hopper.Op{}
@@ -186,7 +199,8 @@ func distribute(all []Applied, effects string) error {
 		case current.Verb == journal.Capture:
 			current.takeCaptured(&o)
 		default:
-			// A Reverse, or a Post with a program: the operations give the postings.
+			// A Reverse, a Post with a program, or an Adjust with prorata: the operations give the
+			// postings.
 			if current.Entry.Program != "" {
 				current.Ops = append(current.Ops, o)
 			}
@@ -194,6 +208,14 @@ func distribute(all []Applied, effects string) error {
 		}
 	}
 	return nil
+}
+
+// takeSwept gives the postings of a sweep their amounts, from its heading.
+func (a *Applied) takeSwept(heading *hopper.Op) (err error) {
+	if a.Swept, err = heading.Amount.Amount(); err == nil {
+		a.Entry.Postings, _, err = journal.Swept(a.Entry.Postings, a.Swept)
+	}
+	return err
 }
 
 // RefundsWithin reports whether the statement at a place refunds an earlier statement of its own
@@ -283,9 +305,14 @@ func (a *Applied) Operations() []hopper.Op {
 	case a.Verb == journal.Do || a.Entry.Program != "":
 		return a.Ops
 	}
-	ops := make([]hopper.Op, len(a.Entry.Postings))
-	for i := range ops {
-		ops[i] = opOf(&a.Entry.Postings[i])
+	return appendPostingOps(nil, a.Entry.Postings)
+}
+
+// appendPostingOps appends a debit or a credit for each posting.
+func appendPostingOps(ops []hopper.Op, postings []journal.Posting) []hopper.Op {
+	ops = slices.Grow(ops, len(postings))
+	for i := range postings {
+		ops = append(ops, opOf(&postings[i]))
 	}
 	return ops
 }

@@ -23,9 +23,9 @@ const (
 	opDue    hopper.OpKind = "due"
 )
 
-// Recorded returns the operations that a result stores for a Reverse or a Capture. Its text may
-// lack the postings, and for a Capture also the memo and the tags, so a reader takes them from
-// these.
+// Recorded returns the operations that a result stores for a Reverse, a Capture or an Adjust with
+// prorata. Its text may lack the postings, and for a Capture also the memo and the tags, so a
+// reader takes them from these.
 func (a *Applied) Recorded() (ops []hopper.Op) {
 	if a.Verb == journal.Capture {
 		if a.Entry.Memo != "" {
@@ -35,11 +35,10 @@ func (a *Applied) Recorded() (ops []hopper.Op) {
 			ops = append(ops, hopper.Op{Kind: opTag, Name: t.Key, Value: hopper.Text(t.Value)})
 		}
 	}
-	// Most captures have no memo and no tags, and their operations need no second copy.
-	if len(ops) == 0 {
+	if a.Verb == journal.Expire {
 		return a.Operations()
 	}
-	return append(ops, a.Operations()...)
+	return appendPostingOps(ops, a.Entry.Postings)
 }
 
 // takeCaptured reads one operation that Recorded returned for a Capture.

@@ -146,12 +146,17 @@ type Entry struct {
 	// Amount, or else Postings, is the part of another entry that a Reverse or a Capture posts, or
 	// what an Adjust leaves pending; optional.
 	Amount *Limit
+	// Prorata divides Amount among the postings of the other entry, in proportion to what is left.
+	Prorata bool
 }
 
 // Posting is one line of an entry. A debit lowers the stored balance, a credit raises it.
 type Posting struct {
-	Account  string
-	Debit    bool
+	Account string
+	Debit   bool
+	// Computed says that the text has All or Rest in place of the amount, which is zero here. The
+	// postings of an executed statement have their amounts instead.
+	Computed bool
 	Amount   juno.Amount // never negative
 	Currency string
 }

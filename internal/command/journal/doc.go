@@ -9,9 +9,12 @@
 // in bytes.
 //
 // The content of a statement is its canonical text without ids and nonces, and with sorted postings
-// unless it is a Post that is not pending. The content decides whether the reuse of a reference is
-// a retry, which is also called a replay. A part is an amount or a list of postings that selects
-// some of another entry. The stored name of an entry is the name under which the state keeps it:
+// unless it is a Post that is neither pending nor a sweep. The content decides whether the reuse of
+// a reference is a retry, which is also called a replay. A sweep is a Post with the amounts "all"
+// and "rest" (computed.go). A part is an amount or a list of postings that selects some of another
+// entry.
+//
+// The stored name of an entry is the name under which the state keeps it:
 // its reference, or else a name made from its id or from the pending entry that it captures
 // (id.go). The rules versions 3 to 6 are named juno.RulesJournal, juno.RulesAtomic, juno.RulesHold
 // and juno.RulesParties.
@@ -45,9 +48,10 @@
 //	           | "nonce" TEXT
 //	hold       = "pending" | deadline | "holder" TEXT | "then" "capture"
 //	deadline   = "until" TEXT | "for" DIGITS ( "seconds" | "minutes" | "hours" | "days" )
-//	part       = "amount" amount | postings
+//	part       = "amount" amount [ "prorata" ] | postings
 //	postings   = posting { "," posting }
 //	posting    = ( "debit" | "credit" ) TEXT amount
+//	           | "debit" TEXT "all" CURRENCY | "credit" TEXT "rest" CURRENCY
 //	amount     = NUMBER CURRENCY
 //
 // TEXT is in double quotes, with the escapes \" \\ \n \r \t and \u{HEX}. DATE is YYYY-MM-DD. NUMBER
@@ -63,5 +67,5 @@
 // "currencies", "blocked", "ahead" and the verbs Capture, Adjust, Void, Tag, Price and Assert.
 // Version 5 adds "force", "cleared", and to Reverse "of" and the id in place of the reference.
 // Version 6 adds "index", "if not exists", groups with only a ref and no members, and to Reverse
-// "force".
+// "force". Version 7 adds "prorata", "all" and "rest".
 package journal

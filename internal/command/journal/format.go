@@ -24,7 +24,8 @@ func (st *Statement) Append(b []byte) []byte { return st.appendText(b, true) }
 func (c *Command) AppendContent(b []byte) []byte { return c.appendText(b, false) }
 
 // AppendContent appends the content of a statement, which its reference identifies: its text
-// without id and nonce. The postings are sorted, except in a Post that is not pending.
+// without id and nonce. The postings are sorted, except in a Post that is neither pending nor a
+// sweep.
 func (st *Statement) AppendContent(b []byte) []byte { return st.appendText(b, false) }
 
 // appendText appends the canonical text of the command. If nonces is false, it appends only the
@@ -127,9 +128,13 @@ func (st *Statement) appendClauses(b []byte, nonces bool) []byte {
 	if e.Amount != nil {
 		b = appendAmount(append(b, " amount"...), e.Amount.Amount, e.Amount.Currency)
 	}
+	if e.Prorata {
+		b = append(b, " "+Prorata...)
+	}
 	// In the content, the postings are sorted, so that a retry may list them in another order. The
-	// exception is a Post that is not pending, whose content keeps the order of its text.
-	if postings := e.Postings; nonces || st.Verb == Post && e.Hold == nil {
+	// exception is a Post that is neither pending nor a sweep. Its content keeps the order of its
+	// text, and the ledger compares a retry with its stored postings.
+	if postings := e.Postings; nonces || st.Verb == Post && e.Hold == nil && !e.Sweeps() {
 		b = appendPostingsText(b, postings)
 	} else {
 		b = appendPostingsText(b, Sorted(postings))
@@ -160,7 +165,9 @@ func appendPostingsText(b []byte, postings []Posting) []byte {
 		if p.Debit {
 			side = " debit "
 		}
-		if i == 0 || !p.Amount.Equal(postings[i-1].Amount) {
+		if p.Computed {
+			number = computedWord(p.Debit)
+		} else if i == 0 || postings[i-1].Computed || !p.Amount.Equal(postings[i-1].Amount) {
 			number = p.Amount.String()
 		}
 		b = append(syntax.AppendQuoted(append(b, side...), p.Account), ' ')

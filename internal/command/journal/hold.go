@@ -2,6 +2,7 @@ package journal
 
 import (
 	"cmp"
+	"strings"
 
 	"juno"
 )
@@ -155,15 +156,21 @@ func (s *scanner) clauses(st *Statement, wanted string) {
 			s.force(e)
 		case parts && (word == "amount" || word == "debit" || word == "credit"):
 			s.part(word, e)
+		case parts && word == Prorata && s.computes():
+			s.once(word, e.Prorata)
+			e.Prorata = true
 		case word == "keep" && st.Verb == Capture:
 			s.once(word, st.Target.Keep)
 			st.Target.Keep = true
 		case (word == "until" || word == "for") && st.Verb == Adjust:
 			s.deadline(word, &st.Target.Deadline)
+		case s.computes():
+			s.want(strings.Replace(wanted, "amount,", "amount, prorata,", 1))
 		default:
 			s.want(wanted)
 		}
 	}
+	s.checkComputedPart(e)
 }
 
 // ofIndex takes the number after the word index.

@@ -267,10 +267,15 @@ func (s *scanner) body(e *Entry) {
 	s.postings(e)
 }
 
+const signedPosting = "a posting has no sign: swap debit and credit instead"
+
 // postings takes one or more postings, with commas between them.
 func (s *scanner) postings(e *Entry) {
+	// computed is the offset of the last posting that has all or rest, and 0 if there is none.
+	computed := 0
 	for more := true; more && s.err == nil; more = s.take(',') {
 		side := s.word()
+		at := s.token
 		switch {
 		case side == "debit" || side == "credit":
 		case len(e.Postings) == 0 && e.Hold != nil:
@@ -281,8 +286,15 @@ func (s *scanner) postings(e *Entry) {
 			s.want("debit or credit")
 		}
 		p := Posting{Debit: side == "debit", Account: s.name("an account")}
-		p.Amount, p.Currency = s.unsigned("a posting has no sign: swap debit and credit instead")
+		if s.takeComputed(&p) {
+			computed = at
+		} else {
+			p.Amount, p.Currency = s.unsigned(signedPosting)
+		}
 		e.Postings = append(e.Postings, p)
+	}
+	if computed != 0 {
+		s.checkSweep(e.Postings, computed)
 	}
 }
 

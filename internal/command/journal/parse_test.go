@@ -30,6 +30,8 @@ var canonical = []string{
 	`Group expect "a" state "` + strings.Repeat("ab", 16) + `" { }`,
 	`Group expect moves "` + strings.Repeat("ab", 16) + `" { Post run (f) }`,
 	`SetQuota "eve" batch 1000`,
+	`Post ref "p" pending credit "b" rest X, credit "c" 0 X, debit "a" all X, debit "c" 0 X`,
+	`Group { Reverse "r" amount 40 USD prorata force; Capture "h" amount 1 ALL prorata keep }`,
 	`Group { Do "(f \"\\\"\u{0}\")\n; c"; Open "a" }`,
 }
 
@@ -54,6 +56,17 @@ func TestErrors(t *testing.T) {
 		`Group { Do ObserveAccounts }`:   "want a command in double quotes",
 		`Group key "a" key "b" {`:        "key is given twice",
 		`Group { Do "x"; Open "\u{0}" }`: "want one of the escapes",
+
+		`Post debit "a" all USD, credit "b" 1 USD`:       "column 6: a sweep has one debit of all",
+		`Post debit "a" 1 USD, credit "b" rest USD`:      "column 23: a sweep has one debit",
+		`Post debit "a" all USD, debit "b" all USD`:      "a sweep has one debit of all",
+		`Post debit "a" rest USD`:                        "all is the amount of a debit",
+		`Post debit "a" all USD, credit "b" rest EUR`:    "E-CURRENCY",
+		`Post debit "a" all, credit "b" rest USD`:        "want a currency code",
+		`Capture "h" debit "a" all X, credit "b" rest X`: "only a Post takes all and rest",
+		`Reverse "r" prorata`:                            "prorata needs the amount",
+		`Adjust "h" prorata amount 1 USD prorata`:        "prorata is given twice",
+		`Void "h" prorata`:                               "want of, index, ref or memo",
 
 		`Open a`:                           "E-SYNTAX line 1, column 6: want an account in",
 		`Open "é" kind cash`:               "E-SYNTAX line 1, column 15: want asset,",
@@ -100,8 +113,10 @@ func TestTextStaysText(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		want := Statement{Verb: Post, Entry: Entry{
 			Reference: text.Draw(t, "reference"), Memo: text.Draw(t, "memo") + "\r\n\t",
-			Tags:     []Tag{{text.Draw(t, "key"), text.Draw(t, "value")}},
-			Postings: []Posting{{text.Draw(t, "account"), false, amount, "USD"}},
+			Tags: []Tag{{text.Draw(t, "key"), text.Draw(t, "value")}},
+			Postings: []Posting{
+				{Account: text.Draw(t, "account"), Amount: amount, Currency: "USD"},
+			},
 		}}
 		c, err := Parse(want.String())
 		if err != nil || !reflect.DeepEqual(c.Statements, []Statement{want}) ||
@@ -130,7 +145,9 @@ func FuzzParse(f *testing.F) {
 func goldenElements() (terms, reference []byte) {
 	post := Statement{Verb: Post, Entry: Entry{
 		Reference: "r",
-		Postings:  []Posting{{"a", true, juno.NewAmount(5), "USD"}},
+		Postings: []Posting{
+			{Account: "a", Debit: true, Amount: juno.NewAmount(5), Currency: "USD"},
+		},
 	}}
 	terms = AppendTerms(nil, &Terms{
 		Kind: Asset, Status: StatusFrozen, Namespace: true,

@@ -81,7 +81,7 @@ func TestParseTime(t *testing.T) {
 
 func pendingElements() [][]byte {
 	five := juno.NewAmount(5)
-	postings := []Posting{{"a", true, five, "USD"}}
+	postings := []Posting{{Account: "a", Debit: true, Amount: five, Currency: "USD"}}
 	return [][]byte{
 		AppendPending(nil, &Pending{
 			State: StateExpired, Scheduled: true, Holder: "b", Index: 7, Time: 8, Expires: 9,

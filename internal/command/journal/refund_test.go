@@ -63,7 +63,7 @@ func checkElement[T any](
 }
 
 func TestElementsOfRules5(t *testing.T) {
-	lines := []Posting{{"a", true, juno.NewAmount(1), "X"}}
+	lines := []Posting{{Account: "a", Debit: true, Amount: juno.NewAmount(1), Currency: "X"}}
 	checkElement(t, IDUse{7, 1, Name{"r", "c"}},
 		func(b []byte, u *IDUse) []byte { return AppendIDUse(b, *u) }, ParseIDUse, "02016301720701")
 	checkElement(t, Reference{

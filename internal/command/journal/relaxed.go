@@ -19,7 +19,7 @@ import (
 // "Post ref pending …" would pay at once because its reference was forgotten.
 var keywords = strings.Fields(`amount any batch ceiling cleared credit currencies date debit digest
 	do expect floor for force holder id if index keep key kind memo moves nonce none null of on
-	owner pending ref run state status then unchanged until version`)
+	owner pending prorata ref run state status then unchanged until version`)
 
 func isKeyword(word string) bool {
 	return slices.Contains(keywords, strings.ToLower(word)) || syntax.RelaxedVerb(word) != ""

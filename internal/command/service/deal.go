@@ -38,8 +38,10 @@ func (c Client) CheckDeal(ctx context.Context, text string) error {
 	if err := c.Rules.Require(ctx, c.Query); err != nil {
 		return err
 	}
-	_, err := parseDeal(text)
-	return err
+	if _, err := parseDeal(text); err != nil {
+		return err
+	}
+	return c.Rules.RequireFor(ctx, c.Query, text)
 }
 
 // Propose returns the file of a new deal.

@@ -59,7 +59,7 @@
 // committed after a BEGIN:
 //
 //   - A command that was tried when it was buffered applies only if it moves the money that its
-//     trial moved.
+//     trial moved. A sweep is pinned only once a query has shown its effects (pin.go).
 //   - At REPEATABLE READ, the keys that the block overwrites, or changes and could have read, are
 //     as in its snapshot. Such keys are called guarded. If the snapshot has moved since the block
 //     read such a key, only the block itself may have changed the key after that read.

@@ -58,6 +58,8 @@ func effectOfStatement(st *journal.Statement) (e effect) {
 	switch {
 	case st.Verb == journal.Open && !st.Account.IfNotExists:
 		e.plain, e.opens = true, st.Account.Name
+	// Only a trial knows the amounts of a sweep.
+	case st.Entry.Sweeps():
 	case st.Verb == journal.Post && st.Entry.Program == "" && st.Entry.Hold == nil:
 		// A forced payment is not plain: it may take a balance below its floor, and the net change
 		// of plain payments must stay above the floor.

@@ -267,7 +267,8 @@ func together(items []*item) (command.Parsed, error) {
 	return command.Format(*c), nil
 }
 
-// runsProgram reports whether what an item moves may depend on the state.
+// runsProgram reports whether what an item moves may depend on the state, because it has a program
+// or a sweep.
 func (it *item) runsProgram() bool {
 	switch {
 	case it.plain:
@@ -276,7 +277,7 @@ func (it *item) runsProgram() bool {
 		return isProgram(it.Language, it.Text)
 	}
 	return slices.ContainsFunc(it.Journal.Statements, func(st journal.Statement) bool {
-		return st.Entry.Program != "" ||
+		return st.Entry.Program != "" || st.Entry.Sweeps() ||
 			st.Verb == journal.Do && isProgram(juno.CommandLanguage(st.Text), st.Text)
 	})
 }

@@ -7,21 +7,52 @@ import (
 	"juno"
 	"juno/internal/command/journal"
 	"juno/internal/query"
+	"juno/internal/sql/reach"
 )
 
-// pinUntried pins the programs among items, some of which may have had no trial, before a query at
-// the entry at shows their effects.
-func (s *Session) pinUntried(ctx context.Context, items []*item, at juno.Index) error {
+// onlySweeps reports whether an item has a sweep, and all its statements are Posts without a
+// program. Its trial does not pin such an item. The application has not seen the amounts, so the
+// sweep may take what the account has at COMMIT, and concurrent payments cause no conflict.
+func (it *item) onlySweeps() bool {
+	return it.runsProgram() && it.Journal != nil &&
+		!slices.ContainsFunc(it.Journal.Statements, func(st journal.Statement) bool {
+			return st.Verb != journal.Post || st.Entry.Program != ""
+		})
+}
+
+// showsUnpinnedSweep reports whether a query may show amounts that COMMIT would compute again.
+func (b *buffer) showsUnpinnedSweep(of *reach.Query) bool {
+	var sweeps buffer
+	for _, it := range b.summarize().sweeps {
+		if it.moves == "" {
+			sweeps.items = append(sweeps.items, it)
+		}
+	}
+	if sweeps.tried = len(sweeps.items); sweeps.tried == 0 {
+		return false
+	}
+	keys, confined := of.Keys()
+	return !confined || sweeps.writesAny(keys)
+}
+
+// pinShown pins the programs and sweeps among items, some of which may have had no trial, before a
+// query at the entry at shows their effects.
+func (s *Session) pinShown(ctx context.Context, items []*item, at juno.Index) error {
 	if !slices.ContainsFunc(items, (*item).runsProgram) {
 		return nil
 	}
-	found, _, err := s.trySteps(ctx, query.Report{}, nil, items, at)
+	found, _, err := s.trySteps(ctx, query.Report{Keys: true, Sums: true}, nil, items, at)
 	if slices.ContainsFunc(found, func(f finding) bool { return isRefused(f.Outcome) }) {
 		return nil // the query fails, and shows nothing
 	}
 	for _, f := range found {
 		if f.item.runsProgram() {
 			f.item.moves = f.moves
+		}
+		// The amounts of a sweep may have changed since its first trial.
+		if f.item.onlySweeps() {
+			f.item.changes, f.item.sums, f.item.triedAt = f.changes, f.sums, at
+			s.buffer.summary = summary{}
 		}
 	}
 	return err

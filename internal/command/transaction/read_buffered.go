@@ -15,9 +15,9 @@ import (
 func (s *Session) attach(ctx context.Context, q juno.Query, of *reach.Query) (juno.Query, error) {
 	b := &s.buffer
 	switch {
-	// The query shows the effects of the untried programs, so they must be pinned first.
-	case b.untried:
-		if err := s.pinUntried(ctx, complete(b.items), q.At); err != nil {
+	// The query shows the effects of untried programs or of sweeps, so they must be pinned first.
+	case b.untried || b.showsUnpinnedSweep(of):
+		if err := s.pinShown(ctx, complete(b.items), q.At); err != nil {
 			return q, err
 		}
 	// Save the nodes from executing many items again: a query that no item can affect gets no

@@ -24,6 +24,7 @@ type summary struct {
 	// opened has the items among them that open accounts. Its key is the lookalike.Skeleton of the
 	// name, so that a trial also finds a name that only looks the same.
 	opened map[string]*item
+	sweeps []*item // the items for which onlySweeps is true
 
 	// kept identifies the writes that the nodes hold for the next trial, and amounts is the
 	// corresponding summary for queries.
@@ -48,6 +49,9 @@ func (b *buffer) summarize() *summary {
 		}
 		for _, name := range it.names() {
 			m.used[name] = it
+		}
+		if it.onlySweeps() {
+			m.sweeps = append(m.sweeps, it)
 		}
 		if !it.plain || !m.add(it) {
 			m.exact = m.upto + 1

@@ -89,7 +89,10 @@ func (s *Session) take(ctx context.Context, b *buffer, f finding, at juno.Index)
 	switch {
 	case !isRefused(f.Outcome):
 		if it != nil && !it.plain && !f.earlier {
-			it.value, it.gas, it.moves = f.Result.Value, f.Result.Gas, f.moves
+			it.value, it.gas = f.Result.Value, f.Result.Gas
+			if !it.onlySweeps() {
+				it.moves = f.moves
+			}
 			it.changes, it.keys = append(it.changes, f.changes...), f.keys
 			it.sums, it.triedAt = f.sums, at
 			b.memory += f.memory()

@@ -90,7 +90,7 @@ func (b *builder) amendment(
 	e := b.header(&juno.JournalEntry{
 		ID: a.ID, Reference: a.Reference, Date: a.Date, Memo: a.Memo, Tags: a.Tags, Force: a.Force,
 	})
-	e.OfIndex = a.Index
+	e.OfIndex, e.Prorata = a.Index, a.Prorata
 	if a.ByID && verb != journal.Reverse {
 		b.fail(juno.CodeSyntax, "entry", "%s names it by its reference, and not by an id", verb)
 	}

@@ -4,10 +4,12 @@ import (
 	"context"
 	"fmt"
 	"strconv"
+	"strings"
 	"sync/atomic"
 	"time"
 
 	"juno"
+	"juno/internal/command/journal"
 )
 
 // RulesMin is the oldest rules version for which the front ends build writes. A ledger with older
@@ -50,6 +52,42 @@ func (r *Rules) Require(ctx context.Context, query Query) error {
 		return err
 	}
 	return CheckRules(int(version))
+}
+
+// RequireFor returns a *juno.RefusalError if one of some commands leaves amounts to the ledger, and
+// the ledger's rules are too old for that. The ledger would log such a command as a syntax error.
+// Other commands cost no query.
+func (r *Rules) RequireFor(ctx context.Context, query Query, texts ...string) error {
+	if r.version.Load() >= juno.RulesShares {
+		return nil
+	}
+	for _, text := range texts {
+		clause := computedClause(text)
+		if clause == "" {
+			continue
+		}
+		version, err := r.ask(ctx, query, 0)
+		if err != nil || version >= juno.RulesShares {
+			return err
+		}
+		return &juno.RefusalError{Code: juno.CodeLanguage, Message: fmt.Sprintf(
+			"the ledger has rules version %d, and the word %s needs version %d: an administrator "+
+				"runs juno upgrade", version, clause, juno.RulesShares)}
+	}
+	return nil
+}
+
+// computedClause is journal.Command.ComputedClause for a text of any language. The search for two
+// words saves parsing most commands.
+func computedClause(text string) string {
+	if !strings.Contains(text, journal.Rest) && !strings.Contains(text, journal.Prorata) {
+		return ""
+	}
+	c, invalid := journal.Parse(text)
+	if invalid != nil {
+		return ""
+	}
+	return c.ComputedClause()
 }
 
 // At returns the rules version at the entry at, or at the newest entry if at is 0.

@@ -39,13 +39,16 @@ func (w Write) Send(ctx context.Context, to Submitter, query Query, rules *Rules
 	return Verdict(outcomes[0])
 }
 
-// CheckRules is Rules.Require for a journal command. A command of another language, such as the
-// call of a contract, is a plain text, which every ledger takes.
+// CheckRules is Rules.Require and Rules.RequireFor for a journal command. A command of another
+// language, such as the call of a contract, is a plain text, which every ledger takes.
 func (w Write) CheckRules(ctx context.Context, query Query, rules *Rules) error {
 	if w.command.Language != juno.LanguageJournal {
 		return nil
 	}
-	return rules.Require(ctx, query)
+	if err := rules.Require(ctx, query); err != nil {
+		return err
+	}
+	return rules.RequireFor(ctx, query, w.command.Text)
 }
 
 // Verdict adds to an outcome an error that is nil only if the command was applied.

@@ -48,6 +48,13 @@ func TestCommandWithValues(t *testing.T) {
 			`Post ref "h" pending for 7 days` + pay,
 			[]any{nil},
 		},
+		{
+			"Post debit $1 all $2, credit 'b' rest USD",
+			`Post debit "a" all USD, credit "b" rest USD`,
+			[]any{"a", "USD"},
+		},
+		{"Post debit 'a' $1 USD, credit 'b' rest USD", "error want an amount", []any{"all"}},
+		{"Reverse 'a' amount $1 USD prorata", `Reverse "a" amount 4 USD prorata`, []any{4}},
 		{"Post ref $1" + pay, "error ref is NULL", []any{nil}},
 		{"Post id $1 run f()", "error id is NULL", []any{nil}},
 		{"Reverse 'a' ref $1 amount 1 USD", "error ref is NULL", []any{nil}},

@@ -57,6 +57,7 @@ from .journal import (
     PaymentEvent,
     Posting,
     Status,
+    SweepPosting,
     credit,
     debit,
 )
@@ -92,7 +93,7 @@ __all__ = [
     "Currencies", "Deal", "Declined", "Floor", "JournalEntry", "Kind", "Ledger", "NewEntry",
     "Newer", "NotApplied", "NumberTooOld", "NumberUsed", "OpenHold", "Outcome", "Party",
     "PaymentEvent", "PendingEntry", "PendingPosting", "PendingReference", "Posting", "Problem",
-    "ProvenQuery", "Refused", "Scratch", "Status", "Trial", "Unavailable", "Unknown",
-    "UnprovenResult", "credit", "debit", "parse_amount", "verify", "verify_query",
+    "ProvenQuery", "Refused", "Scratch", "Status", "SweepPosting", "Trial", "Unavailable",
+    "Unknown", "UnprovenResult", "credit", "debit", "parse_amount", "verify", "verify_query",
 ]
 # fmt: on

@@ -150,6 +150,8 @@ def field_text(before: str, value: Any) -> str:
         return amount_text(value)
     if follows(r"(floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,"):
         return bare_word(value, CURRENCY_PATTERN, "a currency such as USD")
+    if follows(r"debit \? all|credit \? rest"):
+        return bare_word(value, CURRENCY_PATTERN, "a currency such as USD")
     if follows(r"SetQuota \? [^ ]+"):
         return bare_word(value, "[KMGT]iB", "KiB, MiB, GiB or TiB")
     return quote(value)

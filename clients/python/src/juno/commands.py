@@ -20,6 +20,7 @@ from .journal import (
     NewEntry,
     Posting,
     Status,
+    SweepPosting,
 )
 from .language import only_language_of
 from .rules import RULES_PARTIES
@@ -45,7 +46,7 @@ class Commands(Generic[Written]):
 
     def post(
         self,
-        postings: Iterable[Posting],
+        postings: Iterable[Posting | SweepPosting],
         *,
         id: Identifier = ...,
         reference: Identifier = ...,
@@ -114,6 +115,7 @@ class Commands(Generic[Written]):
         payment_id: str | None = None,
         amount: Amount | None = None,
         currency: str | None = None,
+        prorata: bool = False,
         postings: Iterable[Posting] | None = None,
         id: Identifier = ...,
         reference: Identifier = ...,
@@ -124,14 +126,15 @@ class Commands(Generic[Written]):
         expect: Iterable[Condition] = (),
         idempotency_key: Identifier = ...,
     ) -> Written:
-        """Reverses a part of an entry: an amount, or postings with the sides of the refund. The
-        entry is named as for reverse."""
+        """Reverses a part of an entry: an amount, or postings with the sides of the refund.
+        prorata divides the amount among the entry's postings, in proportion to what is left of
+        each. The entry is named as for reverse."""
         c = Clauses("Reverse")
         c.needs = "reversing a part of an entry"
         c.reversed_entry("entry", entry, payment_id, of)
         c.index(index)
         c.header(id, reference, date, memo, tags)
-        if not c.part(amount, currency, postings):
+        if not c.part(amount, currency, postings, prorata):
             raise ValueError("a refund has an amount or postings; reverse takes back all")
         c.force(force, RULES_PARTIES)
         write = with_conditions(c.payment("/v1/journal/refunds", id, reference), expect)
@@ -159,7 +162,7 @@ class Commands(Generic[Written]):
 
     def post_pending(
         self,
-        postings: Iterable[Posting],
+        postings: Iterable[Posting | SweepPosting],
         *,
         reference: str,
         memo: str | None = None,
@@ -198,6 +201,7 @@ class Commands(Generic[Written]):
         of: str | None = None,
         amount: Amount | EllipsisType = ...,
         currency: str | None = None,
+        prorata: bool = False,
         postings: Iterable[Posting] | EllipsisType = ...,
         keep: bool = False,
         id: Identifier = ...,
@@ -211,14 +215,14 @@ class Commands(Generic[Written]):
     ) -> Written:
         """Posts a pending entry, or a part. The rest is released, or with keep stays pending.
         entry is its reference, and of the client that placed it, by default this one. force also
-        takes more than is pending, or an entry that has expired."""
+        takes more than is pending, or an entry that has expired. prorata is as for refund."""
         c = amendment("Capture", entry)
         c.of(of)
         c.header(id, reference, date, memo, tags)
         if amount is None or postings is None:  # most likely unset, and it would take everything
             raise TypeError("amount and postings cannot be None: leave them out")
         part = None if amount is ... else amount, currency, None if postings is ... else postings
-        if not c.part(*part) and keep:
+        if not c.part(*part, prorata) and keep:
             raise ValueError("keep needs an amount or postings: without them nothing is left")
         c.flag("keep", "keep", keep)
         c.force(force)
@@ -233,6 +237,7 @@ class Commands(Generic[Written]):
         of: str | None = None,
         amount: Amount | None = None,
         currency: str | None = None,
+        prorata: bool = False,
         postings: Iterable[Posting] | None = None,
         until: datetime.datetime | str | None = None,
         duration: datetime.timedelta | str | None = None,
@@ -241,11 +246,12 @@ class Commands(Generic[Written]):
         expect: Iterable[Condition] = (),
         idempotency_key: str | None = None,
     ) -> Written:
-        """Sets what is pending of an entry from now on, its deadline, or both."""
+        """Sets what is pending of an entry from now on, its deadline, or both. prorata is as for
+        refund."""
         c = amendment("Adjust", entry)
         c.of(of)
         c.header(None, reference, None, memo, None)
-        has_part = c.part(amount, currency, postings)
+        has_part = c.part(amount, currency, postings, prorata)
         if not c.deadline(until, duration) and not has_part:
             raise ValueError("adjust needs an amount, postings or a deadline")
         write = with_conditions(c.write("POST", "/v1/pending/adjustments"), expect)

@@ -1,12 +1,20 @@
 """Checks the fields that pending=all adds to a line of the feed, as far as its command states them.
 
-The amounts of a change depend on the state, so only those of a new pending entry are compared.
+The amounts of a change depend on the state, so only those that a new pending entry states are
+compared.
 """
 
 from types import SimpleNamespace as Thing
 from typing import Any
 
-from .feed_journal import PENDING_EVENTS, expected_actor, read_statements, totals
+from .feed_journal import (
+    PENDING_EVENTS,
+    expected_actor,
+    is_balanced,
+    is_computed,
+    read_statements,
+    totals,
+)
 
 CHANGE_EVENTS = PENDING_EVENTS | {"Capture": "captured"}
 ADDED_FIELDS = "force", "reverses_actor"
@@ -65,4 +73,10 @@ def change_matches(statement: Thing, told: Any) -> bool:
         return True
     by, lines = ("account", "side", "currency"), told["postings"]
     new = all(p["delta"] == p["amount"] for p in lines)
-    return new and totals(lines, *by) == totals(statement.postings, *by)
+    # A change has one sum for each side, so leave out the sides that have a computed amount.
+    swept = [[p[name] for name in by] for p in statement.postings if is_computed(p)]
+    shown, written = (
+        totals((p for p in postings if [p[name] for name in by] not in swept), *by)
+        for postings in (lines, statement.postings)
+    )
+    return new and shown == written and is_balanced(lines)

@@ -1,8 +1,9 @@
 """Derives what a feed line says of a journal command from the text that was signed.
 
 The ledger applied the text, so it is well formed. What only execution determines is not compared:
-the postings of a program, those of a Reverse or a Capture that it does not state, what a Capture
-inherits, a future date that a Reverse inherits, and the entries after a program or a Do in a group.
+the postings of a program, those of a Reverse or a Capture that it does not state, the amount of a
+sweep, what a Capture inherits, a future date that a Reverse inherits, and the entries after a
+program or a Do in a group.
 """
 
 import itertools
@@ -12,7 +13,7 @@ from fractions import Fraction
 from types import SimpleNamespace as Thing
 from typing import Any
 
-from .amounts import amount_text, amount_value
+from .amounts import SWEEP_WORDS, amount_text, amount_value
 
 JOURNAL_TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+', re.DOTALL)
 JOURNAL_ESCAPE = re.compile(r"\\u\{(\w+)\}|\\(.)")
@@ -101,8 +102,7 @@ def is_deadline_step(entry: dict[str, Any], day: str) -> bool:
     [told] = entry["journal"]
     capture = new_statement("Capture", told.get("captures"), told.get("captures_actor"))
     capture.header["reference"] = capture.target
-    sums = totals(told["postings"], "side", "currency")
-    balanced = all(sums.get(("debit", c)) == sums.get(("credit", c)) for _, c in sums)
+    balanced = is_balanced(told["postings"])
     return "pending" not in entry and balanced and entry_matches(capture, told, day)
 
 
@@ -134,9 +134,26 @@ def postings_match(statement: Thing, told: list[dict[str, Any]]) -> bool:
     if not statement.postings:
         return True
     if statement.verb == "Post":
-        return bool([p | {"amount": amount_text(p["amount"])} for p in told] == statement.postings)
+        shown = [p | {"amount": amount_text(p["amount"])} for p in told]
+        expected = [
+            p | {"amount": line["amount"]} if is_computed(p) else p
+            for p, line in zip(statement.postings, shown, strict=False)
+        ]
+        return shown == expected and len(told) == len(statement.postings) and is_balanced(told)
     by = "account", "side", "currency"  # the ledger sums and orders the postings of a part
     return totals(told, *by) == totals(statement.postings, *by)
+
+
+def is_computed(posting: dict[str, Any]) -> bool:
+    """Says whether a posting of a statement leaves its amount to the ledger."""
+    return posting["amount"] in SWEEP_WORDS.values()
+
+
+def is_balanced(postings: list[dict[str, Any]]) -> bool:
+    """Says whether no amount is negative, and the debits equal the credits in each currency."""
+    sums = totals(postings, "side", "currency")
+    unsigned = all(amount_value(p["amount"]) >= 0 for p in postings)
+    return unsigned and all(sums.get(("debit", c)) == sums.get(("credit", c)) for _, c in sums)
 
 
 def totals(postings: Iterable[dict[str, Any]], *by: str) -> dict[tuple[str, ...], Fraction]:
@@ -196,4 +213,5 @@ def read_clause(statement: Thing, word: str, tokens: Iterator[str]) -> None:
     elif word in ("debit", "credit"):
         account, amount, currency = itertools.islice(tokens, 3)
         posting = {"account": unquote(account), "side": word, "currency": currency}
-        statement.postings.append(posting | {"amount": amount_text(amount)})
+        text = amount if amount in SWEEP_WORDS.values() else amount_text(amount)
+        statement.postings.append(posting | {"amount": text})

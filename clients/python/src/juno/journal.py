@@ -6,7 +6,7 @@ from dataclasses import KW_ONLY, dataclass, field
 from decimal import Decimal
 from fractions import Fraction
 from types import EllipsisType
-from typing import Any, Literal
+from typing import Any, Literal, overload
 
 from .amounts import Amount, amount_text, parse_amount
 
@@ -29,13 +29,44 @@ class Posting:
     currency: str
 
 
-def debit(account: str, amount: Amount, currency: str) -> Posting:
+@dataclass(frozen=True)
+class SweepPosting:
+    """A line of a new entry whose amount the ledger computes. A debit of "all" takes what its
+    account has available above its floor, and a credit of "rest" balances the entry.
+
+    ledger.post([debit("seller", "all", "USD"), credit("bank", "rest", "USD")], reference="p-7")
+    """
+
+    account: str
+    side: Literal["debit", "credit"]
+    amount: Literal["all", "rest"]
+    currency: str
+
+
+# The ignored overlap is that "all" and "rest" are also strings, and so have the type Amount.
+@overload
+def debit(  # type: ignore[misc]
+    account: str, amount: Literal["all"], currency: str
+) -> SweepPosting: ...
+@overload
+def debit(account: str, amount: Amount, currency: str) -> Posting: ...
+def debit(account: str, amount: Amount, currency: str) -> Posting | SweepPosting:
     """Returns a posting that lowers the stored balance of an account."""
+    if amount == "all":
+        return SweepPosting(account, "debit", "all", currency)
     return Posting(account, "debit", parse_amount(amount_text(amount)), currency)
 
 
-def credit(account: str, amount: Amount, currency: str) -> Posting:
+@overload
+def credit(  # type: ignore[misc]
+    account: str, amount: Literal["rest"], currency: str
+) -> SweepPosting: ...
+@overload
+def credit(account: str, amount: Amount, currency: str) -> Posting: ...
+def credit(account: str, amount: Amount, currency: str) -> Posting | SweepPosting:
     """Returns a posting that raises the stored balance of an account."""
+    if amount == "rest":
+        return SweepPosting(account, "credit", "rest", currency)
     return Posting(account, "credit", parse_amount(amount_text(amount)), currency)
 
 
@@ -60,7 +91,7 @@ class Condition:
 class NewEntry:
     """An entry for Ledger.post_all, with the arguments of Ledger.post."""
 
-    postings: Sequence[Posting]
+    postings: Sequence[Posting | SweepPosting]
     _: KW_ONLY
     id: Identifier = ...
     reference: Identifier = ...

@@ -22,6 +22,8 @@ REFERENCE_FIRST = re.compile(
     r"( +cleared)? +on +[0-9-]+( +cleared)?)"
     rf'( +(of|id){NEXT_TEXT})* +(ref|key) +"[^"]'
 )
+STRING = re.compile(r'"(?:[^"\\]|\\.)*"', re.DOTALL)
+COMPUTED_WORD = re.compile(r'(?<=[ \t\r\n"])(all|prorata)\b')
 # A string, a comment, or the beginning of a Hoplite primitive, which is the group.
 PRIMITIVE = re.compile(r'"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)', re.DOTALL)
 # The beginning of a program, which is the group, or of a journal command.
@@ -109,6 +111,13 @@ def is_idempotent(text: str) -> bool:
     idempotency key. The command may be the first statement of a group that expects versions. The
     ledger applies such a text once, under however many request numbers it is signed."""
     return bool(REFERENCE_FIRST.match(text)) and language_of(text) == 3
+
+
+def computed_word(text: str) -> str:
+    """Returns "all" or "prorata" if a command leaves amounts to the ledger, and otherwise "". It
+    stops at a program, in which those words mean nothing special."""
+    found = COMPUTED_WORD.search(STRING.sub('""', text).partition("(")[0])
+    return found[0] if found and language_of(text) == 3 else ""
 
 
 def marks_are_text(text: str, program: bool) -> bool:

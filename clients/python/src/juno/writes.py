@@ -10,11 +10,11 @@ from collections.abc import Iterable, Mapping, Sequence
 from types import EllipsisType
 from typing import Any, TypeVar, cast, get_args
 
-from .amounts import Amount, amount_text
+from .amounts import SWEEP_WORDS, Amount, amount_text
 from .deadlines import duration_text, until_text
-from .journal import Ceiling, Currencies, Floor, Identifier, Kind, NewEntry, Posting
-from .language import is_idempotent, language_of
-from .rules import RULES_ATOMIC, RULES_PARTIES, RULES_PAYMENTS
+from .journal import Ceiling, Currencies, Floor, Identifier, Kind, NewEntry, Posting, SweepPosting
+from .language import computed_word, is_idempotent, language_of
+from .rules import RULES_ATOMIC, RULES_PARTIES, RULES_PAYMENTS, RULES_SHARES
 
 CURRENCY_PATTERN = "[A-Z][A-Z0-9]{0,31}"
 NAME_BYTES_MAX = 256
@@ -84,6 +84,10 @@ def bare_word(word: str, pattern: str, what: str) -> str:
     return word
 
 
+def currency_word(currency: str) -> str:
+    return bare_word(currency, CURRENCY_PATTERN, "a currency such as USD")
+
+
 def key_of(key: Identifier, writes: Sequence[Write]) -> str | None:
     """Returns the idempotency key of a call. A key, a reference or an id that is None most likely
     comes from a missing field, so it is an error if a retry would then pay again."""
@@ -120,6 +124,11 @@ class Clauses:
         self.body: dict[str, Any] = {}
         self.needs, self.rules = "", RULES_ATOMIC
 
+    def require(self, what: str, rules: int) -> None:
+        """Notes a clause that a rules version adds, unless another clause needs a later one."""
+        if rules >= self.rules:
+            self.needs, self.rules = what, rules
+
     def write(self, method: str, path: str) -> Write:
         return Write(" ".join(self.words), method, path, self.body, self.needs, self.rules)
 
@@ -141,7 +150,7 @@ class Clauses:
 
     def money(self, amount: Amount, currency: str) -> str:
         text = amount_text(amount)
-        self.words += [text, bare_word(currency, CURRENCY_PATTERN, "a currency such as USD")]
+        self.words += [text, currency_word(currency)]
         return text
 
     def limit(self, field: str, limit: Floor | None, choices: tuple[str, ...]) -> None:
@@ -178,13 +187,18 @@ class Clauses:
             self.body["memo"] = memo
         self.tags(tags)
 
-    def postings(self, postings: Iterable[Posting]) -> None:
+    def postings(self, postings: Iterable[Posting | SweepPosting]) -> None:
         lines: list[dict[str, str]] = []
         for p in postings:
             self.words[-1] += "," if lines else ""
             self.words.append(bare_word(p.side, "debit|credit", "debit or credit"))
             self.words.append(quote_name(p.account, "account"))
-            amount = self.money(p.amount, p.currency)
+            if p.amount == SWEEP_WORDS[p.side]:
+                amount = SWEEP_WORDS[p.side]
+                self.words += [amount, currency_word(p.currency)]
+                self.require("all", RULES_SHARES)
+            else:
+                amount = self.money(p.amount, p.currency)
             if amount.startswith("-"):
                 raise ValueError(f"{amount}: a posting has no sign; swap debit and credit instead")
             lines.append({"account": p.account, p.side: amount, "currency": p.currency})
@@ -203,7 +217,7 @@ class Clauses:
         """Is flag for words that a rules version adds."""
         self.flag(words, field, given)
         if given:
-            self.needs, self.rules = words, rules
+            self.require(words, rules)
 
     def force(self, given: bool, rules: int = RULES_PAYMENTS) -> None:
         self.later_flag("force", "force", given, rules)
@@ -215,7 +229,7 @@ class Clauses:
             raise TypeError("index is an int, and goes with the entry's reference")
         self.words += ["index", bare_word(str(index), "[1-9][0-9]{0,17}", "a log index")]
         self.body["index"] = index
-        self.needs, self.rules = "naming an entry by its index", RULES_PARTIES
+        self.require("naming an entry by its index", RULES_PARTIES)
 
     def reversed_entry(
         self, field: str, reference: str | None, payment_id: str | None, of: str | None
@@ -229,7 +243,7 @@ class Clauses:
         else:
             raise TypeError("want the entry's reference, with or without of, or else payment_id")
         if payment_id is not None or of is not None:
-            self.needs, self.rules = "Reverse with of or a payment id", RULES_PAYMENTS
+            self.require("Reverse with of or a payment id", RULES_PAYMENTS)
 
     def deadline(
         self, until: datetime.datetime | str | None, duration: datetime.timedelta | str | None
@@ -249,10 +263,16 @@ class Clauses:
             self.name("of", "of", client)
 
     def part(
-        self, amount: Amount | None, currency: str | None, postings: Iterable[Posting] | None
+        self,
+        amount: Amount | None,
+        currency: str | None,
+        postings: Iterable[Posting] | None,
+        prorata: bool,
     ) -> bool:
         """Says whether there is one. An empty list of postings is an error, not the whole entry."""
         if amount is None and currency is None:
+            if prorata:
+                raise ValueError("prorata needs the amount to divide")
             if postings is not None:
                 self.postings(postings)
             return postings is not None
@@ -262,6 +282,7 @@ class Clauses:
         self.body.update(amount=self.money(amount, currency), currency=currency)
         if self.body["amount"].startswith("-"):
             raise ValueError(f"{self.body['amount']}: the amount has no sign")
+        self.later_flag("prorata", "prorata", prorata, RULES_SHARES)
         return True
 
     def currencies(self, currencies: Currencies | None) -> None:
@@ -272,7 +293,7 @@ class Clauses:
             self.body["currencies"] = bare_word(currencies, "any", '"any" or a list of currencies')
             self.words += ["currencies", "any"]
             return
-        codes = sorted(bare_word(c, CURRENCY_PATTERN, "a currency such as USD") for c in currencies)
+        codes = sorted(map(currency_word, currencies))
         if not codes or len(set(codes)) < len(codes):
             raise ValueError('currencies: want "any", or one or more different currencies')
         self.words += ["currencies", ", ".join(codes)]
@@ -310,4 +331,6 @@ def entry_write(e: NewEntry) -> Write:
 
 
 def text_write(text: str) -> Write:
-    return Write(text, "POST", "/v1/commands", {"text": text}, pays_again=not is_idempotent(text))
+    needs, pays_again = computed_word(text), not is_idempotent(text)
+    rules = RULES_SHARES if needs else RULES_ATOMIC
+    return Write(text, "POST", "/v1/commands", {"text": text}, needs, rules, pays_again)
