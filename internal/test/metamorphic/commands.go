@@ -62,6 +62,11 @@ var generators = []generator{
 	{"Capture", 5, 6, false, (*draw).captureForced},
 	{"Reverse", 5, 12, false, (*draw).returnRefund},
 	{"Reverse", 5, 8, false, (*draw).refundShare},
+	{"Post", 7, 8, false, (*draw).postSale},
+	{"Post", 7, 4, false, (*draw).sweep},
+	{"Reverse", 7, 10, false, (*draw).refundProrata},
+	{"Capture", 7, 10, false, (*draw).captureProrata},
+	{"Adjust", 7, 8, false, (*draw).adjustProrata},
 }
 
 // always returns a command that applies, and changes nothing in the model.

@@ -14,8 +14,10 @@ const (
 	outageDeadline = " for 1 hour"
 )
 
-func (d *draw) reserve() command {
-	h := hold{postings: d.postings(), state: "pending", holder: d.client}
+func (d *draw) reserve() command { return d.reservation(d.postings()) }
+
+func (d *draw) reservation(postings []posting) command {
+	h := hold{postings: postings, state: "pending", holder: d.client}
 	if d.rules < 5 { // these rules would sum them
 		h.postings = summed(h.postings)
 	}

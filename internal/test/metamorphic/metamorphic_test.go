@@ -108,7 +108,8 @@ func TestEveryClauseOfAPaymentApplies(t *testing.T) {
 	}
 	for _, pattern := range []string{
 		`Post .* force`, `Capture .* amount .* force`, `Capture .*" force`, `Capture .* debit`,
-		`Reverse id`, `Reverse \S+ of`, `Reverse .* debit`,
+		`Reverse id`, `Reverse \S+ of`, `Reverse .* debit`, `Reverse .* prorata`,
+		`Capture .* prorata`, `Adjust .* prorata`, `" debit \S+ all`, `pending debit \S+ all`,
 	} {
 		if !regexp.MustCompile(pattern).MatchString(applied) {
 			t.Errorf("no applied command matches %s", pattern)
