@@ -282,7 +282,7 @@ func (b *builder) addPosting(r *row) error {
 	if err := b.readReverses(r); err != nil {
 		return err
 	}
-	if b.Exported {
+	if b.Exported || b.PostingsTable {
 		b.noteExported(r)
 	}
 	b.first, b.last = min(b.first, r.line), max(b.last, r.line)
@@ -307,7 +307,8 @@ func (b *builder) noteJoin(r *row, m *movement) {
 	c := &b.columns[b.key]
 	// hledger's column txnidx and the labels of an export, such as 12.0, are known to number
 	// entries.
-	ofProgram := c.name == "txnidx" || b.Exported && strings.Contains(b.label, ".")
+	ofProgram := c.name == "txnidx" || b.PostingsTable ||
+		b.Exported && strings.Contains(b.label, ".")
 	if !c.given && !ofProgram && r.text(b.key) != "" && len(b.sums.open()) == 0 {
 		b.entry.Joined = new(r.cell(b.key))
 	}

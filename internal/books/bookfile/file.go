@@ -52,6 +52,8 @@ type File struct {
 	SkippedIDs []SkippedID
 	// Exported says that the file has the postings of a ledger, as juno export writes them.
 	Exported bool
+	// PostingsTable says that the file has the columns of a ledger's table postings.
+	PostingsTable bool
 	// Balances are the opening and closing balances that a bank's own format states, in the order
 	// of its statements. A statement that has both balances has been checked against its rows. For
 	// a file without rows, --balance replaces them. A file with parts has only its newest part's.

@@ -127,6 +127,8 @@ func (f *File) adoptPart(p *part) {
 	} else if p.Ambiguity != nil {
 		f.note("%v", inFile(p.name, p.Ambiguity))
 	}
+	f.PostingsTable = f.PostingsTable || p.PostingsTable
+	f.options.payments = cmp.Or(f.options.payments, p.options.payments)
 	f.UnitAmbiguity = cmp.Or(f.UnitAmbiguity, p.UnitAmbiguity)
 	f.SignAmbiguity = cmp.Or(f.SignAmbiguity, inFile(p.name, p.SignAmbiguity))
 	f.LiabilityAmbiguity = cmp.Or(f.LiabilityAmbiguity, inFile(p.name, p.LiabilityAmbiguity))

@@ -94,8 +94,11 @@ func TestUnclearTablesNameTheirRemedies(t *testing.T) {
 		ab + "Total Energies,30\n": {
 			"omit => 4": "a 10|b 20", "footer => 0": "a 10|b 20|Total Energies 30",
 		},
-		ab + ",30\n":                {"omit => 4": "a 10|b 20", "footer => 0": "a 10|b 20| 30"},
-		ab + "c,0.5\nKopā,30.5\n":   {"omit => 5": "a 10|b 20|c 0.5"},
+		ab + ",30\n":              {"omit => 4": "a 10|b 20", "footer => 0": "a 10|b 20| 30"},
+		ab + "c,0.5\nKopā,30.5\n": {"omit => 5": "a 10|b 20|c 0.5"},
+
+		"r,item,amount\n,a,10\n,b,20\n,,30\n": {"omit => 4": " a 10| b 20"},
+
 		ab + "Closing balance,30\n": {"omit => 4": "a 10|b 20"},
 		"a,b,amount\nx,10\ny,Bob,20\n": {
 			"omit => 2": "y Bob 20", "null_padding => true": "x 10 |y Bob 20",

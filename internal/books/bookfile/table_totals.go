@@ -212,11 +212,12 @@ func (n *totalNamer) namesGroup(k, i int, group string) bool {
 	return n.cells[group] && !own || k > 0 && isValue(n.data[0].raw(i))
 }
 
-// isBare reports whether row k has nothing but amounts, and lacks the first cell that the first row
-// has.
+// isBare reports whether row k has nothing but amounts, although the first row begins with a cell
+// that would name it.
 func (n *totalNamer) isBare(k int) bool {
 	r := &n.data[k]
-	if r.raw(0) != "" || n.data[0].raw(0) == "" {
+	begins := slices.IndexFunc(n.data[0].cells, func(cell string) bool { return cell != "" })
+	if r.raw(begins) != "" {
 		return false
 	}
 	return !slices.ContainsFunc(r.cells, func(cell string) bool {

@@ -40,7 +40,7 @@ func (c *checker) findExported(chunk []bookfile.Entry, known []bool) error {
 				sameChanges(h.postings, st.Entry.Postings, "")
 		}
 	}
-	return nil
+	return c.findJoinedExports(chunk, known)
 }
 
 // otherReading is an entry of the ledger that seems to be a row of the file, read in another way by

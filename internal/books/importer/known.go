@@ -60,6 +60,8 @@ type matching struct {
 	// twins has the rows that are posted although an equal entry has another id.
 	twins    []rowAt
 	firstDay bookfile.Date // the first date of a bank's file, which is sorted by date
+	// joinedPostings counts the postings that no row has claimed yet (joined_exports.go).
+	joinedPostings map[joinedPosting]int
 	// reworded counts the rows that the ledger has with a description from other columns.
 	reworded tally
 	equals   equals

@@ -44,7 +44,7 @@ func (c *checker) findOtherWordings(chunk []bookfile.Entry, n int) error {
 			if k := c.free(s, func(k *candidate) bool {
 				// An entry with another id is another payment.
 				other := k.id != "" && r.hasRealID() && k.id != r.ID && k.id != "'"+r.ID
-				return !other && (k.own || c.sameMoney(k.held, r.Entry, &r.st))
+				return !other && (k.own && s.Derived || c.sameMoney(k.held, r.Entry, &r.st))
 			}); k != nil {
 				c.claimFor(n+i, k.at())
 				c.reworded.add(r.Entry)
