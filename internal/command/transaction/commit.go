@@ -267,6 +267,11 @@ func fitsGroup(b *buffer, items []*item, expect []journal.Expectation) bool {
 	if b.bytes > bytesMax {
 		return false
 	}
+	// The pin of a group covers all its payments, and so would also pin a sweep.
+	if slices.ContainsFunc(items, (*item).isPinned) &&
+		slices.ContainsFunc(items, (*item).isUnpinnedSweep) {
+		return false
+	}
 	c, _, err := group(items)
 	if err != nil {
 		return false

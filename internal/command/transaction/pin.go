@@ -10,21 +10,26 @@ import (
 	"juno/internal/sql/reach"
 )
 
-// onlySweeps reports whether an item has a sweep, and all its statements are Posts without a
-// program. Its trial does not pin such an item. The application has not seen the amounts, so the
+// onlySweeps reports whether an item has a sweep, and no other statement whose amounts depend on
+// the state. Its trial does not pin such an item. The application has not seen the amounts, so the
 // sweep may take what the account has at COMMIT, and concurrent payments cause no conflict.
 func (it *item) onlySweeps() bool {
 	return it.runsProgram() && it.Journal != nil &&
 		!slices.ContainsFunc(it.Journal.Statements, func(st journal.Statement) bool {
-			return st.Verb != journal.Post || st.Entry.Program != ""
+			e := &st.Entry
+			return st.Pays() && st.Verb != journal.Post || e.Program != "" || e.Prorata
 		})
 }
+
+func (it *item) isPinned() bool { return it.moves != "" }
+
+func (it *item) isUnpinnedSweep() bool { return !it.isPinned() && it.onlySweeps() }
 
 // showsUnpinnedSweep reports whether a query may show amounts that COMMIT would compute again.
 func (b *buffer) showsUnpinnedSweep(of *reach.Query) bool {
 	var sweeps buffer
 	for _, it := range b.summarize().sweeps {
-		if it.moves == "" {
+		if !it.isPinned() {
 			sweeps.items = append(sweeps.items, it)
 		}
 	}
@@ -61,7 +66,7 @@ func (s *Session) pinShown(ctx context.Context, items []*item, at juno.Index) er
 // pinGroup makes a group of items apply only if their programs move what their trials moved.
 // owners has the item of each statement.
 func (s *Session) pinGroup(ctx context.Context, c *journal.Command, items, owners []*item) error {
-	if !slices.ContainsFunc(items, func(it *item) bool { return it.moves != "" }) {
+	if !slices.ContainsFunc(items, (*item).isPinned) {
 		return nil
 	}
 	if len(items) == 1 {

@@ -1,9 +1,12 @@
 package transaction
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"testing"
+
+	"juno"
 )
 
 const (
@@ -49,6 +52,35 @@ func TestUnseenSweepTakesWhatIsThereAtCommit(t *testing.T) {
 		must(b.session.Commit(t.Context()))
 		b.wantSwept("105")
 	})
+}
+
+// busy is a bank whose account a receives 1 USD just before each submission.
+type busy struct{ *bank }
+
+func (b busy) Submit(
+	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
+) ([]juno.Outcome, error) {
+	b.do("AdjustAccount a 1 USD")
+	return b.bank.Submit(ctx, first, texts, mode)
+}
+
+func TestUnseenSweepBesideOtherWritesHasNoConflict(t *testing.T) {
+	for _, texts := range [][]string{
+		{`Capture "h"`, sweepNow},
+		{`Group { Void "h"; ` + sweepNow + `; SetAccount "a" status blocked }`},
+	} {
+		b := newBank(t)
+		b.do(`Post ref "h" pending debit "c" 1 USD, credit "d" 1 USD`)
+		b.session = New(busy{b}, new(Coordinator))
+		b.session.Begin(ReadCommitted)
+		for _, text := range texts {
+			b.call(text, false)
+		}
+		if _, err := b.session.Commit(t.Context()); err != nil {
+			t.Errorf("%q: %v", texts, err)
+		}
+		b.wantSwept("101")
+	}
 }
 
 func TestSweepCommitsTheAmountThatAQueryShowed(t *testing.T) {
