@@ -2,6 +2,7 @@ package gateway
 
 import (
 	"context"
+	"log/slog"
 	"net/http"
 	"sync"
 
@@ -9,16 +10,21 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
 	"juno/gateway/explorer"
+	"juno/internal/access/manage"
 	"juno/internal/access/scope"
 	"juno/internal/health"
 	"juno/internal/sys/budget"
 )
 
 // NewOverview returns the routes of a process that serves several books: its probes, and
-// for the operators' tokens the metrics of all books. The budget own counts the connections that
-// belong to no book.
-func NewOverview(operators *Tokens, own *budget.Book, books func() []*Gateway) http.Handler {
-	g := &Gateway{options: Options{Tokens: operators}, budget: own}
+// for the operators' tokens the metrics of all books, and the routes that manage them. It uses only
+// Tokens and Hosts of o. The budget own counts the connections that belong to no book. log gets the
+// managing calls.
+func NewOverview(
+	o Options, own *budget.Book, books func() []*Gateway, managed manage.Books, log *slog.Logger,
+) http.Handler {
+	g, operators := &Gateway{options: Options{Tokens: o.Tokens}, budget: own}, o.Tokens
+	managing := &manager{&Gateway{options: o}, managed, log}
 	process := prometheus.NewRegistry()
 	process.MustRegister(runtimeCollectors()...)
 	process.MustRegister(&queryCollector{process: true}, tokenCollector{operators},
@@ -55,12 +61,12 @@ func NewOverview(operators *Tokens, own *budget.Book, books func() []*Gateway) h
 	}
 	// The last two fields of a route are refuse and linked. The last route serves the paths that
 	// name no book, and sends a browser its error as a page of the web UI.
-	g.serveWithoutLedger([]route{
+	g.serveWithoutLedger(append(managing.routes(), []route{
 		{"GET /livez", RoleNone, g.live, nil, false},
 		{"GET /readyz", RoleNone, ready, nil, false},
 		{"GET /metrics", RoleRead, metrics, nil, true},
 		{"/", RoleNone, noBook, g.pageRefusal(new(explorer.Explorer)), true},
-	})
+	}...))
 	return g
 }
 

@@ -25,7 +25,8 @@ type problem struct {
 	Title  string `json:"title"`
 	// Code is the ledger's error code, such as "E-FUNDS".
 	Code string `json:"code,omitempty"`
-	// Reason says why a request number cannot be used: reasonUsed or reasonTooOld.
+	// Reason says why a request number cannot be used, as reasonUsed or reasonTooOld, or is
+	// reasonNoToken.
 	Reason string `json:"reason,omitempty"`
 	// Offset is the position of a mistake in a statement, in bytes from 0.
 	Offset *int   `json:"offset,omitempty"`
@@ -44,6 +45,8 @@ type problem struct {
 const (
 	reasonUsed   = "number_used"
 	reasonTooOld = "number_too_old"
+	// reasonNoToken tells a token that does not exist from a book that does not.
+	reasonNoToken = "no_such_token"
 )
 
 // reasonOf returns the Reason of an error, if it has one.

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"juno/internal/access/caller"
+	"juno/internal/access/manage"
 	"juno/internal/access/scope"
 	"juno/internal/text/textfile"
 )
@@ -48,7 +49,7 @@ type Tokens struct {
 }
 
 // token is a line of the token file; see ReadTokens. A monitor may see and end the sessions of all
-// tokens.
+// tokens. A manager may use the routes of books_manage.go.
 type token struct {
 	name     string
 	hash     [sha256.Size]byte
@@ -56,17 +57,20 @@ type token struct {
 	verifier string
 	accounts scope.Scope
 	monitor  bool
+	manager  bool
 	until    time.Time // zero: it does not expire
 }
 
 func (t token) sameRights(other token) bool {
-	return t.role == other.role && t.accounts == other.accounts && t.monitor == other.monitor
+	return t.role == other.role && t.accounts == other.accounts && t.monitor == other.monitor &&
+		t.manager == other.manager
 }
 
 // ReadTokens reads a token file, which has one line for each token:
 //
-//	NAME SHA256 [until=TIME] [accounts=PREFIX,… [client=NAME] | monitor] read|submit [VERIFIER]
+//	NAME SHA256 [until=TIME] [RIGHTS] read|submit [VERIFIER]
 //
+// RIGHTS is accounts=PREFIX,… [client=NAME], or one or both of the words monitor and manage.
 // SHA256 is the token's hash in hexadecimal digits. VERIFIER is what the PostgreSQL port checks the
 // token against. Empty lines and lines that begin with # are skipped.
 //
@@ -142,7 +146,7 @@ func parseToken(fields []string) (t token, err error) {
 	// A limit after the role, also with a typing error, must not pass for a verifier.
 	if at == len(fields) || at+2 < len(fields) || misplacedLimit.MatchString(t.verifier) {
 		return t, errors.New("want NAME SHA256 [until=TIME] [accounts=PREFIX,… [client=NAME] | " +
-			"monitor] read|submit [VERIFIER]")
+			"monitor | manage] read|submit [VERIFIER]")
 	}
 	hash, err := hex.DecodeString(fields[1])
 	if err != nil || len(hash) != sha256.Size {
@@ -155,11 +159,15 @@ func parseToken(fields []string) (t token, err error) {
 		return t, err
 	}
 	t.monitor = slices.Contains(limit, caller.MonitorMark)
-	if t.monitor {
-		if len(limit) > 1 {
-			err = errors.New("a monitor sees the statements of all tokens, and cannot be limited")
-		}
-		return t, err
+	t.manager = slices.Contains(limit, manage.Mark)
+	isLimit := func(word string) bool { return word != caller.MonitorMark && word != manage.Mark }
+	switch limited := slices.ContainsFunc(limit, isLimit); {
+	case limited && t.monitor:
+		return t, errors.New("a monitor sees the statements of all tokens, and cannot be limited")
+	case limited && t.manager:
+		return t, errors.New("a managing token issues tokens, and cannot be limited")
+	case !limited:
+		return t, nil
 	}
 	t.accounts, err = caller.ParseLimit(strings.Join(limit, " "))
 	if err == nil && t.role == RoleSubmit && t.accounts.Limited() && t.accounts.Client() == "" {
@@ -170,7 +178,7 @@ func parseToken(fields []string) (t token, err error) {
 
 // misplacedLimit matches a word that belongs before the role, also if it is written like a flag, as
 // in --account.
-var misplacedLimit = regexp.MustCompile(`^(?i:-*(account|client|until|monitor$))`)
+var misplacedLimit = regexp.MustCompile(`^(?i:-*(account|client|until|monitor$|manage$))`)
 
 const tokenLineBytesMax = 64 << 10
 

@@ -382,6 +382,46 @@ declare class Reader {
 }
 /** Reads one thing, and wants nothing behind it. */
 export declare function whole<T>(data: Uint8Array, read: (r: Reader) => T): T;
+/** A book with the fields of juno status --books. An age of -1 means never. */
+export interface BookStatus {
+	book: string;
+	ledger: Hex;
+	state: "ok" | "closed" | "copy" | "full" | "old" | "failed";
+	last_index: number;
+	backup_index: number;
+	backup_age_ms: number;
+	archived_index: number;
+	archived_age_ms: number;
+	problem: string;
+}
+/** The options of juno token, and the secret. Without one, the secret is random. */
+export interface TokenOptions {
+	secret?: string;
+	accounts?: readonly string[];
+	client?: string;
+	until?: string | Date;
+}
+/** The books of a gateway, or of a primary and its standby, for a token of juno token --manage.
+ *
+ * Every call is idempotent, and is repeated while no gateway can answer it. After Unavailable it
+ * may have had an effect, so repeat it. */
+export declare class Books {
+	private readonly gateway;
+	/** timeout is in milliseconds. */
+	constructor(url: string | readonly string[], options: {
+		token: string;
+		timeout?: number;
+	});
+	/** Creates a book unless it exists, and returns the hash of its ledger. */
+	create(book: string): Promise<Hex>;
+	/** Returns all books. */
+	list(): Promise<BookStatus[]>;
+	/** Gives a book a token in place of any other of that name, and returns its secret. */
+	putToken(book: string, name: string, role: "read" | "submit", options?: TokenOptions): Promise<string>;
+	/** Revokes a token. It throws a Problem with status 404 if the book has none of that name. */
+	revokeToken(book: string, name: string): Promise<void>;
+	private manage;
+}
 declare const TYPES: string[];
 declare const CONFIG = 4;
 /** What the chain needs of an entry. */

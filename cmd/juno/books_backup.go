@@ -14,14 +14,11 @@ import (
 	"juno/internal/cli"
 	"juno/internal/health"
 	"juno/internal/recovery/backup"
+	"juno/internal/serve/bookarchive"
 	"juno/internal/serve/bookroot"
 	"juno/internal/storage/archivefile"
 	"juno/vfs"
 )
-
-// backupRecord is the file in a book that records its newest backup, for juno status --books.
-// The copy has the file too, so that a restore can tell how old the tokens are.
-const backupRecord health.Job = "backup.round"
 
 // backupBooks copies every book of a root, with its tokens and its name, to a new directory. The
 // copy has the layout of a root.
@@ -41,6 +38,9 @@ func backupBooks(ctx context.Context, c cli.Console, root, to string, acceptKeys
 	if err := bookroot.CopyNames(root, books, to); err != nil {
 		return fmt.Errorf("back up the names of the books: %w", err)
 	}
+	if err := copyMasterKey(root, to); err != nil {
+		return err
+	}
 	err = eachBook(ctx, c, books, func(c cli.Console, b bookroot.Book) error {
 		// Without a readable genesis there is no ledger to copy.
 		if b.Genesis == nil {
@@ -55,6 +55,15 @@ func backupBooks(ctx context.Context, c cli.Console, root, to string, acceptKeys
 	fmt.Fprintf(c.Out, "%s has every book; restore them with: juno restore --books %s NEWROOT "+
 		"--from ARCHIVE\n", to, shellWord(to))
 	return nil
+}
+
+// copyMasterKey gives a root the master key of another, if that has one.
+func copyMasterKey(from, to string) error {
+	key, err := bookarchive.KeyOfRoot(from)
+	if err != nil {
+		return err
+	}
+	return key.Install(to)
 }
 
 // checkBackupRoot refuses a destination that is no folder, or has anything in it but lost+found.
@@ -91,7 +100,7 @@ func backupBook(
 	}
 	warnOutdated(c, b.Path)
 	record := health.Round{Time: began, Index: last}
-	if err := backupRecord.Record(vfs.OS{}, partial, record); err != nil {
+	if err := bookroot.BackupRecord.Record(vfs.OS{}, partial, record); err != nil {
 		return err
 	}
 	if copied, err = finishBookBackup(b, partial, filepath.Join(to, b.Name)); err != nil {
@@ -106,7 +115,7 @@ func backupBook(
 	}
 	fmt.Fprintf(c.Out, "ledger %s up to entry %d, with %s\n", b.Genesis.ID().Short(), last,
 		contents)
-	if err := backupRecord.Record(vfs.OS{}, b.Path, record); err != nil {
+	if err := bookroot.BackupRecord.Record(vfs.OS{}, b.Path, record); err != nil {
 		warnTo(c)("juno status --books will not show this backup: " + err.Error())
 	}
 	return nil
@@ -124,6 +133,9 @@ func finishBookBackup(b bookroot.Book, partial, path string) (*datadir.Directory
 		if err != nil {
 			return nil, err
 		}
+	}
+	if err := writeSeen(b, partial); err != nil {
+		return nil, err
 	}
 	if err := os.Rename(partial, path); err != nil {
 		return nil, err

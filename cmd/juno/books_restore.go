@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"flag"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -15,6 +17,7 @@ import (
 	"juno/internal/recovery/restore"
 	"juno/internal/recovery/salvage"
 	"juno/internal/serve/backend"
+	"juno/internal/serve/bookarchive"
 	"juno/internal/serve/bookroot"
 	"juno/internal/storage/archivefile"
 	"juno/internal/storage/takeover"
@@ -29,46 +32,167 @@ var singleRestoreFlags = []string{
 	"trust-state", "update", "writer",
 }
 
-// restoreBooks restores every book of a backup that a root lacks, and may update the others.
-// o.Sources[0] is the root of the backup, and the other sources come from --from. oldTokens is
-// --accept-old-tokens.
-func restoreBooks(
-	ctx context.Context, c cli.Console, root string, o restore.Options, oldTokens bool,
-) error {
-	source, others := o.Sources[0], o.Sources[1:]
-	if salvage.KindOf(source) == salvage.Archive {
-		return fmt.Errorf("%s is an archive, which has no keys, tokens or names: give a backup "+
-			"of juno backup --books as SOURCE, and the archive as --from", salvage.NameOf(source))
+// booksRestore has the flags that juno restore takes only with --books.
+type booksRestore struct {
+	oldTokens, yes bool
+	masterKey      string
+}
+
+func addBooksRestore(set *flag.FlagSet) *booksRestore {
+	r := new(booksRestore)
+	set.BoolVar(&r.oldTokens, "accept-old-tokens", false,
+		"with --books, restore tokens even if no archive says which were revoked")
+	set.StringVar(&r.masterKey, "master-key", "",
+		"with --books, the `file` with the master key of the books that were created by API")
+	set.BoolVar(&r.yes, "yes", false, "with --books, accept that the archive has further ledgers")
+	return r
+}
+
+// checkBooksRestore refuses those flags without --books.
+func checkBooksRestore(set *flag.FlagSet, books bool) error {
+	for _, name := range []string{"accept-old-tokens", "master-key", "yes"} {
+		if !books && cli.GivenFlags(set)[name] {
+			return cli.Usagef("--%s applies only with --books", name)
+		}
 	}
-	books, err := bookroot.List(source, warnTo(c))
-	if err != nil {
-		return err
+	return refuseEmpty(set, "master-key")
+}
+
+// run restores every book that a root lacks, and may update the others. o.Sources[0] is the root of
+// a backup or an archive, and the other sources come from --from.
+func (r *booksRestore) run(
+	ctx context.Context, c cli.Console, root string, o restore.Options,
+) (err error) {
+	source, archives := o.Sources[0], o.Sources
+	var books []bookroot.Book
+	if salvage.KindOf(source) != salvage.Archive {
+		archives = archives[1:]
+		if books, err = bookroot.List(source, warnTo(c)); err != nil {
+			return err
+		}
 	}
 	if err := checkRestoreRoot(source, root); err != nil {
 		return err
 	}
-	names := bookroot.NewNames(root)
+	if err := r.installKey(ctx, source, root, archives); err != nil {
+		return err
+	}
 	// If this command is repeated, restoreBook updates the books that were already restored.
 	o.Repeatable = true
+	derived, unfound := findDerived(ctx, root, archives, o)
+	for _, name := range slices.Sorted(maps.Keys(derived)) {
+		// A backup that has the book may also have its rotated keys, unless its copy has failed.
+		at := slices.IndexFunc(books, func(b bookroot.Book) bool { return b.Name == name })
+		if at < 0 {
+			books = append(books, bookroot.Book{Name: name})
+		} else if books[at].Genesis != nil {
+			delete(derived, name)
+		}
+	}
+	names := bookroot.NewNames(root)
 	err = eachBook(ctx, c, books, func(named cli.Console, b bookroot.Book) error {
-		if b.Problem != nil {
+		named = withTerminal(named, c, b.Name)
+		if from := derived[b.Name]; from != nil {
+			return from.restore(ctx, named, b.Name)
+		} else if b.Problem != nil {
 			return b.Problem
 		}
-		o.Sources = slices.Concat([]string{b.Path}, others)
-		return restoreBook(ctx, withTerminal(named, c, b.Name), b, root, names, o, oldTokens)
+		o.Sources = slices.Concat([]string{b.Path}, archives)
+		return restoreBook(ctx, named, b, root, names, o, r.oldTokens)
 	})
-	for _, other := range others {
-		for _, id := range furtherLedgers(ctx, c, other, books) {
-			warnTo(c)(fmt.Sprintf("the archive also has a ledger that the backup lacks, perhaps "+
-				"a newer book; to get a read-only copy: juno restore %s NEWDIR --ledger %s",
-				shellWord(salvage.NameOf(other)), id))
-		}
-	}
+	left, unlisted := warnOfUnrestored(ctx, c, root, archives, books)
+	unfound = cmp.Or(unfound, unlisted)
 	if err != nil {
+		if unfound != nil {
+			warnTo(c)(unfound.Error())
+		}
 		return exitWithBooks(c, err)
 	}
-	fmt.Fprintf(c.Out, "%s has every book of %s\n", root, source)
+	if unfound != nil {
+		return unfound
+	}
+	if left {
+		return confirm(c, r.yes, "Go on without these ledgers?", "these ledgers were not restored")
+	}
+	fmt.Fprintf(c.Out, "%s has every book of %s\n", root, salvage.NameOf(source))
 	return nil
+}
+
+// installKey gives the root the master key of --master-key, or else the backup's key. A wrong key
+// is refused first, so that it does not stay in the way of the right one.
+func (r *booksRestore) installKey(
+	ctx context.Context, source, root string, archives []string,
+) error {
+	if r.masterKey == "" {
+		return copyMasterKey(source, root)
+	}
+	key, err := bookarchive.ReadKey(r.masterKey)
+	if err != nil {
+		return err
+	}
+	for _, address := range archives {
+		if salvage.KindOf(address) != salvage.Archive {
+			continue
+		}
+		store, err := objects.Open(address, vfs.OS{})
+		if err == nil {
+			err = key.Check(ctx, store)
+		}
+		if err != nil {
+			return fmt.Errorf("--master-key %s: %w", r.masterKey, err)
+		}
+	}
+	return key.Install(root)
+}
+
+// findDerived returns, by name, the books that the master key can restore from some sources.
+func findDerived(
+	ctx context.Context, root string, sources []string, o restore.Options,
+) (_ map[string]*adoption, failed error) {
+	found := map[string]*adoption{}
+	for i, address := range slices.Backward(sources) {
+		if salvage.KindOf(address) != salvage.Archive {
+			continue
+		}
+		store, err := objects.Open(address, vfs.OS{})
+		var a *adoption
+		var names []string
+		if err == nil {
+			a, names, err = newAdoption(ctx, root, address, store)
+		}
+		if err != nil {
+			failed = fmt.Errorf("cannot check whether the archive has further books: %w", err)
+			if errors.Is(err, errNoMasterKey) {
+				failed = fmt.Errorf("%w: add --master-key FILE", errNoMasterKey)
+			}
+			continue
+		}
+		a.options = o
+		a.options.Sources = slices.Concat([]string{address}, sources[:i], sources[i+1:])
+		for _, name := range names {
+			found[name] = a
+		}
+	}
+	return found, failed
+}
+
+// warnOfUnrestored names the ledgers of some archives that neither the root nor the backup has, and
+// reports whether there are any.
+func warnOfUnrestored(
+	ctx context.Context, c cli.Console, root string, archives []string, backup []bookroot.Book,
+) (left bool, failed error) {
+	restored, _ := bookroot.List(root, func(string) {}) // the books that have failed were reported
+	for _, address := range archives {
+		further, err := furtherLedgers(ctx, address, slices.Concat(backup, restored))
+		failed = cmp.Or(failed, err)
+		for _, id := range further {
+			left = true
+			warnTo(c)(fmt.Sprintf("the archive also has a ledger that was not restored. If juno "+
+				"init has made it, only a backup has its keys. To get a read-only copy: juno "+
+				"restore %s NEWDIR --ledger %s", shellWord(salvage.NameOf(address)), id))
+		}
+	}
+	return left, failed
 }
 
 // checkRestoreRoot creates the root into which a backup is restored, unless it exists.
@@ -94,7 +218,7 @@ func restoreBook(
 ) error {
 	id, path := b.Genesis.ID(), filepath.Join(root, b.Name)
 	tokens := &restoredTokens{
-		c: c, backup: b, path: path, waiting: filepath.Join(root, fmt.Sprintf(".%s.tokens", id)),
+		c: c, backup: b, path: path, waiting: waitingTokens(root, id.String()),
 		acceptsLoss: o.AcceptLoss,
 	}
 	dir, errOpen := datadir.Open(path)
@@ -107,18 +231,22 @@ func restoreBook(
 	if err := bookroot.CheckName(root, b); err != nil {
 		return err
 	}
-	present, unchecked := errOpen == nil, tokens.findRevoked(ctx, o.Sources[1:])
+	present, unchecked := errOpen == nil, tokens.findLists(ctx, o.Sources)
 	if !present && unchecked != nil && !oldTokens {
 		return tokens.refuseUnchecked(unchecked)
 	}
-	if err := names.Claim(id, b.Name, warnTo(c)); err != nil {
-		return err
-	}
 	var err error
-	if present {
+	// The staged tokens show that a restore was interrupted, so they come before the name.
+	if !present {
+		err = tokens.stage()
+	}
+	if err == nil {
+		err = names.Claim(id, b.Name, warnTo(c))
+	}
+	if err == nil && present {
 		err = updateBook(ctx, c, path, o)
-	} else {
-		err = restoreLedgerOfBook(ctx, c, tokens, o)
+	} else if err == nil {
+		err = restoreLedgerOfBook(ctx, c, path, o)
 	}
 	if err != nil {
 		return err
@@ -182,27 +310,24 @@ func runBookRestore(ctx context.Context, c cli.Console, path string, o restore.O
 	return nil
 }
 
-// restoreLedgerOfBook stages a book's tokens, and then restores its ledger.
-func restoreLedgerOfBook(
-	ctx context.Context, c cli.Console, tokens *restoredTokens, o restore.Options,
-) error {
-	if err := tokens.stage(); err != nil {
+// restoreLedgerOfBook restores the ledger of a book that a root lacks.
+func restoreLedgerOfBook(ctx context.Context, c cli.Console, path string, o restore.Options) error {
+	err := runBookRestore(ctx, c, path, o)
+	if errors.Is(err, snapshot.ErrCorrupt) {
+		return refuseSource(c, o.Sources[0], err)
+	} else if err != nil {
 		return err
 	}
-	err := runBookRestore(ctx, c, tokens.path, o)
-	if errors.Is(err, snapshot.ErrCorrupt) {
-		return refuseSource(c, tokens.backup.Path, err)
-	}
-	return err
+	return forgetDerivedKeys(path)
 }
 
 // furtherLedgers returns the ledgers that an archive has besides some books. Nothing else would
 // tell the operator of a tenant that was added after the backup from which those books come.
 func furtherLedgers(
-	ctx context.Context, c cli.Console, address string, books []bookroot.Book,
-) []juno.ClusterID {
+	ctx context.Context, address string, books []bookroot.Book,
+) ([]juno.ClusterID, error) {
 	if salvage.KindOf(address) != salvage.Archive {
-		return nil
+		return nil, nil
 	}
 	var archived []juno.ClusterID
 	store, err := objects.Open(address, vfs.OS{})
@@ -210,7 +335,7 @@ func furtherLedgers(
 		archived, err = archivefile.Ledgers(ctx, store)
 	}
 	if err != nil {
-		warnTo(c)("cannot check whether the archive has further books: " + err.Error())
+		return nil, fmt.Errorf("cannot check whether the archive has further books: %w", err)
 	}
 	// The predecessors of a recovered book have their own files in the archive, and are no further
 	// books.
@@ -220,5 +345,5 @@ func furtherLedgers(
 			known[g.ID()] = true
 		}
 	}
-	return slices.DeleteFunc(archived, func(id juno.ClusterID) bool { return known[id] })
+	return slices.DeleteFunc(archived, func(id juno.ClusterID) bool { return known[id] }), nil
 }

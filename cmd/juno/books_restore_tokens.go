@@ -11,17 +11,19 @@ import (
 	"strings"
 
 	"juno"
+	"juno/datadir"
 	"juno/internal/cli"
 	"juno/internal/recovery/salvage"
 	"juno/internal/serve/backend"
+	"juno/internal/serve/bookarchive"
 	"juno/internal/serve/bookroot"
 	"juno/internal/storage/archivefile"
 	"juno/objects"
 	"juno/vfs"
 )
 
-// restoredTokens puts the tokens of one book of a backup into a root, except for those that were
-// revoked after the backup.
+// restoredTokens puts the tokens of one book of a backup into a root, and applies the changes that
+// the archive has had since.
 //
 // The tokens are kept in a hidden file of the root until the ledger is complete, because a gateway
 // opens a book as soon as it has tokens. That file also tells a repeated command that the restore
@@ -30,22 +32,21 @@ type restoredTokens struct {
 	c             cli.Console
 	backup        bookroot.Book
 	path, waiting string // of the restored book, and of the hidden file
-	// revoked has the hashes of the backup's lines that an archive no longer lists.
-	revoked     []string
+	// lists has the newest list of each archive that has one, by the archive's address.
+	lists       map[string]*archivefile.TokenList
 	acceptsLoss bool // the restore has --accept-loss
 }
 
 var errNoTokenList = errors.New("no archive of --from has a list of its tokens")
 
-// findRevoked compares the backup's tokens with the newest list of each archive among the sources.
-// It fails if the backup has tokens and an archive cannot be read, or none has a list.
-func (t *restoredTokens) findRevoked(ctx context.Context, sources []string) error {
-	lines := bookroot.LineHashes(t.backup.Tokens)
-	if len(lines) == 0 {
-		return nil
-	}
+// waitingTokens returns the hidden file of a root for the tokens of a ledger.
+func waitingTokens(root, ledger string) string { return filepath.Join(root, "."+ledger+".tokens") }
+
+// findLists reads the newest list of each archive among the sources. It fails if the backup has
+// tokens and an archive cannot be read, or none has a list.
+func (t *restoredTokens) findLists(ctx context.Context, sources []string) error {
 	var failed error
-	compared := false
+	t.lists = map[string]*archivefile.TokenList{}
 	for _, source := range sources {
 		if salvage.KindOf(source) != salvage.Archive {
 			continue
@@ -61,23 +62,20 @@ func (t *restoredTokens) findRevoked(ctx context.Context, sources []string) erro
 			err = archivefile.CheckVersions(ctx, store, t.backup.Genesis.ID())
 		}
 		failed = errors.Join(failed, err)
-		if list == nil {
-			continue
-		}
-		compared = true
-		for _, line := range lines {
-			if !slices.Contains(list.Lines, line) {
-				t.revoked = append(t.revoked, line)
-			}
+		if list != nil {
+			t.lists[source] = list
 		}
 	}
-	if failed == nil && !compared {
+	switch {
+	case len(bookroot.LineHashes(t.backup.Tokens)) == 0:
+		return nil
+	case failed == nil && len(t.lists) == 0:
 		return errNoTokenList
 	}
 	return failed
 }
 
-// refuseUnchecked returns the error for a book whose tokens findRevoked could not check.
+// refuseUnchecked returns the error for a book whose tokens findLists could not check.
 func (t *restoredTokens) refuseUnchecked(cause error) error {
 	return fmt.Errorf("the book is not restored, because a token that was revoked after %s would "+
 		"work again: %w\nName the book's archive with --from. If it has none, or an earlier "+
@@ -91,7 +89,7 @@ func (t *restoredTokens) warnOfUnchecked() {
 }
 
 func (t *restoredTokens) backupName() string {
-	if time := backupRecord.Last(vfs.OS{}, t.backup.Path).Time; time > 0 {
+	if time := bookroot.BackupRecord.Last(vfs.OS{}, t.backup.Path).Time; time > 0 {
 		return "the backup of " + time.String()
 	}
 	return "the backup"
@@ -113,7 +111,7 @@ func (t *restoredTokens) stage() error {
 // file, because the book may be on another volume.
 func (t *restoredTokens) install() error {
 	if _, err := os.Lstat(t.file()); err == nil {
-		return errors.Join(t.revokeInCopy(), os.RemoveAll(t.waiting))
+		return errors.Join(t.mergeInCopy(), os.RemoveAll(t.waiting))
 	}
 	tokens, err := os.ReadFile(t.waiting)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -121,8 +119,14 @@ func (t *restoredTokens) install() error {
 		return nil
 	}
 	if err == nil {
+		err = writeSeen(t.backup, t.path)
+	}
+	if err == nil {
 		// An interrupted restore may have staged the file before a revocation.
 		err = vfs.WriteFile(vfs.OS{}, t.file(), t.withoutRevoked(tokens))
+	}
+	if err == nil {
+		err = t.mergeInCopy()
 	}
 	if err != nil {
 		return err
@@ -130,28 +134,59 @@ func (t *restoredTokens) install() error {
 	return os.Remove(t.waiting)
 }
 
-// revokeInCopy updates the token file of a book that an earlier command has restored. Once the book
-// has taken over, its own file is the newest, and is left alone.
-func (t *restoredTokens) revokeInCopy() error {
-	if len(t.revoked) == 0 || !backend.IsCopy(t.path) {
+// writeSeen gives the copy of a book the file that says which lists its tokens have seen. Without
+// it, the archive would bring back a token that was revoked while no archiver ran.
+func writeSeen(b bookroot.Book, path string) error {
+	if b.Seen == nil {
 		return nil
 	}
-	before, err := bookroot.ReadTokens(t.path)
+	return vfs.WriteFile(vfs.OS{}, filepath.Join(path, bookroot.SeenName), b.Seen)
+}
+
+// mergeInCopy applies the lists to the token file of a restored book. Once the book has
+// taken over, its own file is the newest, and is left alone.
+func (t *restoredTokens) mergeInCopy() error {
+	if len(t.lists) == 0 || !backend.IsCopy(t.path) {
+		return nil
+	}
+	dir, err := datadir.Open(t.path)
 	if err != nil {
 		return err
 	}
-	if after := t.withoutRevoked(before); !slices.Equal(before, after) {
-		return vfs.WriteFile(vfs.OS{}, t.file(), after)
+	book := bookarchive.Open(dir)
+	for address, list := range t.lists {
+		if !book.IsOwn(address) {
+			continue
+		}
+		revoked, err := book.Merge(list)
+		t.printRevoked(revoked)
+		if err != nil {
+			return err
+		}
 	}
-	return nil
+	// Any other archive can only revoke.
+	return bookroot.EditTokens(t.path, func(tokens []byte) ([]byte, error) {
+		return t.withoutRevoked(tokens), nil
+	})
 }
 
 // withoutRevoked turns the revoked lines of a token file into comments, and prints their names.
 func (t *restoredTokens) withoutRevoked(tokens []byte) []byte {
-	tokens, names := bookroot.Revoke(tokens, t.revoked)
+	listings := map[string]int{}
+	for _, list := range t.lists {
+		for _, hash := range slices.Compact(slices.Sorted(slices.Values(list.Lines))) {
+			listings[hash]++
+		}
+	}
+	tokens, names := bookroot.Revoke(tokens,
+		func(hash string) bool { return listings[hash] < len(t.lists) })
+	t.printRevoked(names)
+	return tokens
+}
+
+func (t *restoredTokens) printRevoked(names []string) {
 	if names != nil {
 		fmt.Fprintf(t.c.Out, "the archive no longer lists these tokens, so they stay revoked: %s\n",
 			juno.Clean(strings.Join(names, ", ")))
 	}
-	return tokens
 }

@@ -57,7 +57,7 @@ func TestBooksSwitchOverAndBack(t *testing.T) {
 	s.run("promote", "--books", "tenants")
 	pay("d", east, west)
 
-	// The archive has no keys or tokens, so the standby gets a new book only from a backup.
+	// The standby gets a book of juno init only from a backup, because it needs the keys.
 	young := s.addBook("young")
 	s.awaitStatus(east.book("young", young), "/readyz", http.StatusOK)
 	east.book("young", young).mustPay(t, "early")
@@ -121,7 +121,7 @@ func TestBooksBeginTogether(t *testing.T) {
 // TestReplacedBooksAreNotReady promotes the standby of a book that is idle, and so would notice
 // that only a minute later. A token was revoked at the primary alone.
 func TestReplacedBooksAreNotReady(t *testing.T) {
-	testenv.Slow(t)
+	testenv.Long(t)
 	s := newSite(t)
 	secret := s.addBook("north")
 	serve := func(root string) served {
@@ -143,6 +143,7 @@ func TestReplacedBooksAreNotReady(t *testing.T) {
 	s.awaitStatus(west.book("north", secret), "/readyz?check=reads", http.StatusOK)
 	s.must(os.WriteFile(s.path("tenants/north/tokens"), nil, 0o600))
 	s.until("the list without the token", lists(2))
+	s.awaitBook(west.book("north", secret), http.StatusUnauthorized)
 
 	s.run("promote", "--books", "west")
 	if status, _ := east.call(http.MethodGet, "/readyz", ""); status == http.StatusOK {

@@ -14,28 +14,16 @@ import (
 	"text/tabwriter"
 
 	"juno"
+	"juno/internal/access/manage"
 	"juno/internal/cli"
-	"juno/internal/health"
 	"juno/internal/health/diagnosis"
 	"juno/internal/serve/backend"
 	"juno/internal/serve/bookroot"
-	"juno/vfs"
 )
 
-// bookStatus is one row of juno status --books. docs/TENANTS.md explains the names, which do not
-// change. An age is -1 if no run of the job is recorded.
+// bookStatus is one row of juno status --books.
 type bookStatus struct {
-	Book   string `json:"book"`
-	Ledger string `json:"ledger"`
-	// State is "ok", "closed", "copy", "full", "old" or "failed".
-	State         string     `json:"state"`
-	LastIndex     juno.Index `json:"last_index"`
-	BackupIndex   juno.Index `json:"backup_index"`
-	BackupAge     int64      `json:"backup_age_ms"`
-	ArchivedIndex juno.Index `json:"archived_index"`
-	ArchivedAge   int64      `json:"archived_age_ms"`
-	Problem       string     `json:"problem"`
-
+	manage.Status
 	oldRules bool // the book needs juno upgrade, whatever its State is
 }
 
@@ -68,13 +56,7 @@ func statusOfBooks(ctx context.Context, c cli.Console, root, format string) erro
 
 // statusOfBook returns the row of a book, and an error if the book has failed.
 func statusOfBook(ctx context.Context, c cli.Console, b bookroot.Book) (bookStatus, error) {
-	s := bookStatus{Book: b.Name, State: "ok"}
-	s.BackupIndex, s.BackupAge = lastRound(backupRecord, b.Path)
-	s.ArchivedIndex, s.ArchivedAge = lastRound(health.Archive, b.Path)
-	err := b.Problem
-	if b.Genesis != nil {
-		s.Ledger = b.Genesis.ID().String()
-	}
+	s, err := bookStatus{Status: b.Status()}, b.Problem
 	full := false
 	if err == nil {
 		full, err = s.check(ctx, c, b)
@@ -135,16 +117,6 @@ func (s *bookStatus) check(
 			shellWord(strings.TrimSpace(bookroot.BindingLine(b.Genesis.ID()))), shellWord(path))
 	}
 	return full, nil
-}
-
-// lastRound returns the newest entry that a backup or archive job has covered, and the age of that
-// run in milliseconds. The age is -1 if no run is recorded.
-func lastRound(job health.Job, path string) (juno.Index, int64) {
-	r := job.Last(vfs.OS{}, path)
-	if r.Time == 0 {
-		return 0, -1
-	}
-	return r.Index, max(0, int64(nowMillis())-int64(r.Time))
 }
 
 func printBooksTable(out io.Writer, rows []bookStatus) error {

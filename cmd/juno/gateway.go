@@ -44,7 +44,8 @@ from the proxy's headers. docs/HTTP.md has a configuration for nginx.
 
 With --books it serves each subdirectory NAME for as long as it has a file named tokens. HTTP
 clients find it below /NAME/, and PostgreSQL clients as the database NAME. --sign-as names a client
-of each ledger, and --tokens only guards /metrics.
+of each ledger. --tokens guards /metrics, and /-/books, where a token of juno token --manage
+creates books and their tokens. See docs/TENANTS.md.
 
 With --scratch it prints its address as JSON. A line such as "advance 7 days" on standard input
 moves the ledger's clock, and the end of the input deletes the ledger.
@@ -168,9 +169,13 @@ func gatewayToBooks(
 		options.SignAs = o.SignAs
 		return openServed(ctx, path, options, log, own)
 	}
+	o.Archive = archive
 	ports, err := serve.StartBooks(root, open, o)
 	if err != nil {
 		return err
+	}
+	if address := archive.Follows(); address != "" {
+		defer followNewBooks(ctx, root, address, archive.Store(), o.Log)()
 	}
 	// A book that hangs must not end the others, so the watchdog covers only the process itself.
 	return runPorts(ctx, c, ports, "each book in "+root, func(context.Context) error { return nil })

@@ -10,8 +10,8 @@ import (
 	"juno/internal/serve/bookroot"
 )
 
-// revokeTokens removes the tokens of a standby book that its primary has revoked. It must precede
-// the promotion, after which the book's own tokens replace the archive's list.
+// revokeTokens gives a standby book the tokens of its primary. It must precede the promotion, after
+// which the book keeps every token that it has not seen in the archive.
 func (p *promotion) revokeTokens(ctx context.Context) error {
 	dir := p.party.Dir
 	tokens, err := bookroot.ReadTokens(p.path)
@@ -25,9 +25,9 @@ func (p *promotion) revokeTokens(ctx context.Context) error {
 	t := &restoredTokens{
 		c: p.c, path: p.path, backup: bookroot.Book{Genesis: dir.Genesis, Tokens: tokens},
 	}
-	err = t.findRevoked(ctx, []string{settings.Archive})
+	err = t.findLists(ctx, []string{settings.Archive})
 	if err != nil && !errors.Is(err, errNoTokenList) && !p.acceptLoss {
 		return fmt.Errorf("nothing was promoted, because a revoked token might work again: %w", err)
 	}
-	return t.revokeInCopy()
+	return t.mergeInCopy()
 }

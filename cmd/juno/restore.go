@@ -32,6 +32,7 @@ var restoreVerb = cli.Verb{
   juno restore --connect auditor copy --update           an update from a cluster
   juno restore monday staging --sandbox                  a writable copy for tests
   juno restore --books monday tenants --from ARCHIVE     every book of a gateway
+  juno restore --books ARCHIVE tenants --master-key KEY  the books that were created by API
 
 SOURCE is a backup, a node's directory, an archive or an export, and is not changed. DIR must be
 absent or empty. The history is verified and executed, so DIR is ready to be queried. The command
@@ -68,9 +69,10 @@ new keys for all clients and administrators. Nothing that is done in the sandbox
 original ledger.
 
 --books restores a backup of juno backup --books: every book that DIR lacks, under its name and with
-its tokens. The archive that --from names supplies the newer entries, and says which tokens were
-revoked since, also for a restored book that has not yet taken over. Without such an archive, a book
-with tokens needs --accept-old-tokens. A book that fails stops no other. See docs/TENANTS.md.
+its tokens. The archive that --from names supplies the newer entries and changes of tokens, also for
+a restored book that has not yet taken over. Without such an archive, a book with tokens needs
+--accept-old-tokens. Books that were created by API need no backup, but only the archive and their
+master key. A book that fails stops no other. See docs/TENANTS.md.
 
 A restored ledger of one node accepts no writes until juno promote makes it the primary, or juno
 resume if it has no archive. Both hold deadlines if it has pending entries, so that lost commands
@@ -116,13 +118,12 @@ func setupRestore(set *flag.FlagSet) cli.Action {
 	follow := set.Bool("follow", false, "repeat --update from an archive until DIR is promoted")
 	every := set.Duration("every", time.Minute, "pause between the updates of --follow")
 	books := set.Bool("books", false, "restore every book of a backup of juno backup --books")
-	oldTokens := set.Bool("accept-old-tokens", false,
-		"with --books, restore tokens even if no archive says which were revoked")
+	all := addBooksRestore(set)
 	metrics := set.String("metrics", "", "with --follow, serve /metrics at this `host:port`")
 	run := restoreAction(set, &o,
 		func(ctx context.Context, c cli.Console, path string, o restore.Options) error {
 			if *books {
-				return restoreBooks(ctx, c, path, o, *oldTokens)
+				return all.run(ctx, c, path, o)
 			}
 			if *follow {
 				return followArchive(ctx, c, path, o, *every, *metrics)
@@ -133,8 +134,8 @@ func setupRestore(set *flag.FlagSet) cli.Action {
 		if err := refuseWithBooks(set, singleRestoreFlags...); *books && err != nil {
 			return err
 		}
-		if *oldTokens && !*books {
-			return cli.Usagef("--accept-old-tokens applies only with --books")
+		if err := checkBooksRestore(set, *books); err != nil {
+			return err
 		}
 		words, err := restoreWords(set, words, o.Sandbox)
 		if err == nil && *follow {

@@ -4,20 +4,14 @@ import (
 	"cmp"
 	"context"
 	"crypto/rand"
-	"crypto/sha256"
 	"flag"
 	"fmt"
 	"io"
 	"os"
-	"strings"
-	"time"
 
-	"juno"
 	"juno/gateway"
-	"juno/internal/access/caller"
-	"juno/internal/access/scope"
+	"juno/internal/access/manage"
 	"juno/internal/cli"
-	"juno/internal/command/journal"
 	"juno/postgres"
 )
 
@@ -28,6 +22,7 @@ var tokenVerb = cli.Verb{
   juno token report read --accounts shop --accounts 'Accounts payable:shop' >> tokens
   juno token till submit --accounts shop --client shop >> tokens
   juno token ops read --monitor >> tokens
+  juno token signup read --manage >> operators
   juno token auditor read --until 2031-03-31 >> tokens
   juno gateway books --listen 0.0.0.0:7180 --tokens tokens --tls-cert juno.crt --tls-key juno.key
 
@@ -40,6 +35,9 @@ With --accounts, the token sees only the accounts with that name and those below
 shop and shop:eu, but not shop2. With --client it also sees all commands of that client, and
 writes only as that client. Both need a SetScope that limits the client to the token's accounts.
 
+With --manage, a token in the --tokens file of juno gateway --books can create books, and issue and
+revoke their tokens, below /-/books. It cannot read a book itself. See docs/TENANTS.md.
+
 If standard output is the file tokens in a ledger's directory, that file also gets a comment with
 the ledger's hash. juno gateway --books then serves no other ledger with these tokens.
 `,
@@ -48,13 +46,15 @@ the ledger's hash. juno gateway --books then serves no other ledger with these t
 		var t tokenFlags
 		set.Func("accounts", "limit the token to the accounts under this `prefix`; may be repeated",
 			func(prefix string) error {
-				t.prefixes = append(t.prefixes, prefix)
+				t.Accounts = append(t.Accounts, prefix)
 				return nil
 			})
-		set.StringVar(&t.client, "client", "", "`name` of the client that a limited token acts as")
-		set.BoolVar(&t.monitor, "monitor", false,
+		set.StringVar(&t.Client, "client", "", "`name` of the client that a limited token acts as")
+		set.BoolVar(&t.Monitor, "monitor", false,
 			"let the token see and end the sessions of all tokens, as in pg_stat_activity")
-		set.StringVar(&t.until, "until", "",
+		set.BoolVar(&t.Manage, "manage", false,
+			"let the token create books and their tokens at juno gateway --books")
+		set.StringVar(&t.Until, "until", "",
 			"let the token expire at this `time`, or at the end of this date in UTC")
 		set.StringVar(&t.file, "tokens", "",
 			"`file` that the line is for, if standard output is not appended to it")
@@ -62,81 +62,43 @@ the ledger's hash. juno gateway --books then serves no other ledger with these t
 			if err := refuseEmpty(set, "until"); err != nil {
 				return err
 			}
-			return t.create(c, words[0], words[1])
+			t.Name, t.Role = words[0], words[1]
+			return t.create(c)
 		}
 	},
 }
 
-// tokenFlags are the flags of juno token.
+// tokenFlags are the arguments of juno token.
 type tokenFlags struct {
-	prefixes            []string
-	client, until, file string
-	monitor             bool
+	manage.Token
+	file string
 }
 
 // create generates a token, and prints it on standard error. On standard output it prints the line
-// for the token file. That has the name, the token's SHA-256 hash, any optional fields, the role,
-// and the verifier for the PostgreSQL port.
-func (t *tokenFlags) create(c cli.Console, name, role string) error {
-	if role != "read" && role != "submit" {
-		return cli.Usagef("%.40q: want read or submit", role)
-	}
-	if name == "" || strings.ContainsAny(name, " \t\r\n#\x00") {
-		return cli.Usagef("%.40q: a name has no spaces and no #", name)
-	}
-	if t.monitor && (t.prefixes != nil || t.client != "") {
-		return cli.Usagef("--monitor shows the statements of all tokens, and cannot be limited")
-	}
-	limit, err := limitOf(role, t.prefixes, t.client)
+// for the token file.
+func (t *tokenFlags) create(c cli.Console) error {
+	secret := rand.Text()
+	verifier, err := t.verifier(c.Out, t.Name, secret)
 	if err != nil {
 		return err
 	}
-	// The line's optional fields go before the role, so they are added to its front.
-	if limit.Limited() {
-		role = caller.FormatLimit(limit) + " " + role
-	}
-	if t.monitor {
-		role = caller.MonitorMark + " " + role
-	}
-	validity := ""
-	if t.until != "" {
-		until, err := parseExpiry(t.until)
-		if err != nil {
-			return err
-		}
-		role, validity = caller.UntilMark+until+" "+role, ", valid until "+until
-	}
-	token := rand.Text()
-	verifier, err := t.verifier(c.Out, name, token)
+	line, err := t.Line(secret, verifier, "--")
 	if err != nil {
-		return err
+		return cli.Usagef("%v", err)
 	}
-	line := fmt.Sprintf("%s %x %s %s\n", name, sha256.Sum256([]byte(token)), role, verifier)
 	if t.continuesLine(c.Out) {
 		line = "\n" + line
 	}
 	if _, err := io.WriteString(c.Out, line+t.bindingLine(c)); err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(c.Err, "token of %s%s, shown only now: %s\n", name, validity, token)
+	validity := ""
+	if t.Until != "" {
+		until, _ := t.Expiry("--") // Line has checked it
+		validity = ", valid until " + until
+	}
+	_, err = fmt.Fprintf(c.Err, "token of %s%s, shown only now: %s\n", t.Name, validity, secret)
 	return err
-}
-
-// parseExpiry returns the first time at which a token with this --until is refused.
-func parseExpiry(text string) (string, error) {
-	at, err := journal.ParseTime(text)
-	if _, notDate := journal.ParseDate(text); notDate == nil {
-		// A date means the end of that day. ParseTime rounds this time up to the next midnight.
-		at, err = journal.ParseTime(text + "T23:59:59.9999Z")
-	}
-	switch {
-	case err != nil:
-		return "", cli.Usagef("--until %.40q: want a date or a time with its zone, such as "+
-			"2031-03-31 or 2031-03-31T18:00:00Z", text)
-	case !at.Time().After(time.Now()):
-		return "", cli.Usagef("--until: %s has passed", text)
-	}
-	return journal.FormatTime(at), nil
 }
 
 // verifier returns the SCRAM verifier with which the PostgreSQL port checks a new token. If the
@@ -202,25 +164,4 @@ func readLogins(path string) ([]gateway.Login, error) {
 	}
 	valid, _ := tokens.ValidLogins()
 	return valid, nil
-}
-
-// limitOf returns the scope that --accounts and --client give a token: the accounts that it may
-// see, and the client that it acts as. Without these flags the scope is unlimited.
-func limitOf(role string, prefixes []string, client string) (s scope.Scope, err error) {
-	switch {
-	case prefixes == nil && client == "":
-		return s, nil
-	case prefixes == nil:
-		return s, cli.Usagef("--client needs --accounts")
-	case client == "" && role == "submit":
-		return s, cli.Usagef("a limited token that submits needs --client: the client that it " +
-			"writes as, which SetScope limits to the same accounts")
-	}
-	if s, err = scope.New(prefixes); err != nil {
-		return s, cli.Usagef("--accounts: %v", err)
-	}
-	if err := juno.CheckName(client); client != "" && err != nil {
-		return s, cli.Usagef("--client: %v", err)
-	}
-	return s.For(client), nil
 }

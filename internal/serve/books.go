@@ -50,8 +50,12 @@ type bookSet struct {
 	running           sync.WaitGroup // the goroutines of the tenants
 	count             atomic.Int64   // the length of tenants, for other goroutines
 
-	// Only the goroutine that scans uses these two. tenants has the tenants by name. problems has
-	// the warnings of the last scan, which the next scan does not log again.
+	// creating is held while a managing call makes a book.
+	creating sync.Mutex
+
+	// scanning guards the next two. tenants has the tenants by name. problems has the warnings of
+	// the last scan, which the next scan does not log again.
+	scanning sync.Mutex
 	tenants  map[string]*tenant
 	problems map[string]bool
 
@@ -66,7 +70,7 @@ type bookSet struct {
 
 // StartBooks is Start for each subdirectory of root that has a token file, now or later. A book is
 // served below /NAME/, and as the database NAME. The tokens of Options.Tokens give access to no
-// book, but the unlimited ones may read the metrics of all books.
+// book, but the unlimited ones may read the metrics of all books, and some may manage the books.
 func StartBooks(root string, open Opener, o Options) (*Server, error) {
 	o.books = true
 	s, err := newServer(nil, o)
@@ -83,9 +87,7 @@ func StartBooks(root string, open Opener, o Options) (*Server, error) {
 	if err := s.openPorts(s.prepareRoutes()); err != nil {
 		return nil, err
 	}
-	s.books.scan(false)
-	// The tenants are collected before polling begins, because later scans change the map.
-	first := slices.Collect(maps.Values(s.books.tenants))
+	first := s.books.scan(false)
 	s.unwatch = poll(o.Reload, func(forced bool) {
 		checkAll(s.access.files, s.options.Log, forced)
 		s.books.scan(forced)
@@ -117,8 +119,13 @@ func newBookSet(root string, open Opener, o Options, files uint64) *bookSet {
 }
 
 // scan starts a tenant for each new book. A tenant notices by itself that its book is gone. With
-// forced, as after SIGHUP, every tenant also reloads its tokens.
-func (s *bookSet) scan(forced bool) {
+// forced, as after SIGHUP, every tenant also reloads its tokens. It returns the new tenants.
+func (s *bookSet) scan(forced bool) (added []*tenant) {
+	s.scanning.Lock()
+	defer s.scanning.Unlock()
+	if s.ctx.Err() != nil {
+		return nil
+	}
 	problems := map[string]bool{}
 	report := func(text string) {
 		if !s.problems[text] {
@@ -126,12 +133,11 @@ func (s *bookSet) scan(forced bool) {
 		}
 		problems[text] = true
 	}
-	maps.DeleteFunc(s.tenants, func(_ string, t *tenant) bool { return t.ended.Load() })
+	maps.DeleteFunc(s.tenants, func(_ string, t *tenant) bool { return t.ended.Err() != nil })
 	entries, err := os.ReadDir(s.root)
 	if err != nil {
 		report("cannot look for new books: " + err.Error())
 	}
-	var added []*tenant
 	for _, entry := range entries {
 		name := entry.Name()
 		switch path := filepath.Join(s.root, name); {
@@ -158,6 +164,20 @@ func (s *bookSet) scan(forced bool) {
 	for _, t := range added {
 		s.running.Go(func() { t.run(s.ctx) })
 	}
+	return added
+}
+
+// tenantOf returns the tenant of a name, or nil. It does not wait for the next regular scan.
+func (s *bookSet) tenantOf(name string) *tenant {
+	s.scan(false)
+	s.scanning.Lock()
+	defer s.scanning.Unlock()
+	return s.tenants[name]
+}
+
+func (s *bookSet) limitError() error {
+	return fmt.Errorf("the gateway has its limit of %d books open: it is %d, or one for every %d "+
+		"files of ulimit -n", cap(s.capacity), booksMax, filesPerBook)
 }
 
 func isFile(path string) bool {
@@ -208,7 +228,10 @@ func (s *bookSet) close() error {
 	if s == nil {
 		return nil
 	}
+	// A managing call may still scan, and must start no tenant during the wait.
+	s.scanning.Lock()
 	s.stop()
+	s.scanning.Unlock()
 	s.running.Wait()
 	return s.closeErr
 }

@@ -125,3 +125,18 @@ func BenchmarkOneOfManyBooks(b *testing.B) {
 	}
 	b.ReportMetric(float64(alone)/float64(shared), "of-rate")
 }
+
+// BenchmarkCreateBook creates books beside 200 others, with an archive in a folder. It also reports
+// the CPU time of the whole gateway, which includes its idle books.
+func BenchmarkCreateBook(b *testing.B) {
+	h := newHosted(b).managed()
+	for i := range idleBooks {
+		h.want(h.ask("signup", fmt.Sprint("PUT /-/books/b", i)), "200")
+	}
+	before, _ := h.usage("VmRSS")
+	for i := 0; b.Loop(); i++ {
+		h.want(h.ask("signup", fmt.Sprint("PUT /-/books/new", i)), "200")
+	}
+	after, _ := h.usage("VmRSS")
+	b.ReportMetric(float64((after-before).Milliseconds())/float64(b.N), "cpu-ms/op")
+}

@@ -18,7 +18,7 @@ import (
 type router struct {
 	books *bookSet
 	// overview answers /livez, /readyz and /metrics of the process, and every path that does not
-	// begin with a valid name of a book.
+	// begin with a valid name of a book, such as /-/books.
 	overview http.Handler
 	// unknown admits nobody. It answers for a name that is no book, and for a book that does not
 	// know the caller's token, so that the two cannot be told apart.
@@ -48,8 +48,11 @@ func (s *Server) prepareRoutes() http.Handler {
 	if s.access.tokens != nil {
 		operators = s.access.tokens
 	}
-	overview := gateway.NewOverview(operators.tokens, s.budget,
-		s.books.gateways)
+	o := gateway.Options{Tokens: operators.tokens}
+	if s.options.Hosts != "" {
+		o.Hosts = strings.Split(s.options.Hosts, ",")
+	}
+	overview := gateway.NewOverview(o, s.budget, s.books.gateways, s.books, s.options.Log)
 	return router{s.books, s.drain.guard(overview), s.drain.guard(s.newGateway(nobody))}
 }
 

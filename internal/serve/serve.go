@@ -18,6 +18,7 @@ import (
 	"juno/gateway"
 	"juno/internal/access/scope"
 	"juno/internal/cli"
+	"juno/internal/serve/archiver"
 	"juno/internal/serve/backend"
 	"juno/internal/sys/budget"
 	"juno/internal/sys/network"
@@ -50,6 +51,8 @@ type Options struct {
 	// Reload makes the server read its tokens and certificate at once, whenever it delivers a
 	// signal; see Hangups. It may be nil.
 	Reload <-chan os.Signal
+	// Archive says where StartBooks keeps the books and tokens of managing calls. It may be nil.
+	Archive *archiver.Flags
 
 	// books says that the server was started by StartBooks.
 	books bool

@@ -132,6 +132,14 @@ func (w *watched) check(log *slog.Logger, forced bool) {
 	log.Info("reloaded the "+w.what, "event", "reloaded", "file", w.paths[0])
 }
 
+// checkNow applies the files at once if they have changed, for a caller that knows them to be
+// whole.
+func (w *watched) checkNow(log *slog.Logger) {
+	if !w.read().equal(w.handled) {
+		w.check(log, true)
+	}
+}
+
 // watch checks files regularly and at each signal, until stop is called.
 func watch(all []*watched, signals <-chan os.Signal, log *slog.Logger) (stop func()) {
 	if len(all) == 0 {

@@ -114,7 +114,8 @@ export class Gateway {
     return response.headers;
   }
 
-  private async request(
+  /** Sends one request to one gateway, and throws the Problem of a status that is no success. */
+  async request(
     url: string,
     path: string,
     more: RequestInit,

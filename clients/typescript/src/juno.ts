@@ -5,6 +5,7 @@
 // formats.ts, proofs.ts, json.ts and receipt.ts in this order: each uses only those before it.
 
 export { Batch } from "./batches.ts";
+export { Books, type BookStatus, type TokenOptions } from "./books.ts";
 export { Newer, Refused, visible, whole, type Hex } from "./bytes.ts";
 export type { Argument, Call } from "./calls.ts";
 export type { Deal, DealOptions, DealReport, Party } from "./deals.ts";

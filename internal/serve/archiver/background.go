@@ -44,6 +44,9 @@ func (f *Flags) Start(
 	if err != nil {
 		return nil, errors.Join(err, closeLedger())
 	}
+	if err := a.pullTokens(ctx); err != nil {
+		return nil, errors.Join(err, closeLedger())
+	}
 	ledger.Internal().RequireTail()
 	if err := a.beginTail(ctx); err != nil {
 		return nil, errors.Join(err, closeLedger())

@@ -7,6 +7,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"sync"
 	"time"
 
 	"juno/datadir"
@@ -34,14 +35,16 @@ type Flags struct {
 	offersStandby, standby bool
 	// PromoteAfter is --promote-after, or 0.
 	PromoteAfter time.Duration
-	// store is the archive, which Check opens. All books share it, because a store in a folder
-	// locks that folder against every other store while it writes a file.
+	// store is the archive, which Check opens.
 	store objects.Store
+	// stores has the objects.Store of each address. All books share it, because a store in a folder
+	// locks that folder against every other store while it writes a file.
+	stores *sync.Map
 }
 
 // AddFlags defines the flags in a set.
 func AddFlags(set *flag.FlagSet) *Flags {
-	f := &Flags{set: set}
+	f := &Flags{set: set, stores: new(sync.Map)}
 	set.StringVar(&f.address, "archive", "",
 		"keep the log in this `directory` or s3://BUCKET/PREFIX too")
 	set.DurationVar(&f.every, "archive-every", time.Minute, "pause between the rounds of --archive")
@@ -84,8 +87,42 @@ func (f *Flags) Check() (err error) {
 	if err := cli.RefuseRemote(f.address); err != nil {
 		return err
 	}
-	f.store, err = objects.Open(f.address, vfs.OS{})
+	f.store, err = f.open(f.address)
 	return err
+}
+
+func (f *Flags) open(address string) (objects.Store, error) {
+	store, err := objects.Open(address, vfs.OS{})
+	if err != nil {
+		return nil, err
+	}
+	shared, _ := f.stores.LoadOrStore(archivefile.Absolute(address), store)
+	return shared.(objects.Store), nil
+}
+
+// Store returns the archive of --archive, or nil.
+func (f *Flags) Store() objects.Store {
+	if f == nil {
+		return nil
+	}
+	return f.store
+}
+
+// StoreOf returns the archive to which the service archives a directory, or nil.
+func (f *Flags) StoreOf(dir *datadir.Directory) (objects.Store, error) {
+	if f == nil || f.Enabled() || !takeover.WasPrimary(vfs.OS{}, dir.Path) {
+		return f.Store(), nil
+	}
+	own, err := f.fromSetting(dir)
+	return own.Store(), err
+}
+
+// Follows returns the address of the archive if --standby is given, and otherwise "".
+func (f *Flags) Follows() string {
+	if !f.standby {
+		return ""
+	}
+	return f.address
 }
 
 // Prepare refuses a directory that must not be archived to --archive. Otherwise it writes that
@@ -131,7 +168,7 @@ func (f *Flags) fromSetting(dir *datadir.Directory) (*Flags, error) {
 	}
 	own := *f
 	own.address = settings.Archive
-	own.store, err = objects.Open(own.address, vfs.OS{})
+	own.store, err = f.open(own.address)
 	return &own, err
 }
 

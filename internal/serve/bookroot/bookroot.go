@@ -26,6 +26,8 @@ import (
 const (
 	// TokensName is the file without which a book is not served.
 	TokensName = "tokens"
+	// SeenName is the file that says which of the archive's lists of tokens a book has seen.
+	SeenName = "tokens.seen"
 	// GenesisName is the file that makes a directory a ledger.
 	GenesisName = "genesis"
 )
@@ -36,6 +38,9 @@ var namePattern = regexp.MustCompile(`^[A-Za-z0-9_][A-Za-z0-9_.-]{0,62}$`)
 // ErrName describes the names that IsName accepts, except that IsName also refuses a leading dot.
 var ErrName = errors.New("the name of a book has up to 63 of the characters A-Z a-z 0-9 _ . -, " +
 	"and does not begin with -")
+
+// ErrEmpty is wrapped by the error of List for a root without books.
+var ErrEmpty = errors.New("has no books")
 
 // IsName reports whether a text is a valid name for a book.
 func IsName(name string) bool { return namePattern.MatchString(name) }
@@ -48,6 +53,8 @@ type Book struct {
 	// Tokens is the content of the token file. Closed says that there is no such file.
 	Tokens []byte
 	Closed bool
+	// Seen is the content of the file SeenName, or nil.
+	Seen []byte
 	// Problem is why the book cannot be served under its name, or nil. Being closed is not a
 	// problem.
 	Problem error
@@ -107,7 +114,7 @@ func List(root string, warn func(string)) ([]Book, error) {
 	slices.SortFunc(books, func(a, b Book) int { return strings.Compare(a.Name, b.Name) })
 	if len(books) == 0 {
 		// An empty mount point must not pass for a successful backup.
-		return nil, fmt.Errorf("--books: %s has no books", root)
+		return nil, fmt.Errorf("--books: %s %w", root, ErrEmpty)
 	}
 	return books, nil
 }
@@ -122,6 +129,9 @@ func read(root, name string) (b Book, isBook bool) {
 	if err != nil || !info.IsDir() || strings.HasPrefix(name, ".") || name == "lost+found" {
 		return b, false
 	}
+	// A line that Seen has and Tokens lacks counts as revoked. So Seen is read first, and cannot
+	// have a line that was only added meanwhile.
+	b.Seen, _ = readRegular(filepath.Join(b.Path, SeenName))
 	tokensPath := filepath.Join(b.Path, TokensName)
 	b.Tokens, b.Problem = readRegular(tokensPath)
 	if errors.Is(b.Problem, fs.ErrNotExist) {

@@ -75,6 +75,16 @@ func CopyNames(from string, books []Book, to string) error {
 	return nil
 }
 
+// Served returns the file that binds each name of a root to a ledger.
+func Served(root string) (map[string]string, error) {
+	names, err := readNames(root)
+	files := map[string]string{}
+	for id, name := range names {
+		files[name] = namePath(root, id)
+	}
+	return files, err
+}
+
 // readNames returns the stored name of each ledger.
 func readNames(root string) (map[juno.ClusterID]string, error) {
 	files, err := os.ReadDir(filepath.Join(root, namesFolder))

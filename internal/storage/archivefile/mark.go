@@ -5,10 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"time"
+	"path"
 
 	"juno/objects"
-	"juno/vfs"
 )
 
 // Mark creates a marker of which only the name counts, unless it exists. content is printed into it
@@ -17,18 +16,9 @@ func Mark(ctx context.Context, at objects.Store, name string, content any) error
 	return Put(ctx, at, name, fmt.Appendln(nil, content))
 }
 
-// Put tries to lock a folder every lockPoll, for at most lockWait.
-const lockPoll, lockWait = 10 * time.Millisecond, 2 * time.Second
-
 // Put creates a small object, unless it exists.
 func Put(ctx context.Context, at objects.Store, name string, content []byte) error {
 	file, err := at.CreateNew(ctx, name)
-	// The books of one gateway start together, and each locks their folder for a moment.
-	for waited := time.Duration(0); errors.Is(err, vfs.ErrLocked) && waited < lockWait &&
-		ctx.Err() == nil; waited += lockPoll {
-		time.Sleep(lockPoll)
-		file, err = at.CreateNew(ctx, name)
-	}
 	if err != nil {
 		return err
 	}
@@ -37,6 +27,16 @@ func Put(ctx context.Context, at objects.Store, name string, content []byte) err
 		return err
 	}
 	if err := file.Commit(); !errors.Is(err, fs.ErrExist) {
+		return err
+	}
+	return nil
+}
+
+// PutOnce is Put for an archive that can have a tail. It takes no lock on a folder, so any number
+// of books and processes can call it at once, and only one of them creates the object.
+func PutOnce(ctx context.Context, at objects.Store, name string, content []byte) error {
+	folder := objects.FolderOf(unwrap(at), path.Dir(name))
+	if err := folder.CreateOnce(ctx, path.Base(name), content); !errors.Is(err, fs.ErrExist) {
 		return err
 	}
 	return nil

@@ -28,7 +28,7 @@ func (t *Timeline) MarkTail(ctx context.Context, at objects.Store) error {
 	if t.HasTail() {
 		return nil
 	}
-	return Put(ctx, at, tailRank.name(t.ledger, recordPrefix), []byte(tailMarkerText))
+	return PutOnce(ctx, at, tailRank.name(t.ledger, recordPrefix), []byte(tailMarkerText))
 }
 
 // tail returns the tail that continues a timeline. ok is false if the timeline does not win.

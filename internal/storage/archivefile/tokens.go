@@ -3,6 +3,7 @@ package archivefile
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -12,11 +13,14 @@ import (
 	"juno/objects"
 )
 
-// TokenList says which lines a book's token file had at one time. It has only their hashes, so it
-// reveals neither a name nor a secret. Each change of the file adds a list with the next number, as
-// in LEDGER/tokens-000000000003, and only the newest one counts.
+// TokenList says which lines a book's token file had at one time. Each change of the file adds a
+// list with the next number, as in LEDGER/tokens-000000000003, and only the newest one counts.
 type TokenList struct {
+	Number uint64 `json:"-"`
+	// Lines has only the hashes of the lines, so it reveals neither a name nor a secret.
 	Lines []string `json:"lines"`
+	// Encrypted has the file itself, if the book's root has a master key; see package bookarchive.
+	Encrypted []byte `json:"encrypted,omitempty"`
 }
 
 const tokenListBytesMax = 64 << 20
@@ -31,44 +35,41 @@ func tokenListName(ledger juno.ClusterID, number uint64) string {
 func NewestTokenList(
 	ctx context.Context, at objects.Store, ledger juno.ClusterID,
 ) (*TokenList, error) {
-	number, err := lastTokenList(ctx, at, ledger)
+	number, err := LastTokenList(ctx, at, ledger)
 	if err != nil || number == 0 {
 		return nil, err
 	}
-	return readTokenList(ctx, at, tokenListName(ledger, number))
+	return ReadTokenList(ctx, at, ledger, number)
 }
 
-// PutTokenList makes a list the newest one of a ledger, unless the newest one is equal to it.
-func PutTokenList(ctx context.Context, at objects.Store, ledger juno.ClusterID, l TokenList) error {
-	number, err := lastTokenList(ctx, at, ledger)
-	if err != nil {
-		return err
-	}
-	if number > 0 {
-		// A list that cannot be read, because it is damaged or cold, is followed by a new one.
-		newest, err := readTokenList(ctx, at, tokenListName(ledger, number))
-		if err == nil && slices.Equal(newest.Lines, l.Lines) {
-			return nil
-		}
-	}
+// ErrListTaken means that another process has stored another list under the same number.
+var ErrListTaken = errors.New("another process has archived other tokens meanwhile")
+
+// PutTokenList stores a list under its number. hasTail says that the archive can have a tail.
+func PutTokenList(
+	ctx context.Context, at objects.Store, ledger juno.ClusterID, l *TokenList, hasTail bool,
+) error {
 	content, err := json.Marshal(l)
 	if err != nil {
 		return err
 	}
-	name := tokenListName(ledger, number+1)
-	if err := Put(ctx, at, name, content); err != nil {
+	put := Put
+	if hasTail {
+		put = PutOnce
+	}
+	if err := put(ctx, at, tokenListName(ledger, l.Number), content); err != nil {
 		return err
 	}
-	// Put also succeeds if another archiver has taken the number.
-	stored, err := readTokenList(ctx, at, name)
-	if err == nil && !slices.Equal(stored.Lines, l.Lines) {
-		return fmt.Errorf("another archiver has stored other tokens as %s", name)
+	stored, err := ReadTokenList(ctx, at, ledger, l.Number)
+	if err == nil && !(slices.Equal(stored.Lines, l.Lines) &&
+		slices.Equal(stored.Encrypted, l.Encrypted)) {
+		return ErrListTaken
 	}
 	return err
 }
 
-// lastTokenList returns the highest number of a ledger's lists, or 0 if there is none.
-func lastTokenList(
+// LastTokenList returns the highest number of a ledger's lists, or 0 if there is none.
+func LastTokenList(
 	ctx context.Context, at objects.Store, ledger juno.ClusterID,
 ) (last uint64, _ error) {
 	prefix := tokenListPrefix(ledger)
@@ -83,14 +84,21 @@ func lastTokenList(
 	return last, err
 }
 
-func readTokenList(ctx context.Context, at objects.Store, name string) (*TokenList, error) {
+// ErrListDamaged is wrapped by the error for a list that was read, and cannot be decoded.
+var ErrListDamaged = errors.New("is damaged")
+
+// ReadTokenList returns the list of a ledger that has a number.
+func ReadTokenList(
+	ctx context.Context, at objects.Store, ledger juno.ClusterID, number uint64,
+) (*TokenList, error) {
+	name := tokenListName(ledger, number)
 	content, err := objects.ReadFile(ctx, at, name, tokenListBytesMax)
 	if err != nil {
 		return nil, err
 	}
-	l := new(TokenList)
+	l := &TokenList{Number: number}
 	if err := json.Unmarshal(content, l); err != nil {
-		return nil, fmt.Errorf("%s is damaged: %w", name, err)
+		return nil, fmt.Errorf("%s %w: %w", name, ErrListDamaged, err)
 	}
 	return l, nil
 }

@@ -12,6 +12,7 @@ are the parts of the verifier that juno_export needs.
 from .amounts import Amount, parse_amount
 from .asynchronous import AsyncLedger
 from .batches import Batch
+from .books import Books
 from .cli import main as main
 from .deals import Deal, Party
 from .encoding import U64 as U64
@@ -89,7 +90,7 @@ from .trials import Trial
 
 # fmt: off
 __all__ = [
-    "AccountPosting", "Amount", "AsyncLedger", "Balance", "Batch", "Ceiling", "Condition",
+    "AccountPosting", "Amount", "AsyncLedger", "Balance", "Batch", "Books", "Ceiling", "Condition",
     "Currencies", "Deal", "Declined", "Floor", "JournalEntry", "Kind", "Ledger", "NewEntry",
     "Newer", "NotApplied", "NumberTooOld", "NumberUsed", "OpenHold", "Outcome", "Party",
     "PaymentEvent", "PendingEntry", "PendingPosting", "PendingReference", "Posting", "Problem",

@@ -16,13 +16,17 @@ func TestLineIsRecognizedInEveryLayout(t *testing.T) {
 		if got := LineHashes([]byte(file)); !slices.Equal(got, []string{hash}) {
 			t.Errorf("%q has the hashes %v", file, got)
 		}
-		revoked, names := Revoke([]byte(file), []string{hash})
+		revoked, names := Revoke([]byte(file), only(hash))
 		if len(LineHashes(revoked)) > 0 || !slices.Contains(names, "a") {
 			t.Errorf("%q becomes %q, with the names %v", file, revoked, names)
 		}
-		same, names := Revoke([]byte(file), []string{"0"})
+		same, names := Revoke([]byte(file), only("0"))
 		if string(same) != file || names != nil {
 			t.Errorf("%q becomes %q, although nothing is revoked", file, same)
 		}
 	}
+}
+
+func only(hash string) func(string) bool {
+	return func(other string) bool { return other == hash }
 }

@@ -1,0 +1,437 @@
+package serve
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"juno"
+	"juno/datadir"
+	"juno/internal/access/manage"
+	"juno/internal/command/typed"
+	"juno/internal/serve/backend"
+	"juno/internal/serve/bookarchive"
+	"juno/internal/serve/bookroot"
+	"juno/internal/storage/tail"
+	"juno/objects"
+	"juno/postgres"
+	"juno/vfs"
+)
+
+// This file makes a bookSet a manage.Books. It writes the same files as an operator's shell would.
+
+const (
+	// manageWithin bounds a managing call, so that a client library can repeat it in time.
+	manageWithin = 15 * time.Second
+	// tokenFileBytesMax bounds the file that managing calls can make, which is about 15,000 tokens.
+	// Each change stores the whole file in the archive, and each request searches its tokens.
+	tokenFileBytesMax = 4 << 20
+	// creatingName is the folder of a root in which a new book is made. The gateway ignores it.
+	creatingName = ".creating"
+)
+
+var _ manage.Books = (*bookSet)(nil)
+
+// Create implements manage.Books.
+func (s *bookSet) Create(ctx context.Context, name string) (none juno.ClusterID, _ error) {
+	ctx, cancel := context.WithTimeout(ctx, manageWithin)
+	defer cancel()
+	if err := s.createUnlessPresent(ctx, name); err != nil {
+		return none, err
+	}
+	b, err := s.hold(ctx, name)
+	if failure, ok := errors.AsType[*manage.Error](err); ok && failure.Kind == manage.Unavailable {
+		return none, manage.Errorf(manage.Unknown, "the book exists, but: %v", err)
+	} else if err != nil {
+		return none, err
+	}
+	defer b.release()
+	// An earlier call may have ended before the archive had the book.
+	return b.dir.Genesis.ID(), b.archive(ctx)
+}
+
+// createUnlessPresent makes the directory of a book, if the root has nothing of that name.
+func (s *bookSet) createUnlessPresent(ctx context.Context, name string) error {
+	if !bookroot.IsName(name) {
+		return manage.Errorf(manage.Invalid, "%.80q: %v", name, bookroot.ErrName)
+	}
+	path := filepath.Join(s.root, name)
+	if exists(path) {
+		return nil
+	}
+	key, err := s.checkCreation(ctx, name)
+	if err != nil {
+		return err
+	}
+	s.creating.Lock()
+	defer s.creating.Unlock()
+	if exists(path) {
+		return nil
+	}
+	s.scan(false)
+	if s.count.Load() >= int64(cap(s.capacity)) {
+		return manage.Errorf(manage.Conflict, "%v", s.limitError())
+	}
+	// A crash must not leave a book without its tokens, so it gets its name when it is complete.
+	partial := filepath.Join(s.root, creatingName)
+	err = os.RemoveAll(partial)
+	var dir *datadir.Directory
+	if err == nil {
+		dir, err = key.Create(partial, s.options.SignAs)
+	}
+	if err == nil {
+		err = vfs.WriteFile(vfs.OS{}, filepath.Join(partial, bookroot.TokensName),
+			bookroot.Bind(nil, dir.Genesis.ID()))
+	}
+	if err == nil {
+		err = os.Rename(partial, path)
+	}
+	if err != nil {
+		return manage.Errorf(manage.Unavailable, "cannot create the book: %v",
+			errors.Join(err, os.RemoveAll(partial)))
+	}
+	if err := (vfs.OS{}).SyncDir(s.root); err != nil {
+		return manage.Errorf(manage.Unknown, "cannot create the book: %v", err)
+	}
+	return nil
+}
+
+func exists(path string) bool {
+	_, err := os.Lstat(path)
+	return !errors.Is(err, fs.ErrNotExist)
+}
+
+// checkCreation returns the master key for a new book, or why the gateway must not create it.
+func (s *bookSet) checkCreation(ctx context.Context, name string) (bookarchive.MasterKey, error) {
+	if s.options.SignAs == "" {
+		return nil, manage.Errorf(manage.Conflict, "nobody could write to a new book: start the "+
+			"gateway with --sign-as CLIENT")
+	}
+	if err := s.checkNotServed(name); err != nil {
+		return nil, err
+	}
+	store := s.options.Archive.Store()
+	key, err := s.masterKey(ctx, store)
+	if err == nil {
+		err = s.checkPrimary(ctx)
+	}
+	if err != nil || store == nil {
+		return key, err
+	}
+	return key, archiveError(bookarchive.CheckFree(ctx, store, name), manage.Unavailable)
+}
+
+// checkNotServed fails for a name that the root has served, and whose directory is gone.
+func (s *bookSet) checkNotServed(name string) error {
+	served, err := bookroot.Served(s.root)
+	if err != nil {
+		return manage.Errorf(manage.Unavailable, "%v", err)
+	}
+	if file, found := served[name]; found && !exists(filepath.Join(s.root, name)) {
+		return manage.Errorf(manage.Conflict, "the book %s is missing: restore it with juno "+
+			"restore --books. If you have deleted that book, delete %s too", name, file)
+	}
+	return nil
+}
+
+// masterKey returns the master key of the root. If store is not nil, it must have that key.
+func (s *bookSet) masterKey(
+	ctx context.Context, store objects.Store,
+) (bookarchive.MasterKey, error) {
+	key, err := bookarchive.KeyOfRoot(s.root)
+	switch {
+	case err != nil:
+		return nil, manage.Errorf(manage.Conflict, "%v", err)
+	case store == nil:
+		return key, nil
+	case key == nil:
+		return nil, manage.Errorf(manage.Conflict, "without a master key, the archive could not "+
+			"restore a new book or token. Make one, and save a copy on another machine: "+
+			"(umask 077; head -c 32 /dev/urandom | base64 > %s)",
+			filepath.Join(s.root, bookarchive.MasterKeyName))
+	}
+	return key, archiveError(key.Check(ctx, store), manage.Unavailable)
+}
+
+// archiveError returns an error of the archive, which may be nil, as a conflict or as the given
+// kind.
+func archiveError(err error, otherwise manage.Kind) error {
+	switch {
+	case err == nil:
+		return nil
+	case errors.Is(err, bookarchive.ErrOtherKey), errors.Is(err, bookarchive.ErrNameTaken):
+		return manage.Errorf(manage.Conflict, "%v", err)
+	}
+	return manage.Errorf(otherwise, "the archive has failed: %v", err)
+}
+
+// checkPrimary fails if the gateway has open books, and is the primary of none. A new book would
+// otherwise be served by the standby, apart from all others.
+func (s *bookSet) checkPrimary(ctx context.Context) (err error) {
+	for name, b := range *s.served.Load() {
+		if b.backend == nil {
+			continue
+		}
+		if err = b.checkPrimary(ctx); err == nil {
+			return nil
+		}
+		err = manage.Errorf(manage.Unavailable, "this gateway is the primary of no book; %s: %v",
+			name, err)
+	}
+	return err
+}
+
+var errStandby = errors.New("the book is a standby or a copy here; call its primary")
+
+// checkPrimary asks the archive whether the open book is still the primary. It does not rely on the
+// lease of reads, because a new primary takes the tokens from the archive without a pause.
+func (b *book) checkPrimary(ctx context.Context) error {
+	if backend.IsCopy(b.size.disk.Directory().Path) {
+		return errStandby
+	}
+	// A backend of another type waits for its archive, or has taken over without one.
+	node, runs := b.backend.(*backend.Local)
+	if !runs {
+		return b.backend.Verdict().Writes
+	}
+	err := node.Internal().Guard().CheckTail(ctx)
+	if errors.Is(err, tail.ErrTaken) {
+		return errStandby
+	}
+	return err
+}
+
+// heldBook is an open book during a managing call. Its ledger is not closed before release, unless
+// the call outlasts a drain.
+type heldBook struct {
+	*book
+	tenant *tenant
+	dir    *datadir.Directory
+	store  objects.Store // nil without an archive
+}
+
+// hold returns an open book. It makes an attempt to open one that is unavailable.
+func (s *bookSet) hold(ctx context.Context, name string) (*heldBook, error) {
+	path := filepath.Join(s.root, name)
+	switch {
+	case !bookroot.IsName(name):
+		return nil, manage.Errorf(manage.Invalid, "%.80q: %v", name, bookroot.ErrName)
+	case !exists(path):
+		return nil, cmp.Or(s.checkNotServed(name), s.explainAbsent(ctx, name))
+	case !isFile(filepath.Join(path, bookroot.TokensName)):
+		return nil, manage.Errorf(manage.Conflict, "the book %s is closed: it has no file %s", name,
+			bookroot.TokensName)
+	}
+	h := &heldBook{tenant: s.tenantOf(name)}
+	// The first call waits for an attempt that is under way, and the second for the one it asked
+	// for.
+	for tries := 0; ; tries++ {
+		if h.book = (*s.served.Load())[name]; h.tenant != nil && h.book != nil && h.backend != nil {
+			break
+		}
+		if tries == 2 || h.tenant == nil || h.tenant.settle(ctx) != nil {
+			return nil, manage.Errorf(manage.Unavailable, "the book %s is not open, and the "+
+				"gateway's log says why", name)
+		}
+	}
+	h.dir = h.size.disk.Directory()
+	var err error
+	if h.store, err = s.options.Archive.StoreOf(h.dir); err != nil {
+		return nil, archiveError(err, manage.Unavailable)
+	}
+	h.drain.requests.Add(1)
+	h.drain.writes.Add(1)
+	if h.drain.begun.Load() {
+		h.release()
+		return nil, manage.Errorf(manage.Unavailable, "the book %s is being closed", name)
+	}
+	return h, nil
+}
+
+// explainAbsent returns the error for a book that the root lacks. A standby may not have it yet.
+func (s *bookSet) explainAbsent(ctx context.Context, name string) error {
+	return cmp.Or(s.checkPrimary(ctx), manage.Errorf(manage.NoBook, "there is no book %s", name))
+}
+
+func (h *heldBook) release() {
+	h.drain.endWrite()
+	h.drain.requests.Add(-1)
+}
+
+// archive stores the book's tokens and name in its archive. It fails unless the book is still the
+// primary afterwards, so every later primary finds them there.
+func (h *heldBook) archive(ctx context.Context) error {
+	err := h.checkPrimary(ctx)
+	if err == nil && h.store != nil {
+		if err := bookarchive.Open(h.dir).Push(ctx, h.store); err != nil {
+			return archiveError(err, manage.Unknown)
+		}
+		err = h.checkPrimary(ctx)
+	}
+	if err != nil {
+		return manage.Errorf(manage.Unknown, "the archive may lack the change: %v", err)
+	}
+	return nil
+}
+
+// editTokens changes the book's token file, and puts the result into effect and into the archive.
+// The archive comes last, so that its outage does not delay a revocation.
+func (h *heldBook) editTokens(ctx context.Context, edit func([]byte) ([]byte, error)) error {
+	err := bookroot.EditTokens(h.dir.Path, func(tokens []byte) ([]byte, error) {
+		if err := bookroot.ReadBinding(tokens).Check(h.dir.Genesis, h.options.Tokens); err != nil {
+			return nil, manage.Errorf(manage.Conflict, "%v", err)
+		}
+		return edit(tokens)
+	})
+	if errors.As(err, new(*manage.Error)) {
+		return err
+	}
+	if err = cmp.Or(err, h.tenant.settle(ctx)); err != nil {
+		return manage.Errorf(manage.Unknown, "cannot change the tokens: %v", err)
+	}
+	if err := h.archive(ctx); err != nil {
+		return manage.Errorf(manage.Unknown, "the change is in effect at this gateway, but %v", err)
+	}
+	return nil
+}
+
+// PutToken implements manage.Books.
+func (s *bookSet) PutToken(ctx context.Context, name string, t manage.Token, secret string) error {
+	ctx, cancel := context.WithTimeout(ctx, manageWithin)
+	defer cancel()
+	line, err := lineOf(t, secret)
+	if err != nil {
+		return manage.Errorf(manage.Invalid, "%v", err)
+	}
+	h, err := s.hold(ctx, name)
+	if err != nil {
+		return err
+	}
+	defer h.release()
+	if err := h.checkPrimary(ctx); err != nil {
+		return manage.Errorf(manage.Unavailable, "%v", err)
+	}
+	if _, err := s.masterKey(ctx, h.store); err != nil {
+		return err
+	}
+	return h.editTokens(ctx, func(tokens []byte) ([]byte, error) {
+		return withToken(tokens, t.Name, secret, line)
+	})
+}
+
+// lineOf returns the line of a token whose secret a caller has chosen.
+func lineOf(t manage.Token, secret string) (string, error) {
+	if err := manage.CheckSecret(secret); err != nil {
+		return "", err
+	}
+	verifier, err := postgres.Verifier(secret)
+	if err != nil {
+		return "", err
+	}
+	return t.Line(secret, verifier, "")
+}
+
+// withToken returns a token file in which a line is the only one of its name.
+func withToken(tokens []byte, name, secret, line string) ([]byte, error) {
+	next, old := bookroot.Replace(tokens, name, line)
+	// Each verifier has a new salt, so a repeated call differs from the first in the last word.
+	words := strings.Fields(line)
+	if len(old) == 1 && slices.Equal(old[0][:len(old[0])-1], words[:len(words)-1]) {
+		return tokens, nil
+	}
+	// A revoked line counts too, because a secret that was revoked has probably leaked.
+	others, _ := bookroot.Replace(tokens, name, "")
+	if bytes.Contains(others, fmt.Appendf(nil, "%x", sha256.Sum256([]byte(secret)))) {
+		return nil, manage.Errorf(manage.Conflict, "another token of the book has this secret, "+
+			"so that revoking one would leave the other: generate a new secret for each token")
+	}
+	if len(next) > tokenFileBytesMax && len(next) > len(tokens) {
+		return nil, manage.Errorf(manage.Conflict, "the book's tokens would take more than %d "+
+			"bytes: revoke those that are unused or expired", tokenFileBytesMax)
+	}
+	return next, nil
+}
+
+// RevokeToken implements manage.Books.
+func (s *bookSet) RevokeToken(ctx context.Context, name, token string) error {
+	ctx, cancel := context.WithTimeout(ctx, manageWithin)
+	defer cancel()
+	h, err := s.hold(ctx, name)
+	if err != nil {
+		return err
+	}
+	defer h.release()
+	if backend.IsCopy(h.dir.Path) {
+		return manage.Errorf(manage.Unavailable, "%v", errStandby)
+	}
+	// The exchange with the archive may add a line that an earlier primary has stored late, so the
+	// edit is repeated until it finds nothing.
+	found := false
+	for again := true; again; found = found || again {
+		err := h.editTokens(ctx, func(tokens []byte) ([]byte, error) {
+			next, old := bookroot.Replace(tokens, token, "")
+			again = old != nil
+			return next, nil
+		})
+		if err != nil {
+			return err
+		}
+	}
+	if !found {
+		return manage.Errorf(manage.NoToken, "the book %s has no token %.80q", name, token)
+	}
+	return nil
+}
+
+// List implements manage.Books. Unlike juno status --books, it asks the open ledgers.
+func (s *bookSet) List(ctx context.Context) (all []manage.Status, _ error) {
+	ctx, cancel := context.WithTimeout(ctx, manageWithin)
+	defer cancel()
+	books, err := bookroot.List(s.root, func(string) {}) // scan logs the closed copies
+	if err != nil && !errors.Is(err, bookroot.ErrEmpty) {
+		return nil, manage.Errorf(manage.Unavailable, "%v", err)
+	}
+	for _, found := range books {
+		status, b := found.Status(), (*s.served.Load())[found.Name]
+		switch {
+		case found.Problem != nil:
+			status.State, status.Problem = "failed", found.Problem.Error()
+		case found.Closed:
+			status.State = "closed"
+		case b == nil || b.backend == nil:
+			status.State, status.Problem = "failed", "it is not open; the gateway's log says why"
+		default:
+			status.LastIndex = b.backend.Head().Index
+			status.State, status.Problem = b.state(ctx)
+		}
+		all = append(all, status)
+	}
+	return all, nil
+}
+
+// state returns the fields State and Problem of an open book's manage.Status.
+func (b *book) state(ctx context.Context) (state, problem string) {
+	if backend.IsCopy(b.size.disk.Directory().Path) {
+		return "copy", ""
+	}
+	if _, full := b.isFull(); full {
+		return "full", "the book refuses new writes; raise its setting size_bytes_max"
+	}
+	report, err := b.backend.Report(ctx)
+	if err = cmp.Or(err, b.backend.Verdict().Writes); err != nil {
+		return "failed", err.Error()
+	}
+	if err := typed.CheckRules(report.Rules); err != nil {
+		return "old", err.Error()
+	}
+	return "ok", ""
+}
