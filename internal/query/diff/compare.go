@@ -15,9 +15,6 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// Balances is the statement that is compared unless the user gives another.
-const Balances = "SELECT name, currency, balance, available, status FROM accounts"
-
 // The values of the column change.
 const (
 	Removed = "-" // the row is only in the earlier result
@@ -62,7 +59,6 @@ type Comparison struct {
 // Compare reads both sides. now() is the time of a side's entry, as in a receipt. On the later
 // side it is the current time if At is 0.
 func Compare(ctx context.Context, r Request) (*Comparison, error) {
-	r.Query.Text = cmp.Or(r.Query.Text, Balances)
 	earlier, later, err := r.readers(ctx)
 	if err != nil {
 		return nil, err
@@ -108,10 +104,8 @@ func Compare(ctx context.Context, r Request) (*Comparison, error) {
 // readers returns the readers of both sides, and replaces the points that are 0 by indexes. A query
 // without an index would let each side of a busy ledger be read at another entry than is reported.
 func (r *Request) readers(ctx context.Context) (earlier, later reader, err error) {
-	if later, err = newReader(r.Ledger, r.Query); err != nil {
-		return earlier, later, err
-	}
-	earlier = later
+	earlier = reader{ledger: r.Ledger, parts: []juno.Query{r.Query}, clock: entryTime}
+	later = earlier
 	if r.Against != nil {
 		earlier.ledger = r.Against
 	}
@@ -126,10 +120,17 @@ func (r *Request) readers(ctx context.Context) (earlier, later reader, err error
 			return earlier, later, err
 		}
 	}
-	if r.Against == nil && r.Since > r.At {
+	switch {
+	case r.Against == nil && r.Since > r.At:
 		err = fmt.Errorf("the earlier point, entry %d, is after the later one, entry %d", r.Since,
 			r.At)
+	case r.Query.Text != "":
+	case r.Against != nil:
+		earlier.parts = []juno.Query{{Text: Balances}}
+	default:
+		earlier.parts = balanceQueries(ctx, r.Ledger, r.Since, r.At)
 	}
+	later.parts = earlier.parts
 	return earlier, later, err
 }
 

@@ -240,6 +240,47 @@ func TestBackdatedEntry(t *testing.T) {
 	}
 }
 
+// TestTouchedAccounts compares the balances across single entries of every kind, for which only the
+// touched accounts are read, with the comparison of all accounts.
+func TestTouchedAccounts(t *testing.T) {
+	b := newBooks(t, 1200)
+	first := b.Head().Index
+	for _, text := range []string{
+		"CreateCurrency EUR 2", `Open "new"`, "CreateAccount old", "AdjustAccount old 5 EUR",
+		`Post debit "a1" 0 EUR, credit "a2" 0 EUR`, "transfer(a3->a4, 2 USD)",
+		`Post ref "p" debit "a1" 2 USD, debit "a2" 2 USD, credit "a3" 1 USD, credit "a4" 3 USD`,
+		`Reverse "p"`, `Post debit "a9" 2 USD, credit "a9" 2 USD`,
+		`Post ref "h" pending debit "a5" 9 USD, credit "a6" 9 USD`, `Adjust "h" amount 8 USD`,
+		`Capture "h" amount 3 USD keep`, `Void "h"`,
+		`Post ref "i" pending for 1 hours debit "a7" 9 USD, credit "a8" 9 USD`,
+		`SetAccount "a10" status frozen`, `SetAccount "new" status closed`,
+		"Group { " + strings.Repeat(`Open "g" if not exists; `, 2) + `Open "h" }`,
+	} {
+		b.submit(juno.Single, text)
+	}
+	for rest := 0; rest < 1100; rest += 100 {
+		var text string
+		for i := range 100 {
+			text += fmt.Sprintf(`, credit "a%d" 1 USD`, 100+rest+i)
+		}
+		b.submit(juno.Single, `Post debit "a0" 100 USD`+text)
+	}
+	if err := b.Advance(t.Context(), 2*time.Hour); err != nil {
+		t.Fatal(err)
+	}
+	last := b.Head().Index
+	check := func(since, at juno.Index) {
+		got := texts(must(b.compare("", since, at)).Rows)
+		if want := texts(must(b.compare(diff.Balances, since, at)).Rows); !slices.Equal(got, want) {
+			t.Errorf("from %d to %d: %.500q, want %.500q", since, at, got, want)
+		}
+	}
+	for since := first; since < last; since++ {
+		check(since, since+1)
+	}
+	check(first, last) // This range has more accounts than one query can name.
+}
+
 func (b *books) receipt(sql string) []byte {
 	return must(juno.FormatQueryReceipt(must(b.QueryReceipt(b.t.Context(), juno.Query{Text: sql}))))
 }

@@ -2,11 +2,9 @@ package diff
 
 import (
 	"context"
-	"crypto/rand"
-	"crypto/sha256"
-	"encoding/binary"
 	"errors"
 	"fmt"
+	"hash/maphash"
 	"slices"
 	"strings"
 
@@ -39,96 +37,102 @@ var errTooLarge = &juno.QueryError{
 // digest identifies a row. The sum of the digests of its rows identifies a result, in any order.
 type digest [2]uint64
 
-// salt keeps the author of an entry from choosing rows whose digests add up to another result's.
-var salt = rand.Text()
+// seeds are random, so that the author of an entry cannot choose rows with equal digests.
+var seeds = [2]maphash.Seed{maphash.MakeSeed(), maphash.MakeSeed()}
 
-// reader runs one query at any entry of a ledger.
+// reader gets one result at any entry of a ledger.
 type reader struct {
-	ledger  Ledger
-	request query.Request
-	clock   juno.Millis // the value of now(), unless the entry is later
+	ledger Ledger
+	// parts together give the result. Only the balances can have several; see balanceQueries.
+	parts  []juno.Query
+	clock  juno.Millis   // the value of now(), unless the entry is later
+	writes *query.Writes // commands to read as if they followed the entry; may be nil
 }
 
 // result is what is known of a result after its last row.
 type result struct {
-	columns []juno.Column
-	head    juno.Head
-	digest  digest
-	notes   []query.Note
+	columns      []juno.Column
+	head         juno.Head
+	digest       digest
+	notes        []query.Note
+	cells, bytes int
 }
 
-func newReader(ledger Ledger, q juno.Query) (reader, error) {
-	request, err := query.Decode(q)
+// request returns the request for one part of the result at an entry.
+func (r reader) request(part juno.Query, at juno.Index) (query.Request, error) {
 	// Whole refuses a result that lacks dropped entries, and Shared one that depends on the node.
-	request.Whole, request.Shared = true, true
-	return reader{ledger, request, entryTime}, err
-}
-
-// requestAt returns the request for the result at an entry.
-func (r reader) requestAt(at juno.Index) query.Request {
-	request := r.request
-	request.At = at
-	if query.MayReadClock(request.Query) {
+	part.At, part.Whole, part.Shared = at, true, true
+	request, err := query.Decode(part)
+	request.Writes = r.writes
+	if err == nil && query.MayReadClock(part) {
 		request.Default(query.Clock{Statement: r.clock}.Settings())
 	}
-	return request
+	return request, err
 }
 
-// read runs the query at an entry, and passes each row with its digest to use, which may be nil.
+// read gets the result at an entry, and passes each row with its digest to use, which may be nil.
 func (r reader) read(
 	ctx context.Context, at juno.Index, use func([]juno.Value, digest) error,
-) (result, error) {
-	request := r.requestAt(at)
-	found, err := r.scan(ctx, request.Encode(), use)
-	if errors.Is(err, juno.ErrLocal) {
-		return found, errLocal
+) (found result, _ error) {
+	for _, part := range r.parts {
+		request, err := r.request(part, at)
+		if err == nil {
+			err = found.add(ctx, r.ledger, request.Encode(), use)
+		}
+		if errors.Is(err, juno.ErrLocal) {
+			return found, errLocal
+		} else if err != nil {
+			return found, request.Locate(err)
+		}
 	}
-	return found, request.Locate(err)
+	return found, nil
 }
 
-func (r reader) scan(
-	ctx context.Context, q juno.Query, use func([]juno.Value, digest) error,
-) (found result, _ error) {
-	rows, err := r.ledger.Query(ctx, q)
+// add runs a query, and adds its rows to the result. use is as for reader.read.
+func (r *result) add(
+	ctx context.Context, ledger Ledger, q juno.Query, use func([]juno.Value, digest) error,
+) error {
+	rows, err := ledger.Query(ctx, q)
 	if err != nil {
-		return found, err
+		return err
 	}
 	defer rows.Close()
-	found.columns = slices.Clone(rows.Columns())
-	encoded, cells, bytes := []byte(salt), 0, 0
+	r.columns = slices.Clone(rows.Columns())
+	var encoded []byte
 	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
-		encoded = encoded[:len(salt)]
-		for _, v := range row {
-			encoded, bytes = ties.AppendValue(encoded, v), bytes+len(v.Text)+len(v.Blob)
+		encoded = encoded[:0]
+		for i := range row {
+			encoded = ties.AppendValue(encoded, row[i])
+			r.bytes += len(row[i].Text) + len(row[i].Blob)
 		}
-		if cells += len(row); cells > juno.QueryReceiptCellsMax || bytes > juno.ReceiptBytesMax {
-			return found, errTooLarge
+		r.cells += len(row)
+		if r.cells > juno.QueryReceiptCellsMax || r.bytes > juno.ReceiptBytesMax {
+			return errTooLarge
 		}
-		hash := sha256.Sum256(encoded)
-		d := digest{binary.BigEndian.Uint64(hash[:]), binary.BigEndian.Uint64(hash[8:])}
-		found.digest = digest{found.digest[0] + d[0], found.digest[1] + d[1]}
+		d := digest{maphash.Bytes(seeds[0], encoded), maphash.Bytes(seeds[1], encoded)}
+		r.digest = digest{r.digest[0] + d[0], r.digest[1] + d[1]}
 		if use == nil {
 			continue
 		}
 		if err := use(row, d); err != nil {
-			return found, err
+			return err
 		}
 	}
 	if err := rows.Err(); err != nil {
-		return found, err
+		return err
 	}
 	// The protocol of a cluster does not carry Whole, so its nodes only report what they lack.
 	if last := query.Wrap(rows).Lacks(); last > 0 {
-		return found, query.NoEntries(last, query.ArchiveHint)
+		return query.NoEntries(last, query.ArchiveHint)
 	}
-	found.head, found.notes = rows.Head(), query.Wrap(rows).Notes()
-	return found, nil
+	r.head, r.notes = rows.Head(), append(r.notes, query.Wrap(rows).Notes()...)
+	return nil
 }
 
 // collect returns the whole result of one of this package's own queries.
 func collect(ctx context.Context, ledger Ledger, q juno.Query) (*juno.FixedRows, error) {
-	t := &juno.FixedRows{}
-	found, err := reader{ledger: ledger}.scan(ctx, q, func(row []juno.Value, _ digest) error {
+	t, found := &juno.FixedRows{}, result{}
+	err := found.add(ctx, ledger, q, func(row []juno.Value, _ digest) error {
 		t.Add(appendCopies(nil, row)...)
 		return nil
 	})

@@ -67,12 +67,12 @@ func ReceiptQuery(r *juno.QueryReceipt) (juno.Query, error) {
 
 // checkRows refuses rows that the ledger did not have, which whoever has the voters' keys can sign.
 func checkRows(ctx context.Context, ledger Ledger, q juno.Query, r *juno.QueryReceipt) error {
-	earlier, err := newReader(ledger, q)
+	earlier, err := reader{clock: entryTime}.request(q, r.At)
 	if err != nil {
 		return err
 	}
 	run := func(q juno.Query) (juno.Rows, error) { return ledger.Query(ctx, q) }
-	switch verdict, err := ties.CompareReceipt(run, earlier.requestAt(r.At).Encode(), r); {
+	switch verdict, err := ties.CompareReceipt(run, earlier.Encode(), r); {
 	case errors.Is(err, ties.ErrUndecided):
 		return fmt.Errorf("%w: %w whether its rows were right: %w", ErrUnproven, known.ErrUndecided,
 			err)

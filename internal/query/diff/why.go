@@ -44,7 +44,7 @@ func (c *Comparison) Why(ctx context.Context) (*juno.FixedRows, error) {
 	s := search{Comparison: c, ctx: ctx, found: &juno.FixedRows{Shape: entryColumns, At: c.Later}}
 	whole := span{c.Earlier.Index, c.Later.Index, c.before, c.after}
 	// The earlier side came from another copy, or had another clock than the search has.
-	if c.foreign || query.MayReadClock(c.later.request.Query) {
+	if c.foreign || query.MayReadClock(c.later.parts[0]) {
 		var err error
 		if whole.before, err = s.digestAt(whole.low); err != nil {
 			return nil, err
@@ -153,7 +153,7 @@ func (s *search) replayer(batch span, at juno.Millis) (func(juno.Index) (digest,
 	}
 	return func(index juno.Index) (digest, error) {
 		r := s.later
-		r.request.Writes = &query.Writes{
+		r.writes = &query.Writes{
 			Client: commands.Cells[0][0].Text, Time: at, Steps: steps[:index-batch.low],
 		}
 		found, err := r.read(s.ctx, batch.low, nil)

@@ -1,8 +1,12 @@
 package metamorphic
 
 import (
+	"context"
 	"fmt"
 	"strings"
+
+	"juno"
+	"juno/internal/query/diff"
 )
 
 // checkPast requires that every spelling of a point in time reads the state after that entry, in
@@ -28,5 +32,22 @@ func (w *world) checkPast() {
 	for i, rows := range all {
 		name := fmt.Sprintf("result %d of %s", i, strings.Join(statements, "; "))
 		sameResults.compare("the query at that entry", want, name, observation{present: rows})
+	}
+	w.checkDifferences(at)
+}
+
+// checkDifferences requires that the default comparison, which reads only the accounts that an
+// entry has touched, equals the comparison of all accounts, for the entries up to last.
+func (w *world) checkDifferences(last juno.Index) {
+	const entries = 40
+	rows := func(text string, at juno.Index) observation {
+		c := must(diff.Compare(context.Background(), diff.Request{
+			Ledger: w.nodes[0], Query: juno.Query{Text: text}, Since: at - 1, At: at,
+		}))
+		return observation{diff.Balances: {fmt.Sprint(c.Rows.Cells)}}
+	}
+	for at := last; at > 1 && at+entries > last; at-- {
+		sameResults.compare("all accounts", rows(diff.Balances, at),
+			fmt.Sprint("the accounts of entry ", at), rows("", at))
 	}
 }
