@@ -26,7 +26,8 @@ var forLimited = func() map[string]bool {
 			strings.Join(explorer.Patterns(), " "),
 		"POST": `/v1/query /v1/query/receipt /v1/accounts /v1/journal /v1/journal/reversals
 			/v1/journal/refunds /v1/journal/tags /v1/pending /v1/pending/captures
-			/v1/pending/adjustments /v1/pending/voids /v1/batches /v1/batches/each /v1/commands`,
+			/v1/pending/adjustments /v1/pending/voids /v1/batches /v1/batches/each /v1/commands
+			/verify`,
 		"PATCH": "/v1/accounts/{name}",
 	} {
 		for path := range strings.FieldsSeq(paths) {

@@ -32,10 +32,15 @@ func (g *Gateway) pages() []route {
 		site = explorer.New(limited{g}, signs)
 	}
 	refusePage := g.pageRefusal(site)
+	recheck := func(w http.ResponseWriter, r *http.Request) error {
+		logRead(r, juno.Query{}) // route leaves a POST to its handler
+		return site.Recheck(w, r)
+	}
 	// The last field says whether a browser may follow a link from another site to the route.
 	all := []route{
 		{"POST /token", RoleNone, g.signIn, refusePage, false},
 		{"POST /sign-out", RoleNone, g.signOut, refusePage, false},
+		{"POST /verify", RoleRead, recheck, refusePage, false},
 		{"/", RoleNone, g.nothing, refusePage, true},
 	}
 	for _, path := range explorer.Patterns() {

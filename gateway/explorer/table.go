@@ -283,6 +283,13 @@ func (v *visit) read(
 	if err != nil {
 		return false, err
 	}
+	return v.fill(t, rowsMax, present, rows)
+}
+
+// fill is read for a result that has been started. It closes the result.
+func (v *visit) fill(
+	t *Table, rowsMax int, present func(c *juno.Column) presentation, rows juno.Rows,
+) (more bool, err error) {
 	defer rows.Close()
 	columns := rows.Columns()
 	shown := make([]presentation, len(columns))

@@ -29,23 +29,39 @@ func TestBrowserVerifiesQueries(t *testing.T) {
 		t.Fatal(err)
 	}
 	b.open(site.URL + "/verify")
-	drop := func(receipt string) {
-		quoted, _ := json.Marshal(receipt)
-		eval[any](b, fmt.Sprintf(`(() => {
-			const given = new DataTransfer(), input = document.querySelector("#evidence");
-			given.items.add(new File([%s], "receipt.json"));
-			input.files = given.files;
-			input.dispatchEvent(new Event("change", {bubbles: true}));
-		})()`, quoted))
-	}
-	drop(string(text))
+	b.drop(string(text))
 	b.await(`!!document.querySelector("#verdict .badge.good")`)
 	got := eval[string](b,
-		`[...document.querySelectorAll("#verdict td")].map(c => c.textContent)+""`)
+		`[...document.querySelectorAll("#verdict td:not(#recheck *)")].map(c => c.textContent)+""`)
 	if want := `<b>x</b>\u202e,NULL,412`; got != want {
 		t.Errorf("the cells are %q, want %q", got, want)
 	}
-	drop(strings.Replace(string(text), `"412"`, `"912"`, 1))
+	b.drop(strings.Replace(string(text), `"412"`, `"912"`, 1))
 	b.await(`!!document.querySelector("#verdict .badge.bad") &&
 		!document.querySelector("#verdict table")`)
+}
+
+// TestBrowserRechecks follows the link from a receipt to the entry that has changed its rows.
+func TestBrowserRechecks(t *testing.T) {
+	b := openBrowser(t)
+	r, receipt := serveMarch(t)
+	b.open(r.site.URL + "/verify")
+	b.drop(string(receipt))
+	b.await(`document.querySelector("#recheck .badge")?.textContent === "Still true"`)
+	r.site.submit(t, "bank", marchEntry)
+	b.drop(string(receipt))
+	b.await(`document.querySelector("#recheck .badge")?.textContent === "Changed"`)
+	eval[any](b, `document.querySelector("#recheck td.index a").click()`)
+	b.await(`location.pathname === "/entries/6" && document.body.textContent.includes("late")`)
+}
+
+// drop chooses a file with a text on the page Verify.
+func (b *browser) drop(receipt string) {
+	quoted, _ := json.Marshal(receipt)
+	eval[any](b, fmt.Sprintf(`(() => {
+		const given = new DataTransfer(), input = document.querySelector("#evidence");
+		given.items.add(new File([%s], "receipt.json"));
+		input.files = given.files;
+		input.dispatchEvent(new Event("change", {bubbles: true}));
+	})()`, quoted))
 }

@@ -1,4 +1,4 @@
-// Checks a file in the browser: nobody is asked. A thread of its own does the work, so that the page
+// Checks a file in the browser, trusting nobody. A thread of its own does the work, so that the page
 // goes on. Both are in this file; juno.js is clients/typescript.
 import {isQueryReceipt, NotApplied, Refused, verify, verifyExport, verifyQuery, visible} from "./juno.js";
 
@@ -104,6 +104,27 @@ function show(place, name, {proven = [], refused, declined, query}) {
 	place.replaceChildren(title, ...(query ? [result(query)] : []), ...(proven.length ? [lines] : []));
 }
 
+// recheck asks the gateway whether the rows of a proven query receipt are still true, and shows its
+// answer after the verdict's title. The next file's verdict replaces both, so a late answer is lost.
+async function recheck(title, file, address) {
+	const waiting = document.createElement("p");
+	waiting.textContent = "Asking the ledger whether the rows are still true …";
+	title.after(waiting);
+	const failed = "The ledger has not said whether the rows are still true";
+	try {
+		const headers = {Accept: "text/html", "Content-Type": "application/json"};
+		const answer = await fetch(address, {method: "POST", headers, body: file});
+		const page = new DOMParser().parseFromString(await answer.text(), "text/html");
+		const section = page.getElementById("recheck");
+		if (section) return waiting.replaceWith(section);
+		waiting.textContent = `${failed}: ${page.querySelector("#main p")?.textContent}`;
+	} catch (err) {
+		waiting.textContent = `${failed}: ${err.message}`;
+	}
+	waiting.className = "warning";
+	waiting.append(" Use juno diff --receipt instead.");
+}
+
 if (globalThis.document) {
 	let worker;
 	document.addEventListener("change", ({target}) => {
@@ -114,7 +135,10 @@ if (globalThis.document) {
 		place.textContent = `Checking ${file.name} …`;
 		worker?.terminate(); // it may be busy with another file
 		worker = new Worker(import.meta.url, {type: "module"});
-		worker.onmessage = ({data}) => show(place, file.name, data);
+		worker.onmessage = ({data}) => {
+			show(place, file.name, data);
+			if (data.query) recheck(place.firstChild, file, target.dataset.recheck);
+		};
 		worker.onerror = ({message}) => show(place, file.name, {refused: `The check failed: ${message}`});
 		worker.postMessage({file, ledger: target.dataset.ledger, genesis: target.dataset.genesis});
 	});

@@ -14,7 +14,7 @@ const Balances = "SELECT " + balanceColumns + " FROM accounts"
 const (
 	// accountsPerEntry is about how many accounts can be read in the time that it takes to find
 	// and read the accounts of one entry.
-	accountsPerEntry = 16
+	accountsPerEntry = 48
 	countText        = "SELECT count(*) FROM (SELECT 1 FROM accounts LIMIT ?)"
 	// touchedText gives every account whose rows an entry after ?1 may have changed. The ledger's
 	// own accounts are always among them, because the transit account has no history.
@@ -30,11 +30,11 @@ const (
 )
 
 // balanceQueries returns queries whose rows together differ between any two of the entries from
-// since to at as the rows of Balances do. If the ledger has many more accounts than the range has
-// entries, they read only the accounts that those entries have touched.
+// since to at as the rows of Balances do. For a single entry, or if the ledger has many more
+// accounts than the range has entries, they read only the accounts that were touched.
 func balanceQueries(ctx context.Context, ledger Ledger, since, at juno.Index) []juno.Query {
 	whole := []juno.Query{{Text: Balances}}
-	enough := juno.IntegerValue(accountsPerEntry * int64(at-since))
+	enough := juno.IntegerValue(accountsPerEntry * max(int64(at-since)-1, 0))
 	count, err := collect(ctx, ledger, juno.Query{Text: countText, Args: juno.Args(enough), At: at})
 	// A limited reader, who gets no chain hash, may not see all changes of its accounts.
 	if err != nil || count.Cells[0][0].Integer < enough.Integer || count.At.Hash == (juno.Hash{}) {

@@ -243,7 +243,7 @@ func TestBackdatedEntry(t *testing.T) {
 // TestTouchedAccounts compares the balances across single entries of every kind, for which only the
 // touched accounts are read, with the comparison of all accounts.
 func TestTouchedAccounts(t *testing.T) {
-	b := newBooks(t, 1200)
+	b := newBooks(t, 1600)
 	first := b.Head().Index
 	for _, text := range []string{
 		"CreateCurrency EUR 2", `Open "new"`, "CreateAccount old", "AdjustAccount old 5 EUR",

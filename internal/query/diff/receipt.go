@@ -10,6 +10,7 @@ import (
 	"juno/internal/known"
 	"juno/internal/query"
 	"juno/internal/sql/ties"
+	"juno/internal/sys/budget"
 	"juno/verify"
 )
 
@@ -17,8 +18,13 @@ import (
 // forged, belongs to another history, or cannot be confirmed.
 var ErrUnproven = errors.New("NOT verified")
 
-var errEntryReceipt = errors.New("this is the receipt of an entry, which cannot change; only the " +
+// ErrEntryReceipt means that a receipt proves an entry, and not the result of a query.
+var ErrEntryReceipt = errors.New("this is the receipt of an entry, which cannot change; only the " +
 	"receipt of a query has rows to compare")
+
+// parsedCopies is the memory of a parsed and verified receipt for each byte of its text, if its
+// cells are as short as they can be.
+const parsedCopies = 48
 
 // OfReceipt compares the rows that a query receipt proves with the result at the entry
 // at, or today if at is 0. The receipt must be signed, and the ledger must have its entry and give
@@ -30,8 +36,13 @@ func OfReceipt(
 	if err != nil {
 		return nil, err
 	}
-	if _, err := juno.ParseReceipt(text); err == nil {
-		return nil, errEntryReceipt
+	if err := budget.ReserveResponse(ctx, parsedCopies*len(text)); err != nil {
+		return nil, err
+	}
+	if !juno.IsQueryReceipt(text) {
+		if _, err := juno.ParseReceipt(text); err == nil {
+			return nil, ErrEntryReceipt
+		}
 	}
 	r, err := juno.ParseQueryReceipt(text)
 	if err == nil {
