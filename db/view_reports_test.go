@@ -78,6 +78,21 @@ func TestReportingCurrency(t *testing.T) {
 			"asset|900;retained earnings|0;current year earnings|940;exchange difference|-40;" +
 				"liabilities and equity|900",
 		},
+		{
+			sectionTotals + "income_statement('2021-01-01', '2021-12-31', 'USD/EUR') " +
+				"WHERE depth = 0",
+			"income|1840;exchange difference|-40;net income|1800",
+		},
+		{
+			sectionTotals + "income_statement('2021-01-01', '2022-12-31', 'EUR/EUR') " +
+				"WHERE depth = 0",
+			"expense|900;exchange difference|0;net income|-900",
+		},
+		{ // 2,000 USD were earned at 0.92, were worth 0.90 at the year's end, and left at 0.91
+			sectionTotals + "balance_sheet('2022-12-31', 'USD/EUR') WHERE depth = 0",
+			"equity|-1820;retained earnings|1800;current year earnings|0;exchange difference|20;" +
+				"liabilities and equity|0",
+		},
 		{ // after the exchange, later prices change nothing
 			sectionTotals + "balance_sheet('2022-12-31', 'EUR') WHERE depth = 0",
 			"asset|920;retained earnings|900;current year earnings|0;exchange difference|20;" +
@@ -105,6 +120,7 @@ func TestReportingCurrency(t *testing.T) {
 			"on or before 2021-12-03",
 		"balances('2021-12-31', 'XXX')":                           "no price of EUR in XXX",
 		"balance_sheet('2021-12-31', 'GBP')":                      "no currency 'GBP'",
+		"balance_sheet('2021-12-31', 'GBP/EUR')":                  "no currency 'GBP'",
 		"balance_sheet('2021-12-31', NULL, '2022-01-01')":         "cannot start",
 		"income_statement_by('week', '2021-01-01', '2022-01-01')": "'week' is no unit",
 		"trial_balance('2021-12-31')":                             "takes a log index",

@@ -1,9 +1,9 @@
 package sql
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
+	"strings"
 
 	"juno"
 	"juno/db/internal/books"
@@ -94,13 +94,35 @@ func streamTable[R any](
 }
 
 // rates returns the exchange rates into the reporting currency, which the n-th argument names. It
-// returns nil if that argument is left out or NULL, and the report then converts nothing.
+// returns nil if that argument is left out or NULL, and the report then converts nothing. A pair
+// such as USD/EUR asks for only the amounts in USD, converted to EUR.
 func (r *report) rates(n int) (*books.Rates, error) {
 	if !r.arguments[n].given {
 		return nil, nil
 	}
-	// places stays -1 if there is no such currency. One without a fixed scale gets the most places.
-	code, places := r.arguments[n].text, -1
+	code := r.arguments[n].text
+	only, quote, paired := strings.Cut(code, "/")
+	if paired {
+		code = quote
+		if _, err := r.places(only); err != nil {
+			return nil, err
+		}
+	}
+	places, err := r.places(code)
+	if err != nil {
+		return nil, err
+	}
+	rates, err := r.reader.Rates(code, places)
+	if paired && err == nil {
+		rates.Only = only
+	}
+	return rates, err
+}
+
+// places returns the decimal places to which a report in a currency is rounded. A currency without
+// a fixed scale gets the most places.
+func (r *report) places(code string) (int, error) {
+	places := -1
 	currencies, err := r.view.Currencies()
 	err = books.ForEach(currencies, err, func(c *CurrencyRow) error {
 		if c.Name == code && c.Scale < 0 {
@@ -110,11 +132,10 @@ func (r *report) rates(n int) (*books.Rates, error) {
 		}
 		return nil
 	})
-	if err != nil || places < 0 {
-		return nil, cmp.Or(err, refuse("SELECT name FROM currencies",
-			"no currency '%.40s' to report in", code))
+	if err == nil && places < 0 {
+		err = refuse("SELECT name FROM currencies", "no currency '%.40s' to report in", code)
 	}
-	return r.reader.Rates(code, places)
+	return places, err
 }
 
 // advised adds a SQLSTATE and a hint to an error of package books.

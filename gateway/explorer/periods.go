@@ -146,5 +146,9 @@ func (f filter) converted() string {
 	if f[paramConvert] == "" {
 		return ""
 	}
+	// The rows of a converted report do not tell their own currency, so the report chooses it.
+	if only := f[paramCurrency]; only != "" {
+		return ", " + quoted(only+"/"+f[paramConvert])
+	}
 	return ", " + quoted(f[paramConvert])
 }

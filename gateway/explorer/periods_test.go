@@ -41,6 +41,9 @@ func TestReportsByPeriod(t *testing.T) {
 		"2025 Q1 2025 Q2 Total Income 2,750.00…Exchange difference -250.00 -250.00 "+
 			"Net income 1,837.50 -250.00 1,587.50")
 	r.reads("/income-statement?from=2025-01-01&to=2025-04-30&convert=USD", "Net income 1,587.50")
+	r.reads("/income-statement"+quarter+"&currency=JPY&convert=USD",
+		"only amounts in JPY, converted to USD…sales 1,750.00 USD…Net income 1,750.00 USD")
+	r.reads("/income-statement?by=quarter&currency=jpy&convert=usd", "Net income 1,750.00 -250.00")
 	r.reads("/balance-sheet?by=quarter&currency=USD", "2025 Q1 2025 Q2 Assets")
 	r.reads("/balance-sheet?to=2025-04-30&convert=USD",
 		"Current year earnings 1,837.50 USD Exchange difference -250.00 USD")

@@ -139,7 +139,9 @@ func (f filter) sheet(day, year string) string {
 func (f filter) ofTree(account, section string, further ...string) string {
 	c := conditions(further)
 	c.within(account, f[paramAccount])
-	c.compare("currency =", f[paramCurrency])
+	if f[paramConvert] == "" {
+		c.compare("currency =", f[paramCurrency])
+	}
 	c.compare(section+" =", f[paramSection])
 	return c.where()
 }
@@ -247,6 +249,9 @@ func (r *treeReport) subtitle(f filter, closedThrough string) string {
 	ofDay := r.name == "balance-sheet" || r.name == "cash"
 	if ofDay && f[paramTo] != "" && monthsOf[f[paramBy]] == 0 {
 		text = "At the end of " + f[paramTo]
+	}
+	if f[paramConvert] != "" && f[paramCurrency] != "" {
+		text += ", only amounts in " + juno.Clean(f[paramCurrency])
 	}
 	if f[paramConvert] != "" {
 		text += ", converted to " + juno.Clean(f[paramConvert])

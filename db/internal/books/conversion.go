@@ -17,8 +17,14 @@ func IsConversion(b Balance) bool {
 	return b.Kind == journal.Equity && conversion.IsName(b.Account)
 }
 
+// isConversion is IsConversion for a converted report. A report of one currency has only one side
+// of each exchange, so its conversion accounts are ordinary equity, as they are without conversion.
+func (r *Reporter) isConversion(b Balance) bool { return r.Rates.Only == "" && IsConversion(b) }
+
 // isCapital reports whether a balance belongs to an equity account that is no conversion account.
-func isCapital(b Balance) bool { return b.Kind == journal.Equity && !IsConversion(b) }
+func (r *Reporter) isCapital(b Balance) bool {
+	return b.Kind == journal.Equity && !r.isConversion(b)
+}
 
 // ConversionRow is a row of the table function conversions, which shows how a converted report has
 // paired the sides of exchanges.
@@ -100,7 +106,7 @@ func (r *Reporter) Exchanges(p Period) ([]ConversionRow, error) {
 // its different currencies nearly, but not exactly, cancel each other (see isMargin). The reporter
 // must have rates.
 func (r *Reporter) UnmarkedConversions(p Period) ([]ConversionRow, error) {
-	movements, err := r.movements(p, isCapital)
+	movements, err := r.movements(p, r.isCapital)
 	values := map[string]map[string]*big.Rat{} // by account and currency
 	for _, m := range movements {
 		value, err := r.Rates.value(m.Stored.Rat(), m.Currency, m.Date)

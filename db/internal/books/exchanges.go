@@ -161,7 +161,7 @@ func (r *Reporter) sides() ([]*side, error) {
 			// A conversion without a price is left out, because an income statement needs no prices
 			// for the years before it.
 			value, err := r.Rates.value(c.Stored.Rat(), c.Currency, c.Date)
-			if err == nil && value.Sign() != 0 {
+			if err == nil && value.Sign() != 0 && r.Rates.Only == "" {
 				r.pairing.add(c, value)
 			}
 		}
@@ -210,7 +210,7 @@ func (r *Reporter) margin(p Period) (*big.Rat, error) {
 	if err != nil {
 		return nil, err
 	}
-	posted := r.result(p, IsConversion)
+	posted := r.result(p, r.isConversion)
 	if posted.err != nil {
 		return nil, posted.err
 	}

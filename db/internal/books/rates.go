@@ -12,7 +12,10 @@ import (
 // Rates converts amounts to a reporting currency.
 type Rates struct {
 	currency string
-	unit     *big.Int // 10 to the power of its decimal places
+	// Only, if not empty, is the one currency that the report covers. Amounts in any other currency
+	// have no value.
+	Only string
+	unit *big.Int // 10 to the power of its decimal places
 	// The prices by the other currency, in order of date. direct prices are quoted in the reporting
 	// currency, and inverse prices are prices of the reporting currency.
 	direct, inverse map[string][]journal.Price
@@ -58,6 +61,9 @@ func (e *MissingRateError) Error() string {
 // whichever direction that is quoted. If the latest prices of both directions have the same date,
 // it uses the one quoted in the reporting currency.
 func (r *Rates) value(amount *big.Rat, currency string, day journal.Date) (*big.Rat, error) {
+	if r.Only != "" && currency != r.Only {
+		return new(big.Rat), nil
+	}
 	if currency == r.currency || amount.Sign() == 0 {
 		return amount, nil
 	}

@@ -185,8 +185,8 @@ func (r *Reporter) convertedSheet(year Period) ([]Balance, error) {
 	ever := Period{To: year.To}
 	// accounts collects the values of the accounts that the sheet lists, and earned the values of
 	// all earnings so far: income, expenses and the margins on conversion accounts.
-	accounts := r.flow(ever, isCapital)
-	earned := r.flow(ever, func(b Balance) bool { return isResult(b) || IsConversion(b) })
+	accounts := r.flow(ever, r.isCapital)
+	earned := r.flow(ever, func(b Balance) bool { return isResult(b) || r.isConversion(b) })
 	open, err := r.openSides(year.To)
 	if err != nil {
 		return nil, err
