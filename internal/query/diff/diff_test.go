@@ -370,6 +370,18 @@ func TestTimeIsNoCause(t *testing.T) {
 	}
 }
 
+func TestDeadlineIsACause(t *testing.T) {
+	b := newBooks(t, accounts)
+	b.submit(juno.Single, `Post ref "h" pending for 1 hours debit "a0" 9 USD, credit "a1" 9 USD`)
+	if err := b.Advance(t.Context(), 2*time.Hour); err != nil {
+		t.Fatal(err)
+	}
+	got := texts(must(must(b.compare("", b.points[1], 0)).Why(t.Context())))
+	if len(got) != 1 || !strings.HasSuffix(got[0], "|noop: h expired") {
+		t.Errorf("%q, want the entry in which h has expired", got)
+	}
+}
+
 func TestNumbersCompareByValue(t *testing.T) {
 	b := newBooks(t, accounts)
 	c := must(b.compare("SET STATEMENT dialect = 'postgres' FOR SELECT CASE WHEN last_index() = 1 "+

@@ -15,11 +15,12 @@ const entriesMax = 20
 
 const (
 	// entryText describes an entry. One without a command, such as the entry that records passed
-	// deadlines, shows its kind instead.
+	// deadlines, shows its kind and what it did to pending entries, as in "noop: auth-1 expired".
 	entryText = "SELECT log_index, committed_at, " +
 		"(SELECT client FROM commands WHERE log_index = ?1) AS actor, " +
-		"coalesce((SELECT body FROM commands WHERE log_index = ?1), kind) AS command " +
-		"FROM log WHERE log_index = ?1"
+		"coalesce((SELECT body FROM commands WHERE log_index = ?1), kind || ': ' || " +
+		"(SELECT group_concat(DISTINCT reference || ' ' || event) FROM pending_changes " +
+		"WHERE log_index = ?1), kind) AS command FROM log WHERE log_index = ?1"
 	// batchText gives the commands of an atomic batch.
 	batchText = "SELECT client, body FROM commands WHERE log_index >= ?1 AND log_index <= ?2 " +
 		"AND body IS NOT NULL ORDER BY log_index"

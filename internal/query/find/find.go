@@ -20,8 +20,10 @@ import (
 type Query func(context.Context, juno.Query) (juno.Rows, error)
 
 // matchesText gives the entries with a reference or a payment id. Each client has its own
-// references, so there can be several.
+// references, so there can be several. A limited reader finds other clients' entries only in the
+// journal, which lacks the references of groups and of pending entries.
 const matchesText = "SELECT log_index, actor FROM entry_references WHERE reference = ?1 " +
+	"UNION SELECT log_index, actor FROM journal WHERE reference = ?1 " +
 	"UNION SELECT log_index, actor FROM transfers WHERE payment_id = ?1 ORDER BY 1 LIMIT 10"
 
 // number matches a whole number. One with a leading zero, such as 0041, is a reference.
