@@ -5,10 +5,14 @@ import (
 	"fmt"
 	"net/http"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/johannesboyne/gofakes3"
+	"github.com/johannesboyne/gofakes3/backend/s3mem"
 
 	"juno/internal/test/testenv"
 )
@@ -29,8 +33,10 @@ func (s site) serveManaged(root string, flags ...string) served {
 	} {
 		s.must(os.WriteFile(s.path(name), []byte(text), 0o600))
 	}
-	p := s.serve("gateway", append(flags, "--books", root, "--tokens", root+".operators",
-		"--archive", "vault", "--archive-every", "1h")...)
+	p := s.serve("gateway", append([]string{
+		"--books", root, "--tokens", root + ".operators", "--archive", "vault",
+		"--archive-every", "1h",
+	}, flags...)...)
 	p.token = managingSecret
 	return p
 }
@@ -134,6 +140,57 @@ func TestNewBookSurvivesItsMachine(t *testing.T) {
 		s.issue(restored, "empty", "web")
 		s.must(restored.Stop())
 	}
+}
+
+func TestNewBookSurvivesInABucket(t *testing.T) {
+	testenv.Slow(t)
+	s, memory := newSite(t), s3mem.New()
+	s.must(memory.CreateBucket("vault"))
+	s = s.withEndpoint(gofakes3.New(memory).Server())
+	const bucket = "s3://vault/tenants/"
+	old := s.serveManaged("tenants", "--archive", bucket)
+	s.signUp(old, "acme")
+	old.Kill()
+	s.fails(1, "has no books", "restore", "--books", "s3://vault/typo", "new", "--master-key",
+		"saved.key")
+	s.run("restore", "--books", bucket, "new", "--master-key", "saved.key")
+	s.run("promote", "--books", "new")
+	s.wantSecondPayment(s.serveManaged("new", "--archive", bucket).as("acme", "web"))
+}
+
+// TestRestoreOfBooksThatAShellHasChanged closes, renames and limits books that were created by API,
+// and rotates the key of one.
+func TestRestoreOfBooksThatAShellHasChanged(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	old := s.serveManaged("tenants")
+	for _, book := range []string{"closed", "former", "rotated"} {
+		s.signUp(old, book)
+	}
+	s.must(old.Stop())
+	s.run("key", "rotate", "tenants/rotated", "--as", "bank")
+	script := exec.Command("sh", "-ec", `cd tenants; rm closed/tokens $(grep -l former .served/*)
+		mv former renamed; echo 'size_bytes_max = 1073741824' >> renamed/juno.conf`)
+	script.Dir = s.dir
+	s.must(script.Run())
+	s.run("archive", "--books", "tenants", "--to", "vault")
+
+	s.fails(1, "1 of 4 books failed: rotated", "restore", "--books", "vault", "new", "--master-key",
+		"saved.key")
+	open, _ := filepath.Glob(s.path("new/*/tokens"))
+	settings, _ := os.ReadFile(s.path("new/renamed/juno.conf"))
+	if !slices.Equal(open, []string{s.path("new/renamed/tokens")}) ||
+		!strings.Contains(string(settings), "size_bytes_max = 1073741824") {
+		t.Errorf("the books %v are open, and the settings are\n%s", open, settings)
+	}
+	s.wantPayments("new/closed", []string{"first"})
+
+	// A backup has the new key, and is made even without the master key.
+	s.must(os.WriteFile(s.path("tenants/.master-key"), nil, 0o600))
+	s.fails(1, "lacks the master key", "backup", "--books", "tenants", "monday")
+	s.run("restore", "--books", "monday", "new", "--from", "vault")
+	s.run("promote", "--books", "new")
+	s.wantSecondPayment(s.serveManaged("new").as("rotated", "web"))
 }
 
 // TestStandbyFollowsNewBooksAndTokens begins with an empty standby, and takes no backup.

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -38,9 +39,8 @@ func backupBooks(ctx context.Context, c cli.Console, root, to string, acceptKeys
 	if err := bookroot.CopyNames(root, books, to); err != nil {
 		return fmt.Errorf("back up the names of the books: %w", err)
 	}
-	if err := copyMasterKey(root, to); err != nil {
-		return err
-	}
+	// A damaged master key must not keep the books from being copied.
+	errKey := copyMasterKey(root, to)
 	err = eachBook(ctx, c, books, func(c cli.Console, b bookroot.Book) error {
 		// Without a readable genesis there is no ledger to copy.
 		if b.Genesis == nil {
@@ -49,6 +49,10 @@ func backupBooks(ctx context.Context, c cli.Console, root, to string, acceptKeys
 		// A ledger with the wrong name or tokens may still be the only copy of its entries.
 		return errors.Join(backupBook(ctx, c, b, to, began, acceptKeys), b.Problem)
 	})
+	if errKey != nil {
+		fmt.Fprintf(c.Err, "the backup lacks the master key: %v\n", errKey)
+		err = cmp.Or(err, error(cli.ExitFailed))
+	}
 	if err != nil {
 		return exitWithBooks(c, err)
 	}

@@ -114,6 +114,10 @@ func (r *booksRestore) run(
 	if left {
 		return confirm(c, r.yes, "Go on without these ledgers?", "these ledgers were not restored")
 	}
+	// A mistyped bucket must not pass for a successful restore.
+	if len(books) == 0 {
+		return fmt.Errorf("%s %w", salvage.NameOf(source), bookroot.ErrEmpty)
+	}
 	fmt.Fprintf(c.Out, "%s has every book of %s\n", root, salvage.NameOf(source))
 	return nil
 }
