@@ -132,6 +132,7 @@ func TestEveryTableGetsRows(t *testing.T) {
 	})
 	s = append(s, step{client: operator, commands: []command{
 		closingOn("2024-12-31"), always("Price 2024-12-31 EUR 2 USD"),
+		always(`(orders.note! "last" "words")`),
 	}})
 	failed := inWorld(t.Context(), reference(testenv.Juno(t), juno.RulesVersion()), func(w *world) {
 		w.create()
