@@ -61,7 +61,7 @@ class Books:
         return secret
 
     def revoke_token(self, book: str, name: str) -> None:
-        """Revokes a token. It raises a Problem with status 404 if the book has none of that name."""
+        """Revokes a token. If the book has none of that name, the Problem has status 404."""
         self._manage("DELETE", f"/{path_segment(book)}/tokens/{path_segment(name)}")
 
     def _manage(self, method: str, path: str, body: object = None) -> Any:
