@@ -11,12 +11,14 @@ import (
 // it. This file says what each row of a Table is named like. The totalSearch, which an import uses
 // too, then compares those rows with the sums.
 
-// carriedWords matches the folded label of a balance that is carried over to the next page or
-// period, such as "Übertrag" or "Balance c/f".
-var carriedWords = regexp.MustCompile(`^ubertrag$|^riporto$|^(balance|bal)c[fd]$|carrieddown$`)
-
-// broughtWords matches the folded label of a balance from an earlier page or period.
-var broughtWords = regexp.MustCompile(`vortrag$|anouveau$|^(balance|bal)b[fd]$|brought(fwd|down)$`)
+// These folded words label a balance that is carried to the next page or period, and one that is
+// brought from an earlier one.
+var (
+	carriedWords = keywords(`übertrag, riporto, carried down, balance carried down, balance c/f,
+		balance c/d, bal c/f, bal c/d`)
+	broughtWords = keywords(`vortrag, saldovortrag, à nouveau, report à nouveau, brought down,
+		balance brought down, balance b/f, balance b/d, bal b/f, bal b/d`)
+)
 
 // totalNamer names the rows of a Table for a totalSearch.
 type totalNamer struct {
@@ -164,35 +166,42 @@ type cellLabel struct {
 // groupEdge matches the words that join a word for a total with the name of a group.
 var groupEdge = regexp.MustCompile(`^(for|of|für|de) |^[ :-]+|[ :-]+$`)
 
+// labelOf reads a text. It is called for most cells, so it splits each text only once.
 func labelOf(text string) cellLabel {
-	label := cellLabel{balance: dataRow}
+	label, all := cellLabel{balance: dataRow}, words(text)
+	switch key := umlauts.Replace(strings.Join(all, "")); {
+	case openingWords[key] || broughtWords[key]:
+		label.balance = openingRow
+	case closingWords[key] || carriedWords[key]:
+		label.balance = closingRow
+	case balanceWords[key]:
+		label.balance = textRow
+	}
+	if !slices.ContainsFunc(all, isTotalWord) {
+		return label
+	}
 	// In a list of figures, turnover is an ordinary item.
 	if name := totalNameOf(text); name != turnover {
 		label.name = name
 	}
-	isTotal := func(word string) bool {
-		word = fold(word)
-		return totalWords[word] || moreTotalWords[word] || word == "ergebnis"
-	}
 	text = strings.ToLower(text)
-	if first, rest, ok := strings.Cut(text, " "); ok && isTotal(first) {
+	if _, rest, ok := strings.Cut(text, " "); ok && isTotalWord(all[0]) {
 		label.group = groupEdge.ReplaceAllString(rest, "")
-	} else if rest, last, ok := strings.CutLast(text, " "); ok && isTotal(last) {
+	} else if rest, _, ok := strings.CutLast(text, " "); ok && isTotalWord(all[len(all)-1]) {
 		label.group = groupEdge.ReplaceAllString(rest, "")
 	}
 	// The label of a total in one currency names no group.
 	if label.group != "" && isKnownUnit(strings.ToUpper(strings.Trim(label.group, "()"))) {
 		label.name = max(label.name, maybeTotal)
 	}
-	switch key := fold(text); {
-	case openingWords[key] || broughtWords.MatchString(key):
-		label.balance = openingRow
-	case closingWords[key] || carriedWords.MatchString(key):
-		label.balance = closingRow
-	case balanceWords[key]:
-		label.balance = textRow
-	}
 	return label
+}
+
+// isTotalWord reports whether a word in lower case can mean a total. A German spreadsheet labels
+// its subtotals "Ergebnis".
+func isTotalWord(word string) bool {
+	word = umlauts.Replace(word)
+	return totalWords[word] || moreTotalWords[word] || word == "ergebnis"
 }
 
 // namesGroup reports whether the label in column i of row k belongs to a total: the rest of it is a
