@@ -27,7 +27,7 @@ var importVerb = cli.Verb{
   juno import books statement.csv --rules bank.rules
   juno import --connect cluster journal.xlsx --create --currency USD
   juno import books statement.csv --rules bank.rules --plan plan.csv
-  juno import books statement.csv --rules bank.rules --strict --decisions plan.csv
+  juno import books statement.csv --rules bank.rules --decisions plan.csv
   juno import books --undo 3f9a1c07
 
 FILE is a table (CSV, TSV, xlsx), a bank's statement (OFX, QFX, camt, MT940, MT942, QIF), or
@@ -40,11 +40,12 @@ The whole file is checked against the ledger first; if any entry fails, nothing 
 then applied as one atomic batch, or in several atomic parts if it is too large for one batch. Each
 entry has a reference, so an import adds only the entries that are missing. It is therefore safe to
 repeat an import, also after a crash, or to import an overlapping download. A statement's rows are
-matched with the open items of the books, and its balance is compared with their cleared balance. A
-row that may be a duplicate is posted and reported, or refused under --strict; decide it with --plan
-and --decisions. The table imports lists the ids that --undo takes. docs/IMPORT.md describes
-columns, rules files, matching and limits, and docs/RECONCILIATION.md open items and what --strict
-refuses. docs/MIGRATION.md explains how to move an application's ledger to Juno.
+matched with the open items of the books. The oldest statement of an account also posts its opening
+balance. Nothing is written if the bank's balance would differ from the cleared balance, or if a row
+may be a duplicate; decide such a row with --plan and --decisions. The table imports lists the ids
+that --undo takes. docs/IMPORT.md describes columns, rules files, matching and limits, and
+docs/RECONCILIATION.md open items and balances.
+docs/MIGRATION.md explains how to move an application's ledger to Juno.
 `,
 	Args:  "[DIR] [FILE]...",
 	Setup: setupImportFile,
@@ -86,8 +87,8 @@ var importSwitches = [][2]string{
 	{"dry-run", "check the file, print how it is parsed, and write nothing"},
 	{"round-costs", "round an amount that a journal leaves out beside a cost"},
 	{"skip-virtual", "leave out a journal's virtual postings in parentheses"},
-	{"post-opening", "post a statement's opening balance"},
-	{"strict", "refuse a differing balance, an ignored amount, and undecided possible duplicates"},
+	{"post-opening", "post the opening balance that follows from --balance"},
+	{"strict", "has no effect: every import is strict"},
 	{"recategorize", "move known rows to the accounts that the rules give now"},
 	{"repost", "post rows again whose entries were reversed by hand"},
 }
@@ -222,12 +223,6 @@ func (i *importCall) undo(ctx context.Context, c cli.Console, path, id string) (
 	u, err := importer.Undo(ctx, ledger, client, id, o)
 	if err != nil {
 		return fmt.Errorf("undo %s: %w", id, err)
-	}
-	// u.Late counts the entries whose dates are in a closed period.
-	if u.Late > 0 {
-		u.Notes = append(u.Notes, "the books are closed for "+counted(u.Late, "entry", "entries")+
-			", whose reversal is dated the first open day; rows of closed days cannot be "+
-			"imported again, so post what is right of them on an open day")
 	}
 	for _, note := range u.Notes {
 		fmt.Fprintf(c.Out, "note: %s\n", printable(note))
@@ -414,9 +409,8 @@ func printPlan(w io.Writer, file *bookfile.File, plan *importer.Plan, dryRun boo
 	if plan.Moved > 0 {
 		fmt.Fprintf(w, "%s: recategorized\n", counted(plan.Moved, "row", "rows"))
 	}
-	for _, b := range plan.Balances {
-		fmt.Fprintf(w, "%s: %s\n", map[bool]string{false: "balance", true: "warning"}[b.Differs],
-			b.Text)
+	for _, text := range plan.Balances {
+		fmt.Fprintf(w, "balance: %s\n", text)
 	}
 	if !dryRun {
 		return

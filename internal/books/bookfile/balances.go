@@ -10,7 +10,8 @@ import (
 // chain is the running balance of one account in one currency.
 type chain struct {
 	account, currency string
-	first             int // the index of the account's first row
+	first             int  // the index of the account's first row
+	firstDay          Date // the date of that row
 
 	moved   juno.Amount // the sum of all rows so far
 	opening juno.Amount // the balance before the first row, as the first balance implies it
@@ -20,10 +21,12 @@ type chain struct {
 	// less the number of negative ones.
 	balances, positive int
 
-	// derived, late, sameDay and through qualify opening; see the fields of the same names in
+	// derived, late, unproven and through qualify opening; see the fields of the same names in
 	// Opening.
-	derived, late, sameDay bool
-	through                Date
+	derived, late bool
+	unproven      string
+	through       Date
+	stated        *int // the dated row that states the opening balance, if there is one
 }
 
 // reading is one hypothesis about how a statement's rows and balances belong together.
@@ -267,7 +270,9 @@ func (f *File) followBalances(how reading) (chains []chain, err error) {
 		key := [...]string{f.ownAccount(&r), m.currency}
 		if _, ok := at[key]; !ok {
 			at[key] = len(chains)
-			chains = append(chains, chain{account: key[0], currency: key[1], first: r.index})
+			chains = append(chains, chain{
+				account: key[0], currency: key[1], first: r.index, firstDay: f.date(&r),
+			})
 		}
 		c, net := &chains[at[key]], m.net()
 		if how.owed {
@@ -312,6 +317,8 @@ func (f *File) checkStatedBalances(c *chain) error {
 		// be compared only if the opening balance is known.
 		switch {
 		case !stated.present:
+		case kind == openingRow && !namesBookedBalance(r.cells, openingWords):
+		case kind == closingRow && !namesBookedBalance(r.cells, closingWords):
 		case !c.known && kind == openingRow:
 			c.opening, c.known = stated.Amount, true
 		case c.known && !stated.Equal(want):

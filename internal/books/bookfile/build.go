@@ -370,6 +370,7 @@ func (b *builder) finishJournalEntry() error {
 			return err
 		}
 	}
+	b.entry.Ambiguity = b.repeatedPostings()
 	// A label such as "JE-17" is worth keeping. A mere number may change with each download.
 	if b.has(roleEntry) && !allDigits(strings.TrimSuffix(b.label, ".0")) {
 		b.tag("entry", b.label)

@@ -73,6 +73,10 @@ func (f *File) nameColumn(name string) column {
 			c = split
 		}
 	}
+	// A column such as "Book balance" wins over one such as "Available balance".
+	if c.role == roleBalance && !isBookedColumn(name) {
+		c.rank = looseRank + 1
+	}
 	c.named = c.meaning
 	for _, o := range f.options.columns {
 		switch {

@@ -20,7 +20,7 @@ const (
 )
 
 // findContradictions runs the comparisons for a statement until one sets f.Ambiguity. That finding
-// replaces an earlier one about an ignored column, which becomes a note.
+// replaces an earlier one about an ignored column.
 func (f *File) findContradictions() error {
 	if f.Account() == "" || len(f.order) == 0 {
 		return nil
@@ -47,11 +47,7 @@ func (f *File) findContradictions() error {
 			return err
 		}
 	}
-	if f.Ambiguity == nil {
-		f.Ambiguity = ignored
-	} else if ignored != nil {
-		f.note("%v", ignored)
-	}
+	f.recordAmbiguity(ignored)
 	return nil
 }
 
@@ -150,7 +146,7 @@ func (f *File) compareColumn(column int, marks map[string]side) error {
 	switch {
 	case err != nil || contrary == 0:
 	case mostly && !f.signsGiven:
-		f.recordSignAmbiguity(f.Errorf(first,
+		f.recordAmbiguity(f.Errorf(first,
 			"the mark contradicts the sign, by which the money %s: %s "+
 				"if every sign is reversed, or give --unmarked in if the money does go that way",
 			way, f.reversal()))
@@ -159,16 +155,6 @@ func (f *File) compareColumn(column int, marks map[string]side) error {
 			way, contrary))
 	}
 	return err
-}
-
-// recordSignAmbiguity records that the signs may be reversed. For a debt account that is an
-// Ambiguity. For any other account it is a SignAmbiguity, which is usually only a warning.
-func (f *File) recordSignAmbiguity(ambiguity error) {
-	if f.isDebtAccount() {
-		f.Ambiguity = ambiguity
-	} else if f.SignAmbiguity == nil {
-		f.SignAmbiguity = ambiguity
-	}
 }
 
 // isDebtAccount reports whether the file, an option or the account's name says that the account is
@@ -202,8 +188,8 @@ func (f *File) compareDebts() error {
 				"%s, or give --positive-balance credit", c.account, remedy)
 		// harmless says that the finding is no reason to refuse the file. The user may have
 		// confirmed the signs of the amounts. Or the chain is derived from a single balance, and
-		// that balance is late or --post-opening is not given.
-		harmless := f.signsGiven && !c.derived || c.derived && (c.late || !o.postOpening)
+		// that balance is late, so that it gives no opening balance.
+		harmless := f.signsGiven && !c.derived || c.late || f.ignoresBalances()
 		switch debt := f.isDebtAccount(); {
 		case debt && harmless:
 			f.note("%v", ambiguity)
@@ -239,7 +225,7 @@ var refundText = regexp.MustCompile(
 
 // compareRepayments reports a file in which all rows that speak of a received payment go out. A
 // current account can have such a text on its payment to a card, so for an account that is not a
-// debt account, the other rows decide whether the finding is a SignAmbiguity or only a
+// debt account, the other rows decide whether the finding is an Ambiguity or only a
 // LiabilityAmbiguity.
 func (f *File) compareRepayments() error {
 	// in and out count the amounts without a suffix that, by their sign, come in and go out.
@@ -289,7 +275,7 @@ func (f *File) compareRepayments() error {
 	// Without further evidence, the finding matters only if the ledger has the account as a
 	// liability.
 	if reversed || in >= out || f.isDebtAccount() {
-		f.recordSignAmbiguity(ambiguity)
+		f.recordAmbiguity(ambiguity)
 	} else if f.LiabilityAmbiguity == nil {
 		f.LiabilityAmbiguity = ambiguity
 	}

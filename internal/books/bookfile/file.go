@@ -26,17 +26,13 @@ type File struct {
 	// Notes are warnings for the user, mostly about what the file has and the entries lack, such as
 	// skipped rows or an opening balance.
 	Notes []string
-	// Ambiguity, if not nil, describes why the amounts of a statement may be wrong: a column is
-	// ignored, something contradicts the signs, or some rows look like balances. The caller decides
-	// whether to refuse the file, because that depends on what the books have.
+	// Ambiguity, if not nil, describes why the entries may be wrong, for example because a column
+	// is ignored or something contradicts the signs. The caller must not post any of them. It is no
+	// error of [Open], because a file whose entries an earlier release has posted stays known.
 	Ambiguity error
 	// LiabilityAmbiguity counts like Ambiguity, but only if the ledger has the account as a
 	// liability, although its name does not say so.
 	LiabilityAmbiguity error
-	// SignAmbiguity counts like Ambiguity for such a liability too, and for any other account it is
-	// only a warning, except under --strict. There the signs may be right: a seller's "Purchase"
-	// comes in, and "Payment received" lowers a receivable.
-	SignAmbiguity error
 	// UnmarkedOut and the next two fields let the caller compare the signs with other downloads of
 	// the account. UnmarkedOut says that amounts without a mark go out in this file. MostlyUnmarked
 	// says that more amounts are positive than negative.
@@ -94,9 +90,10 @@ type File struct {
 	strayQuotes bool     // some quotation marks were taken as text
 	widths      []uint16 // the width of each row of a text file, with its empty last cells
 
-	labels   map[int]label  // by row: rows of data that are named like a balance
-	stated   map[int]amount // by row: the amounts of such rows that are the opening balance
-	openings map[int]bool   // by row: such rows that are posted as the opening balance
+	labels map[int]label  // by row: rows of data that are named like a balance
+	stated map[int]amount // by row: the amounts of such rows that are the opening balance
+	// datedOpenings has the same opening balances with their currencies.
+	datedOpenings []datedOpening
 
 	paymentColumn int               // the column payment_id
 	kindColumn    int               // the column account_kind of an export
@@ -215,7 +212,7 @@ func readOne(ctx context.Context, data *io.SectionReader, options Options) (*Fil
 
 func newFile(ctx context.Context, options Options) *File {
 	f := &File{options: options, rows: spool{ctx: ctx}, headWidths: map[int]int{}, key: noColumn}
-	f.labels, f.stated, f.openings = map[int]label{}, map[int]amount{}, map[int]bool{}
+	f.labels, f.stated = map[int]label{}, map[int]amount{}
 	f.paymentColumn, f.signsGiven = noColumn, options.unmarked == "in"
 	f.accountKinds, f.repeatedIDs = map[string]string{}, map[string]bool{}
 	return f
@@ -227,6 +224,7 @@ func (f *File) settle(fill func() error) (*File, error) {
 	for _, step := range []func() error{
 		fill, f.checkTableOptions, f.finishRows, f.findLayout, f.alignRows, f.findExport,
 		f.findPaymentIDs, f.findPlaces, f.classifyRows, f.checkRefundsShape, f.vetReading,
+		f.adoptOpeningRows, f.vetBalanceColumn,
 		f.findNamedUnit, f.adoptBalance, f.findContradictions, f.surveyIDs, f.listOtherWordings,
 		f.noteConversionAccount,
 	} {
@@ -304,6 +302,9 @@ func (f *File) PaymentRule() string { return f.options.payments }
 func (f *File) note(format string, args ...any) {
 	f.Notes = append(f.Notes, fmt.Sprintf(format, args...))
 }
+
+// recordAmbiguity sets f.Ambiguity, unless an earlier finding has.
+func (f *File) recordAmbiguity(fault error) { f.Ambiguity = cmp.Or(f.Ambiguity, fault) }
 
 // Interpretation describes for the user how the file is read, as pairs of a name and a text.
 func (f *File) Interpretation() [][2]string {

@@ -115,12 +115,3 @@ var (
 		paid, umsätze, belastungen, gutschriften, ausgaben, einnahmen, ausgänge, eingänge, monat,
 		mouvements, opérations, mois, cargos, abonos`)
 )
-
-// availableWords turn the name of a booked balance into the name of an available one.
-var availableWords = keywords(`available, verfügbar, disponible, disponibile, disponível,
-	beschikbaar`)
-
-// bookedBalanceWords name a balance above or below a table.
-var bookedBalanceWords = keywords(`balance, current balance, account balance, ledger balance,
-	statement balance, saldo, kontostand, kontosaldo, aktueller kontostand, aktueller saldo, solde,
-	solde actuel, solde comptable, saldo actual, saldo atual, saldo contable, huidig saldo`)

@@ -116,6 +116,10 @@ func IDOf(reference string) string {
 	return reference
 }
 
+// FoldID returns an id without the differences that a spreadsheet or another export can introduce:
+// the case of its letters, and leading zeros.
+func FoldID(id string) string { return strings.ToLower(strings.TrimLeft(id, "0")) }
+
 // EndsInNumber reports whether a reference was made from an id that is a number. For a statement,
 // it ignores everything up to the last slash, such as the account in "assets:bank/17".
 func (f *File) EndsInNumber(reference string) bool {

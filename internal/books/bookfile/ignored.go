@@ -89,17 +89,30 @@ func (f *File) unusedColumns() string {
 	return strings.Join(names, ", ")
 }
 
-// noteAccountColumn reports a statement with an ignored column that may name several accounts.
-func (f *File) noteAccountColumn() error {
+// ownAccountNames are names of a column that has the bank's number for the statement's own account.
+// Names such as IBAN or Kontonummer are missing, because banks use them for the other party.
+var ownAccountNames = keywords(`account number, account no, account nr, account num, acct number,
+	acct no, own account, auftragskonto, iban auftragskonto, numéro de compte, iban/bban`)
+
+// vetAccountColumn records an ambiguity for a statement with an ignored column that may name
+// several accounts.
+func (f *File) vetAccountColumn() error {
 	for i, c := range f.columns {
-		name := nameWords(c.name)
-		if f.Shape == Statement && f.isUndecided(i) && len(c.profile.values) != 1 &&
-			slices.Contains(name, "account") && slices.Contains(name, "id") && !f.isBalanced() {
-			f.note("%s may name several accounts, but all rows are posted to one; for a table of "+
-				"postings or payments, replace --account by --columns with the roles account and "+
-				"entry, or source and target", f.columnName(i))
-			break
+		if f.Shape != Statement || !f.isUndecided(i) || len(c.profile.values) == 1 ||
+			f.isBalanced() || f.has(roleSubaccount) {
+			continue
 		}
+		name, at := nameWords(c.name), Cell{int(f.order[0]), i}
+		remedy := f.roleFlag(i, roleSubaccount) + " if they are your own"
+		switch {
+		case slices.Contains(name, "account") && slices.Contains(name, "id"):
+			remedy += ", or --columns with the roles account and entry in place of --account for " +
+				"a table of postings"
+		case !ownAccountNames[fold(c.name)] || c.profile.filled < len(f.order)-len(f.labels):
+			continue
+		}
+		f.recordAmbiguity(f.refuseIgnored(at, "the column may name several accounts, but all rows "+
+			"would be posted to one", remedy))
 	}
 	return nil
 }
@@ -146,7 +159,7 @@ func (f *File) vetReading() error {
 	}
 	for _, step := range []func() error{
 		f.vetStatuses, f.vetAmounts, f.vetCurrencies, f.vetLastRows, f.findFeeRows, f.vetCard,
-		f.findContinuations, f.noteAccountColumn,
+		f.findContinuations, f.vetAccountColumn, f.vetRefunds,
 	} {
 		if err == nil {
 			err = step()
@@ -167,7 +180,7 @@ func (f *File) isBalanced() bool {
 		(f.has(roleBalance) || slices.Contains(f.kinds, closingRow))
 }
 
-// vetStatuses refuses rows that an ignored column says have failed.
+// vetStatuses refuses rows that an ignored column says have failed or are pending.
 func (f *File) vetStatuses() error {
 	if f.Shape == Journal || f.has(roleStatus) || f.isBalanced() {
 		return nil
@@ -192,8 +205,8 @@ func (f *File) vetStatuses() error {
 				return f.refuseIgnored(Cell{v.row, i}, "the column is not used, but may say that "+
 					"the row moved no money", f.roleFlag(i, roleStatus))
 			case status == pendingStatus:
-				f.note("rows with %.40q in %s are posted; %s skips them", v.text,
-					f.columnName(i), f.roleFlag(i, roleStatus))
+				f.recordAmbiguity(f.refuseIgnored(Cell{v.row, i}, "the column is not used, but may "+
+					"say that the row is not booked yet", f.roleFlag(i, roleStatus)))
 			}
 		}
 	}

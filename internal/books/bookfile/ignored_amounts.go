@@ -1,7 +1,6 @@
 package bookfile
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -301,7 +300,7 @@ func (v *amountVetting) verdict() error {
 			if v.Shape != Statement {
 				return ambiguity
 			}
-			v.Ambiguity = cmp.Or(v.Ambiguity, ambiguity)
+			v.recordAmbiguity(ambiguity)
 		}
 	}
 	return nil

@@ -1,6 +1,7 @@
 package bookfile
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"regexp"
@@ -122,7 +123,6 @@ func (f *File) vetDirection() error {
 	if !f.isUnsigned() {
 		return f.vetSigns()
 	}
-	f.noteRefunds()
 	all := map[side]string{debitSide: "go out", creditSide: "come in"}[f.unsignedSide()]
 	var twoValued []string
 	for i := range f.columns {
@@ -146,6 +146,12 @@ func (f *File) vetDirection() error {
 		// A card statement may mark only its credits, so that the empty cell is the second value.
 		halfMarked := len(values) == 1 && f.direction(values[0].text) != noSide &&
 			c.profile.filled < len(f.order)-len(f.labels)
+		if halfMarked && c.role < rolePayee && f.options.unmarked == "" && !f.isBalanced() {
+			f.recordAmbiguity(f.refuseIgnored(Cell{values[0].row, i}, "no amount has a sign, so "+
+				"all would "+all+", but only some rows have this mark", fmt.Sprintf(
+				"--directions %q if the others go the other way", f.halfMarks(values[0].text))))
+			return nil
+		}
 		// Any other column needs two short values, or a first value that names spending, to get the
 		// note. It must not be free text, or be named like an id or a place.
 		if halfMarked || c.role < rolePayee && !identifierStems.in(c.name) &&
@@ -162,18 +168,30 @@ func (f *File) vetDirection() error {
 	return nil
 }
 
-// noteRefunds warns of rows whose status says that they were refunded, since an unsigned statement
-// has no row that pays the money back.
-func (f *File) noteRefunds() {
-	if !f.has(roleStatus) || f.isBalanced() || f.unsignedSide() == debitSide {
-		return
+// halfMarks returns the value of --directions for a column whose empty cells mean the opposite of
+// its only mark.
+func (f *File) halfMarks(mark string) string {
+	if f.direction(mark) == creditSide {
+		return mark + "=in,=out"
+	}
+	return mark + "=out,=in"
+}
+
+// vetRefunds records an ambiguity for rows whose status says that they were refunded, since an
+// unsigned statement has no row that pays the money back.
+func (f *File) vetRefunds() error {
+	if !f.isUnsigned() || !f.has(roleStatus) || f.isBalanced() || f.unsignedSide() == debitSide {
+		return nil
 	}
 	for _, v := range f.columns[f.at[roleStatus]].profile.values {
-		if refundStems.in(v.text) && f.statusOf(v.text) == postedStatus {
-			f.note("rows with the status %.40q are posted in full, and no row pays them back",
-				v.text)
+		_, decided := f.options.statuses[fold(v.text)]
+		if refundStems.in(v.text) && f.statusOf(v.text) == postedStatus && !decided {
+			f.recordAmbiguity(f.Errorf(Cell{v.row, f.at[roleStatus]}, "the row would be posted in "+
+				"full, and no row pays it back: add a line \"post-status %.40s\" to --rules if "+
+				"the refund is booked separately, or else \"skip-status %.40[1]s\"", v.text))
 		}
 	}
+	return nil
 }
 
 // vetSigns refuses a statement if an ignored column marks debits and credits, and both have
@@ -301,6 +319,32 @@ func (f *File) unknownMark(c *column) int {
 	return slices.IndexFunc(values, func(v value) bool { return marks || v.text == "-1" })
 }
 
+// vetPositiveCharges examines a debt's statement whose amounts are mostly positive. That is usual
+// for a loan. For a card it is an ambiguity, unless the texts say that the rows are repayments.
+// negative is the number of negative amounts.
+func (f *File) vetPositiveCharges(card bool, negative int) error {
+	var first *Cell
+	unexplained := 0
+	err := f.eachRow(func(r *row) error {
+		a, _ := f.signedAmount(r) // a faulty row is refused when its entry is built
+		if a.Sign() > 0 && !repaymentStems.in(joined(f.textOf(r), r.text(f.at[roleType]))) {
+			first = cmp.Or(first, new(r.cell(a.column)))
+			unexplained++
+		}
+		return nil
+	})
+	switch {
+	case unexplained <= negative:
+	case card:
+		f.recordAmbiguity(f.Errorf(*first, "most amounts are positive, and would repay the card: "+
+			"give --negate if they are charges, or else --unmarked in"))
+	default:
+		f.note("most amounts are positive, and are posted as repayments of %s; give --negate "+
+			"if they are charges", f.options.account)
+	}
+	return err
+}
+
 // vetCard keeps the charges of a card from being posted as repayments. Issuers often write charges
 // as positive numbers, which would come in. It refuses such a statement if no amount has a sign and
 // the texts name different shops, and adds a note in less certain cases.
@@ -320,8 +364,7 @@ func (f *File) vetCard() error {
 	// suffix.
 	if c := &f.columns[column].numbers; c.signed() || c.positive == 0 {
 		if c.positive > c.negative && c.sides == [len(c.sides)]int{} {
-			f.note("most amounts are positive, and are posted as repayments of %s; give --negate "+
-				"if they are charges", account)
+			return f.vetPositiveCharges(card, c.negative)
 		}
 		return nil
 	}

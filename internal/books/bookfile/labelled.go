@@ -76,8 +76,7 @@ type running struct {
 }
 
 // settleLabels decides which of the dated rows that are named like a balance really are balances,
-// and excludes them, except an opening balance that --post-opening posts. The name alone is not
-// proof, since New Balance is also a company that sells shoes.
+// and excludes them. The name alone is not proof, since New Balance is also a company that sells shoes.
 func (f *File) settleLabels() error {
 	if len(f.labels) == 0 || f.Shape != Statement {
 		return nil
@@ -199,14 +198,10 @@ func (f *File) settleLabel(
 	sure := b.known || b.started && fold(r.text(l.column)) != fold("new balance")
 	// The row is not posted, unless a case below makes it data again.
 	switch f.kinds[r.index] = textRow; {
-	case opens && net.Sign() == 0:
-		f.kinds[r.index], f.stated[r.index] = openingRow, stated
-		f.note("line %d is not posted: it is the opening balance, and has no amount", r.line)
-	case opens && f.options.postOpening:
-		f.kinds[r.index], f.openings[r.index] = dataRow, true
 	case opens:
 		f.kinds[r.index], f.stated[r.index] = openingRow, stated
-		f.note("line %d is not posted: it is the opening balance; --post-opening posts it", r.line)
+		opening := datedOpening{r.index, strings.Clone(m.currency), stated.Amount}
+		f.datedOpenings = append(f.datedOpenings, opening)
 	case fits && (sure && atBreak || l.daily):
 		f.note("line %d is not posted: it is a balance, and agrees with the rows", r.line)
 	case f.options.balanceRows == "post":

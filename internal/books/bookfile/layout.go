@@ -114,7 +114,9 @@ func (f *File) readHeader(head []row, header *row) error {
 	}
 	for _, o := range f.options.columns {
 		named := func(c column) bool { return sameName(o.name, c.name) }
-		if !slices.ContainsFunc(f.columns, named) {
+		// Every file takes balance=-, because a balance can also stand beside the table.
+		noBalances := o.role == roleNone && sameName(o.name, roleNames[roleBalance])
+		if !slices.ContainsFunc(f.columns, named) && !noBalances {
 			return f.fault(header, noColumn, "--columns names %q, which the header lacks", o.name)
 		}
 	}

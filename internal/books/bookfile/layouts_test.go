@@ -33,7 +33,7 @@ func describe(t testing.TB, data []byte, options string) string {
 		b.WriteString("note: " + note + "\n")
 	}
 	for _, c := range f.chains {
-		if c.known && !c.late && c.opening.Sign() != 0 && !f.options.postOpening {
+		if c.known && c.unproven == "" && c.opening.Sign() != 0 {
 			b.WriteString("opening: " + Money(c.opening, c.currency) + "\n")
 		}
 	}
@@ -50,7 +50,7 @@ func TestLayouts(t *testing.T) {
 			if refused := strings.HasPrefix(got, "refused"); refused != (d.Cmd == "refuse") {
 				t.Errorf("%s: %s", d.Pos, got)
 			}
-			if name == "ignored" && d.Cmd == "read" {
+			if name == "ignored" && !strings.HasPrefix(got, "refused") {
 				_, f, _ := entriesOf([]byte(text), optionsOf(t, strings.TrimPrefix(options, "-")))
 				got += "ignored: " + cmp.Or(f.Ignored(), "none") + "\n"
 			}

@@ -26,18 +26,17 @@ func (c *numberColumn) surveyLostDigits(n *numberText, index int) {
 	}
 }
 
-// checkLostDigits refuses the numbers that surveyLostDigits has found in a column. A number such as
-// 25.000 is refused only under --unit minor: minor units have no fraction, so there it is more
+// checkLostDigits reports the numbers that surveyLostDigits has found in a column. A number such as
+// 25.000 is reported only under --unit minor: minor units have no fraction, so there it is more
 // likely 25000 than 25.
-func (f *File) checkLostDigits(column int) error {
+func (f *File) checkLostDigits(column int) {
 	c := &f.columns[column].numbers
 	if c.padded != nil && f.IsTable() {
-		return f.Errorf(Cell{*c.padded, column}, "a spreadsheet may have rounded this number: "+
-			"export it with all its digits, and without an exponent")
+		f.recordAmbiguity(f.Errorf(Cell{*c.padded, column}, "a spreadsheet may have rounded "+
+			"this number: export it with all its digits, and without an exponent"))
 	}
 	if first := c.thousands[c.mark]; first != nil && f.options.unit == MinorUnit {
-		return f.Errorf(Cell{*first, column}, "%q is the decimal mark, but here it may separate "+
-			"thousands: export minor units as digits only", markBytes[c.mark])
+		f.recordAmbiguity(f.Errorf(Cell{*first, column}, "%q is the decimal mark, but "+
+			"here it may separate thousands: export minor units as digits only", markBytes[c.mark]))
 	}
-	return nil
 }

@@ -23,13 +23,13 @@ func (f *File) Misread(e *Entry) ([]string, error) {
 	return append(columns, cells...), err
 }
 
-// Exchanged returns the derived reference that a statement's entry would have if the day and the
+// Exchanged returns the derived reference that an entry would have if the day and the
 // month of its date were swapped, or "" if the date has no such reading. The occurrence number is
 // always 1.
 func (f *File) Exchanged(e *Entry) (string, error) {
 	f, e = f.local(e)
 	// A day above 12 cannot be a month.
-	if f.Shape != Statement || f.dates.order == ymd || e.Date%100 > 12 {
+	if f.dates.order == ymd || e.Date%100 > 12 {
 		return "", nil
 	}
 	var r row
@@ -43,7 +43,7 @@ func (f *File) Exchanged(e *Entry) (string, error) {
 		return "", nil
 	}
 	b := builder{File: f, id: e.ID, description: e.Description()}
-	b.entry = Entry{Date: other, Postings: e.Postings[:1]}
+	b.entry = Entry{Date: other, Postings: e.Postings}
 	return new(hasher).series(&b).Reference(1), nil
 }
 

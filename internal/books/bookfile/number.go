@@ -303,9 +303,7 @@ func (f *File) decideNumbers() error {
 			return f.Errorf(Cell{*bad, column}, "not a number with the decimal mark %q, which %s",
 				markBytes[c.mark], reason)
 		}
-		if err := f.checkLostDigits(column); err != nil {
-			return err
-		}
+		f.checkLostDigits(column)
 	}
 	return nil
 }

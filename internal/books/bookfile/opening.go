@@ -1,43 +1,182 @@
 package bookfile
 
-// PostsOpening reports whether --post-opening is given.
-func (f *File) PostsOpening() bool { return f.options.postOpening }
+import (
+	"cmp"
+	"slices"
 
-// ImpliedOpenings returns the entries that --post-opening asks for, if no row is the opening
-// balance and the file's balances imply one. [File.Each] leaves them out, because every later
-// statement implies one too: only the ledger knows whether an account is new.
-func (f *File) ImpliedOpenings() (all []Entry, err error) {
-	if !f.options.postOpening {
-		return nil, nil
+	"juno"
+)
+
+// Every statement with a balance implies an opening balance, but an account needs only the one of
+// its oldest statement. So [File.Each] leaves the opening balances out, and the caller, who knows
+// the ledger, asks for their entries.
+
+// Opening is the balance of an account before the rows of a statement.
+type Opening struct {
+	Account, Currency string
+	Amount            juno.Amount // a debit is positive
+	// From and Through are the days of the first and the last balance that the file dates, or 0.
+	From, Through Date
+	// FirstRow is the day of the account's first row, or From if it has no rows.
+	FirstRow Date
+	// Derived says that Amount was computed by subtracting the rows from a single balance, which
+	// the file or --balance gives. An opening entry of that amount makes the books agree with the
+	// balance whatever the rows are, so that agreement proves nothing.
+	Derived bool
+	// Late says that the balance may include transactions after the file's last row. If the books
+	// agree with it, that confirms them, but a difference is not an error. Late implies Derived.
+	Late bool
+	// Unproven, if not empty, says why Amount may not be the booked balance, and names the flags
+	// that confirm it. It is set for a late balance, and for a column such as "Available balance".
+	Unproven string
+
+	// first is the account's first row, and stated is the dated row that states the opening
+	// balance. Each is noRow if the file has none.
+	first, stated int
+}
+
+// noRow is the row of a Cell whose value is in no row of the table.
+const noRow = -1
+
+// datedOpening is a dated row that states an opening balance, such as
+// "2026-01-01, Opening balance, 500.00".
+type datedOpening struct {
+	row      int
+	currency string
+	amount   juno.Amount
+}
+
+// adoptOpeningRows gives each dated opening balance to the chain of its account and currency. It
+// starts a chain for an account that has no other row.
+func (f *File) adoptOpeningRows() error {
+	var r row
+	for _, o := range f.datedOpenings {
+		if err := f.rows.read(o.row, &r); err != nil {
+			return err
+		}
+		account := f.ownAccount(&r)
+		at := slices.IndexFunc(f.chains, func(c chain) bool {
+			return c.account == account && c.currency == o.currency
+		})
+		if at < 0 {
+			at = len(f.chains)
+			f.chains = append(f.chains, chain{
+				account: account, currency: o.currency, first: o.row, firstDay: f.date(&r),
+			})
+		}
+		c := &f.chains[at]
+		if !c.known {
+			c.opening, c.known = o.amount, true
+		}
+		c.stated = new(o.row)
+	}
+	return nil
+}
+
+// Openings returns the opening balances that follow from the balances in a statement, one for each
+// account and currency.
+func (f *File) Openings() (all []Opening) {
+	if f.ignoresBalances() {
+		return nil
 	}
 	for _, c := range f.chains {
-		// A balance that may include rows of later days gives no reliable opening balance.
-		if !c.known || c.late && !c.sameDay || c.opening.Sign() == 0 {
+		if !c.known {
 			continue
 		}
-		var r row
-		part, index := f.partOf(c.first)
-		if err := part.rows.read(index, &r); err != nil {
-			return nil, err
+		o := Opening{
+			Account: c.account, Currency: c.currency, Amount: c.opening, Through: c.through,
+			Derived: c.derived, Late: c.late, Unproven: c.unproven, FirstRow: c.firstDay,
+			first: c.first, stated: noRow,
 		}
-		// The entry has a fixed id, so that an account's opening balance is posted only once,
-		// whichever statement implies it.
-		const memo = "Opening balance"
-		b := builder{File: f, id: "opening " + c.currency, cells: []string{memo}}
-		at := Cell{c.first, part.at[roleBalance]}
-		b.entry = Entry{
-			Date: part.date(&r), Memo: memo, described: len(memo), opening: b.id, Occurrence: 1,
-			DateCell: Cell{c.first, part.at[roleDate]}, ReferenceCell: at,
+		if f.owed {
+			o.Amount = o.Amount.Neg()
 		}
-		if b.moved.gross.Amount = c.opening; f.owed {
-			b.moved.gross.Amount = c.opening.Neg()
+		if c.stated != nil {
+			o.stated = *c.stated
 		}
-		b.post(c.account, b.moved.gross.Amount, c.currency, at)
-		b.post(b.openingAccount(), b.moved.gross.Neg(), c.currency, at)
-		b.entry.Reference = b.idReference()
-		all = append(all, b.entry)
+		all = append(all, o)
 	}
-	return all, nil
+	// A statement without rows has no chain, so its first balance gives the opening balance, except
+	// with --negate. Every closing balance also extends the days that the opening of its currency
+	// covers, unless --balance has replaced the file's balances.
+	for _, b := range f.Balances {
+		if f.Rows()+len(all) == 0 && f.options.account != "" && !f.options.negate {
+			all = append(all, Opening{
+				Account: f.options.account, Currency: b.Currency, Amount: b.Amount, From: b.Date,
+				FirstRow: b.Date, Through: b.Date, Derived: !b.Opening, first: noRow, stated: noRow,
+			})
+		}
+		for i := range all {
+			if all[i].Currency == b.Currency && !b.Opening && f.options.balance == nil {
+				all[i].Through = max(all[i].Through, b.Date)
+			}
+		}
+	}
+	return all
+}
+
+// ignoresBalances reports whether --columns balance=- switches off all balances of the file. If the
+// file has a column of that name, the flag only ignores that column, and another can take its role.
+func (f *File) ignoresBalances() bool {
+	named := func(c column) bool { return sameName(c.name, roleNames[roleBalance]) }
+	return f.options.ignores(roleNames[roleBalance]) && f.options.balance == nil &&
+		!(f.has(roleBalance) && slices.ContainsFunc(f.columns, named))
+}
+
+// OpeningEntry returns the entry that posts an opening balance. It has the date that the file gives
+// the balance, or else the date of the first row. Its id is fixed, such as "opening EUR".
+func (f *File) OpeningEntry(o *Opening) (e Entry, err error) {
+	if o.stated != noRow {
+		if e, err = f.entryOfOpeningRow(o.stated); err != nil {
+			return e, err
+		}
+	}
+	// The row may have its balance in the balance column, and no amount.
+	if len(e.Postings) == 0 || !e.Postings[0].Amount.Equal(o.Amount) {
+		e = f.impliedOpening(o, cmp.Or(e.Date, f.statedOpeningDate(o)))
+	}
+	e.opening, e.Occurrence, e.ID, e.PaymentID = "opening "+o.Currency, 1, "", ""
+	e.Reference = referenceOf(f.IDPrefix(&e) + e.opening)
+	return e, nil
+}
+
+// entryOfOpeningRow builds a dated opening balance like any other row, so that all rules apply to
+// it. If the row cannot be posted, for example for lack of a direction, the entry has only a date.
+func (f *File) entryOfOpeningRow(index int) (e Entry, err error) {
+	part, local := f.partOf(index)
+	if part.buildRows([]int32{int32(local)}, nil, func(b *builder) error {
+		e = b.entry.Clone()
+		return nil
+	}) == nil {
+		e.shiftCells(index - local)
+		return e, nil
+	}
+	var r row
+	if err := part.rows.read(local, &r); err != nil {
+		return e, err
+	}
+	return Entry{Date: part.date(&r)}, nil
+}
+
+// statedOpeningDate returns the date of the opening balance of a bank's own format, if that
+// precedes the first row. Otherwise it returns the date of that row.
+func (f *File) statedOpeningDate(o *Opening) Date {
+	for _, s := range f.Statements {
+		if b := s.Opening; b != nil && b.Currency == o.Currency && b.Date != 0 {
+			return min(b.Date, o.FirstRow)
+		}
+	}
+	return o.FirstRow
+}
+
+// impliedOpening returns an opening entry that is built from no row.
+func (f *File) impliedOpening(o *Opening, date Date) Entry {
+	const memo = "Opening balance"
+	b, at := builder{File: f, cells: []string{memo}}, Cell{o.first, noColumn}
+	b.entry = Entry{Date: date, Memo: memo, described: len(memo), DateCell: at, ReferenceCell: at}
+	b.post(o.Account, o.Amount, o.Currency, at)
+	b.post(b.openingAccount(), o.Amount.Neg(), o.Currency, at)
+	return b.entry
 }
 
 // openingAccount returns the counter account for an implied opening balance: the account of the
@@ -54,5 +193,9 @@ func (b *builder) openingAccount() string {
 	return b.defaultAccount()
 }
 
-// Prepend makes [File.Each] begin with one of the [File.ImpliedOpenings].
-func (f *File) Prepend(e Entry) { f.prepended = append(f.prepended, e) }
+// Prepend makes [File.Each] begin with the given results of [File.OpeningEntry], instead of those
+// of an earlier call.
+func (f *File) Prepend(openings []Entry) { f.prepended = openings }
+
+// Prepended returns how many entries [File.Prepend] has put before the entries of the rows.
+func (f *File) Prepended() int { return len(f.prepended) }

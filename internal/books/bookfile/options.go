@@ -28,7 +28,6 @@ type Options struct {
 	account, counterAccount, feeAccount, conversionAccount string
 
 	minus, unmarked, balanceRows, payments string
-	postOpening                            bool
 
 	balance   *juno.Amount // the statement's balance at the end of the day balanceOn
 	balanceOn Date
@@ -128,8 +127,6 @@ func (o *Options) setBalances(name, value string) (err error) {
 	switch name {
 	case "balance-rows":
 		o.balanceRows, err = oneOf(value, "post", "skip")
-	case "post-opening":
-		o.postOpening, err = Switch(value)
 	case "balance":
 		a, err := juno.ParseAmount(value)
 		if code, _ := a.Abs().Movable(); err != nil || code != "" {

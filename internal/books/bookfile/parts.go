@@ -18,7 +18,7 @@ type part struct {
 	*File
 	base     int            // what is added to its row indexes in a Cell of the whole
 	from, to Date           // the days of its earliest and latest entry; 0 if it has none
-	repeated []bool         // for each entry, whether it is a repeat or a later opening balance
+	repeated []bool         // for each entry, whether an earlier part has it too
 	spans    map[*span]bool // the accounts and currencies that it has entries of
 }
 
@@ -47,7 +47,7 @@ func unite(files []*File, options Options) (*File, error) {
 	f := new(*newest.File)
 	f.parts, f.rows, f.order, f.chains, f.owed = parts, spool{}, nil, nil, false
 	f.Skipped, f.Notes, f.Ambiguity, f.LiabilityAmbiguity = 0, nil, nil, nil
-	f.UnmarkedOut, f.UnmarkedAmbiguity, f.SignAmbiguity = false, nil, nil
+	f.UnmarkedOut, f.UnmarkedAmbiguity = false, nil
 	f.SkippedIDs, f.Statements, f.Prices = nil, nil, nil
 	u := newUnion(f)
 	for i, p := range parts {
@@ -122,15 +122,10 @@ func (f *File) adoptPart(p *part) {
 	for _, text := range p.Notes {
 		f.note("%s: %s", p.name, text)
 	}
-	if f.Ambiguity == nil {
-		f.Ambiguity = inFile(p.name, p.Ambiguity)
-	} else if p.Ambiguity != nil {
-		f.note("%v", inFile(p.name, p.Ambiguity))
-	}
 	f.PostingsTable = f.PostingsTable || p.PostingsTable
 	f.options.payments = cmp.Or(f.options.payments, p.options.payments)
+	f.recordAmbiguity(inFile(p.name, p.Ambiguity))
 	f.UnitAmbiguity = cmp.Or(f.UnitAmbiguity, p.UnitAmbiguity)
-	f.SignAmbiguity = cmp.Or(f.SignAmbiguity, inFile(p.name, p.SignAmbiguity))
 	f.LiabilityAmbiguity = cmp.Or(f.LiabilityAmbiguity, inFile(p.name, p.LiabilityAmbiguity))
 	f.UnmarkedOut = f.UnmarkedOut || p.UnmarkedOut
 	f.MostlyUnmarked = f.MostlyUnmarked || p.MostlyUnmarked
@@ -152,20 +147,7 @@ func (f *File) eachOfParts(visit func(*Entry) error) error {
 			if p.repeated[n] {
 				return nil
 			}
-			e.DateCell.row += p.base
-			e.ReferenceCell.row += p.base
-			e.PaymentIDCell.row += p.base
-			e.ReversesCell.row += p.base
-			if e.Joined != nil {
-				e.Joined.row += p.base
-			}
-			if e.Closing != nil {
-				e.Closing.row += p.base
-			}
-			for i := range e.Postings {
-				e.Postings[i].AccountCell.row += p.base
-				e.Postings[i].AmountCell.row += p.base
-			}
+			e.shiftCells(p.base)
 			return visit(e)
 		}); err != nil {
 			return err

@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"encoding/hex"
+	"hash/maphash"
 	"slices"
 	"strconv"
 	"strings"
@@ -24,10 +25,11 @@ const (
 // later entries with that id, as in "A17#2".
 const OccurrenceMark = "#"
 
-// SkippedID is a row that its status excludes, with the reference that it would have.
+// SkippedID is a row that its status or a rule excludes, with the reference that it would have.
 type SkippedID struct {
 	Line      int
 	Reference string
+	Failed    bool // its status says that it has moved no money
 }
 
 // idColumn returns the column that may identify entries, or noColumn. In a statement the reference
@@ -54,8 +56,8 @@ func (f *File) surveyIDs() error {
 	// numbers says that all ids are integers, from low to high. low begins at 2 because it only
 	// matters whether it reaches 0 or 1.
 	unique, numbers, low, high := true, true, 2, 0
-	further := map[[2]uint64]uint32{} // by id and content, the last line, for the repeats of an id
-	noted, reported := false, false
+	further := map[[2]uint64]uint32{}                           // by id and content, the last line, for the repeats of an id
+	amounts, seed := map[[2]uint64]uint32{}, maphash.MakeSeed() // the same by id and amount
 	err := f.build(func(b *builder) error {
 		if b.id == "" {
 			return nil
@@ -66,16 +68,13 @@ func (f *File) surveyIDs() error {
 		key := binary.BigEndian.Uint64(id[:])
 		this := first{binary.BigEndian.Uint32(content[:]), uint32(b.first)}
 		earlier, repeated := seen[key]
-		// Only the first payment that seems to be listed twice is reported. An entry with the same
-		// id and content gets its own error or note below, unless the file has refunds, for which a
-		// note is not enough.
-		if !reported && (earlier.content != this.content || f.HasRefunds()) {
-			if fault := b.repeatedPayment(earlier.line); fault != nil {
-				reported = true
-				if err := f.refuseOrNote(fault); err != nil {
-					return err
-				}
-			}
+		copied := earlier.line
+		if f.Shape == Statement && f.idColumn() == f.paymentColumn {
+			paid := [...]uint64{key, maphash.String(seed, b.entry.Postings[0].Amount.String())}
+			copied, amounts[paid] = amounts[paid], this.line
+		}
+		if f.Ambiguity == nil {
+			f.Ambiguity = b.repeatedPayment(copied)
 		}
 		if !repeated {
 			seen[key] = this
@@ -101,20 +100,26 @@ func (f *File) surveyIDs() error {
 				"one, or ignore the column with %s if both count", equal, flag)
 		case f.has(roleID):
 			f.repeatedIDs[strings.Clone(b.id)] = true
-		case equal != 0 && !noted:
-			noted = true
-			f.note("line %d has the same reference and content as line %d, and both are posted",
-				this.line, equal)
+		case equal != 0 && f.Ambiguity == nil && !f.Exported && f.source == nil:
+			f.Ambiguity = f.Errorf(b.entry.ReferenceCell, "line %d has the same reference and "+
+				"content: remove one, or give %s if both count", equal,
+				f.roleFlag(f.idColumn(), roleMemo))
 		}
 		return nil
 	})
 	identifies := unique || f.has(roleID)
-	// The ids count the rows if they run from 0 or 1 without a gap.
-	f.idsCount = identifies && numbers && low >= 0 && low <= 1 && high < low+len(seen)
+	// The ids count the rows if they run from 0 or 1 without a gap. A payment id names its payment
+	// in the whole ledger, however it looks.
+	f.idsCount = identifies && numbers && low >= 0 && low <= 1 && high < low+len(seen) &&
+		f.idColumn() != f.paymentColumn
 	// A bank's own format may really number its transactions from 1, so there only
 	// TakeIDsForRowNumbers sets rowNumbers.
 	f.rowNumbers = f.idsCount && (f.source == nil || !f.source.bank)
 	f.uniqueIDs = identifies && !f.rowNumbers
+	if f.rowNumbers {
+		f.note("the values of %s count from %d, so they are taken for row numbers, and give no "+
+			"references", f.columnName(f.idColumn()), low)
+	}
 	if err != nil || f.Skipped == 0 || !f.uniqueIDs {
 		return err
 	}
@@ -139,7 +144,9 @@ func (f *File) listSkippedIDs(posted func(reference string) bool) error {
 		account := cmp.Or(f.ownAccount(&r), accountName(r.text(f.at[roleAccount])))
 		b.entry.Postings = []Posting{{Account: account}}
 		if reference := b.idReference(); b.id != "" && !posted(reference) {
-			f.SkippedIDs = append(f.SkippedIDs, SkippedID{r.line, strings.Clone(reference)})
+			failed := f.has(roleStatus) &&
+				f.statusIn(f.at[roleStatus], r.text(f.at[roleStatus])) == failedStatus
+			f.SkippedIDs = append(f.SkippedIDs, SkippedID{r.line, strings.Clone(reference), failed})
 		}
 	}
 	return nil
@@ -290,14 +297,8 @@ func (f *File) Each(visit func(*Entry) error) error {
 		if e.Released, err = b.releasedForm(); err != nil {
 			return err
 		}
-		e.ID, e.Rounded = b.id, rounded
+		e.ID, e.Rounded, e.Ambiguity = b.id, rounded, cmp.Or(e.Ambiguity, b.roundedID())
 		switch {
-		case len(f.openings) > 0 && f.openings[e.DateCell.row]:
-			// An account has only one opening balance. With this fixed id, the opening balance of
-			// the next statement is not posted as more money.
-			b.id = "opening " + e.Postings[0].Currency
-			e.Reference, e.Alias, e.Derived = b.idReference(), e.Reference, false
-			e.ReferenceCell, e.opening, e.Occurrence = e.Postings[0].AmountCell, b.id, 1
 		case b.id == "":
 		case f.rowNumbers:
 			// The next file may show that the numbers are ids.

@@ -1,37 +1,61 @@
 package bookfile
 
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
 // Two overlapping exports that were joined into one file list some payments twice. This file finds
 // such payments.
 
-// refuseOrNote reports something that is probably wrong, but that a right file can have too.
-// Earlier releases imported such files, and must not be contradicted by a new refusal, so it
-// becomes a note. They could not import a file with the role reverses, so such a file is refused
-// instead.
-func (f *File) refuseOrNote(fault error) error {
-	if f.HasRefunds() {
-		return fault
-	}
-	f.note("%v", fault)
-	return nil
-}
-
 // repeatedPayment returns an error if the current entry may be a payment that the file lists twice.
-// earlier is the line of an earlier entry with the same id, or 0.
+// earlier is the line of an earlier entry with the same id, or 0. In a statement that entry must
+// have the same amount too, because a payment's fee or refund can have the payment's id.
 func (b *builder) repeatedPayment(earlier uint32) error {
 	switch {
 	case b.Exported || b.source != nil:
-		return nil
 	case earlier != 0 && b.idColumn() == b.paymentColumn:
 		return b.Errorf(b.entry.PaymentIDCell, "line %d has this payment id too, so the payment "+
 			"would count twice: remove one, or give each payment its own id", earlier)
-	case b.Shape != Journal:
-		return nil
-	case repeatsPostings(b.entry.Postings):
-		return b.Errorf(b.entry.ReferenceCell, "%s has each of its postings more than once, as if "+
-			"two exports were joined: remove the copies, or add up equal rows if all count",
-			b.entryName())
-	case b.HasRefunds():
+	case b.Shape == Journal && b.HasRefunds():
 		return b.resumedEntry()
+	}
+	return nil
+}
+
+// repeatedPostings returns an error if the current entry of a journal consists of several copies.
+func (b *builder) repeatedPostings() error {
+	if b.Exported || b.source != nil || b.label == "" || !repeatsPostings(b.entry.Postings) {
+		return nil
+	}
+	remedy := "add up equal rows"
+	// Numbered entries can have equal rows, such as two tickets. They are suspect only if the copy
+	// stands apart, or follows a complete entry.
+	if b.has(roleEntry) {
+		adjacent := int(slices.Max(b.indexes)-slices.Min(b.indexes)) < len(b.indexes)
+		if b.columns[b.key].given || adjacent && b.entry.Joined == nil {
+			return nil
+		}
+		remedy = "give " + b.roleFlag(b.key, roleEntry)
+	}
+	return b.Errorf(Cell{int(b.indexes[0]), b.key}, "%s has each of its postings more than once, "+
+		"as if two exports were joined: remove the copies, or %s if all count", b.entryName(),
+		remedy)
+}
+
+// exponentID matches a long id that a spreadsheet has taken for a number, such as 8.12346E+17.
+var exponentID = regexp.MustCompile(`^\d(?:[.,]\d+)?[Ee]\+\d+$`)
+
+// roundedID returns an error if an id of the current entry has lost its last digits. The ledger may
+// have the payment under its real id.
+func (b *builder) roundedID() error {
+	cells := [...]Cell{b.entry.ReferenceCell, b.entry.PaymentIDCell}
+	for i, id := range [...]string{b.id, b.entry.PaymentID} {
+		if strings.Contains(id, "+") && !b.Exported && exponentID.MatchString(id) {
+			return b.Errorf(cells[i], "a spreadsheet has rounded this id: export the file again, "+
+				"or give %s to identify rows by their content", b.roleFlag(cells[i].column, roleNone))
+		}
 	}
 	return nil
 }
@@ -39,7 +63,10 @@ func (b *builder) repeatedPayment(earlier uint32) error {
 // repeatsPostings reports whether postings consist of two or more copies of a shorter list, in any
 // order. It is false for fewer than JoinedPostingsMin postings.
 func repeatsPostings(postings []Posting) bool {
-	if len(postings) < JoinedPostingsMin {
+	// Nearly every entry lacks a copy of its first posting, which needs no map to find out.
+	if len(postings) < JoinedPostingsMin || !slices.ContainsFunc(postings[1:], func(p Posting) bool {
+		return p.Account == postings[0].Account && p.Amount.Equal(postings[0].Amount)
+	}) {
 		return false
 	}
 	counts := map[[3]string]int{}

@@ -2,7 +2,6 @@ package bookfile
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -35,8 +34,8 @@ func entriesOf(data []byte, o Options) (all []Entry, f *File, err error) {
 		return nil, nil, err
 	}
 	defer f.Close()
-	if ambiguity := cmp.Or(f.SignAmbiguity, f.Ambiguity); ambiguity != nil {
-		return nil, nil, ambiguity
+	if f.Ambiguity != nil {
+		return nil, nil, f.Ambiguity
 	}
 	err = f.Each(func(e *Entry) error {
 		all = append(all, e.Clone())

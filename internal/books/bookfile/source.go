@@ -37,7 +37,6 @@ type source struct {
 	bank     bool              // it is in a bank's format, and not a journal
 	proven   bool              // balances confirm that every row moved its money
 	late     bool              // see bankfile.Account.Late
-	sameDay  bool              // see bankfile.Account.SameDay
 	batches  bool              // see bankfile.File.Batches
 	card     bool              // see bankfile.Account.Card
 	exported bool              // it is a journal that juno export wrote

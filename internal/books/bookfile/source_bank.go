@@ -138,7 +138,7 @@ func (f *File) readBank(file *bankfile.File) error {
 	f.Notes = append(f.Notes, file.Notes...)
 	f.source.bank, f.source.proven, f.source.card = true, account.Proven, account.Card
 	f.source.batches, f.source.late = file.Batches, account.Late
-	f.source.sameDay, f.source.itemized = account.SameDay, file.Itemized
+	f.source.itemized = file.Itemized
 	f.source.classed = map[string]bool{}
 	f.noteBalances(account)
 	return f.addBankRows(account.Rows, file.Loose)

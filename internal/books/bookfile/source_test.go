@@ -156,7 +156,7 @@ func fuzzFormat(f *testing.F, name string) {
 	}
 	options := "currency USD; conversion-account c; date-order mdy"
 	if name != "journal" {
-		options += "; post-opening; " + bank
+		options += "; " + bank
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {
 		entries, _, _ := entriesOf(data, optionsOf(t, options))

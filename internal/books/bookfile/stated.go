@@ -36,7 +36,7 @@ func (f *File) adoptBalance() error {
 	// proven, it has at most one running balance, which confirms nothing, unless a row states the
 	// opening balance too.
 	for i := range f.chains {
-		if f.source != nil && !f.source.proven && len(f.stated)+len(f.openings) == 0 {
+		if f.source != nil && !f.source.proven && len(f.stated) == 0 {
 			f.chains[i].derived = true
 		}
 	}
@@ -85,24 +85,19 @@ func (f *File) openBy(c *chain, b *loneBalance) error {
 	switch {
 	case err != nil:
 		return err
-	case !c.known || c.derived && given:
+	case !c.known || given && (c.derived || c.unproven != ""):
 		c.opening, c.known, c.derived, c.late, c.through = opening, true, true, b.late, b.Date
+		c.unproven = ""
+		if b.late {
+			c.unproven = fmt.Sprintf("the balance on line %d may include later rows; if it "+
+				"includes none, give --balance %s --on %s --post-opening", b.Line, b.Amount,
+				cmp.Or(b.Date, lastDay))
+		}
 	case c.opening.Equal(opening):
 		c.through = b.Date
 	case given:
 		return fmt.Errorf("--balance differs by %s from the balance that the file has for that "+
 			"day: correct it, or leave it out", Money(minus(opening, c.opening).Abs(), c.currency))
-	}
-	c.sameDay = f.source != nil && f.source.sameDay
-	switch {
-	case given || !c.derived || !f.options.postOpening || len(f.openings) > 0:
-	case c.sameDay:
-		f.note("the balance on line %d may include later rows of its day: check the opening "+
-			"balance that follows from it, %s", b.Line, Money(c.opening, c.currency))
-	case c.late:
-		f.note("the balance on line %d may include later rows, so no opening balance follows from "+
-			"it; if it includes none, give --balance %s --on %s", b.Line, b.Amount,
-			cmp.Or(b.Date, lastDay))
 	}
 	return nil
 }
@@ -144,7 +139,7 @@ func (f *File) findBalanceBesideTable() (*loneBalance, error) {
 		}
 		switch b, ok := f.balanceOfRow(&r); {
 		case !ok:
-		case kind == closingRow:
+		case kind == closingRow && namesBookedBalance(r.cells, closingWords):
 			// A closing balance follows all rows, whatever their dates. Its date is cleared if it
 			// might exclude some of them.
 			if !f.byDate || b.Date < lastDay {
@@ -153,7 +148,7 @@ func (f *File) findBalanceBesideTable() (*loneBalance, error) {
 			closing = append(closing, loneBalance{b, false})
 		// Such a balance is late, and may include further rows, unless it has the date of the last
 		// row.
-		case namesBookedBalance(r.cells) && (b.Date == 0 || b.Date >= lastDay):
+		case namesBookedBalance(r.cells, bookedBalanceWords) && (b.Date == 0 || b.Date >= lastDay):
 			others = append(others, loneBalance{b, b.Date != lastDay})
 		}
 	}
@@ -165,24 +160,6 @@ func (f *File) findBalanceBesideTable() (*loneBalance, error) {
 	}
 	byDate := func(a, b loneBalance) int { return cmp.Compare(a.Date, b.Date) }
 	return new(slices.MaxFunc(others, byDate)), nil
-}
-
-// namesBookedBalance reports whether cells name a booked balance, as "Kontostand vom 31.01.2026"
-// does. An available balance does not count, because it includes credit lines and pending payments.
-func namesBookedBalance(cells []string) bool {
-	return slices.ContainsFunc(cells, func(cell string) bool {
-		all := words(cell)
-		if slices.ContainsFunc(all, func(word string) bool { return availableWords[fold(word)] }) {
-			return false
-		}
-		for n := min(len(all), 3); n > 0; n-- {
-			if bookedBalanceWords[fold(strings.Join(all[:n], ""))] {
-				return n == len(all) || isDigit(all[n][0]) || asOfWords[all[n]] ||
-					isKnownUnit(all[len(all)-1])
-			}
-		}
-		return false
-	})
 }
 
 // balanceOfRow reads the amount, the currency and the date of a row that states a balance.

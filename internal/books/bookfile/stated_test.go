@@ -42,7 +42,7 @@ func TestLoneBalances(t *testing.T) {
 			continue
 		}
 		got := ""
-		all, _ := f.Openings()
+		all := f.Openings()
 		for _, o := range all {
 			got += fmt.Sprintf("%s %d", o.Amount, o.Through)
 			got += map[bool]string{true: " derived"}[o.Derived]

@@ -35,11 +35,21 @@ func (f *File) survey() error {
 	}
 	var r row
 	var keys keySurvey
-	for i := f.first; i < f.rows.count(); i++ {
+	var section sections
+	for i := range f.rows.count() {
 		if err := f.rows.read(i, &r); err != nil {
 			return err
 		}
+		if i < f.first {
+			section.addText(f, &r)
+			continue
+		}
 		kind, err := f.classify(&r)
+		if kind == textRow {
+			section.addText(f, &r)
+		} else if kind == dataRow && err == nil {
+			kind = section.kindOf(f, &r)
+		}
 		if f.kinds[i] = kind; err == nil && kind == dataRow {
 			f.order = append(f.order, int32(i))
 			err = cmp.Or(f.checkJoinedRows(&r), f.surveyData(&r))
@@ -91,6 +101,8 @@ func (f *File) noteSkipped(r *row) {
 	case f.Skipped > notesMax:
 	case f.options.skipsRow(r):
 		f.note("%s is skipped by a rule", f.placeOf(r))
+	case status == "":
+		f.note("%s is skipped: it is in a section of pending rows", f.placeOf(r))
 	default:
 		f.note("%s is skipped: its status is %.40q", f.placeOf(r), status)
 	}

@@ -29,10 +29,9 @@ var taggingNames = [...]string{oneTag: "tag", objectTags: "tags"}
 // "source.type".
 const foreignPrefix = "source."
 
-// ClosingTag is a key that has a meaning in reports: the income statement leaves out an entry with
-// that tag, if the tag's author had authority over the entry's accounts. Adding the tag to an entry
-// of a closed day counts only if an operator does it.
-const ClosingTag = "closing"
+// closingTag gets the prefix too, except in an export of Juno. The income statement leaves out an
+// entry with that tag, while another program's column may mean the closing date of a house.
+const closingTag = "closing"
 
 func (o *Options) hasTagColumns() bool {
 	return slices.ContainsFunc(o.columns, func(c columnOption) bool { return c.tagging != noTags })
@@ -88,11 +87,8 @@ func (b *builder) mergeTag(r *row, column int, key, value string) error {
 	if err := juno.CheckName(key); err != nil {
 		return b.fault(r, column, "not the key of a tag: %v", err)
 	}
-	if slices.Contains(ownTags, key) {
+	if slices.Contains(ownTags, key) || key == closingTag && !b.Exported {
 		key = foreignPrefix + key
-	}
-	if key == ClosingTag && value != "" {
-		b.entry.Closing = new(r.cell(column))
 	}
 	tags := b.entry.Tags
 	at := slices.IndexFunc(tags, func(t Tag) bool { return t.Name == key })

@@ -3,6 +3,7 @@ package bookfile
 import (
 	"cmp"
 	"fmt"
+	"hash/maphash"
 	"slices"
 	"strings"
 
@@ -15,7 +16,10 @@ import (
 type union struct {
 	*File
 	byReference map[string]*listed // the entries so far
+	all         []*listed          // the same in their order
+	seed        maphash.Seed
 	byMoney     map[datedAmount][]*listed
+	byID        map[idKey]*listed
 	spans       map[[2]string]*span // by account and currency
 	repeats     int                 // the number of entries that an earlier part had too
 }
@@ -28,11 +32,19 @@ type datedAmount struct {
 	amount string
 }
 
+// idKey is a datedAmount with an id in the form of FoldID.
+type idKey struct {
+	datedAmount
+	id string
+}
+
 // listed is an entry that some part lists.
 type listed struct {
 	datedAmount
-	cell       Cell  // the entry's date cell, relative to part
-	part, last *part // the first and the last part that have the entry
+	text       datedText
+	id         string // in the form of FoldID
+	cell       Cell   // the entry's date cell, relative to part
+	part, last *part  // the first and the last part that have the entry
 	// derived says that the entry's reference is derived from its content, and not from an id.
 	derived bool
 }
@@ -43,6 +55,8 @@ type span struct {
 	chain
 	to     Date  // the day of the latest entry
 	source *part // the part whose balance set or last confirmed the opening balance
+	// confirmedBy is the last part whose balance has agreed with that of an earlier one.
+	confirmedBy *part
 }
 
 // flow sums up the entries of one part in one span.
@@ -55,7 +69,7 @@ type flow struct {
 func newUnion(f *File) *union {
 	return &union{
 		File: f, byReference: map[string]*listed{}, byMoney: map[datedAmount][]*listed{},
-		spans: map[[2]string]*span{},
+		byID: map[idKey]*listed{}, spans: map[[2]string]*span{}, seed: maphash.MakeSeed(),
 	}
 }
 
@@ -67,7 +81,7 @@ func (u *union) spanOf(p *part, e *Entry) *span {
 	if s == nil {
 		s = &span{chain: chain{
 			account: strings.Clone(own.Account), currency: strings.Clone(own.Currency),
-			first: p.base + e.DateCell.row,
+			first: p.base + e.DateCell.row, firstDay: e.Date,
 		}}
 		u.spans[[2]string{s.account, s.currency}] = s
 	}
@@ -78,19 +92,16 @@ func (u *union) spanOf(p *part, e *Entry) *span {
 // part has as repeated.
 func (u *union) add(p *part) error {
 	var added []*listed
-	flows := map[*span]flow{}
+	flows, repeats := map[*span]flow{}, u.repeats
 	err := p.Each(func(e *Entry) error {
 		s, amount := u.spanOf(p, e), e.Postings[0].Amount
 		key, earlier := datedAmount{e.Date, s, amount.String()}, u.byReference[e.Reference]
 		isNew := false
 		switch {
-		// The opening entry of a later part is left out, because its amount is the result of the
-		// earlier parts' rows.
-		case e.IsOpening() && s.to != 0:
 		// The entry is new. The date of the latest balance (through) is reset, because that balance
 		// does not cover the entry; joinBalances may set it again if p has a balance.
 		case earlier == nil:
-			l := &listed{key, e.DateCell, p, p, e.Derived}
+			l := &listed{key, u.datedTextOf(s, e), strings.Clone(FoldID(e.ID)), e.DateCell, p, p, e.Derived}
 			u.byReference[strings.Clone(e.Reference)], added = l, append(added, l)
 			s.moved, s.through, isNew = plus(s.moved, amount), 0, true
 		case !e.Derived && earlier.datedAmount != key:
@@ -108,10 +119,12 @@ func (u *union) add(p *part) error {
 	if err == nil {
 		err = u.refuseTwins(p, added)
 	}
-	if err != nil {
-		return err
+	if err == nil {
+		err = u.joinBalances(p, flows)
 	}
-	return u.joinBalances(p, flows)
+	u.all = append(u.all, added...)
+	u.findWithdrawn(p, added, u.repeats > repeats)
+	return err
 }
 
 // refuseTwins refuses a new entry of p that has a twin: an earlier entry with the same day and
@@ -124,6 +137,10 @@ func (u *union) refuseTwins(p *part, added []*listed) error {
 	}
 	checked := map[kind]bool{}
 	for _, l := range added {
+		if twin := u.byID[idKey{l.datedAmount, l.id}]; twin != nil && twin.last != p {
+			u.recordAmbiguity(p.Errorf(l.cell, "%s has this row with its id in another case, or "+
+				"with other leading zeros: %s", twin.part.name, hintApart))
+		}
 		if checked[kind{l.datedAmount, l.derived}] {
 			continue
 		}
@@ -141,6 +158,9 @@ func (u *union) refuseTwins(p *part, added []*listed) error {
 	}
 	for _, l := range added {
 		u.byMoney[l.datedAmount] = append(u.byMoney[l.datedAmount], l)
+		if !l.derived {
+			u.byID[idKey{l.datedAmount, l.id}] = l
+		}
 	}
 	return nil
 }
@@ -148,8 +168,7 @@ func (u *union) refuseTwins(p *part, added []*listed) error {
 // joinBalances checks that the balances of p imply the same opening balance for the whole as the
 // earlier parts do.
 func (u *union) joinBalances(p *part, flows map[*span]flow) error {
-	openings, err := p.Openings()
-	for _, o := range openings {
+	for _, o := range p.Openings() {
 		s := u.spans[[2]string{o.Account, o.Currency}]
 		// Ignore the balance of a part that adds nothing, or that ends before the earlier parts do.
 		if s == nil || !flows[s].added || flows[s].to < s.to {
@@ -163,9 +182,13 @@ func (u *union) joinBalances(p *part, flows map[*span]flow) error {
 		// differs.
 		case !s.known || s.late:
 			s.opening, s.known, s.derived, s.late = implied, true, o.Derived, o.Late
-			s.through, s.source, s.sameDay = o.Through, p, o.sameDay
+			s.through, s.source, s.unproven = o.Through, p, o.Unproven
+			if s.to == 0 && o.stated != noRow {
+				s.stated = new(p.base + o.stated)
+			}
 		case implied.Equal(s.opening):
 			s.through, s.source, s.derived = o.Through, p, s.derived && o.Derived
+			s.confirmedBy = p
 		case !o.Late:
 			return fmt.Errorf("the balance of %s differs by %s from that of %s and the rows "+
 				"since: add the file that is missing between them, or %s", p.name,
@@ -175,7 +198,7 @@ func (u *union) joinBalances(p *part, flows map[*span]flow) error {
 	for s, x := range flows {
 		s.to, p.spans[s] = max(s.to, x.to), true
 	}
-	return err
+	return nil
 }
 
 // finish stores the joined balances in the File, and adds the notes about the whole.
@@ -186,35 +209,12 @@ func (u *union) finish() {
 		}
 	}
 	slices.SortFunc(u.chains, func(a, b chain) int { return cmp.Compare(a.first, b.first) })
+	u.findFailed()
 	// A row that is pending in one download is booked in the next.
 	u.SkippedIDs = slices.DeleteFunc(u.SkippedIDs, func(s SkippedID) bool {
 		return u.byReference[s.Reference] != nil
 	})
 	if u.repeats > 0 {
 		u.note("rows that are listed more than once, and count once: %d", u.repeats)
-	}
-	u.noteWithdrawn()
-}
-
-// noteWithdrawn warns of a row that the next part lacks although it covers the row's day. The bank
-// may have given the row another date or amount.
-func (u *union) noteWithdrawn() {
-	if u.Shape != Statement {
-		return
-	}
-	next := map[*part]*part{}
-	for i, p := range u.parts[1:] {
-		next[u.parts[i]] = p
-	}
-	var first *listed
-	for _, l := range u.byReference {
-		if p := next[l.last]; p != nil && p.from < l.date && l.date < p.to && p.spans[l.of] &&
-			(first == nil || l.part.base+l.cell.row < first.part.base+first.cell.row) {
-			first = l
-		}
-	}
-	if first != nil {
-		u.note("%v", first.part.Errorf(first.cell, "the row counts, although %s covers its day "+
-			"and lacks it; if the bank has changed it, it is posted twice", next[first.last].name))
 	}
 }

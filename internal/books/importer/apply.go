@@ -55,7 +55,7 @@ func (c *chunk) join(next *chunk) {
 const (
 	creation   = -1 - iota // creates a currency or an account, or is part of an undo
 	move                   // moves a known row to other accounts
-	annotation             // stores links, a tag or a price
+	annotation             // stores links, a tag or a price, or takes an opening balance back
 	record                 // heads an atomic batch
 )
 
@@ -63,8 +63,8 @@ func (p *Plan) creations() []string { return slices.Concat(p.Currencies, p.Accou
 
 // commands counts the commands of the plan, without its records.
 func (p *Plan) commands() int {
-	return len(p.Currencies) + len(p.Accounts) + p.Entries - p.Known + len(p.moves) +
-		len(p.links) + len(p.tags) + len(p.Prices)
+	return len(p.Currencies) + len(p.Accounts) + p.Entries - p.Known + len(p.withdrawals) +
+		len(p.moves) + len(p.links) + len(p.tags) + len(p.Prices)
 }
 
 // Apply creates the missing currencies and accounts and posts the missing entries. progress, which
@@ -144,9 +144,9 @@ func (p *Plan) readChunks(ctx context.Context, send func(*chunk) error) error {
 	if err := p.eachMissing(add); err != nil {
 		return err
 	}
-	for i, texts := range [][]string{p.moves, p.links, p.tags} {
+	for i, texts := range [][]string{p.withdrawals, p.moves, p.links, p.tags} {
 		for _, text := range texts {
-			if err := add(text, [...]int{move, annotation, annotation}[i]); err != nil {
+			if err := add(text, [...]int{annotation, move, annotation, annotation}[i]); err != nil {
 				return err
 			}
 		}

@@ -2,7 +2,6 @@ package importer
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -39,8 +38,7 @@ func (b assignedBalance) has(account, currency string) bool {
 		(account == b.account || b.inclusive && imports.Covers(b.account, account))
 }
 
-// checkAssignments refuses a balance assignment that the books contradict, and reports such an
-// assertion.
+// checkAssignments refuses a balance assignment or assertion that the books contradict.
 func (c *checker) checkAssignments() error {
 	if !c.file.HasAssignments {
 		return nil
@@ -166,17 +164,11 @@ func (c *checker) checkAsserted(b assignedBalance, changes []assignedChange) err
 			return nil
 		}
 	}
-	text := fmt.Sprintf("the balance assertion on line %s fails in the books: the file has %s for "+
+	return fmt.Errorf("the balance assertion on line %s fails in the books: the file has %s for "+
 		"%s on %s, and with it the books have %s; if an opening entry repeats an earlier file, "+
 		"give it the verdict skip with --plan and --decisions", c.lineOf(last.cell),
 		bookfile.Money(inFile, b.currency), b.account, last.date,
 		bookfile.Money(inBooks, b.currency))
-	if c.options.Strict {
-		return errors.New(text)
-	}
-	// Without Strict, report the comparison as one that differs, and let the import go on.
-	c.Balances = append(c.Balances, Comparison{true, text})
-	return nil
 }
 
 // noteUncompared notes that a balance could not be compared, as happens in a ledger that begins at

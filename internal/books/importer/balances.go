@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"juno"
 	"juno/internal/books/bookfile"
@@ -16,18 +15,14 @@ import (
 // the cleared balance, and the difference is called the excess. settleOpening compares the opening
 // balance, settle computes the excess on the last day, and compare describes the result.
 
-// Comparison says whether the books, once the import is applied, agree with a balance of the file.
-type Comparison struct {
-	Differs bool
-	Text    string
-}
+const assumedNote = "the opening balance was derived from it, so it confirms nothing: the next " +
+	"statement will"
 
-const (
-	lateBalanceNote = "the file's balance differs from the books, but may include later rows, so " +
-		"it is not compared; if it includes none, give it with --balance"
-	assumedNote = "the opening balance was derived from it, so it confirms nothing: the next " +
-		"statement will"
-)
+// lateNote says why a late balance that differs from the books is not compared.
+func (g *register) lateNote() string {
+	return "the file's balance differs from the books, but is not compared, and gives no opening " +
+		"balance: " + g.balance.Unproven
+}
 
 // settleEarlier decides which entries the statements before the file have cleared. A statement that
 // the file continues (chain.go) counts as earlier even if it ends on the file's first day.
@@ -67,7 +62,14 @@ func (c *checker) settleOpening(g *register) {
 	for _, it := range g.items {
 		it.apart = it.stated() && c.chained[it.By] != 0
 		switch {
-		case !it.stated() || it.claimed || it.Day != g.from:
+		case !it.stated() || it.claimed:
+		// An opening entry is no row of another download, and precedes the rows of its day.
+		case isOpening(it.Reference) && it.Status == imports.Posted:
+			it.apart = true
+			if it.Day == g.from {
+				excess = plus(excess, it.Amount)
+			}
+		case it.Day != g.from:
 		case !it.apart:
 			sameDay = append(sameDay, it)
 		case c.chained[it.By] == precedes:
@@ -75,7 +77,7 @@ func (c *checker) settleOpening(g *register) {
 		}
 	}
 	if g.balance != nil {
-		excess = minus(excess, g.balance.Amount)
+		excess = minus(plus(excess, g.prepended), g.balance.Amount)
 		// The file's opening balance may include some rows of its first day. rest is the excess if
 		// it includes sameDay. If rest is zero, the file begins after those rows. If rest becomes
 		// zero only with the entries that the file's first rows have claimed, the file begins after
@@ -143,32 +145,35 @@ func (c *checker) settle(g *register, matches []*evidence) {
 		case it.Day != g.through:
 		case it.isStray():
 			sameDay = plus(sameDay, it.Amount)
-		case it.apart && c.chained[it.By] == follows:
+		case it.apart && c.chained[it.By] == follows && !isOpening(it.Reference):
 			excess = minus(excess, it.Amount)
 		}
 	}
 	// A download can end within a day, whose other rows a later download has brought. They explain
-	// the excess if nothing is left to post and the file does not claim to cover the whole day, or
-	// if they were imported together with the file.
+	// the excess if nothing is left to post and the file does not claim to cover the whole day.
 	if posted == 0 && excess.Equal(sameDay) &&
-		(g.balance.Through == 0 || c.lastStatement().Interim) || g.isContinuedBy(excess) {
+		(g.balance.Through == 0 || c.lastStatement().Interim) || c.isContinuedBy(g, excess) {
 		excess = zero
 	}
 	g.excess = g.explain(excess, addDays(g.from, -1), g.through)
 }
 
-// isContinuedBy reports whether the file was imported before, together with later statements whose
-// rows on the file's last day add up to amount. The file must have no missing row, and that import
-// must have recorded a balance and may have had several statements.
-func (g *register) isContinuedBy(amount juno.Amount) bool {
-	if g.missing > 0 || !slices.ContainsFunc(g.book.Statements, func(s imports.Statement) bool {
-		mayBeSeveral := s.FirstNumber == "" || s.FirstNumber != s.LastNumber
-		return s.Index == g.knownBy && s.HasBalance && mayBeSeveral
-	}) {
+// isContinuedBy reports whether the last rows of other downloads within the file's days add up to
+// amount, and follow the file's closing balance. That holds for the rows of a statement that the
+// books agree with, provided that the import keeps that agreement. If the import only repeats an
+// earlier one, it also holds for the rows that later imports have added to the last day.
+func (c *checker) isContinuedBy(g *register, amount juno.Amount) bool {
+	if c.changeOf(g).Sign() != 0 {
 		return false
 	}
+	repeats := g.missing == 0 && c.options.purpose != reconciling
 	for _, it := range slices.Backward(g.items) {
-		if amount.Sign() != 0 && it.Day == g.through && it.isStray() && it.By == g.knownBy {
+		if amount.Sign() == 0 || !it.isStray() || it.Day > g.through {
+			continue
+		}
+		vouches := func(s imports.Statement) bool { return s.Index == it.By && s.Through >= g.through }
+		if slices.ContainsFunc(g.agreed, vouches) ||
+			repeats && it.Day == g.through && it.By > g.knownBy {
 			amount = minus(amount, it.Amount)
 		}
 	}
@@ -256,23 +261,22 @@ func (g *register) openItems() (all []*item) {
 }
 
 // compareBalances compares the closing balances of the file with the books, for the accounts in the
-// client's scope.
+// client's scope. It refuses a file that differs, or that would falsify a later balance.
 func (c *checker) compareBalances() error {
 	for _, g := range c.registerList {
-		if g.balance == nil || !c.books.limit.Covers(g.account) {
+		if !c.books.limit.Covers(g.account) {
 			continue
 		}
-		text, differs := c.compare(g)
-		// Even without --strict, refuse a file whose first rows were taken for entries that its
-		// opening balance includes, if it has missing rows and an excess: those first rows would
-		// never be posted.
-		if differs && c.options.Strict || g.excess.Sign() != 0 && g.missing > 0 && g.repeats {
-			return errors.New(strings.TrimSuffix(text+"; "+c.unopened, "; "))
+		if g.balance != nil {
+			text, differs := c.compare(g)
+			if differs {
+				return errors.New(text)
+			}
+			c.Balances = append(c.Balances, text)
 		}
-		c.Balances = append(c.Balances, Comparison{differs, text})
-	}
-	if c.options.Strict && len(c.Balances) == 0 && !c.file.HasAssignments {
-		c.Notes = append(c.Notes, "the file has no balance for --strict to compare")
+		if err := c.checkLaterBalances(g); err != nil {
+			return err
+		}
 	}
 	return nil
 }
@@ -319,14 +323,13 @@ func (c *checker) compare(g *register) (text string, differs bool) {
 		money(difference.Abs()), way, apart, since, cause), true
 }
 
-// firstDoubled returns the first evidence of a row that is posted although it may be, or certainly
-// is, in the books already. The row is posted either for lack of a decision, or because the user
-// has overruled strong evidence.
+// firstDoubled returns the first evidence of a row that is posted although it is
+// in the books already, because --match none has overruled strong evidence.
 func (c *checker) firstDoubled(g *register) *evidence {
 	for _, e := range c.evidence {
 		overruled := e.verdict == verdictPost && e.reason.certainty <= disputed
 		if e.register == g && len(e.entries) > 0 && e.reason != unlinked &&
-			!e.isCancelled() && (e.needsReview() || overruled) {
+			!e.isCancelled() && overruled {
 			return e
 		}
 	}
@@ -347,7 +350,8 @@ func (c *checker) likelyCause(g *register) (journal.Date, string) {
 				"or import the row with --repost", it.name(), it.Reversed)
 		case it.isStray() && g.spans(it.Day):
 			return it.Day, it.name() + " is from another statement and not in this one, so a row " +
-				"may be booked twice"
+				"may be booked twice: import a download that has all rows of that day, or reverse " +
+				"the entry if the bank has withdrawn it"
 		}
 	}
 	// The remaining causes depend on whether the books explain the opening balance. books is the
@@ -356,17 +360,17 @@ func (c *checker) likelyCause(g *register) (journal.Date, string) {
 	text := fmt.Sprintf("before that day the file has %s and the books have %s",
 		bookfile.Money(g.balance.Amount, g.currency), bookfile.Money(books, g.currency))
 	switch {
+	case g.balance.Unproven != "":
+		text += "; " + g.balance.Unproven
 	case g.opened:
 		text = "a row is skipped, or its entry is reversed or is not as the file has it"
-	case books.Sign() == 0 && (c.file.PostsOpening() || g.version != 0):
-		text += ", so the opening balance is missing (post it by hand)"
-	case books.Sign() == 0:
-		text += ", so the opening balance is missing (--post-opening)"
 	case g.lost:
 		text += ", so a statement may be missing, or an entry before the ledger's snapshot " +
-			"has no reference"
+			"has no reference" + c.openingRemedy(g)
+	case g.book.First >= g.from:
+		text += ", so the opening balance is missing or wrong" + c.openingRemedy(g)
 	default:
-		text += ", so there is a gap: a statement or the opening balance may be missing"
+		text += ", so there is a gap: import the missing statement first" + c.openingRemedy(g)
 	}
 	return g.first, text
 }

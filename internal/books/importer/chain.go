@@ -28,7 +28,7 @@ const (
 // statement whose balance fits.
 func (c *checker) findReturns() {
 	moved := map[*register]juno.Amount{}
-	for _, r := range c.amounts {
+	for _, r := range c.amounts[c.file.Prepended():] {
 		if r.balance == nil {
 			continue
 		}
@@ -103,7 +103,8 @@ func (c *checker) findChain(g *register) {
 	// balance on or after the first day of the other statement, and that statement ends with
 	// another balance.
 	c.walkChain(&own, others, follows, func(last, s *journal.BankStatement) bool {
-		return opensOn != 0 && s.From >= last.Through &&
+		// A CSV file may be any part of the first day of s, unless it has earlier days.
+		return (opensOn != 0 || g.balance != nil && g.first < s.From) && s.From >= last.Through &&
 			continues(last, s, g.reaches < s.From && !s.Closing.Equal(own.Closing))
 	})
 	// Walk backwards from the file. An overlap is ruled out if the file's rows do not return to its
@@ -171,8 +172,8 @@ func parseNumber(text string) (n [2]int) {
 	return n
 }
 
-// checkBankAccount warns if the file is of another bank account than the earlier statements of its
-// ledger account. With --strict it refuses the file.
+// checkBankAccount refuses a file of another bank account than the earlier statements of its
+// ledger account. A reconciliation reports that as its objection instead.
 func (c *checker) checkBankAccount() error {
 	number, other := c.file.BankAccount, ""
 	if number == "" || c.options.namesBankAccount {
@@ -195,11 +196,10 @@ func (c *checker) checkBankAccount() error {
 	c.otherAccount = fmt.Sprintf("the file is of the bank account %q, and earlier statements "+
 		"of %s were of %q: check --account, or confirm the number with --bank-account %[1]q",
 		number, c.account, other)
-	if c.options.Strict {
-		return errors.New(c.otherAccount)
+	if c.options.purpose == reconciling {
+		return nil
 	}
-	c.Balances = append(c.Balances, Comparison{true, c.otherAccount})
-	return nil
+	return errors.New(c.otherAccount)
 }
 
 // sameBankAccount compares two spellings, such as an IBAN and BANK/NUMBER, or a card's number and

@@ -29,7 +29,7 @@ func TestConsecutiveStatementsShareNoRows(t *testing.T) {
 		b := newShop(t)
 		for _, want := range []string{"1 added…books agree", "0 added…books agree"} {
 			for _, file := range files {
-				b.want(file, strictly, want)
+				b.want(file, ofBank, want)
 			}
 		}
 		for _, file := range files { // downloaded again, with other bytes
@@ -37,24 +37,25 @@ func TestConsecutiveStatementsShareNoRows(t *testing.T) {
 		}
 		b.wantBooks("bank 40 suspense -40")
 		b = newShop(t)
-		b.want(files[1], ofBank, "1 added")
-		b.want(files[0], strictly, "1 added")
+		b.want(files[1], ofBank, "2 added")
+		b.want(files[0], ofBank, "1 added…books agree")
+		b.wantBooks("bank 40 suspense -40")
 	}
 }
 
 func TestRowsThatCancelDoNotMakeADownloadConsecutive(t *testing.T) {
 	b := newShop(t)
-	b.want(march("01,A,10,10;02,B,5,15;02,C,-5,10"), strictly, "3 added")
-	b.want(march("02,B,5,15"), strictly, "0 added")
-	b.want(march("02,B,5,15;02,C,-5,10;03,D,1,11"), strictly, "1 added")
+	b.want(march("01,A,10,10;02,B,5,15;02,C,-5,10"), ofBank, "3 added")
+	b.want(march("02,B,5,15"), ofBank, "0 added")
+	b.want(march("02,B,5,15;02,C,-5,10;03,D,1,11"), ofBank, "1 added")
 }
 
 func TestBalancesAreComparedByStatement(t *testing.T) {
 	b := newShop(t)
 	for _, want := range []string{"0 known…books agree", "0 added…books agree"} {
-		b.want(mt940("1", "02USD0", "02USD100", "01C100,NTRFNONREF"), strictly, want)
-		b.want(mt940("2", "02USD100", "04USD150", "09C50,NCHKNONREF"), strictly, want)
-		b.want(mt940("3", "04USD150", "05USD140", "01D10,NTRFNONREF"), strictly, want)
+		b.want(mt940("1", "02USD0", "02USD100", "01C100,NTRFNONREF"), ofBank, want)
+		b.want(mt940("2", "02USD100", "04USD150", "09C50,NCHKNONREF"), ofBank, want)
+		b.want(mt940("3", "04USD150", "05USD140", "01D10,NTRFNONREF"), ofBank, want)
 	}
 }
 
@@ -68,7 +69,7 @@ func TestABatchIsKnownAsItsTotalOrItsPayments(t *testing.T) {
 			b := newShop(t)
 			for i, row := range append(order, order...) {
 				d := download{rows: []*bankRow{row}, from: row.day, to: row.day, closing: 300}
-				b.want(d.camt(), strictly, []string{"0 known", "0 added"}[min(i, 1)])
+				b.want(d.camt(), ofBank, []string{"0 known", "0 added"}[min(i, 1)])
 			}
 			b.wantBooks("bank 3 suspense -3")
 		}
@@ -77,11 +78,11 @@ func TestABatchIsKnownAsItsTotalOrItsPayments(t *testing.T) {
 
 func TestAnotherBankAccountIsReported(t *testing.T) {
 	b := newShop(t)
-	b.want(mt940("1", "02USD0", "02USD5", "02C5,NTRFNONREF"), strictly, "1 added")
+	b.want(mt940("1", "02USD0", "02USD5", "02C5,NTRFNONREF"), ofBank, "1 added")
 	other := strings.Replace(mt940("2", "02USD5", "03USD9", "03C4,NTRFNONREF"), ":22", ":77", 1)
-	b.want(other, strictly, `bank account "77"…--bank-account`)
+	b.want(other, ofBank, `bank account "77"…--bank-account`)
 	b.wantObjection(other, `were of "22"`)
-	b.want(other, strictly+"; bank-account 77", "1 added")
+	b.want(other, ofBank+"; bank-account 77", "1 added")
 	b.wantObjection(other, "")
 	for pair, want := range map[[2]string]bool{
 		{"DE89370400440532013000", "37040044/532013000EUR"}: true,
@@ -103,9 +104,9 @@ func TestAStatementIsKnownAfterAnImportOfItsWholeDay(t *testing.T) {
 				fmt.Sprint("02USD", balance+amount), fmt.Sprintf("02C%d,NTRFNONREF", amount)))
 			balance += amount
 		}
-		b.want(strings.Join(files, ""), strictly, "3 added")
+		b.want(strings.Join(files, ""), ofBank, "3 added")
 		for _, file := range files {
-			b.want(file, strictly, "0 added…books agree")
+			b.want(file, ofBank, "0 added…books agree")
 		}
 	}
 }

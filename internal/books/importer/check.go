@@ -45,9 +45,8 @@ type checker struct {
 	joinable      joinable
 	categories    categories
 	kindless      []string // the new accounts whose names imply no kind
-	withoutID     tally    // the rows whose payment id is in use or invalid
+	withoutID     tally    // the rows whose payment id is invalid
 	joined        tally    // the rows that the entry column joins to balanced ones
-	closing       tally    // the rows whose own metadata has the key closing
 
 	latest latestDate
 
@@ -71,7 +70,10 @@ type checker struct {
 	evidence   []*evidence
 	evidenceOf map[int]*evidence // the strongest, by row
 	unsearched bool              // a bounded search has stopped early
-	unopened   string            // why --post-opening had no effect
+	// ambiguity is the finding that the file may be misread, which refuses its missing rows.
+	ambiguity error
+	// openings has what the import does about the opening entry of each balance.
+	openings map[flowKey]*opening
 	// reviews says that the known rows are examined too, for a plan, decisions or a reconciliation.
 	reviews bool
 	// doubled has the known rows that may be booked twice (doubled.go).
@@ -132,15 +134,11 @@ func (c *checker) checkEntries(progress juno.Progress) error {
 	c.noteReversed()
 	c.noteTally(c.joined, "is joined by its entry column to rows that balance without it",
 		"; if another column tells the entries apart, give "+c.file.ColumnsFlag("NAME=entry"))
-	c.noteTally(c.closing, "is posted with the tag "+bookfile.ClosingTag, "; the income statement "+
-		"leaves such an entry out, as one that closes a year. No other key has a meaning in "+
-		"reports. If this one means something else, rename it in the file, and remove it from "+
-		`a posted entry with Tag "REFERENCE" "closing" ""`)
-	c.noteTally(c.withoutID, "is posted without its payment id, which is in use or invalid", "")
+	c.noteTally(c.withoutID, "is posted without its payment id, which is no valid id", "")
 	if !c.mayKnow() {
 		return nil
 	}
-	return inTurn(c.refuseJoined, c.refuseLoneMoves, c.noteWithdrawn)
+	return inTurn(c.refuseJoined, c.refuseLoneMoves, c.checkWithdrawn)
 }
 
 // mayKnow reports whether the ledger may have an entry of the file: by its reference, by its
@@ -189,6 +187,7 @@ func (c *checker) findKnown(progress juno.Progress) error {
 	c.voidUnclaimed()
 	c.noteByContent(c.unnamed, "without that id")
 	c.noteByContent(c.idless, "with an id")
+	c.noteByContent(c.respelled, "with that id in another case, or with other leading zeros")
 	c.noteByContent(c.reworded, "with a description from other columns")
 	return inTurn(c.refuseOtherReadings, c.refuseRenoted, c.refuseOtherUnits)
 }
@@ -249,6 +248,9 @@ func (c *checker) add(e *bookfile.Entry, known bool, st *journal.Statement) erro
 		c.Known++
 		return nil
 	}
+	if e.Ambiguity != nil {
+		return e.Ambiguity
+	}
 	// The ledger refuses an entry on a closed day, so the user must book it on another.
 	if journal.Date(e.Date) <= c.books.closed {
 		decision := verdictSkip
@@ -263,9 +265,6 @@ func (c *checker) add(e *bookfile.Entry, known bool, st *journal.Statement) erro
 	c.countCategory(e)
 	if e.Joined != nil {
 		c.joined.addCell(*e.Joined)
-	}
-	if e.Closing != nil {
-		c.closing.addCell(*e.Closing)
 	}
 	if p := &e.Postings[0]; c.file.Shape == bookfile.Statement && !e.IsOpening() {
 		c.registerOf(p.Account, p.Currency).notePosted(journal.Date(e.Date), p.Amount, e.Counter())
@@ -411,7 +410,7 @@ func (c *checker) planAccounts() error {
 			return c.file.Errorf(a.cell, "%s", refusal(juno.CodeAccount,
 				fmt.Sprintf("the ledger has no account %q; --create opens it", name)))
 		}
-		if err := juno.CheckNewName(name); err != nil {
+		if err := cmp.Or(juno.CheckNewName(name), c.refuseOtherCase(name)); err != nil {
 			return c.file.Errorf(a.cell, "%v", err)
 		}
 		// Check for lookalike names here, because the trials see only a part of the new accounts at

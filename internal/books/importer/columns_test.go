@@ -1,6 +1,13 @@
 package importer
 
-import "testing"
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
+
+	"juno/internal/books/bookfile"
+)
 
 const (
 	movedRules  = withoutRole + "; columns date=tag,metadata=tags,refund_of=reverses"
@@ -63,4 +70,25 @@ func TestATimeWithoutADateNeedsANewExport(t *testing.T) {
 func TestAWrongTotalKeepsCurrenciesApart(t *testing.T) {
 	wantUnread(t, "date,amount,currency\n2025-03-02,1.50,USD\n2025-03-03,700,JPY\nTotal,9,\n",
 		"account a", "the rows add up to 700 JPY and 1.50 USD$")
+}
+
+// hasParts reports whether got has the parts of want, which "…" separates.
+func hasParts(got, want string) bool {
+	return regexp.MustCompile(strings.ReplaceAll(want, "…", ".*")).MatchString(got)
+}
+
+// wantUnread is like bench.want, for a file that is refused before any ledger is asked.
+func wantUnread(t *testing.T, text, options, want string) {
+	t.Helper()
+	var o Options
+	for item := range strings.SplitSeq("currency USD; "+options, "; ") {
+		name, value, _ := strings.Cut(item, " ")
+		if err := o.Set(name, value); err != nil {
+			t.Fatal(err)
+		}
+	}
+	_, err := bookfile.Read(t.Context(), strings.NewReader(text), o.File)
+	if !hasParts(fmt.Sprint(err), want) {
+		t.Errorf("%q: got %v, want %s", text, err, want)
+	}
 }

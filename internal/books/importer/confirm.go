@@ -31,11 +31,11 @@ import (
 //
 // If you set --match-days, balances confirm no single entry beyond it.
 //
-// Every such link is reported, also under --strict and if a plan has proposed it. The import names
-// ten of the links that may be wrong, and counts the others. The links that --strict would refuse
+// Every such link is reported, also if a plan has proposed it. The import names
+// ten of the links that may be wrong, and counts the others. The disputed links of --match all
 // come first, and then the links with the fewest common words.
 //
-// The option --strict refuses such a link if something speaks against it:
+// The import refuses such a link if something speaks against it:
 //
 //   - The row's rule names an account that the entry does not post to. Example: The rule says
 //     expenses:rent, and the entry pays a plumber.
@@ -49,9 +49,7 @@ import (
 //     The row "Tom Berg" has the entry "Dues Tom Berg", so the row "Sam Cole" is probably not "Dues
 //     Eva Roth".
 //
-// The third and the fifth case apply only to one row and one entry that is no transfer. Without
-// --strict the row is linked with a note. In the first four cases it is posted instead if the
-// balances agree only without some other open items.
+// The third and the fifth case apply only to one row and one entry that is no transfer.
 //
 // Among near rows of one amount, an entry that no reference or text links is paired with the row
 // that shares the most words with it, counting up to three. Ties go to a word that at most half of
@@ -195,9 +193,8 @@ func (c *checker) confirmByBalances(g *register, whole journal.Date) {
 }
 
 // disputeBalances downgrades the pairs that only balances confirm, if something else speaks against
-// them. Balances also agree if a new payment happens to have the amount of an open item. whole is
-// as in confirmByBalances.
-func (c *checker) disputeBalances(g *register, lines []*line, whole journal.Date) error {
+// them. Balances also agree if a new payment happens to have the amount of an open item.
+func (c *checker) disputeBalances(g *register, lines []*line) error {
 	var ruled []*item
 	hasRule := func(l *line) bool { return l.other != "" }
 	for _, e := range g.matches {
@@ -211,27 +208,19 @@ func (c *checker) disputeBalances(g *register, lines []*line, whole journal.Date
 		l, it := e.rows[0], e.entries[0]
 		// isPairByHand says that one row is paired with one entry that is no transfer.
 		isPairByHand := len(e.rows)+len(e.entries) == 2 && it.Source == ""
-		dispute := func(why reason) {
-			// By default, a disputed pair is still linked. But if the balances agree only without
-			// some open items, it is weakened to likely, and so posted, as earlier releases did.
-			if max(l.date, e.entries[len(e.entries)-1].Day) > whole {
-				why.certainty = likely
-			}
-			e.reason = &why
-		}
 		switch {
 		// Only the links by balances with entries that no statement has can be disputed.
 		case e.reason != byBalances || it.stated():
 		case slices.ContainsFunc(e.entries, l.lacksCheque):
-			dispute(*againstCheque)
+			e.reason = againstCheque
 		case isPairByHand && l.conflicts(it):
-			dispute(*againstText)
+			e.reason = againstText
 		case isNumber(it.Reference) && l.hasOtherNumber(it):
-			dispute(*againstNumber)
+			e.reason = againstNumber
 		case slices.ContainsFunc(e.rows, func(l *line) bool {
 			return hasRule(l) && !slices.ContainsFunc(e.entries, l.fitsAccounts)
 		}):
-			dispute(*againstRule)
+			e.reason = againstRule
 		// The texts have nothing in common, and another party pays the same amount.
 		case isPairByHand && distance(l, it) <= c.options.days() && l.isUnrelatedTo(it):
 			other := usual()[keyOf(l.amount)]

@@ -19,7 +19,7 @@ func TestEveryInferredLinkIsNamed(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := newOpenedShop(t)
-			b.want(march("01,Fee,-1,99;01,Refund,1,100"), strictly, "2 added")
+			b.want(march("01,Fee,-1,99;01,Refund,1,100"), ofBank, "2 added")
 			b.book("a", c.memo, "03-03", 30)
 			b.book("b", c.memo, "03-03", 45)
 			file, o := b.read(march(c.rows), ofBank)
@@ -28,10 +28,10 @@ func TestEveryInferredLinkIsNamed(t *testing.T) {
 			if got := fmt.Sprint(all); err != nil || !strings.Contains(got, "(a)") {
 				t.Error(got, err)
 			}
-			b.want(march(c.rows), strictly, "0 added…"+c.want)
+			b.want(march(c.rows), ofBank, "0 added…"+c.want)
 			b.undo(b.last, "unlinked")
 			b.decide(b.plan(march(c.rows), ofBank))
-			b.want(march(c.rows), strictly, "0 added…"+c.want)
+			b.want(march(c.rows), ofBank, "0 added…"+c.want)
 		})
 	}
 }
@@ -41,7 +41,7 @@ func TestALinkOfDifferentTextsIsReported(t *testing.T) {
 		for _, text := range []string{"Carl Berg", "Berg dues"} {
 			b := newOpenedShop(t)
 			b.book("a", "Dues Ann", "03-03", 30)
-			b.want(march("04,"+text+",30,130"), strictly+rule, "0 added…(a)…balances then agree")
+			b.want(march("04,"+text+",30,130"), ofBank+rule, "0 added…(a)…balances then agree")
 		}
 	}
 }
@@ -49,7 +49,7 @@ func TestALinkOfDifferentTextsIsReported(t *testing.T) {
 func TestANameCountsMoreThanAWordOfMostRows(t *testing.T) {
 	b := newOpenedShop(t)
 	b.book("a", "Dues Dorn", "03-03", 30)
-	b.want(march("03,Berg dues,30,130;04,Falk dues,30,160;05,Tom Dorn,30,190"), strictly,
+	b.want(march("03,Berg dues,30,130;04,Falk dues,30,160;05,Tom Dorn,30,190"), ofBank,
 		"2 added…line 4 is taken for")
 }
 
@@ -57,15 +57,15 @@ func TestBalancesDoNotProveWhoPaidAUsualAmount(t *testing.T) {
 	b, file := newOpenedShop(t), march("04,Tom Berg tuition,30,130;28,Sam Cole tuition,30,160")
 	b.book("tom", "Lessons Tom Berg", "03-03", 30)
 	b.book("eva", "Lessons Eva Roth", "03-27", 30)
-	b.want(file, strictly, "line 3 may be…(eva)…other rows have that amount")
-	b.want(file, ofBank, "0 added…line 3 is taken for…(eva)…line 2 is taken for…(tom)")
+	b.want(file, ofBank, "line 3 may be…(eva)…other rows have that amount")
+	b.want(file, ofBank+"; match all", "0 added…line 3 is taken for…(eva)…line 2 is taken for…(tom)")
 }
 
 func TestBalancesLinkEqualPaymentsWhoseEntriesNameNobody(t *testing.T) {
 	b := newOpenedShop(t)
 	b.book("a", "Web shop", "03-03", 30)
 	b.book("b", "Web shop", "03-27", 30)
-	b.want(march("04,Tom Berg,30,130;28,Sam Cole,30,160"), strictly, "0 added")
+	b.want(march("04,Tom Berg,30,130;28,Sam Cole,30,160"), ofBank, "0 added")
 }
 
 func TestAnUnclearedChequeDoesNotDoubleAUsualAmount(t *testing.T) {
@@ -73,22 +73,22 @@ func TestAnUnclearedChequeDoesNotDoubleAUsualAmount(t *testing.T) {
 	b.book("slow", "Cheque 501", "03-01", -40)
 	b.want(march("02,Fee,-1,99"), ofBank, "1 added")
 	b.book("a", "Web shop", "03-27", 30)
-	b.want(march("04,Tom Berg,30,129;28,Sam Cole,30,159"), ofBank, "1 added…line 3 is taken for")
+	b.want(march("04,Tom Berg,30,129;28,Sam Cole,30,159"), ofBank, "line 3 may be…(a)")
 }
 
 func TestAnUneditedPlanKeepsTheNoteOfAPostedRow(t *testing.T) {
 	b, file := newOpenedShop(t), march("04,Dues Ann,30,130")
 	b.book("a", "Dues Ann", "04-04", 30)
 	b.decide(b.plan(file, ofBank))
-	b.want(file, strictly, "1 added…an entry after the statement")
+	b.want(file, ofBank, "1 added…an entry after the statement")
 }
 
 func TestAReferenceIsFoundWithAndWithoutItsHyphen(t *testing.T) {
 	b := newOpenedShop(t)
 	b.book("INV-103", "Harbour retainer", "03-03", 30)
 	b.book("INV104", "Harbour retainer", "03-03", 40)
-	b.want(march("04,Harbour INV1030,30,130"), strictly, "may be")
-	b.want(march("04,Harbour INV103,30,130;05,Harbour INV-104,40,170"), strictly, "0 added")
+	b.want(march("04,Harbour INV1030,30,130"), ofBank, "may be")
+	b.want(march("04,Harbour INV103,30,130;05,Harbour INV-104,40,170"), ofBank, "0 added")
 }
 
 func TestATextThatMayFitAnotherPaymentIsReported(t *testing.T) {
@@ -106,6 +106,6 @@ func TestATextThatMayFitAnotherPaymentIsReported(t *testing.T) {
 	} {
 		b := newOpenedShop(t)
 		b.book(c[0], c[1], "03-03", -60)
-		b.want(march(c[2]+",-60,40"), strictly, c[3])
+		b.want(march(c[2]+",-60,40"), ofBank, c[3])
 	}
 }

@@ -69,14 +69,12 @@ func (b *bench) wantObjection(text, want string) {
 	}
 }
 
-const strictly = ofBank + "; strict"
-
 func TestDecisions(t *testing.T) {
 	b := newShop(t)
 	b.do(booked(`ref "a"`, "03-01", 10), booked(`ref "b"`, "03-01", 25),
 		booked(`ref "c"`, "03-02", -12), booked(`ref "d"`, "03-10", -300))
 	file := march("02,=1+1,35;03,Fee,-12;11,Ann,-100;25,Bob,-200;26,Tea,-2")
-	plan := b.plan(file, strictly)
+	plan := b.plan(file, ofBank)
 	if got := fmt.Sprint(plan[1][descriptionColumn:entriesColumn]); got != "['=1+1 review]" {
 		t.Errorf("the first row has %s", got)
 	}
@@ -88,20 +86,20 @@ func TestDecisions(t *testing.T) {
 		"the same several entries":              {"link a b", "link a b"},
 	} {
 		b.decide(plan, edits...)
-		b.want(file, strictly, want)
+		b.want(file, ofBank, want)
 	}
 	b.decide(plan, "link", "post", "link d", "link d", "skip")
-	b.want(file+"\n", strictly, "line 2: the statement…has changed")
+	b.want(file+"\n", ofBank, "line 2: the statement…has changed")
 	b.want(file, ofSavings, "how it is read, has changed")
-	b.want(file, strictly, "1 added…3 matched")
-	b.want(file, strictly, "0 added…0 matched")
+	b.want(file, ofBank, "1 added…3 matched")
+	b.want(file, ofBank, "0 added…0 matched")
 	b.wantOpen("03-20", "-12 -200")
 	b.wantOpen("03-31", "-12")
 	b.wantCells("SELECT matched FROM imports", "3")
 	b.decisions = ""
-	b.want(file, strictly, "1 added, 4 known")
+	b.want(file, ofBank, "1 added, 4 known")
 	b.wantObjection(march("26,Tea,-2,-279"), "")
-	if got, _ := b.restored().planned(file, strictly); got != "post 0 link 0" {
+	if got, _ := b.restored().planned(file, ofBank); got != "post 0 link 0" {
 		t.Errorf("after a snapshot: %s", got)
 	}
 }
@@ -125,8 +123,8 @@ func TestADecisionPostsOneReversedRowAgain(t *testing.T) {
 	b.decide(plan, "", "", "post")
 	b.want(file, ofBank, "line 4: the row was imported before")
 	b.decide(plan, "post")
-	b.want(file, strictly, "1 added")
-	b.want(file, strictly, "0 added")
+	b.want(file, ofBank, "1 added")
+	b.want(file, ofBank, "0 added")
 	b.wantBooks("bank -6 suspense 6")
 }
 
@@ -134,9 +132,9 @@ func TestASuspectedDuplicateIsNotReconciledUntilItIsDecided(t *testing.T) {
 	b, file, next := newShop(t), march("03,Account fee,-7,-7"), march("30,Tea,-1,-8")
 	b.do(byHand("c", "Cheque for stamps", "03-01", -7)[0])
 	b.wantObjection(file, "a row may be in the books")
-	b.want(file, ofBank, "1 added")
+	b.wantOfRelease9(file, ofBank, "1 added")
 	b.wantObjection(file, "booked twice")
-	b.want(next, strictly, "1 added")
+	b.want(next, ofBank, "1 added")
 	b.wantObjection(next, "booked twice")
 	b.decide(b.plan(file, ofBank), "known")
 	b.want(file, ofBank, "0 added")
@@ -188,14 +186,14 @@ func TestDecisionsSizeBoundary(t *testing.T) {
 func TestARowOfAClosedDayNeedsADecision(t *testing.T) {
 	b, file := newShop(t), march("02,Fee,-1,-1")
 	b.do("CloseBooks 2025-03-31")
-	b.want(file, strictly, "E-PERIOD…by hand on an open day…verdict link")
+	b.want(file, ofBank, "E-PERIOD…by hand on an open day…verdict link")
 	b.do(booked(`ref "late"`, "04-01", -1))
 	plan := b.plan(file, ofBank)
 	if plan[1][verdictColumn] != "review" || !slices.Contains(plan[1], isClosed.name) {
 		t.Errorf("the plan has %q", plan[1])
 	}
 	b.decide(plan, "link late")
-	b.want(file, strictly, "0 added…books agree")
+	b.want(file, ofBank, "0 added…books agree")
 }
 
 func TestAMistypedSumIsDoubtful(t *testing.T) {
@@ -210,8 +208,8 @@ func TestAMistypedSumIsDoubtful(t *testing.T) {
 		if got := b.plan(march("25,SEPA,-3744"), ofBank)[1][verdictColumn]; got != "post" {
 			t.Errorf("an unrelated row has the verdict %s", got)
 		}
-		b.want(march(rows), strictly, "line 2 may be…with a mistyped amount")
-		b.want(march(rows), ofBank, " added…with a mistyped amount")
+		b.want(march(rows), ofBank, "line 2 may be…with a mistyped amount")
+		b.wantOfRelease9(march(rows), ofBank, " added")
 		b.wantObjection(march(rows), "booked twice")
 	}
 }
@@ -230,7 +228,7 @@ func TestADoubtfulLinkIsShownAndDecided(t *testing.T) {
 		t.Errorf("the plan has %q", plan[1])
 	}
 	b.decide(plan, "post")
-	b.want(text, strictly, "1 added…1 open item")
+	b.want(text, ofBank, "1 added…1 open item")
 	b.wantObjection(text, "")
-	b.want(march("20,Cheque 501,-900,-1800"), strictly, "0 added…1 matched")
+	b.want(march("20,Cheque 501,-900,-1800"), ofBank, "0 added…1 matched")
 }

@@ -96,8 +96,8 @@ func (c *checker) findOtherReadings(chunk []bookfile.Entry, n int) error {
 }
 
 // refuseOtherReadings refuses a row that the ledger has as an otherReading, unless the file has
-// both readings, such as a purchase and its refund. Exchanged dates only get a note, as rent may
-// well be paid on 4 March and on 3 April.
+// both readings, such as a purchase and its refund. Exchanged dates are left to
+// findExchanged, as rent may well be paid on 4 March and on 3 April.
 func (c *checker) refuseOtherReadings() error {
 	if len(c.otherReadings) == 0 {
 		return nil
@@ -119,7 +119,7 @@ func (c *checker) refuseOtherReadings() error {
 		switch {
 		case err != nil || !alone[o.reference]:
 		case o.exchanged:
-			c.exchangedRows = append(c.exchangedRows, rowAt{o.n, o.cell})
+			c.exchangedRows = append(c.exchangedRows, o)
 		case o.opposite:
 			return c.file.Errorf(o.cell, "entry %d of the ledger is this row with the opposite "+
 				"sign: say how the file's signs are meant with %s", o.index, c.file.SignFlags())
@@ -132,20 +132,31 @@ func (c *checker) refuseOtherReadings() error {
 	return err
 }
 
-// noteWithdrawn reports the rows with an id that the file says not to post, such as cancelled
-// payments, although an earlier import has posted them.
-func (c *checker) noteWithdrawn() error {
+// checkWithdrawn refuses a file which says that a row has failed, although an earlier import has
+// posted it. A row that is pending, as in an older download, or that a rule skips only gets a note.
+func (c *checker) checkWithdrawn() error {
 	var references []string
-	lines := map[string]int{}
+	skipped := map[string]bookfile.SkippedID{}
 	for _, s := range c.file.SkippedIDs {
-		references, lines[s.Reference] = append(references, s.Reference), s.Line
+		references, skipped[s.Reference] = append(references, s.Reference), s
 	}
-	const query = "SELECT reference, log_index FROM entry_references " +
+	const query = "SELECT reference, log_index, date FROM entry_references " +
 		"WHERE reversed_by IS NULL AND reference"
 	return eachIn(c.books, query+inList, references, func(row []juno.Value) error {
-		c.Notes = append(c.Notes, fmt.Sprintf("line %d is skipped, but the ledger holds it as "+
-			"entry %d: Reverse %q takes it back", lines[row[0].Text], row[1].Integer, row[0].Text))
-		return nil
+		s := skipped[row[0].Text]
+		text := fmt.Sprintf("line %d is skipped, but the ledger holds it as entry %d", s.Line,
+			row[1].Integer)
+		if !s.Failed {
+			c.Notes = append(c.Notes, text)
+			return nil
+		}
+		reversal := journal.Statement{Verb: journal.Reverse}
+		reversal.Entry.Reverses, reversal.Entry.Date = s.Reference, dateOf(row[2])
+		if reversal.Entry.Date != 0 {
+			reversal.Entry.Date = c.books.openDate(reversal.Entry.Date)
+		}
+		return fmt.Errorf("%s: remove the line if the file is out of date, or else first run: %s",
+			text, reversal.String())
 	})
 }
 

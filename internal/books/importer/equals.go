@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"cmp"
 	"fmt"
 	"hash/maphash"
 	"maps"
@@ -37,6 +38,8 @@ type equals struct {
 	// byContent has the unclaimed entries of the log that have the date and memo of such a row, by
 	// contentHash.
 	byContent map[uint64][]equal
+	// byFoldedID has the entries of byContent and unread by their ids, in the form of foldedID.
+	byFoldedID map[string][]foldedEqual
 	// unread has the unclaimed entries before the snapshot whose references may come from ids.
 	// tooMany is set if comparing each of them with each row would exceed comparisonsMax.
 	unread  []*candidate
@@ -127,6 +130,7 @@ func (c *checker) indexDays(from, to bookfile.Date, first int64) error {
 	type described struct {
 		equal
 		text uint64
+		id   string // from its reference or its tag
 	}
 	var all []described
 	idColumn := "''" // reading tags is slow, and only a derived reference needs its id from them
@@ -146,7 +150,7 @@ func (c *checker) indexDays(from, to bookfile.Date, first int64) error {
 		entry := equal{at, c.file.EndsInNumber(at.reference)}
 		for description := range bookfile.Descriptions(memo) {
 			if text := c.textHash(row[2].Plain(), description); c.equals.texts[text] {
-				all = append(all, described{entry, text})
+				all = append(all, described{entry, text, cmp.Or(id, c.idIn(at.reference))})
 			}
 		}
 		return nil
@@ -171,6 +175,7 @@ func (c *checker) indexDays(from, to bookfile.Date, first int64) error {
 		for _, d := range part {
 			content := c.contentHash(d.text, entries[d.usedAt].postings)
 			c.equals.byContent[content] = append(c.equals.byContent[content], d.equal)
+			c.equals.addFolded(d.id, foldedEqual{usedAt: d.usedAt, content: content})
 		}
 	}
 	return nil
@@ -200,6 +205,7 @@ func (c *checker) findUnread(days []bookfile.Date, first int64) error {
 			k := &candidate{use: c.useOf(row), reference: row[0].Text}
 			if !q.tooMany && !bookfile.IsDerived(k.reference) && !c.isClaimed(k.at()) {
 				q.unread = append(q.unread, k)
+				q.addFolded(c.idIn(k.reference), foldedEqual{usedAt: k.at(), unread: k})
 				q.tooMany = rows*len(q.unread) > comparisonsMax
 			}
 			return nil

@@ -2,57 +2,48 @@ package importer
 
 import (
 	"cmp"
-	"errors"
-	"strings"
+	"slices"
 
 	"juno"
-	"juno/internal/books/imports"
 )
 
-// checkIgnoredColumn decides what to do about the findings of package bookfile that a statement's
-// amounts may be wrong, because a column is ignored or the signs are in question. One finding can
-// refuse the file, and the others may become notes. Unless the import is strict, an account that
-// already has imported rows gets only notes: earlier releases accepted such files, and a bank's
-// recurring download must not stop at its first row with a fee.
-func (c *checker) checkIgnoredColumn() error {
-	// ambiguity is the finding that can refuse the file. A SignAmbiguity or a LiabilityAmbiguity
-	// qualifies only if the ledger has the account as a liability.
-	ambiguity := c.file.Ambiguity
-	ofDebt := cmp.Or(c.file.SignAmbiguity, c.file.LiabilityAmbiguity)
-	if ambiguity == nil && ofDebt != nil {
-		const query = "SELECT 1 FROM accounts WHERE name = ? AND kind = 'liability'"
-		if err := c.books.each(query, func([]juno.Value) error {
-			ambiguity = ofDebt
-			return nil
-		}, c.account); err != nil {
-			return err
-		}
-	}
-	// A finding about the signs that did not qualify gets a note, or an error under --strict.
-	switch signs := c.file.SignAmbiguity; {
-	case signs == nil || signs == ambiguity:
-	case c.options.Strict:
-		return signs
-	default:
-		c.Notes = append(c.Notes, signs.Error())
-	}
+// findAmbiguity sets c.ambiguity to the finding of package bookfile that the file may be misread,
+// for example because a column is ignored or the signs are in question. Two kinds of finding apply
+// only to some accounts.
+func (c *checker) findAmbiguity() error {
+	f := c.file
+	c.ambiguity = f.Ambiguity
 	// Amounts without a mark for their direction are in question only if this file or an earlier
-	// import of the account takes them for money out. They can refuse the file only if most amounts
-	// are unmarked.
-	switch f := c.file; {
+	// import of the account takes them for money out. They refuse the file only if most amounts are
+	// unmarked, because a few may be refunds.
+	switch {
 	case f.UnmarkedAmbiguity == nil || !f.UnmarkedOut && !c.books.hadUnmarkedOut(c.account):
-	case ambiguity == nil && f.MostlyUnmarked:
-		ambiguity = f.UnmarkedAmbiguity
+	case f.MostlyUnmarked:
+		c.ambiguity = cmp.Or(c.ambiguity, f.UnmarkedAmbiguity)
 	default:
 		c.Notes = append(c.Notes, f.UnmarkedAmbiguity.Error())
 	}
-	if ambiguity == nil || c.options.Strict {
-		return ambiguity
+	if c.ambiguity != nil || f.LiabilityAmbiguity == nil {
+		return nil
 	}
-	if imported, err := c.books.hasRowsOf(c.account); !imported {
-		return cmp.Or(err, ambiguity)
+	const query = "SELECT 1 FROM accounts WHERE name = ? AND kind = 'liability'"
+	return c.books.each(query, func([]juno.Value) error {
+		c.ambiguity = f.LiabilityAmbiguity
+		return nil
+	}, c.account)
+}
+
+// refuseAmbiguity refuses a file that may be misread, unless the import has nothing to write. An
+// earlier release may have accepted the file, and repeating that import is harmless.
+func (c *checker) refuseAmbiguity() error {
+	if c.ambiguity == nil {
+		return nil
 	}
-	c.Notes = append(c.Notes, ambiguity.Error())
+	if len(c.known) == 0 || slices.Contains(c.known, false) || c.Matched > 0 {
+		return c.ambiguity
+	}
+	c.Notes = append(c.Notes, "all rows are known, but the file may have been misread: "+
+		c.ambiguity.Error())
 	return nil
 }
 
@@ -66,32 +57,4 @@ func (b *books) hadUnmarkedOut(account string) bool {
 		}
 	}
 	return false
-}
-
-// hasRowsOf reports whether a standing entry looks like an imported row of an account's statement:
-// its first posting is to the account or a subaccount, and its reference is derived or begins with
-// that account's name. It goes by the references, because below rules version 4 there is no other
-// record of an import.
-func (b *books) hasRowsOf(account string) (found bool, err error) {
-	read := readStored(func(s *entry) {
-		found = len(s.postings) > 0 && imports.Covers(account, s.postings[0].Account) &&
-			(strings.HasPrefix(s.reference, "import:") && !isMove(s.reference) ||
-				strings.HasPrefix(s.reference, s.postings[0].Account+"/"))
-	})
-	const query = storedWhere + "reversed_by IS NULL AND starts_with(reference, ?)"
-	for _, prefix := range []string{account, "import:"} {
-		err = b.each(query, func(row []juno.Value) error {
-			if err := read(row); !found {
-				return err
-			}
-			return errFirst
-		}, prefix)
-		if errors.Is(err, errFirst) {
-			return true, nil
-		}
-		if err != nil {
-			return false, err
-		}
-	}
-	return false, nil
 }

@@ -7,18 +7,19 @@ import (
 	"juno"
 )
 
-func TestAnIgnoredFeeStopsOnlyTheFirstImportOfAnAccount(t *testing.T) {
+func TestAnIgnoredFeeStopsEveryImport(t *testing.T) {
 	const file = "Date,Memo,Amount,FX fee\n2025-03-05,Hotel,-102.50,2.50\n"
 	for _, rules := range []uint8{juno.RulesJournal, juno.RulesVersion()} {
 		for _, earlier := range []string{rentWithID, rentWithoutID} {
 			b := newBenchWithRent(t, rules, earlier)
-			for _, options := range []string{ofSavings, ofBank + "; strict"} {
+			for _, options := range []string{ofSavings, ofBank} {
 				got := b.run(file, options)
 				if strings.Contains(got, "added") || !strings.Contains(got, "FX fee") {
 					t.Errorf("%s: %s, want a refusal", options, got)
 				}
 			}
-			b.want(file, ofBank, "1 added…FX fee…may change the amount")
+			b.want(file, ofBank+"; columns FX fee=-", "1 added")
+			b.want(file, ofBank, "0 added…all rows are known…may change the amount")
 			b.wantBooks("bank -552.5 suspense 552.5")
 		}
 	}
@@ -30,7 +31,7 @@ func TestDebtOfALiabilityByAnyName(t *testing.T) {
 	b.do(`Open "2100" kind liability floor none`, `Open "1200" kind asset floor none`)
 	b.want(card, "account 2100; create", "line 2…2100 would be in credit: give --negate")
 	b.want(card, "account 2100; create; negate", "2 added")
-	b.want(card, "account 1200; create", "2 added")
+	b.want(card+"\n", "account 1200; create", "2 added")
 }
 
 func TestReversedSignsAreFoundAmongNegativeRows(t *testing.T) {
@@ -48,7 +49,7 @@ func TestReversedSignsAreFoundAmongNegativeRows(t *testing.T) {
 		{refund, "assets:till", "2 added"},
 		{refund + payment, "liabilities:card; negate", "3 added"},
 	} {
-		b.want(march(c[0]), "create; strict; account "+c[1], c[2])
+		b.want(march(c[0]), "create; match none; account "+c[1], c[2])
 	}
 }
 
@@ -56,10 +57,9 @@ func TestUnmarkedAmountsKeepTheirDirectionFromMonthToMonth(t *testing.T) {
 	const head = "Date,Memo,Amount\n"
 	for refund, flag := range map[string]string{"9 CR": "", "-9": "; negate"} {
 		b, next := newShop(t), head+"2025-04-03,Hotel,40\n"
-		b.want(head+"2025-03-03,Taxi,20\n2025-03-04,Taxi,"+refund+"\n", strictly+flag, "2 added")
-		b.want(next, strictly, "other downloads")
-		b.want(next, strictly+"; unmarked out", "1 added")
-		b.want(head+"2025-05-03,Hotel,50\n", ofBank, "1 added…other downloads")
-		b.want(head+"2025-06-03,Bar,5\n2025-06-04,Bar,-4\n", strictly, "2 added…other downloads")
+		b.want(head+"2025-03-03,Taxi,20\n2025-03-04,Taxi,"+refund+"\n", ofBank+flag, "2 added")
+		b.want(next, ofBank, "other downloads")
+		b.want(next, ofBank+"; unmarked out", "1 added")
+		b.want(head+"2025-06-03,Bar,5\n2025-06-04,Bar,-4\n", ofBank, "2 added…other downloads")
 	}
 }

@@ -3,8 +3,10 @@ package importer
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
+	"slices"
 	"strconv"
 
 	"juno"
@@ -37,9 +39,10 @@ type Options struct {
 	// none, and empty to link as match.go describes.
 	Match        string
 	matchDays    *int
-	Strict       bool // a balance that differs, or a suspected duplicate, is an error
 	Recategorize bool
 	Repost       bool // post again the rows whose entries were reversed by hand
+	// postOpening lets the opening balance follow from the balance that the user has given.
+	postOpening bool
 	// Decisions, if not nil, take the place of the verdicts on their rows.
 	Decisions *Decisions
 
@@ -51,6 +54,9 @@ type Options struct {
 	// (renewed.go). pages has the imported pages of the file's interim report (report_pages.go).
 	renewed map[usedAt]bool
 	pages   *earlierPages
+	// retried has a balance once for each round that has rejected the plan for its opening entry
+	// (opening.go).
+	retried []flowKey
 	// givesBalance says that the user has given the bank's balance, and namesBankAccount that the
 	// user has given the bank's number for the account.
 	givesBalance, namesBankAccount bool
@@ -104,7 +110,13 @@ func (o *Options) Set(name, value string) (err error) {
 	case "dry-run":
 		o.DryRun, err = bookfile.Switch(value)
 	case "strict":
-		o.Strict, err = bookfile.Switch(value)
+		if on, err := bookfile.Switch(value); on || err != nil {
+			return err
+		}
+		return errors.New("every import is strict: --match none posts doubtful rows, and " +
+			"--columns balance=- leaves the file's balances uncompared")
+	case "post-opening":
+		o.postOpening, err = bookfile.Switch(value)
 	case "recategorize":
 		o.Recategorize, err = bookfile.Switch(value)
 	case "repost":
@@ -139,9 +151,8 @@ type Plan struct {
 	Skipped int
 	// Moved counts the known rows that get other accounts.
 	Moved int
-	// Balances are the comparisons of a statement's balances with the books. They also report a
-	// journal's balance assertions that fail, and a statement of another bank account.
-	Balances []Comparison
+	// Balances say that the books agree with the balances of a statement.
+	Balances []string
 	// Changed counts the known entries whose memo, tags or other account differ in the ledger.
 	Changed int
 	// Wallets says that a payment list debits each source, which lowers a customer's wallet.
@@ -177,8 +188,9 @@ type Plan struct {
 
 	id, account string // the import's id, and the account of a statement
 	parts       int    // the number of atomic batches applied so far
-	// moves, links and tags are the commands that follow the entries.
-	moves, links, tags []string
+	// withdrawals take opening balances back. They, moves, links and tags are the commands that
+	// follow the entries.
+	withdrawals, moves, links, tags []string
 	// statements describe the days and balances of the file, for the record of the first batch.
 	// restates says that they must be recorded even if the import has no other command.
 	statements []journal.BankStatement
@@ -212,7 +224,8 @@ func Check(
 		c.spool = new(commandSpool)
 	}
 	err = inTurn(c.refuseSuspects, func() error { return c.checkEntries(progress) },
-		c.checkRefunds, c.compareBalances, c.planStatements, c.planLinks, c.planMoves,
+		c.checkRefunds, c.compareBalances, c.planWithdrawals, c.planStatements,
+		c.planLinks, c.planMoves,
 		c.planItemized, c.planAccounts, c.planTurn, c.checkAssignments, c.planPrices,
 		c.checkThirdParty)
 	if err != nil {
@@ -244,8 +257,12 @@ func decideVerdicts(
 	ctx context.Context, ledger Ledger, file *bookfile.File, client string, o Options,
 	progress juno.Progress,
 ) (*checker, error) {
+	file.Prepend(nil) // an earlier round or plan may have added opening entries
 	c, err := newChecker(ctx, ledger, file, client, o)
-	if err == nil && o.purpose != reconciling {
+	if err != nil {
+		return nil, err
+	}
+	if o.purpose != reconciling {
 		err = inTurn(c.chooseDirection, c.planOpenings)
 	}
 	if err == nil {
@@ -259,7 +276,11 @@ func decideVerdicts(
 			return decideVerdicts(ctx, ledger, file, client, o, progress)
 		}
 	}
-	if err == nil && len(o.renewed) == 0 && o.pages == nil {
+	// The finding about the file itself is the likely cause of any other fault.
+	if err != nil {
+		return nil, cmp.Or(c.ambiguity, err)
+	}
+	if len(o.renewed) == 0 && o.pages == nil {
 		o.renewed, err = c.findRenewed()
 		if err == nil {
 			o.pages, err = c.findEarlierPages()
@@ -283,7 +304,15 @@ func decideVerdicts(
 	// Forget the results of these rounds, so that a new plan checks the decisions and the books
 	// again.
 	c.options.reposted, c.options.renewed, c.options.pages = nil, nil, nil
-	return c, c.applyVerdicts()
+	c.options.retried = nil
+	if err := c.applyVerdicts(); err != nil {
+		return nil, cmp.Or(c.ambiguity, err)
+	}
+	if unfit := c.unfitOpenings(); len(unfit) > 0 {
+		o.retried = slices.Concat(o.retried, unfit)
+		return decideVerdicts(ctx, ledger, file, client, o, progress)
+	}
+	return c, c.refuseAmbiguity()
 }
 
 // newChecker reads what every check needs from the ledger, and makes the checks of the file as a
@@ -319,7 +348,7 @@ func newChecker(
 		return nil, cmp.Or(file.Ambiguity, err)
 	}
 	c.prefetchFile()
-	return c, inTurn(c.keepClasses, c.checkUnit, c.surveyPayments, c.checkIgnoredColumn)
+	return c, inTurn(c.keepClasses, c.checkUnit, c.surveyPayments, c.findAmbiguity)
 }
 
 // refusal describes a result that is not OK.

@@ -124,6 +124,22 @@ func (b *bench) want(text, options, want string) {
 	}
 }
 
+// asRelease9 calls run with the verdicts of release 0.9.0, which posted or linked a doubtful row
+// with a note. Ledgers that it has written can have such duplicates.
+func asRelease9(run func()) {
+	saved := verdicts
+	defer func() { verdicts = saved }()
+	verdicts[disputed].standard = verdictLink
+	verdicts[likely].standard, verdicts[similar].standard = verdictReport, verdictReport
+	run()
+}
+
+// wantOfRelease9 is like want, under asRelease9.
+func (b *bench) wantOfRelease9(text, options, want string) {
+	b.t.Helper()
+	asRelease9(func() { b.want(text, options, want) })
+}
+
 func (b *bench) cells(query string) string {
 	b.t.Helper()
 	var all []string
@@ -204,7 +220,8 @@ func TestKnownEntries(t *testing.T) {
 	b := newBench(t)
 	const first = "id,date,memo,amount\nt1,2025-03-02,Rent,-5\n"
 	b.want(first, "account a; create", "1 added")
-	b.want(first, "account b; create", "1 added")
+	b.want(first, "account b; create", "posted the same file to a")
+	b.want(first, "account b; create; match none", "1 added")
 	b.want(first, "account a; as ann", "0 added, 1 known, 0 changed")
 	b.want(first+"t2,2025-03-02,Rent,-5\n", "account a; create; match rent -> rent",
 		"1 added, 1 known, 1 changed")

@@ -61,7 +61,9 @@ func TestInterimReportAndItsStatement(t *testing.T) {
 			account := fmt.Sprintf("assets:case%d:first%d", i, first)
 			var said []string
 			for n := range 4 {
-				said = append(said, b.run(files[(first+n)%2], "create; strict; account "+account))
+				// The same bytes for another account would be refused.
+				file := files[(first+n)%2] + strings.Repeat("\n", 2*i+first)
+				said = append(said, b.run(file, "create; account "+account))
 			}
 			got := b.cells("SELECT -balance FROM accounts WHERE name = '" + account + "'")
 			if all := strings.Join(said, "\n"); got != "35" || strings.Count(all, " added, ") != 4 {
@@ -76,16 +78,16 @@ func TestInterimReportsWithoutAgreeingBalances(t *testing.T) {
 	const options = "create; account assets:bank"
 	b := newBench(t)
 	b.want(report+row+"N1\n", options, "1 added")
-	b.want(report+row+"N2\n", options, "1 added")
+	b.want(report+row+"N2\n", options+"; match none", "1 added")
 	// The books lack the opening balance, and the statement has a third equal payment.
 	b.want(":20:S\n:25:77\n:60F:C250228USD500,\n:61:250301C1,NINT\n"+row+"A\n"+row+"B\n"+row+
-		"C\n:86:Late\n:62F:C250302USD591,\n", options, "2 added, 2 known")
+		"C\n:86:Late\n:62F:C250302USD591,\n", options, "3 added, 2 known…books agree")
 	b.want(report+":61:250303C30,NTRFNONREF//N1\n", options, "1 added")
 }
 
 func TestPaymentsLeaveSuspenseWithTheirReport(t *testing.T) {
 	testenv.Slow(t)
-	const options = strictly + "; match invoice 1 -> sales"
+	const options = ofBank + "; match invoice 1 -> sales"
 	notice := "<Document><BkToCstmrDbtCdtNtfctn><Ntfctn><Acct><Id><IBAN>77</IBAN></Id></Acct>" +
 		camtBooking("N", "", 30, 10, 20) + "</Ntfctn></BkToCstmrDbtCdtNtfctn></Document>"
 	b := newShop(t)

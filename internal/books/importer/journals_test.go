@@ -65,9 +65,9 @@ func TestAssertionsHoldOnceTheOpeningEntryIsSkipped(t *testing.T) {
 	const year = "2025-01-01 Opening\n  assets:bank  100 USD = 100 USD\n  suspense\n" +
 		"2025-01-09 Dues\n  assets:bank  30 USD =* 130 USD\n  sales\n"
 	b := newShop(t)
-	b.want("2024-01-05 Dues\n  assets:bank  100 USD\n  sales\n", "strict", "1 added")
-	b.want(year, "strict", "line 1 fails in the books…100.00 USD…200.00 USD")
+	b.want("2024-01-05 Dues\n  assets:bank  100 USD\n  sales\n", "", "1 added")
+	b.want(year, "", "line 1 fails in the books…100.00 USD…200.00 USD")
 	b.decide(b.plan(year, ""), "skip", "post")
-	b.want(year, "strict", "1 added")
+	b.want(year, "", "1 added")
 	b.wantBooks("bank 130 sales -130")
 }

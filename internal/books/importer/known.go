@@ -40,7 +40,7 @@ type matching struct {
 	// reusesIDs says that the ledger has the id of a row for another day.
 	reusesIDs bool
 	// exchangedRows has the rows that the ledger has with day and month exchanged.
-	exchangedRows []rowAt
+	exchangedRows []otherReading
 	// entryOf has the entries of the known rows, if it is not nil.
 	entryOf map[int]usedAt
 	// open says, by row, that the ledger has some entry under one of the row's identities, so that
@@ -54,6 +54,8 @@ type matching struct {
 	// unnamed counts the rows that are known although the ledger does not have their id. idless
 	// counts the rows that are known although they lack the id that the ledger has.
 	unnamed, idless tally
+	// respelled counts the rows that the ledger has under another spelling of their id.
+	respelled tally
 	// roundable counts the known rows whose id has so many digits that release 0.3.0 may have
 	// rounded another id to it, although it probably has not (rounded.go).
 	roundable tally
@@ -98,6 +100,7 @@ func newMatching() matching {
 		equals: equals{
 			days: map[bookfile.Date]int{}, texts: map[uint64]bool{}, prefixes: map[string]bool{},
 			byContent: map[uint64][]equal{}, renoted: map[datedMoney]renoted{},
+			byFoldedID: map[string][]foldedEqual{},
 		},
 	}
 }
@@ -312,6 +315,11 @@ func (c *checker) findSimilar(chunk []bookfile.Entry, n int) error {
 	}
 	equal := map[usedAt]*row{}
 	for _, r := range rows {
+		if at := c.respelledAs(r); at != nil {
+			c.claimFor(r.n, *at)
+			c.respelled.add(r.Entry)
+			continue
+		}
 		at, err := c.equalTo(r)
 		if at != nil {
 			c.claimFor(r.n, *at)
@@ -384,6 +392,10 @@ const (
 // refuseUndecided refuses a missing row that may or may not be a free entry, or whose id the ledger
 // has for other money. taken says that the row's reference is in use.
 func (c *checker) refuseUndecided(r *row, taken bool) error {
+	// An opening balance that replaces an earlier one gets the next reference of its series.
+	if r.IsOpening() {
+		return nil
+	}
 	// The client has used the row's id for an entry that did not fit the row.
 	own := c.freeStanding(r.Own, func(k *candidate) bool { return taken && !r.Derived && k.own })
 	if own != nil {

@@ -3,6 +3,7 @@ package importer
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
@@ -76,8 +77,8 @@ func TestRowIsKnownUnderEveryIdentity(t *testing.T) {
 		},
 		"one entry is one row": {
 			{pay(`ref "inv"`, 5)},
-			{"reference", "6,inv 5,inv 5,inv", "2 added, 1 known"},
-			{"reference", "5,inv 5,inv 5,inv", "1 added, 2 known"},
+			{"reference", "6,inv 5,inv 5,inv", "line 3 has the same reference and content"},
+			{"reference", "6,inv 5,inv", "1 added, 1 known"},
 		},
 		"the rows of an id change places": {
 			{"id", "1,x", "1 added"},
@@ -114,8 +115,9 @@ func TestRowIsKnownUnderEveryIdentity(t *testing.T) {
 			{"payment_id", "1,p 2,q", "0 added, 2 known"},
 		},
 		"rows that share a payment id": {
-			{"payment_id", "1,p 2,p", "2 added"},
-			{"payment_id", "3,p 1,p 2,p", "1 added, 2 known"},
+			{"payment_id", "1,p 2,p", "line 2 has this payment id too"},
+			{"id", "1,p 2,p", "2 added"},
+			{"payment_id", "1,p 2,p", "0 added, 2 known"},
 			{"payment_id", "4,p#99", "1 added"},
 			{"payment_id", "5,p", "E-REFERENCE"},
 			{"payment_id,memo", "1,p,revised", "0 added, 1 known, 1 changed"},
@@ -124,7 +126,7 @@ func TestRowIsKnownUnderEveryIdentity(t *testing.T) {
 			{"id,payment_id", "1,k,p", "1 added"},
 			{"id,payment_id", "2,l,p", "1 added"},
 			{"payment_id", "3,1 4,2", "2 added"},
-			{"payment_id", "5,1 6,2", "2 added"},
+			{"payment_id", "5,1 6,2", "line 2…E-REFERENCE"},
 		},
 		"a payment id that no import gave": {
 			{pay(`id "p" ref "r"`, 5)}, {"payment_id", "6,p", "E-ID"},
@@ -134,15 +136,15 @@ func TestRowIsKnownUnderEveryIdentity(t *testing.T) {
 		},
 		"a row without an id is corrected": {
 			{"memo", "5,tram", "1 added"},
-			{"memo", "6,tram", "1 added…line 2 is posted, and may be entry"},
-			{"memo", "5,tram 6,bus", "1 added…line 3 is posted, and may be entry"},
+			{"memo", "6,tram", "line 2 may be entry"},
+			{"memo", "5,bus", "line 2 may be entry"},
 			{"memo", "7,taxi", "1 added, 0 known, 0 changed; ;"},
 		},
 		"the id column is removed": {
 			{"id,memo", "5,k,tram 5,l,tram 6,m,bus", "3 added"},
 			{"memo", "5,tram 5,tram 6,bus", "0 added, 3 known, 0 changed"},
 			{"memo,note", "6,bus,late", "0 added, 1 known, 1 changed"},
-			{"memo", "5,tram 5,tram 5,tram 6,taxi 7,bus", "3 added, 2 known"},
+			{"memo", "5,tram 5,tram 5,tram 6,bus 6,taxi 7,bus", "3 added, 3 known"},
 			{"id,memo", "5,k,tram 5,l,tram 5,n,tram", "0 added, 3 known"},
 		},
 		"the notes are removed with the ids": {
@@ -183,7 +185,7 @@ func TestRowIsKnownUnderEveryIdentity(t *testing.T) {
 
 func TestPaymentIDsAreStored(t *testing.T) {
 	b := newWallets(t)
-	b.want(list("payment_id", "1,p 2,p 3,7.0 4,q#2 5,q 6,"), "", "6 added")
+	b.want(list("payment_id", "1,p 3,7.0 4,q#2 5,q 6,"), "", "5 added")
 	b.wantCells("SELECT payment_id || '=' || reference FROM transfers "+
 		"WHERE payment_id <> transfer_id AND amount IN (1, 2, 3, 4, 6)", "p=p")
 	for _, id := range []string{"p", "q"} {
@@ -198,10 +200,10 @@ func TestStatementsWithAndWithoutIDs(t *testing.T) {
 	const named, plain = "payment_id,date,amount\np,2025-03-03,5\n", "date,amount\n2025-03-03,5\n"
 	b := newBench(t)
 	b.want(named, "account bank; create", "1 added")
-	b.want(named, "account card; create", "1 added")
+	b.want(named+"\n", "account till; create", "1 added")
 	b.want(plain, "account cash; create", "1 added")
 	b.want(plain, "account bank; counter-account cash", "0 added, 1 known, 1 changed")
-	b.want(plain+"2025-03-04,5\n2025-03-03,-5\n", "account card", "2 added, 1 known")
+	b.want(plain+"2025-03-04,5\n2025-03-03,-5\n", "account till", "2 added, 1 known")
 }
 
 // The row that names an entry gets it, also if a row without an id is looked up long before.
@@ -242,7 +244,10 @@ func TestOverlappingFilesPayOnce(t *testing.T) {
 		for i := range 8 {
 			amount, id := 1+random.IntN(3), i+1
 			if column == "reference" {
-				id = 1 + random.IntN(6)
+				// A row with the reference and the amount of another would be refused as a copy.
+				for id = 1 + random.IntN(6); slices.Contains(all, fmt.Sprintf("%d,%d", amount, id)); {
+					id++
+				}
 			}
 			all, total = append(all, fmt.Sprintf("%d,%d", amount, id)), total+amount
 		}
@@ -251,7 +256,7 @@ func TestOverlappingFilesPayOnce(t *testing.T) {
 			part := strings.Join(all[from:from+1+random.IntN(len(all)-from)], " ")
 			got := b.run(list(column, part), "")
 			if t.Log(seed, part, got); !strings.Contains(got, "added") &&
-				!strings.Contains(got, "E-REFERENCE") {
+				!strings.Contains(got, "E-REFERENCE") && !strings.Contains(got, "may be entry") {
 				t.Error(got)
 			}
 		}

@@ -37,7 +37,7 @@ import (
 // A link by text gets a note, unless the texts share a number, or are equal and near. It also gets
 // one if only the entry is a cheque, or beyond 183 days. Two cases need more evidence:
 //
-//   - Your cheque "Rent" and a bank transfer "RENT" three weeks later may be two payments. --strict
+//   - Your cheque "Rent" and a bank transfer "RENT" three weeks later may be two payments. The import
 //     refuses the file until you choose link or post.
 //   - You import January and March, and book February by hand. February's "Rent" has probably
 //     cleared, so March's is posted, with a note. This applies if statements are missing for more
@@ -191,7 +191,7 @@ func (c *checker) matchRegister(g *register, lines []*line) ([]*evidence, error)
 	// whole is the last day on which the book balance, with all open items, equals the bank's.
 	whole, _ := g.agreesThrough(func(*item) bool { return false })
 	c.confirmByBalances(g, whole)
-	return found, c.disputeBalances(g, lines, whole)
+	return found, c.disputeBalances(g, lines)
 }
 
 // linkable returns the evidence that is at least likely, and so can become a link.

@@ -60,28 +60,28 @@ func TestMatching(t *testing.T) {
 		}, "bank 100 sales -50 suspense -50"},
 		"a row that the bank has given another date is reported": {[]step{
 			{"01,A,-1;02,Fuel,-20", "", "2 added"},
-			{"01,A,-1;04,Fuel,-20;05,B,-2", "; strict", "line 3 may be entry"},
+			{"01,A,-1;04,Fuel,-20;05,B,-2", "", "line 3 may be entry"},
 			{"01,A,-1;04,Fuel,-20;05,B,-2", "; match all", "1 added, 2 known…1 matched"},
 		}, "bank -23 suspense 23"},
 		"a payment that clears late is reported": {[]step{
 			{booked(`ref "p"`, "02-20", -5)},
-			{"01,Pay,20,20;02,Rent,-5,15", "match-days 5", "line 3 may be booked twice"},
-		}, "bank 10 sales 5 suspense -15"},
+			{"01,Pay,20,20;02,Rent,-5,15", "match-days 5", "line 3 may be entry"},
+		}, "bank -5 sales 5"},
 		"a payment that repeats the last one of a download is not dropped": {[]step{
 			{"01,Pay,100,100;02,ATM,-20,80", "", "2 added"},
 			{"02,ATM,-20,60;02,X,-5,55", "", "has all rows of that day"},
-			{"02,ATM,-20,60;03,X,-5,55", "strict", "2 added…books agree"},
+			{"02,ATM,-20,60;03,X,-5,55", "", "2 added…books agree"},
 			{"02,ATM,-20,80;02,ATM,-20,60;03,X,-5,55", "", "0 added…books agree"},
 			{"02,ATM,-20,60;03,X,-5,55", "", "0 added…books agree"},
 		}, "bank 55 suspense -55"},
 		"without balances, a payment that clears late is reported": {[]step{
 			{booked(`ref "p"`, "03-01", -9)},
-			{"09,Rent,-9", "; strict", "line 2 may be entry"},
+			{"09,Rent,-9", "", "line 2 may be entry"},
 		}, "bank -9 sales 9"},
 		"a batch that the bank books later is reported": {[]step{
 			{booked(`ref "p"`, "03-01", -1)},
 			{booked(`ref "q"`, "03-01", -2)},
-			{"02,Wages,-3", "; strict", "may be the sum of…(p) and…(q)"},
+			{"02,Wages,-3", "", "may be the sum of…(p) and…(q)"},
 		}, "bank -3 sales 3"},
 		"the text names the entry": {[]step{
 			{booked(`ref "INV-18"`, "02-09", 50)},
@@ -92,12 +92,13 @@ func TestMatching(t *testing.T) {
 			{booked(`ref "2025-03"`, "03-01", -9)},
 			{booked(`ref "101"`, "02-01", -7)},
 			{booked(`ref "102"`, "03-20", -5)},
-			{"22,Check 102,-5;29,ATM 101 Main St,-7;30,Card 2025-03-28,-9", "", "2 added…" +
-				"line 3 is posted, and may be…(101)…line 4 is posted, and may be…1 matched"},
-		}, "bank -37 sales 21 suspense 16"},
+			{"22,Check 102,-5;29,ATM 101 Main St,-7;30,Card 2025-03-28,-9", "", "line 3 may be…" +
+				"(101)…further doubts: 1"},
+			{"22,Check 102,-5", "", "1 matched"},
+		}, "bank -21 sales 21"},
 		"the opening balance has the named entry": {[]step{
 			{booked(`ref "inv-17"`, "02-01", 50)},
-			{"10,INV-17 again,50,100", "strict", "1 added…0 matched…books agree"},
+			{"10,INV-17 again,50,100", "", "1 added…0 matched…books agree"},
 		}, "bank 100 sales -50 suspense -50"},
 		"a row without a rule is taken for a transfer": {[]step{
 			{"10,To savings,-30", "match savings -> assets:savings", "1 added"},
@@ -107,30 +108,31 @@ func TestMatching(t *testing.T) {
 			{"02,To savings,-30;20,To savings,-8", "match savings -> assets:savings", "2 added"},
 			{
 				"09,From,30;21,From,7", ofSavings + "; match from -> assets:bank",
-				"2 added…line 2 is posted, and may be a transfer…line 3 is posted",
+				"line 2 may be a transfer…further doubts: 1",
 			},
-		}, "bank -75 savings 75"},
+		}, "bank -38 savings 38"},
 		"no row is moved onto a transfer": {[]step{
 			{"10,To savings,-30", "match savings -> sales", "1 added"},
-			{"12,From,30", ofSavings + "; match from -> assets:bank", "1 added…to a third one"},
+			{"12,From,30", ofSavings + "; match from -> assets:bank", "to a third one"},
+			{"12,From,30", ofSavings + "; match from -> assets:bank; match none", "1 added"},
 			{"10,To savings,-30", "match savings -> assets:savings; recategorize", "repeat…--undo"},
 		}, "bank -60 savings 30 sales 30"},
 		"a row that has left suspense is not met there": {[]step{
 			{"10,To savings,-30", "", "1 added"},
 			{"10,To savings,-30", "match savings -> sales; recategorize", "1 moved"},
-			{"12,From,30", ofSavings + "; match from -> assets:bank", "1 added…to a third one"},
-		}, "bank -60 savings 30 sales 30"},
+			{"12,From,30", ofSavings + "; match from -> assets:bank", "to a third one"},
+		}, "bank -30 sales 30"},
 		"a batch is one row or several": {[]step{
 			{booked("", "03-08", -30)},
-			{"08,Fee,-1;08,Ann,-10;08,Bob,-20", "strict", "one of 2 rows…--plan"},
-			{"30,Ann,-10;30,Bob,-20", "strict", "2 added"},
-			{"30,Payroll,-30", "match-days 0", "1 added…line 2 is posted, and may be the sum"},
-		}, "bank -90 sales 30 suspense 60"},
+			{"08,Fee,-1;08,Ann,-10;08,Bob,-20", "", "one of 2 rows…--plan"},
+			{"30,Ann,-10;30,Bob,-20", "", "2 added"},
+			{"30,Payroll,-30", "match-days 0", "line 2 may be the sum"},
+		}, "bank -60 sales 30 suspense 30"},
 		"it may be a second payment": {[]step{
 			{booked(`ref "p"`, "03-08", 50)},
-			{"10,Ann,50", "strict", "line 2 may be entry…(p)…--plan"},
-			{"10,Ann,50", "", "1 added…line 2 is posted, and may be…(p)…--undo…--plan"},
-			{"11,Bob,50", "strict; match none", "1 added"},
+			{"10,Ann,50", "", "line 2 may be entry…(p)…--plan"},
+			{"10,Ann,50", "match none", "1 added"},
+			{"11,Bob,50", "match none", "1 added"},
 		}, "bank 150 sales -50 suspense -100"},
 		"all are linked, also without a reference, and stay so": {[]step{
 			{booked("", "03-08", 50)},
@@ -140,8 +142,8 @@ func TestMatching(t *testing.T) {
 		}, "bank 150 sales -50 suspense -100"},
 		"none is linked": {[]step{
 			{booked(`ref "inv-1"`, "03-10", 50)},
-			{"10,inv-1,50,50", "match none; strict", "50.00 USD more…2025-03-10…twice…(inv-1)"},
-			{"10,inv-1,50,50", "match none", "1 added…50.00 USD more"},
+			{"10,inv-1,50,50", "match none", "50.00 USD more…2025-03-10…twice…(inv-1)"},
+			{"10,inv-1,50,50", "match none; columns balance=-", "1 added"},
 		}, "bank 100 sales -50 suspense -50"},
 		"the rules choose among equal rows": {[]step{
 			{booked("", "03-09", 50)},
@@ -150,7 +152,7 @@ func TestMatching(t *testing.T) {
 		"the nearest entry is that of a later row": {[]step{
 			{booked("", "03-06", 50)},
 			{booked("", "03-10", 50)},
-			{"02,Fee,-1,-1;10,Ann,50,49;13,Bob,50,99", "strict", "1 added…2 matched…books agree"},
+			{"02,Fee,-1,-1;10,Ann,50,49;13,Bob,50,99", "", "1 added…2 matched…books agree"},
 		}, "bank 99 sales -100 suspense 1"},
 		"a pair of the rules makes way": {[]step{
 			{booked("", "03-08", 50)},
@@ -162,13 +164,13 @@ func TestMatching(t *testing.T) {
 			{`Post date 2025-03-06 debit "assets:savings" 30 USD, credit "sales" 30 USD`},
 			{
 				"10,From,30;14,Gift,30", ofSavings + "; match from -> assets:bank",
-				"1 added…1 matched",
+				"line 3 may be entry…on 2025-03-06",
 			},
-		}, "bank -30 savings 90 sales -30 suspense -30"},
+		}, "bank -30 savings 60 sales -30"},
 		"the nearest of equal rows is the entry": {[]step{
 			{booked("", "03-08", 50)},
-			{"04,Ann,50;09,Bob,50", "", "2 added…line 3 is posted, and may be"},
-		}, "bank 150 sales -50 suspense -100"},
+			{"04,Ann,50;09,Bob,50", "", "line 3 may be"},
+		}, "bank 50 sales -50"},
 		"a nearer entry is outstanding": {[]step{
 			{booked("", "03-04", 50)},
 			{booked("", "03-09", 50)},
@@ -176,8 +178,8 @@ func TestMatching(t *testing.T) {
 		}, "bank 98 sales -100 suspense 2"},
 		"the days are too many": {[]step{
 			{booked("", "03-04", 50)},
-			{"10,Ann,50,50", "strict; match-days 5", "line 2 may be entry"},
-			{"10,Ann,50,50", "strict; match-days 6", "1 matched"},
+			{"10,Ann,50,50", "match-days 5", "line 2 may be entry"},
+			{"10,Ann,50,50", "match-days 6", "1 matched"},
 		}, "bank 50 sales -50"},
 		"the opening balance has the entry": {[]step{
 			{booked("", "03-08", 50)}, {"10,Ann,50,100", "match all", "1 added…books agree"},
@@ -199,14 +201,15 @@ func TestMatching(t *testing.T) {
 			{booked(`ref "inv-1"`, "03-09", 50)},
 			{"10,inv-1,50", "", "1 matched"},
 			{`Reverse "inv-1" date 2025-03-09`},
-			{"10,inv-1,50", "", "1 added"},
+			{"10,inv-1,50", "", "linked with the reversed"},
+			{"10,inv-1,50", "repost", "1 added"},
 		}, "bank 50 suspense -50"},
 		"a transfer is booked once": {[]step{
 			{"10,To savings,-30", "match savings -> assets:savings", "1 added"},
 			{"12,Gift,30;12,From,30", ofSavings + "; match from -> assets:bank", "1 matched"},
 			{"20,To savings,-4", "match savings -> assets:savings", "1 added"},
-			{"20,Interest,4", ofSavings + "; match interest -> sales", "1 added…may be entry"},
-		}, "bank -34 savings 68 sales -4 suspense -30"},
+			{"20,Interest,4", ofSavings + "; match interest -> sales", "line 2 may be entry"},
+		}, "bank -34 savings 64 suspense -30"},
 		"a transfer meets in suspense": {[]step{
 			{"10,To savings,-30", "", "1 added"},
 			{"12,From,30", ofSavings + "; match from -> assets:bank", "1 added…posted to suspense"},
@@ -224,23 +227,22 @@ func TestMatching(t *testing.T) {
 		}, "bank 5 suspense -5"},
 		"a download begins and ends within a day": {[]step{
 			{"02,Tea,2,2", "", "1 added"},
-			{"02,Cake,2,4", "strict", "1 added…books agree"},
-			{"02,Tea,2,2", "strict", "1 known…books agree"},
+			{"02,Cake,2,4", "", "1 added…books agree"},
+			{"02,Tea,2,2", "", "1 known…books agree"},
 		}, "bank 4 suspense -4"},
 		"a month is missing": {[]step{
 			{"02,A,100,100", "", "books agree"},
-			{"20,C,-4,66", "strict", "30.00 USD more…2025-03-20…a statement…may be missing"},
-			{"10,B,-30,70", "strict", "1 added"},
-			{"20,C,-4,66", "strict", "1 added…books agree"},
+			{"20,C,-4,66", "", "30.00 USD more…2025-03-20…import the missing statement"},
+			{"10,B,-30,70", "", "1 added"},
+			{"20,C,-4,66", "", "1 added…books agree"},
 		}, "bank 66 suspense -66"},
-		"the opening balance is missing": {[]step{
-			{"20,C,-4,66", "strict", "70.00 USD less…--post-opening"},
-			{"20,C,-4,66", "strict; post-opening", "2 added…books agree"},
-			{"20,C,-4,66", "strict; post-opening", "2 known…books agree"},
+		"the opening balance is posted": {[]step{
+			{"20,C,-4,66", "", "2 added…books agree"},
+			{"20,C,-4,66", "", "2 known…books agree"},
 		}, "bank 66 suspense -66"},
 		"the opening balance cannot be posted": {[]step{
 			{booked("", "03-25", 50)},
-			{"20,C,-4,66", "strict; post-opening", "is missing (post it by hand"},
+			{"20,C,-4,66", "", "is missing…run: Post ref"},
 		}, "bank 50 sales -50"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -271,13 +273,14 @@ func TestAnotherDownloadWithACorrectedAmountIsRefused(t *testing.T) {
 	b.wantBooks("bank -357 suspense 357")
 }
 
-func TestAnotherDownloadInAnotherDateOrderIsReported(t *testing.T) {
+func TestAnotherDownloadInAnotherDateOrderIsRefused(t *testing.T) {
 	const file = "Date,Text,Amount\n03/04/2025,Ink,-40\n"
 	b := newShop(t)
 	b.want(file, ofBank+"; date-order mdy", "1 added")
 	id := b.last
-	b.want(file+"13/04/2025,Pen,-5\n", ofBank, "2 added…line 2…day and month exchanged")
+	b.want(file+"13/04/2025,Pen,-5\n", ofBank, "line 2 may be…day and month exchanged")
 	b.undo(id, "1 reversed")
+	b.want(file+"13/04/2025,Pen,-5\n", ofBank, "2 added")
 	b.wantBooks("bank -45 suspense 45")
 }
 
@@ -358,7 +361,7 @@ func TestACheckNumberNamesItsEntry(t *testing.T) {
 func TestARowOfAnotherFormatWithAnotherDateIsReported(t *testing.T) {
 	b := newShop(t)
 	b.want(march("02,Shop,-45"), ofBank, "1 added")
-	b.want("Date,ID,Memo,Amount\n2025-03-03,T7,Shop,-45\n", ofBank+"; strict", "may be entry")
-	b.want("2025-03-01 Shop\n  sales  45.00 USD\n  assets:bank\n", "strict", "may be entry")
-	b.want(march("03,Shop,-45"), ofBank+"; strict", "1 added")
+	b.want("Date,ID,Memo,Amount\n2025-03-03,T7,Shop,-45\n", ofBank, "may be entry")
+	b.want("2025-03-01 Shop\n  sales  45.00 USD\n  assets:bank\n", "", "may be entry")
+	b.want(march("03,Shop,-45"), ofBank, "1 added")
 }

@@ -2,10 +2,23 @@ package importer
 
 import (
 	"fmt"
+	"strings"
 
 	"juno/internal/books/bookfile"
 	"juno/internal/command/journal"
 )
+
+// refuseOtherCase refuses to open the account of a statement if earlier statements went to a name
+// that differs only in case. Their rows would not be known, and would be posted again.
+func (c *checker) refuseOtherCase(name string) error {
+	for _, r := range c.books.runs {
+		if name == c.account && !r.undone && r.account != name && strings.EqualFold(r.account, name) {
+			return fmt.Errorf("earlier statements went to %s: correct --account, or run Open %s "+
+				"floor none if it is another account", r.account, journal.Quote(name))
+		}
+	}
+	return nil
+}
 
 // noteNewAccounts warns about the new accounts whose names imply no kind, such as asset or expense.
 func (c *checker) noteNewAccounts() {

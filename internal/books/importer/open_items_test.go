@@ -36,17 +36,17 @@ func TestAnOpenItemHasNoTimeLimit(t *testing.T) {
 	b := newShop(t)
 	b.do(booked("", "01-01", 100), byHand("a", "Cheque 1041, Smith", "02-20", -7)[0],
 		booked("", "02-21", -30), byHand("b", "Deposit", "02-27", 11)[0])
-	b.want(march("10,Fee,-1,69"), strictly, "1 added…apart from 2 open items of 4.00 USD")
+	b.want(march("10,Fee,-1,69"), ofBank, "1 added…apart from 2 open items of 4.00 USD")
 	b.wantOpen("03-31", "-7 11")
-	b.want("Date,Memo,Amount\n2027-06-01,CHECK 001041,-7\n", strictly, "0 added…1 matched")
+	b.want("Date,Memo,Amount\n2027-06-01,CHECK 001041,-7\n", ofBank, "0 added…1 matched")
 	b.wantCells("SELECT amount FROM open_items('assets:bank', '2027-06-01')", "11")
 }
 
 func TestABalanceClearsAMonthThatWasBookedByHand(t *testing.T) {
 	b := newShop(t)
-	b.want(march("01,Pay,100,100"), strictly, "1 added")
+	b.want(march("01,Pay,100,100"), ofBank, "1 added")
 	b.do(booked("", "03-05", -7), booked("", "03-10", -30), booked("", "03-11", -20))
-	b.want(march("25,Fee,-1,49"), strictly, "1 added…1 open item of -7.00")
+	b.want(march("25,Fee,-1,49"), ofBank, "1 added…1 open item of -7.00")
 	b.wantOpen("03-31", "-7")
 }
 
@@ -54,19 +54,19 @@ func TestAnUnclearedChequeDoesNotStopMatchingByBalances(t *testing.T) {
 	b := newShop(t)
 	b.do(booked("", "03-01", -7), booked("", "03-02", 1), booked("", "03-03", 2),
 		booked("", "03-04", 4))
-	b.want(march("03,A,1,1;04,B,2,3"), strictly, "line 2 may be entry")
-	b.want(march("03,A,1,1;04,B,2,3;05,C,4,7"), strictly, "0 added…3 matched")
+	b.want(march("03,A,1,1;04,B,2,3"), ofBank, "line 2 may be entry")
+	b.want(march("03,A,1,1;04,B,2,3;05,C,4,7"), ofBank, "0 added…3 matched")
 	b.do(booked("", "03-10", 9))
-	b.want(march("11,D,9,16"), strictly, "0 added…1 matched")
+	b.want(march("11,D,9,16"), ofBank, "0 added…1 matched")
 }
 
 func TestADerivedOpeningBalanceIsNoAgreement(t *testing.T) {
 	b, file := newShop(t), march("02,Tea,-2")
-	b.want(file, strictly+"; post-opening; balance 98", "2 added…confirms nothing")
+	b.want(file, ofBank+"; post-opening; balance 98", "2 added…confirms nothing")
 	if got := b.objection(file, ofBank+"; balance 98"); !strings.Contains(got, assumedNote) {
 		t.Errorf("the objection is %q", got)
 	}
-	b.want(march("09,Tea,-3"), strictly+"; post-opening; balance 95", "1 added…books agree")
+	b.want(march("09,Tea,-3"), ofBank+"; post-opening; balance 95", "1 added…books agree")
 }
 
 func TestTheSearchForSumsIsBounded(t *testing.T) {
@@ -113,7 +113,7 @@ func TestAssertCleared(t *testing.T) {
 	b.do(booked("", "03-25", -3))
 	b.wantAssert(atMonthEnd, journal.CodeAssert)
 	for range 2 {
-		b.want(file, strictly+"; balance 100; on 2025-04-01", "0 added")
+		b.want(file, ofBank+"; balance 100; on 2025-04-01", "0 added")
 	}
 	b.wantCells("SELECT count(*) FROM imports", "2")
 	b.wantAssert(atMonthEnd, "")

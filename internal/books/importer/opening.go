@@ -2,64 +2,362 @@ package importer
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
 	"juno"
 	"juno/internal/books/bookfile"
+	"juno/internal/books/imports"
 	"juno/internal/command/journal"
 )
 
-// planOpenings handles --post-opening. For each account that is new, it puts before the file's
-// entries an opening entry with the balance that the file's balances imply.
-func (c *checker) planOpenings() error {
-	if c.file.Prepended() > 0 { // an earlier plan of this import has added them
-		return nil
-	}
-	all, err := c.file.ImpliedOpenings()
-	for i := 0; err == nil && i < len(all); i++ {
-		err = c.planOpening(&all[i])
-	}
-	return err
+// An account has one opening balance, the one of its oldest statement. An import posts it as an
+// opening entry before the rows. If an older statement arrives later, that import posts its own
+// opening entry, and a withdrawal: an entry that takes the first one back on its own date. For
+// example, February opens with 600 on 1 February. January then opens with 100, has rows of 500, and
+// withdraws 600 on 1 February, so that February's balances stay as they were.
+//
+// A withdrawal is no reversal, because a reversed entry of an import is a row that a person has
+// cancelled (reversed.go).
+//
+// Whether an entry of the books stands for the opening balance shows only after matching. So
+// planOpenings assumes that none does, and unfitOpenings lets the check start over if one may.
+
+// opening is what the ledger and the file say about the opening entry of one balance.
+type opening struct {
+	entry  bookfile.Entry // the file's opening entry
+	stored []*entry       // the ledger's opening entries and withdrawals, even reversed ones
+	// standing has the opening entries that are neither reversed nor withdrawn, by date.
+	standing []*entry
+
+	// planned says that the file's opening balance is to become the account's. older says that the
+	// file certainly begins before a standing opening entry.
+	planned, older bool
+	redated        bool     // the file has the standing entry's amount for an earlier day
+	withdrawn      []*entry // the standing entries that the import takes back
+	// postponed says that the entry is to be planned only if the books differ without it.
+	postponed bool
+	// needsFlag says that only --post-opening is lacking.
+	needsFlag bool
 }
 
-// planOpening prepends the opening entry e to the file if the account has never been used, is new
-// again, or already has exactly that entry. In the last case the row is then found as known.
-func (c *checker) planOpening(e *bookfile.Entry) error {
-	// held says that the account has a balance, and used that it has a balance or a posting.
-	p, used, held := e.Postings[0], false, false
-	for i, query := range []string{
-		"SELECT 1 FROM accounts WHERE name = ? AND currency = ? AND balance <> 0",
-		"SELECT 1 FROM postings WHERE account = ? AND currency = ? LIMIT 1",
-	} {
-		err := c.books.each(query, func([]juno.Value) error {
-			used, held = true, held || i == 0
-			return nil
-		}, p.Account, p.Currency)
-		if err != nil {
+// isOpening reports whether a reference belongs to an opening entry or to a withdrawal.
+func isOpening(reference string) bool { return strings.Contains(reference, imports.OpeningInfix) }
+
+func (k flowKey) openingReference() string { return k.account + imports.OpeningInfix + k.currency }
+
+// loadOpenings returns the entries whose references begin like the opening entry of a balance, and
+// those of them that are standing.
+func (b *books) loadOpenings(key flowKey) (stored, standing []*entry, err error) {
+	err = b.eachStored("starts_with(reference, ?)", func(s *entry) {
+		if p := &s.postings[0]; (flowKey{p.Account, p.Currency}) == key {
+			stored = append(stored, s)
+		}
+	}, key.openingReference())
+	slices.SortFunc(stored, func(p, q *entry) int { return p.compare(q.usedAt) })
+	byDate := map[journal.Date][]*entry{}
+	for _, s := range stored {
+		// The state lacks the dates of the entries that were applied before juno.RulesAtomic.
+		if s.date == 0 && err == nil {
+			var held map[usedAt]entry
+			held, err = b.heldAt([]int64{s.index})
+			s.date = held[s.usedAt].date
+		}
+		switch {
+		case s.reversedBy != 0:
+		case s.isWithdrawal(key):
+			byDate[s.date] = slices.DeleteFunc(byDate[s.date], s.cancels)
+		default:
+			byDate[s.date] = append(byDate[s.date], s)
+		}
+	}
+	for _, date := range slices.Sorted(maps.Keys(byDate)) {
+		standing = append(standing, byDate[date]...)
+	}
+	return stored, standing, err
+}
+
+func (e *entry) isWithdrawal(of flowKey) bool {
+	return strings.HasPrefix(e.reference, of.openingReference()+imports.MovedSuffix)
+}
+
+// cancels reports whether a withdrawal takes back an opening entry.
+func (e *entry) cancels(opening *entry) bool {
+	return e.date == opening.date && e.index > opening.index &&
+		e.ownAmount().Equal(opening.ownAmount().Neg())
+}
+
+// ownAmount returns the first posting of an entry, as a debit less a credit.
+func (e *entry) ownAmount() juno.Amount { return e.postings[0].Change().Neg() }
+
+// planOpenings fills c.openings, and puts the planned opening entries before the file's rows.
+func (c *checker) planOpenings() (err error) {
+	all := c.file.Openings()
+	c.openings = map[flowKey]*opening{}
+	var entries []bookfile.Entry
+	for i := range all {
+		key, o := flowKey{all[i].Account, all[i].Currency}, new(opening)
+		if o.entry, err = c.file.OpeningEntry(&all[i]); err != nil {
+			return err
+		}
+		if c.books.references {
+			if o.stored, o.standing, err = c.books.loadOpenings(key); err != nil {
+				return err
+			}
+		}
+		c.openings[key] = o
+		if c.planOpening(key, o, &all[i]) && all[i].Amount.Sign() != 0 {
+			entries = append(entries, o.entry)
+		}
+	}
+	c.file.Prepend(entries)
+	return nil
+}
+
+// planOpening decides about one opening balance, and reports whether its entry counts as a row of
+// the file.
+func (c *checker) planOpening(key flowKey, o *opening, balance *bookfile.Opening) (isRow bool) {
+	first := journal.Date(balance.FirstRow)
+	if balance.Unproven != "" || !c.books.limit.Covers(key.account) {
+		return false
+	}
+	// The date of a stated balance can be the last day of the previous period.
+	date := min(c.books.openDate(journal.Date(o.entry.Date)), first)
+	o.entry.Date = bookfile.Date(date)
+	if len(o.standing) > 0 {
+		s := o.standing[0]
+		same := date <= s.date && s.date <= first && s.ownAmount().Equal(balance.Amount)
+		isThisFile := func(r *run) bool { return r.digest == c.file.Digest && !r.undone }
+		switch {
+		// The file begins earlier, with days that have no rows. Release 0.9.0 dated the opening
+		// entry on the first row, and repeating its import must change nothing.
+		case same && date < s.date && c.books.wasConfirmed(key) &&
+			!slices.ContainsFunc(c.books.runs, isThisFile):
+			o.redated, first = true, date
+		// The file's opening entry is posted already. Later ones are left by an interrupted import.
+		case same:
+			o.entry.Date, o.withdrawn = bookfile.Date(s.date), o.standing[1:]
+			return s.actor == c.client
+		case s.date < first:
+			return false
+		}
+		o.older = first < s.date
+	}
+	statements := c.registerOf(key.account, key.currency).book.Statements
+	if slices.ContainsFunc(statements, func(s imports.Statement) bool { return s.From < first }) {
+		return false
+	}
+	// A balance that the user has typed is meant to check the books. An opening entry would make
+	// them agree with any typing error.
+	if c.options.givesBalance && balance.Derived && !c.options.postOpening && !o.older {
+		o.needsFlag = true
+		return false
+	}
+	// A file that begins on the first day of the oldest statement usually begins later on that day,
+	// so it is first tried without an opening entry.
+	round := len(without(c.options.retried, func(k flowKey) bool { return k != key }))
+	if !o.older && slices.ContainsFunc(statements, func(s imports.Statement) bool {
+		return s.From == first
+	}) {
+		round--
+	}
+	if o.postponed = round < 0; round != 0 {
+		return false
+	}
+	o.planned, o.withdrawn = balance.Amount.Sign() != 0 || len(o.standing) > 0, o.standing
+	return true
+}
+
+// withdrawOpenings adds the planned withdrawals to a register, as if they were posted already.
+func (c *checker) withdrawOpenings(g *register) {
+	o := c.openings[g.flowKey]
+	for i := 0; o != nil && i < len(o.withdrawn); i++ {
+		it := &item{Item: imports.Item{Date: o.withdrawn[i].date, Leads: true}}
+		it.Amount = o.withdrawn[i].ownAmount().Neg()
+		it.Reference = g.openingReference() + imports.MovedSuffix
+		g.book.Add(&it.Item, imports.Origin{})
+		g.items = append(g.items, it)
+		slices.SortFunc(g.items, byDay)
+	}
+}
+
+// unfitOpenings returns the balances whose planned opening entry may be wrong: the books have an
+// entry that may stand for it, or they do not agree with the file although it is posted. It also
+// returns the balances that turn out to need their postponed entry.
+func (c *checker) unfitOpenings() (unfit []flowKey) {
+	for _, g := range c.registerList {
+		o := c.openings[g.flowKey]
+		if o != nil && (o.planned && !c.fitsOpening(g, o) || o.postponed && g.excess.Sign() != 0) {
+			unfit = append(unfit, g.flowKey)
+		}
+	}
+	return unfit
+}
+
+// fitsOpening reports whether the result of matching confirms a planned opening entry.
+func (c *checker) fitsOpening(g *register, o *opening) bool {
+	// An entry without a row is part of the opening balance if it precedes the file. A later one
+	// may be the opening balance, booked by hand, unless a transfer has posted it or a later
+	// balance has been confirmed without its help.
+	confirmed := c.books.wasConfirmed(g.flowKey)
+	mayOpen := func(it *item) bool {
+		return !it.Matched && !it.stated() && it.Reversed == 0 &&
+			(it.Date < g.from || it.Source == "" && !confirmed)
+	}
+	booked := g.book.BookedOn(addDays(g.from, -1))
+	// repeats says that the file only repeats rows which were imported without this entry.
+	repeats := g.rows > 0 && !o.redated &&
+		(g.missing == 0 || g.missing == 1 && g.prepended.Sign() != 0)
+	switch {
+	case slices.ContainsFunc(g.items, mayOpen):
+		return false
+	// Repeating an import changes nothing, unless the user asks for that.
+	case repeats && !c.options.postOpening:
+		return false
+	// The books have the opening balance already, and a row only resembles one of its entries.
+	case booked.Sign() != 0 && booked.Equal(g.balance.Amount):
+		return false
+	// An opening entry can make the file's balance agree with a wrong link to the row of a later
+	// statement. That statement's balance shows it.
+	case g.linksDownloads() && c.changeOf(g).Sign() != 0 &&
+		slices.ContainsFunc(g.agreed, func(s imports.Statement) bool { return s.Through >= g.through }):
+		return false
+	}
+	return o.older || g.version == 0 || g.book.First >= g.from && g.excess.Sign() == 0
+}
+
+// linksDownloads reports whether some row is taken for the row of another download.
+func (g *register) linksDownloads() bool {
+	return slices.ContainsFunc(g.matches, func(e *evidence) bool {
+		return slices.ContainsFunc(e.entries, (*item).stated)
+	})
+}
+
+// wasConfirmed reports whether the books agreed with a standing statement of a balance when it was
+// imported.
+func (b *books) wasConfirmed(key flowKey) bool {
+	for _, r := range b.runs {
+		for _, s := range r.statements {
+			if !r.undone && (flowKey{s.Account, s.Currency}) == key && s.HasBalance &&
+				len(s.Cleared) > 0 && s.Cleared[0].Cleared.Equal(s.Closing) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// freeReference returns the first reference of a series that no stored entry has.
+func (o *opening) freeReference(stem string) string {
+	reference := stem
+	isUsed := func(s *entry) bool { return s.reference == reference }
+	for n := 2; slices.ContainsFunc(o.stored, isUsed); n++ {
+		reference = fmt.Sprint(stem, bookfile.OccurrenceMark, n)
+	}
+	return reference
+}
+
+// planWithdrawals plans the commands of the withdrawals, and reports what happens to the opening
+// balances.
+func (c *checker) planWithdrawals() error {
+	for _, g := range c.registerList {
+		o := c.openings[g.flowKey]
+		if o == nil {
+			continue
+		}
+		if p := o.entry.Postings; o.planned && p[0].Amount.Sign() != 0 {
+			c.Notes = append(c.Notes, fmt.Sprintf("the opening balance of %s is %s on %s", g.account,
+				bookfile.Money(p[0].Amount, g.currency), o.entry.Date))
+		}
+		for _, s := range o.withdrawn {
+			if err := c.planWithdrawal(g, o, s); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// planWithdrawal plans the entry that takes back the opening entry s, from the account to which
+// --recategorize may have moved it.
+func (c *checker) planWithdrawal(g *register, o *opening, s *entry) error {
+	moves, err := c.books.loadMoves()
+	if err != nil {
+		return err
+	}
+	e := o.entry.Clone()
+	e.Date, e.Tags = bookfile.Date(s.date), nil
+	e.Memo = "Opening balance replaced by an older statement"
+	e.Reference = o.freeReference(g.openingReference() + imports.MovedSuffix)
+	own, other := e.Postings[0], e.Postings[0]
+	own.Amount = s.ownAmount().Neg()
+	other.Account, other.Amount = otherAccount(s, moves), s.ownAmount()
+	e.Postings = []bookfile.Posting{own, other}
+	for i := range e.Postings {
+		if err := c.checkPosting(&e.Postings[i]); err != nil {
 			return err
 		}
 	}
-	uses, err := c.usesOf([]string{e.Reference})
 	var st journal.Statement
-	c.statement(e, &st)
-	found := uses[e.Reference]
-	// An account is new again if it has no balance, and all that opened it is reversed.
-	reopens := !held && !slices.ContainsFunc(found, func(u use) bool { return !u.reversed }) &&
-		(len(found) > 0 || c.books.wasUndone(p.Account))
-	switch {
-	case !used && len(found) == 0, reopens, sameDigest(found, &st):
-		c.file.Prepend(*e)
-	// The account has entries, but no import has opened it. They may include the opening balance,
-	// so the user decides.
-	case len(found) == 0:
-		c.unopened = fmt.Sprintf("the balance before the first row is not posted, "+
-			"because %s has entries; if they lack it: %s", p.Account, st.String())
-		c.Notes = append(c.Notes, c.unopened)
-	}
-	return err
+	c.statement(&e, &st)
+	c.follow(&e, &st, nil)
+	c.withdrawals = append(c.withdrawals, st.String())
+	o.stored = append(o.stored, &entry{usedAt: usedAt{reference: e.Reference}})
+	c.Notes = append(c.Notes, fmt.Sprintf("the opening balance of %s on %s is taken back, because "+
+		"the file begins earlier", bookfile.Money(other.Amount, g.currency), s.date))
+	return nil
 }
 
-// isOpening reports whether a reference has the form that package bookfile gives to an opening
-// entry.
-func isOpening(reference string) bool { return strings.Contains(reference, "/opening ") }
+// openingRemedy ends the error about a balance that differs before the file's first row. It says
+// how to post the difference as the opening balance, unless the account evidently has one.
+func (c *checker) openingRemedy(g *register) string {
+	o := c.openings[g.flowKey]
+	switch {
+	case c.options.purpose == reconciling:
+		return "; juno import posts the opening balance of an account's oldest statement"
+	case o == nil || len(o.standing) > 0 || c.books.wasConfirmed(g.flowKey):
+		return ""
+	case o.needsFlag && g.version == 0:
+		return "; if --balance is right, add --post-opening"
+	}
+	e := o.entry.Clone()
+	e.Reference, e.Tags = o.freeReference(g.openingReference()), nil
+	e.Date = bookfile.Date(c.books.openDate(min(g.book.First, journal.Date(e.Date))))
+	e.Postings = e.Postings[:2]
+	e.Postings[0].Amount, e.Postings[1].Amount = g.excess.Neg(), g.excess
+	var st journal.Statement
+	c.statement(&e, &st)
+	text := st.String()
+	if code, _, _ := c.books.try(text); code == juno.CodeAccount {
+		open := c.openStatement(e.Postings[1].Account)
+		text = open.String() + "; " + text
+	}
+	return "; if only the opening balance is missing, run: " + text
+}
+
+// addWithdrawals adds to an undo the withdrawals of its opening entries, which a later import of an
+// older statement has posted. They would otherwise take back money that the books lack.
+func (u *undoing) addWithdrawals() error {
+	for _, s := range u.entries {
+		key := flowKey{s.postings[0].Account, s.postings[0].Currency}
+		if !isOpening(s.reference) || s.isWithdrawal(key) {
+			continue
+		}
+		stored, _, err := u.books.loadOpenings(key)
+		if err != nil {
+			return err
+		}
+		for _, w := range stored {
+			switch r := u.books.runAt(w.index, w.actor); {
+			case r == nil || w.reversedBy != 0 || !w.isWithdrawal(key) || !w.cancels(s):
+			case w.actor != u.books.client:
+				return fmt.Errorf("import %s has replaced its opening balance: undo that first, "+
+					"with --as %s", r.id, signerOf(w.actor))
+			default:
+				u.entries = append(u.entries, w)
+			}
+		}
+	}
+	return nil
+}

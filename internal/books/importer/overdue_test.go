@@ -11,7 +11,7 @@ func TestAnOverdueItemIsReported(t *testing.T) {
 	b.book("wrong", "Dairy", "03-04", -19)
 	b.book("slow", "Cheque 501", "03-04", -40)
 	b.book("recent", "Sale", "03-29", 33)
-	imported := b.run(text, strictly)
+	imported := b.run(text, ofBank)
 	file, o := b.read(text, ofBank)
 	defer file.Close()
 	all, err := Reconcile(t.Context(), signed{b, o.As}, file, o.As, o)
@@ -23,7 +23,7 @@ func TestAnOverdueItemIsReported(t *testing.T) {
 			t.Error(got)
 		}
 	}
-	b.want("Date,Memo,Amount\n2025-06-01,Fee,-2\n", strictly, "(wrong)…(slow)…(recent)")
+	b.want("Date,Memo,Amount\n2025-06-01,Fee,-2\n", ofBank, "(wrong)…(slow)…(recent)")
 }
 
 func TestADecisionToPostReportsTheEntriesThatStayOpen(t *testing.T) {
@@ -31,7 +31,7 @@ func TestADecisionToPostReportsTheEntriesThatStayOpen(t *testing.T) {
 	b.book("a", "Wage Ida", "03-25", -420)
 	b.book("b", "Wage Jon", "03-25", -358)
 	b.decide(b.plan(file, ofBank), "post")
-	b.want(file, strictly, "1 added…(a)…(b)…booked twice")
+	b.want(file, ofBank, "1 added…(a)…(b)…booked twice")
 }
 
 func TestARecentItemIsReportedIfAPostedRowMayIncludeIt(t *testing.T) {
@@ -47,6 +47,6 @@ func TestARecentItemIsReportedIfAPostedRowMayIncludeIt(t *testing.T) {
 		}
 	}
 	reconcile()
-	b.want(text, strictly, "1 added…still lacks…(berg) of 45.00 USD; if")
+	b.want(text, ofBank, "1 added…still lacks…(berg) of 45.00 USD; if")
 	reconcile()
 }

@@ -107,12 +107,11 @@ func (c *checker) notePaymentIDs(chunk []bookfile.Entry, known []bool) {
 }
 
 // giveIDs decides which missing rows of a chunk are posted with their payment ids: the first row
-// with each id that is valid and free. Files may repeat an id, so a row is posted without its id if
-// another row or another import has it.
+// with each id that is valid and free. Rows with ids of their own may share a payment id, as a
+// payment and its fee do, and only the first of them is posted with it.
 //
-// It refuses a row whose id belongs to a payment that no import of such a file has made, or that
-// cannot be read. It refuses every used id after an undo (correctsUndone), and in a file with
-// refunds, where an id must name one payment.
+// It refuses any other row whose payment id is in use. In a file with refunds, an id must name one
+// payment.
 func (c *checker) giveIDs(chunk []bookfile.Entry, known []bool) error {
 	if !c.hasPaymentIDs() {
 		return nil
@@ -133,18 +132,23 @@ func (c *checker) giveIDs(chunk []bookfile.Entry, known []bool) error {
 	if err != nil {
 		return err
 	}
+	uses, err := c.usesOf(slices.Collect(maps.Values(used)))
+	if err != nil {
+		return err
+	}
 	for i, id := range ids {
 		e := &chunk[i]
 		reference, isUsed := used[id]
-		if isUsed && !mayBeImported(e, id, reference) {
-			return c.file.Errorf(e.PaymentIDCell, "%s the ledger has this payment id for another "+
-				"date or other amounts, or for a payment that precedes its snapshot or is hidden: "+
-				"remove the row if the ledger has it; a new payment needs another id", juno.CodeID)
-		}
-		if isUsed && c.correctsUndone() {
+		if isUsed && slices.ContainsFunc(uses[reference], func(u use) bool { return u.undone }) {
 			return c.file.Errorf(e.PaymentIDCell, "%s this payment id is in use, and an undone "+
 				"import keeps its ids: load the file into a new ledger, or "+
 				"rename the column to id, which sets only references", juno.CodeID)
+		}
+		// The two sides of a transfer can have one id in the statements of two accounts.
+		if isUsed && (reference == "" || e.ID == e.PaymentID && !strings.HasSuffix(reference, "/"+id)) {
+			return c.file.Errorf(e.PaymentIDCell, "%s the ledger has this payment id for another "+
+				"date or other amounts, or for a payment that precedes its snapshot or is hidden: "+
+				"remove the row if the ledger has it; a new payment needs another id", juno.CodeID)
 		}
 		if c.file.HasRefunds() && !known[i] &&
 			(isUsed || c.paymentIDs[maphash.String(c.seed, e.PaymentID)]) {
@@ -152,20 +156,12 @@ func (c *checker) giveIDs(chunk []bookfile.Entry, known []bool) error {
 				"payment id: remove the row if it is that payment; a new payment needs another id",
 				juno.CodeID)
 		}
-		c.giveID(e, known[i], id == e.PaymentID && !isUsed)
+		if isUsed {
+			c.paymentIDs[maphash.String(c.seed, e.PaymentID)] = true
+		}
+		c.giveID(e, known[i], id == e.PaymentID)
 	}
 	return nil
-}
-
-// correctsUndone reports whether this import seems to repeat an undone one, whose payment ids still
-// name the reversed entries. It must give --unit, or have another unit than the undone import.
-// Otherwise it may be a recurring job from an earlier release, which must keep working, and gets
-// only a note.
-func (c *checker) correctsUndone() bool {
-	unit, given := c.file.Unit()
-	return slices.ContainsFunc(c.books.runs, func(r *run) bool {
-		return r.undone && r.account == c.account && (given || r.unit != unit)
-	})
 }
 
 // idsStayUsed returns a warning to append to the advice to undo an import, or "" if the file has no
@@ -178,26 +174,16 @@ func (c *checker) idsStayUsed() string {
 }
 
 // giveID appends to c.withID whether the next entry is posted with its payment id. That is so for a
-// missing entry if free is set, which says that the id is valid and not in the ledger, and no
-// earlier row has the id.
-func (c *checker) giveID(e *bookfile.Entry, known, free bool) {
+// missing entry if valid is set, and neither an earlier row nor the ledger has the id.
+func (c *checker) giveID(e *bookfile.Entry, known, valid bool) {
 	key := maphash.String(c.seed, e.PaymentID)
 	wants := !known && e.PaymentID != "" && !c.paymentIDs[key]
-	if wants && free {
+	if wants && valid {
 		c.paymentIDs[key] = true
 	} else if wants && !c.file.Exported {
 		c.withoutID.addCell(e.PaymentIDCell)
 	}
-	c.withID = append(c.withID, wants && free)
-}
-
-// mayBeImported reports whether a payment with this id and reference may come from the import of a
-// file with the same columns as e. Every imported entry has a reference. If the payment id is also
-// the row's id, that reference must be a hash or name the id.
-func mayBeImported(e *bookfile.Entry, id, reference string) bool {
-	named := bookfile.IDOf(reference)
-	return reference != "" &&
-		(e.ID != e.PaymentID || named == "" || named == id || strings.HasSuffix(named, "/"+id))
+	c.withID = append(c.withID, wants && valid)
 }
 
 // usedIDs returns the ids that are in use, each with its payment's reference if that can be read.

@@ -1,9 +1,12 @@
 package importer
 
 import (
+	"fmt"
 	"hash/maphash"
+	"maps"
 	"slices"
 
+	"juno"
 	"juno/internal/books/bookfile"
 	"juno/internal/command/journal"
 )
@@ -25,6 +28,32 @@ type heading struct {
 	date     journal.Date
 	memo     string
 	accounts [2]string
+}
+
+// numberedTrait returns the trait of an entry whose id was taken for a row number. If that number
+// returns with the same day and accounts, it is probably a real id, whose row was corrected.
+func (c *checker) numberedTrait(s *entry, number string) uint64 {
+	// A rule chooses the other account of a statement's row.
+	h := heading{date: s.date, memo: "\x00" + number, accounts: [2]string{s.postings[0].Account}}
+	if c.file.Shape != bookfile.Statement && len(s.postings) > 1 {
+		h.accounts[1] = s.postings[1].Account
+	}
+	return maphash.Comparable(c.seed, h)
+}
+
+// rowNumbers returns the row numbers that the entries of some days have in their tags.
+func (b *books) rowNumbers(from, to journal.Date) (map[usedAt]string, error) {
+	first, err := b.firstHeld()
+	if err != nil {
+		return nil, err
+	}
+	numbers := map[usedAt]string{}
+	query := fmt.Sprintf("SELECT log_index, reference, tags->>'%s' FROM journal WHERE date "+
+		"BETWEEN ? AND ? AND log_index >= %d AND tags IS NOT NULL", bookfile.RowTag, first)
+	return numbers, b.each(query, func(row []juno.Value) error {
+		numbers[usedAt{row[0].Integer, row[1].Text}] = row[2].Text
+		return nil
+	}, from.String(), to.String())
 }
 
 // traits returns the hashes of the properties that a correction of an entry may leave unchanged.
@@ -77,25 +106,39 @@ func (c *checker) findRebooked() (all []*evidence, _ error) {
 			return nil
 		})
 	}
-	first, last, days := lastDate, journal.Date(0), 0
+	first, last, days, numbered := lastDate, journal.Date(0), 0, false
 	if isJournal {
 		days = c.options.days()
 	}
 	err := eachUnnamed(func(e *bookfile.Entry, _ int) {
 		first, last = min(first, journal.Date(e.Date)), max(last, journal.Date(e.Date))
+		numbered = numbered || e.Counted
 	})
 	if err != nil || last == 0 {
 		return nil, err
 	}
-	free, err := c.freeTraits(addDays(first, -days), addDays(last, days))
+	var numbers map[usedAt]string
+	if numbered {
+		if numbers, err = c.books.rowNumbers(first, last); err != nil {
+			return nil, err
+		}
+	}
+	free, err := c.freeTraits(addDays(first, -days), addDays(last, days), numbers)
 	if err != nil || len(free) == 0 {
+		return nil, err
+	}
+	if err := c.dropOtherPeriods(free); err != nil {
 		return nil, err
 	}
 	var st journal.Statement
 	err = eachUnnamed(func(e *bookfile.Entry, n int) {
 		c.statement(e, &st)
 		row := entry{date: journal.Date(e.Date), memo: e.Memo, postings: st.Entry.Postings}
-		for _, trait := range c.traits(&row, days) {
+		traits := c.traits(&row, days)
+		if e.Counted {
+			traits = append(traits, c.numberedTrait(&row, e.ID))
+		}
+		for _, trait := range traits {
 			other := free[trait]
 			// A new payment id is a new payment, unless the entry was imported without any id.
 			if other != nil && (e.PaymentID == "" || bookfile.IsDerived(other.reference)) {
@@ -110,9 +153,30 @@ func (c *checker) findRebooked() (all []*evidence, _ error) {
 	return all, err
 }
 
+// dropOtherPeriods removes from free the entries that another journal has posted outside the days
+// of the file. A fare on the last day of one month's journal and on the first day of the next are
+// two payments.
+func (c *checker) dropOtherPeriods(free map[uint64]*entry) error {
+	if c.file.Shape != bookfile.Journal {
+		return nil
+	}
+	first, last := lastDate, journal.Date(0)
+	err := c.file.Each(func(e *bookfile.Entry) error {
+		first, last = min(first, journal.Date(e.Date)), max(last, journal.Date(e.Date))
+		return nil
+	})
+	maps.DeleteFunc(free, func(_ uint64, e *entry) bool {
+		r := c.books.runAt(e.index, e.actor)
+		return r != nil && r.account == "" && (e.date < first || e.date > last)
+	})
+	return err
+}
+
 // freeTraits returns the imported entries of some days that no entry of the file has claimed, by
-// their traits.
-func (c *checker) freeTraits(from, to journal.Date) (map[uint64]*entry, error) {
+// their traits. numbers is the result of rowNumbers, or nil.
+func (c *checker) freeTraits(
+	from, to journal.Date, numbers map[usedAt]string,
+) (map[uint64]*entry, error) {
 	free := map[uint64]*entry{}
 	return free, c.books.eachEntry(selection{from: from, to: to}, func(e *entry) {
 		isImported := bookfile.IsDerived(e.reference) || c.books.runAt(e.index, e.actor) != nil
@@ -121,6 +185,9 @@ func (c *checker) freeTraits(from, to journal.Date) (map[uint64]*entry, error) {
 		}
 		for _, trait := range c.traits(e, 0) {
 			free[trait] = e
+		}
+		if number := numbers[e.usedAt]; number != "" {
+			free[c.numberedTrait(e, number)] = e
 		}
 		e.postings, e.leads = nil, false // to save memory
 	})

@@ -58,7 +58,7 @@ func Reconcile(
 		return nil, fmt.Errorf("the file is a %s, and only a statement can be reconciled",
 			file.Shape)
 	}
-	o.purpose, o.Strict = reconciling, false
+	o.purpose = reconciling
 	c, err := decideVerdicts(ctx, ledger, file, client, o, func(int, int) {})
 	if err != nil {
 		return nil, err
@@ -204,7 +204,7 @@ func (c *checker) twinsIn(g *register, lines map[usedAt]string) map[imports.Plac
 // objection returns the first reason why a register is not reconciled, or "".
 func (c *checker) objection(g *register, r *Reconciliation, twins map[imports.Place]string) string {
 	// mayDouble reports whether importing the file may book a row of this register twice. A
-	// disputed row does not count, because an import without --strict links it.
+	// disputed row does not count, because the balances agree if it is linked.
 	mayDouble := func(e *evidence) bool {
 		return cmp.Or(e.register, g) == g && e.needsReview() && e.reason.certainty != disputed
 	}
@@ -212,8 +212,8 @@ func (c *checker) objection(g *register, r *Reconciliation, twins map[imports.Pl
 	switch {
 	case c.otherAccount != "":
 		return c.otherAccount
-	case r.Bank == nil && slices.Contains(c.Notes, lateBalanceNote):
-		return lateBalanceNote
+	case g.uncompared != "":
+		return g.uncompared
 	case r.Bank == nil:
 		return "the file has no balance; give the bank's with --balance AMOUNT --on DATE"
 	case r.Unexplained.Sign() != 0:

@@ -150,9 +150,9 @@ func TestUndoOfRefunds(t *testing.T) {
 	b.want(paymentList("r2,shop,ann,4,p2"), withRefunds, "1 added")
 	refunds := b.last
 	b.undo(payments, "import "+refunds+" has refunded its payments: undo that first")
-	b.undo(refunds, "1 reversed, 0 unlinked, 0 late; [] <nil>")
+	b.undo(refunds, "1 reversed, 0 unlinked; [] <nil>")
 	b.wantCells(standingSQL, "ann -16 shop 16")
-	b.undo(payments, "6 reversed, 0 unlinked, 0 late; [] <nil>")
+	b.undo(payments, "6 reversed, 0 unlinked; [] <nil>")
 	b.wantCells(standingSQL, "")
 }
 

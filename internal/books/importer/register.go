@@ -50,10 +50,18 @@ type register struct {
 	balance *bookfile.Opening // the opening balance; nil if the file has no balance
 	closing juno.Amount       // the closing balance
 	assumed bool              // the opening entry is derived from the closing balance
+	// prepended is the amount of the opening entry that the import has put before the rows.
+	prepended juno.Amount
+	// uncompared says why the file's balance was dropped, if it was.
+	uncompared string
+	// agreed has the recorded statements that do not end before the file, and whose closing
+	// balances the books agree with before the import.
+	agreed []imports.Statement
 	// returns is the first day on which a row leads back to the opening balance. reaches is the
 	// last day on which a row starts from the closing balance. See findReturns.
 	returns, reaches journal.Date
 
+	rows      int                  // the number of rows, without an opening entry
 	missing   int                  // the number of missing rows
 	missingOn map[journal.Date]int // the same by day
 	// missingSums has the sums of the missing rows by day. knownFirst is the sum of the rows of the
@@ -185,11 +193,10 @@ type rowAmount struct {
 
 // readRegisters finds the days and the balances of a statement.
 func (c *checker) readRegisters() error {
-	openings, err := c.file.Openings()
-	if err != nil || c.file.Shape != bookfile.Statement {
-		return err
+	if c.file.Shape != bookfile.Statement {
+		return nil
 	}
-	for _, o := range openings {
+	for _, o := range c.file.Openings() {
 		g := c.registerOf(o.Account, o.Currency)
 		g.balance, g.closing, g.first = &o, o.Amount, cmp.Or(journal.Date(o.From), g.first)
 		if !o.Late {
@@ -197,19 +204,17 @@ func (c *checker) readRegisters() error {
 		}
 	}
 	c.amounts = make([]rowAmount, 0, c.file.Rows()+c.file.Prepended())
-	err = c.eachRow(func(g *register, e *bookfile.Entry, n int) error {
+	err := c.eachRow(func(g *register, e *bookfile.Entry, n int) error {
 		date, amount := journal.Date(e.Date), e.Postings[0].Amount
 		g.first, g.last = min(g.first, date), max(g.last, date)
 		c.amounts = append(c.amounts, rowAmount{g, date, amount})
 		if !e.IsOpening() {
 			c.Turnovers.add(g.currency, amount)
 		}
-		// An opening entry that the import adds counts as a row, so the balance before the rows is
-		// lower by its amount. Any other row leads on to the closing balance.
-		if n < c.file.Prepended() { // the opening balance counts as a row
-			g.balance.Amount, g.assumed = minus(g.balance.Amount, amount), g.balance.Derived
+		if n < c.file.Prepended() {
+			g.prepended, g.assumed = amount, g.balance.Derived
 		} else {
-			g.closing = plus(g.closing, amount)
+			g.closing, g.rows = plus(g.closing, amount), g.rows+1
 		}
 		return nil
 	})
@@ -332,6 +337,8 @@ func (c *checker) loadRegister(g *register) error {
 		it.claimed = it.claimed || it.Corrects != nil && it.Corrects.Matched
 	}
 	g.findCorrections()
+	g.findAgreed()
+	c.withdrawOpenings(g)
 	return cmp.Or(err, g.book.Err)
 }
 

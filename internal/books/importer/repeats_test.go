@@ -1,45 +1,9 @@
 package importer
 
 import (
-	"fmt"
-	"regexp"
 	"strings"
 	"testing"
-
-	"juno/internal/books/bookfile"
 )
-
-// hasParts reports whether got has the parts of want, which "…" separates.
-func hasParts(got, want string) bool {
-	return regexp.MustCompile(strings.ReplaceAll(want, "…", ".*")).MatchString(got)
-}
-
-// wantUnread is like bench.want, for a file that is refused before any ledger is asked.
-func wantUnread(t *testing.T, text, options, want string) {
-	t.Helper()
-	var o Options
-	for item := range strings.SplitSeq("currency USD; "+options, "; ") {
-		name, value, _ := strings.Cut(item, " ")
-		if err := o.Set(name, value); err != nil {
-			t.Fatal(err)
-		}
-	}
-	_, err := bookfile.Read(t.Context(), strings.NewReader(text), o.File)
-	if !hasParts(fmt.Sprint(err), want) {
-		t.Errorf("%q: got %v, want %s", text, err, want)
-	}
-}
-
-// wantNoted wants a file to be read with a note, and to add two entries all the same.
-func (b *bench) wantNoted(text, options, want string) {
-	b.t.Helper()
-	file, _ := b.read(text, options)
-	defer file.Close()
-	if !hasParts(fmt.Sprint(file.Notes), want) {
-		b.t.Errorf("%q: got the notes %q, want %s", text, file.Notes, want)
-	}
-	b.want(text, options, "2 added")
-}
 
 func TestAPaymentIDIsUniqueBesideRefunds(t *testing.T) {
 	const header = "payment_id,date,source,target,amount,description,refund_of\n"
@@ -47,7 +11,7 @@ func TestAPaymentIDIsUniqueBesideRefunds(t *testing.T) {
 	const again = "p1,2025-03-02,ann,shop,40,order shipped,\n"
 	const refusal = "line 3, column 1…line 2 has this payment id too"
 	b := newBench(t)
-	wantUnread(t, header+first+again, withRefunds, refusal)
+	b.want(header+first+again, withRefunds, refusal)
 	b.want(header+first, withRefunds, "1 added")
 	b.want(header+again, withRefunds, "0 added, 1 known")
 
@@ -57,7 +21,7 @@ func TestAPaymentIDIsUniqueBesideRefunds(t *testing.T) {
 	b.want("id,"+header+"c,p1,2025-03-04,ann,shop,3,z,\n", withRefunds, "line 2, column 2…E-ID")
 	b.wantCells(standingSQL, "ann -40 shop 40")
 
-	newBench(t).wantNoted(header+first+again, withoutRole, "line 2 has this payment id too")
+	newBench(t).want(header+first+again, withoutRole, "line 2 has this payment id too")
 }
 
 func TestJoinedExportsOfPostings(t *testing.T) {
@@ -65,11 +29,11 @@ func TestJoinedExportsOfPostings(t *testing.T) {
 	const t1 = "t1,2025-03-02,ann,10,\nt1,2025-03-02,shop,-9,\nt1,2025-03-02,fees,-1,\n"
 	const t2 = "t2,2025-03-02,bob,4,\nt2,2025-03-02,shop,-2,\nt2,2025-03-02,shop,-2,\n"
 	const corrected = "t1,2025-03-02,ann,10,\nt1,2025-03-02,shop,-10,\n"
-	const twice = "entry t1 has each of its postings more than once"
+	const twice = "entry t…has each of its postings more than once"
 	b := newBench(t)
-	wantUnread(t, header+t1+t2+t1+t2, withRefunds, twice)
-	wantUnread(t, header+t2+t1+t1, withRefunds, twice)
-	wantUnread(t, header+t1+t2+corrected, withRefunds, "line 8…entry t1 is complete on line 4")
+	b.want(header+t1+t2+t1+t2, withRefunds, "as if two exports were joined")
+	b.want(header+t2+t1+t1, withRefunds, twice)
+	b.want(header+t1+t2+corrected, withRefunds, "line 8…entry t1 is complete on line 4")
 	b.want(header+t1+t2, withRefunds, "2 added")
 
 	// The rows of a file that is sorted by account still form their entries.
@@ -77,7 +41,7 @@ func TestJoinedExportsOfPostings(t *testing.T) {
 		"t3,2025-03-03,shop,-1,\nt4,2025-03-03,shop,-2,\n", withRefunds, "2 added")
 	b.wantCells(standingSQL, "ann -13 bob -4 fees 1 shop 16")
 
-	newBench(t).wantNoted(header+t1+t2+t1+t2, withoutRole, twice)
+	newBench(t).want(header+t1+t2+t1+t2, withoutRole, twice)
 }
 
 func TestAmountsThatASpreadsheetHasChanged(t *testing.T) {
@@ -86,9 +50,9 @@ func TestAmountsThatASpreadsheetHasChanged(t *testing.T) {
 		"1.23457E+11": "a spreadsheet may have rounded",
 		"25.000":      "may separate thousands",
 	} {
-		text := paymentList("p1,ann,shop,7,", "p2,ann,shop,"+cell+",")
-		wantUnread(t, text, withRefunds+minor, "line 3, column 4…"+want)
-		wantUnread(t, text, withoutRole+minor, "line 3, column 4…"+want)
+		b, text := newBench(t), paymentList("p1,ann,shop,7,", "p2,ann,shop,"+cell+",")
+		b.want(text, withRefunds+minor, "line 3, column 4…"+want)
+		b.want(text, withoutRole+minor, "line 3, column 4…"+want)
 	}
 	newBench(t).want(paymentList("p1,ann,shop,25.00,", `p2,ann,shop,"25,000",`,
 		"p3,ann,shop,1.25E+2,", "p4,ann,shop,0.000,"), withRefunds+minor, "4 added")

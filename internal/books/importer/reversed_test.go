@@ -31,7 +31,7 @@ func TestARowThatWasCorrectedByHandStaysKnown(t *testing.T) {
 				b.want(next, ofBank, "0 added, 1 known…was reversed")
 				b.want(next, ofBank+"; match rent -> sales", "0 added, 1 known")
 			}
-			b.want(march("02,Rent,-450,-450;03,Tea,-2,-452"), ofBank+"; strict",
+			b.want(march("02,Rent,-450,-450;03,Tea,-2,-452"), ofBank,
 				"1 added, 1 known…books agree")
 			b.wantBooks("bank -452 sales 450 suspense 2")
 		}
@@ -53,9 +53,9 @@ func TestAReversedEntryAccountsForNoOtherRow(t *testing.T) {
 	b := newShop(t)
 	b.want(rentWithID, ofBank, "1 added")
 	b.reverseFirst()
-	b.want(march("02,Rent,-450,-450"), ofBank+"; strict", "the books have 450.00 USD more")
+	b.want(march("02,Rent,-450,-450"), ofBank, "the books have 450.00 USD more")
 	b.want(strings.Replace(rentWithID, "450", "45", 1), ofBank, "1 added")
-	b.want(march("02,Rent,-450;02,Rent,-450"), ofBank, "1 added, 1 known")
+	b.want(march("02,Rent,-450;02,Rent,-450"), ofBank+"; match none", "1 added, 1 known")
 }
 
 func TestARepostedRowIsKnownByItsNewEntry(t *testing.T) {
@@ -100,7 +100,7 @@ func TestARebookingClearsInThePlaceOfItsEntry(t *testing.T) {
 			if linked {
 				b.do(byHand("a", "Timber", "03-09", -300)[0])
 			}
-			b.want(march(first), strictly, "books agree")
+			b.want(march(first), ofBank, "books agree")
 			if closed {
 				b.do("CloseBooks 2025-03-15")
 			}
@@ -112,9 +112,9 @@ func TestARebookingClearsInThePlaceOfItsEntry(t *testing.T) {
 				b.do(byHand(last, "Timber", days[1], -300)[0])
 				b.wantOpen("03-15", "")
 				b.wantOpen("12-31", "")
-				b.want(march(first), strictly, "0 added, 2 known")
+				b.want(march(first), ofBank, "0 added, 2 known")
 				b.wantNothingListed(march(first))
-				b.want(march(first+";31,Fee,-1,-302"), strictly, "books agree")
+				b.want(march(first+";31,Fee,-1,-302"), ofBank, "books agree")
 				b.wantBooks("bank -302 sales 300 suspense 2")
 			}
 		}
@@ -134,11 +134,11 @@ func (b *bench) wantNothingListed(text string) {
 func TestAPartOfALinkedSumIsRebooked(t *testing.T) {
 	b, file := newShop(t), march("02,Deposit,30,30")
 	b.do(booked(`ref "a"`, "03-01", 10), booked(`ref "b"`, "03-01", 20))
-	b.want(file, strictly, "1 matched")
+	b.want(file, ofBank, "1 matched")
 	b.do(`Reverse "a" date 2025-04-20`)
-	b.want(file, strictly, "was linked with the reversed")
+	b.want(file, ofBank, "was linked with the reversed")
 	b.do(booked("", "04-20", 10))
-	b.want(file, strictly, "0 added, 1 known")
+	b.want(file, ofBank, "0 added, 1 known")
 	b.wantNothingListed(file)
 }
 
@@ -147,22 +147,22 @@ func TestALinkedRowIsNotPostedAgainInSilence(t *testing.T) {
 	reversed := func() *bench {
 		b := newShop(t)
 		b.do(byHand("a", "Timber", "03-09", -300)[0])
-		b.want(file, strictly, "1 matched")
+		b.want(file, ofBank, "1 matched")
 		b.do(`Reverse "a" date 2025-03-20`)
 		return b
 	}
 	b := reversed()
-	b.want(file, strictly, "line 2 may be…was linked with the reversed")
-	b.want(file, ofBank, "1 added…was linked with the reversed")
-	b.want(file, strictly, "0 added…books agree")
+	b.want(file, ofBank, "line 2 may be…was linked with the reversed")
+	b.wantOfRelease9(file, ofBank, "1 added")
+	b.want(file, ofBank, "0 added…books agree")
 	b.do(byHand("b", "Timber", "03-20", -300)[0])
 	b.wantOpen("03-31", "-300")
-	reversed().want(file, strictly+"; repost", "1 added")
+	reversed().want(file, ofBank+"; repost", "1 added")
 	b = reversed()
 	b.do("CloseBooks 2025-03-15")
-	b.want(file, strictly, "0 added, 1 known")
+	b.want(file, ofBank, "0 added, 1 known")
 	b.wantNothingListed(file)
-	b.want(march("25,Fee,-1,-301"), strictly, "has reversed the row")
+	b.want(march("25,Fee,-1,-301"), ofBank, "has reversed the row")
 }
 
 func TestAReversedRowFollowsEachNewRule(t *testing.T) {
@@ -171,12 +171,12 @@ func TestAReversedRowFollowsEachNewRule(t *testing.T) {
 		b := newShop(t)
 		for _, rule := range []string{"", "; match rent -> sales", "; counter-account rent"} {
 			b.decide(b.plan(file, ofBank+rule))
-			b.want(file, strictly+rule, "1 added")
+			b.want(file, ofBank+rule, "1 added")
 			b.decisions = ""
-			b.want(file, strictly+rule, "0 added")
+			b.want(file, ofBank+rule, "0 added")
 			b.do(fmt.Sprintf("Reverse %q date 2025-03-02",
 				b.cells("SELECT reference FROM journal ORDER BY log_index DESC LIMIT 1")))
-			b.want(file, ofBank+rule, "0 added…stays known")
+			b.want(file, ofBank+rule+"; columns balance=-", "0 added…stays known")
 		}
 	}
 }

@@ -97,7 +97,7 @@ func csvOf(all ...payment) string {
 }
 
 func TestIDsThatLookRounded(t *testing.T) {
-	const options = "account bank; create true"
+	const options = "account bank; create true; match none"
 	whole := payment{10, 2, 5, "a"}
 	for _, first := range []string{statementOf(t, whole), csvOf(whole)} {
 		b := newBench(t)
@@ -129,7 +129,7 @@ func TestIDsThatWereRounded(t *testing.T) {
 	b.want(csvOf(payment{50, 2, 5, "a"}), options, "E-REFERENCE…remove the row")
 	b.want(csvOf(payment{50, 3, 6, "b"}), options, "E-REFERENCE…remove the row")
 	b.want(csvOf(payment{52, 2, 5, "a"}), options, "E-REFERENCE…remove the row")
-	b.want(statementOf(t, payment{56, 2, 5, "a"}), options, "1 added")
+	b.want(statementOf(t, payment{56, 2, 5, "a"}), options+"; match none", "1 added")
 }
 
 // An id with all its digits shows that the others of its import were texts too.
@@ -166,8 +166,8 @@ func TestRowsThatWereMisread(t *testing.T) {
 		{"10,,ann,", "10,2,ann,rent", refused},
 		{"1,,ann,rent", "10,,ann,rent", refused},
 		{"10,,ann,", "10,,ann,rent\n2025-03-01,10,,ann,", "1 added, 1 known"},
-		{"7,,ann,rent", "10,,ann,rent", "1 added…line 2 is posted, and may be entry"},
-		{"10,,ann,gas", "10,,ann,rent", "1 added"},
+		{"7,,ann,rent", "10,,ann,rent", "line 2 may be entry"},
+		{"10,,ann,gas", "10,,ann,rent", "line 2 may be entry"},
 	} {
 		b := newBench(t)
 		b.want(head+c[0], options, "1 added")
@@ -184,7 +184,7 @@ func TestRowsThatWereMisread(t *testing.T) {
 }
 
 func TestEntriesThatWereJoined(t *testing.T) {
-	const options, head = "create true", "date,entry,account,amount\n"
+	const options, head = "create true; match none", "date,entry,account,amount\n"
 	entry := func(number string, day, amount int) string {
 		const rows = "2025-03-0%d,%s,rent,%d\n2025-03-0%[1]d,%[2]s,bank,-%[3]d\n"
 		return fmt.Sprintf(rows, day, number, amount)
@@ -241,13 +241,13 @@ func TestRowsThatWereRounded(t *testing.T) {
 	} {
 		b := newBench(t)
 		b.want(c.head+c.first+"\n", c.options, "added")
-		b.want(c.head+c.next+"\n", c.options, c.want)
+		b.want(c.head+c.next+"\n", c.options+"; match none", c.want)
 		b.want(c.head+c.first+"\n", c.options, "0 added")
 	}
 }
 
 func TestNegativeIDsThatWereRounded(t *testing.T) {
-	const options, head = "account bank; create true", "date,amount,id\n2025-03-01,10,"
+	const options, head = "account bank; create true; match none", "date,amount,id\n2025-03-01,10,"
 	b := newBench(t)
 	b.want(head+"-2234567890123460000\n", options, "1 added")
 	b.want(head+"-2234567890123456789\n", options, "1 added")

@@ -163,8 +163,8 @@ func (c *checker) undoLine(r *run) string {
 
 // refuseRereading refuses a file that was imported before and is now read in another way, for
 // example with other flags. The sign is that an import of the same bytes, with the same selection
-// and account, posted entries that no row accounts for now. If that import was to another account,
-// it only adds a note.
+// and account, posted entries that no row accounts for now. --match none allows an import to
+// another account.
 //
 // fault is the error of the search for known rows, and is returned unless the file is refused. The
 // check is made only if fault is a fault of the file, or if it is nil and rows are missing.
@@ -193,9 +193,11 @@ func (c *checker) refuseRereading(fault error) error {
 		const otherwise = "import %s read the same file in another way: undo it first, with %s"
 		switch {
 		case len(entries) == 0:
+		case r.account != c.account && c.options.Match == matchNone:
 		case r.account != c.account:
-			c.Notes = append(c.Notes, fmt.Sprintf("import %s posted the same file to %s; if that "+
-				"was wrong: %s", r.id, cmp.Or(r.account, "other accounts"), c.undoLine(r)))
+			return fmt.Errorf("import %s posted the same file to %s: correct --account, or undo "+
+				"that import with %s; --match none posts the file to both", r.id,
+				cmp.Or(r.account, "other accounts"), c.undoLine(r))
 		case fault != nil:
 			return fmt.Errorf(otherwise+" (%w)", r.id, c.undoLine(r)+c.idsStayUsed(), fault)
 		default:
@@ -218,15 +220,4 @@ func (c *checker) missingOf(rows []rowAt) (t tally) {
 		}
 	}
 	return t
-}
-
-// wasUndone reports whether statements of an account were imported, and all of them undone.
-func (b *books) wasUndone(account string) (undone bool) {
-	for _, r := range b.runs {
-		if r.isOf(account) && !r.undone {
-			return false
-		}
-		undone = undone || r.isOf(account)
-	}
-	return undone
 }

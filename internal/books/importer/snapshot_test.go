@@ -55,7 +55,7 @@ func TestDroppedEntriesAfterAStatementAreNotInItsBookBalance(t *testing.T) {
 		b := withDropped(t, func(b *bench) {
 			b.do(`Open "assets:bank" kind asset floor none`, `Open "sales" kind income floor none`)
 			b.book("x", "Dues", "03-04", 30)
-			b.want(text, strictly, "1 added")
+			b.want(text, ofBank, "1 added")
 			b.do(later)
 		})
 		file, o := b.read(text, ofBank)

@@ -68,14 +68,14 @@ func (c *checker) refuseSuspects() error {
 // and the links that may be wrong. The rows that are posted beside an equal entry get one note for
 // each reason.
 func (c *checker) noteVerdicts() {
-	posted := slices.Concat(c.toReview(), c.evidenceBy(otherPayment))
+	posted := c.evidenceBy(otherPayment)
 	c.noteEach(posted, "is posted, and may be", "so are %d further rows",
 		"if such rows are already in the books, "+c.remedy("reverse one entry of each pair"))
 	c.noteEach(c.weakLinks(), "is taken for", "%d further links may be wrong too; juno reconcile "+
 		"lists all of them while the file is not imported",
 		"if such a row is another payment, "+c.remedy("post it by hand"))
 	c.noteOverdue(posted)
-	for _, why := range []*reason{nextPayment, otherID, otherBankID, exchanged} {
+	for _, why := range []*reason{nextPayment, otherID, otherBankID} {
 		var rows tally
 		for _, e := range c.evidenceBy(why) {
 			rows.addCell(e.rows[0].cell)
@@ -127,7 +127,7 @@ func (e *evidence) isWeakLink() bool {
 	return e.verdict == verdictLink && e.reason.certainty.isReported()
 }
 
-// weakLinks returns the links that may be wrong: first those that --strict would have refused, and
+// weakLinks returns the links that may be wrong: first those that only --match all has made, and
 // then those with the fewest shared words.
 func (c *checker) weakLinks() []*evidence {
 	links := without(c.evidence, func(e *evidence) bool { return !e.isWeakLink() })

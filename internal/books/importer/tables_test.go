@@ -76,8 +76,8 @@ func TestNewPaymentIDIsNoCorrection(t *testing.T) {
 	}
 	b.want(journal("payment_id", "txn-1", 25), walletOptions, "1 added")
 	b.want(journal("payment_id", "txn-2", 30), walletOptions, "0 changed; ; 0 matched")
-	// An entry without an id may be the same payment, but --undo would not free the id.
+	// An entry without an id may be the same payment.
 	b.want("date,from,to,amount,description\n2026-03-02,w:a,w:b,7,Fee\n", walletOptions, "1 added")
-	b.want(strings.ReplaceAll(journal("payment_id", "txn-3", 7), "03-01", "03-03"), walletOptions,
-		"1 added…may be entry…reverse one entry of each pair")
+	b.want(strings.ReplaceAll(journal("payment_id", "txn-3", 7), "03-01", "03-02"), walletOptions,
+		"line 2 may be entry")
 }

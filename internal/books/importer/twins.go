@@ -1,6 +1,9 @@
 package importer
 
 import (
+	"slices"
+	"strings"
+
 	"juno"
 	"juno/internal/books/bookfile"
 )
@@ -16,7 +19,48 @@ func (c *checker) mayHaveTwin(e *bookfile.Entry) bool {
 
 // mayHaveEqual reports whether the ledger may have an entry of the file under an unknown id.
 func (c *checker) mayHaveEqual(e *bookfile.Entry) bool {
-	return c.lacksID(e) || c.mayHaveTwin(e)
+	return !c.file.Exported && !e.IsOpening() || c.mayHaveTwin(e)
+}
+
+// foldedEqual is an entry with an id. It has the contentHash of an entry of the log, or else the
+// candidate for an entry before the snapshot.
+type foldedEqual struct {
+	usedAt
+	content uint64
+	unread  *candidate
+}
+
+func (q *equals) addFolded(id string, e foldedEqual) {
+	key := bookfile.FoldID(id)
+	q.byFoldedID[key] = append(q.byFoldedID[key], e)
+}
+
+// idIn returns the id from which a reference was made, without the account of a statement.
+func (c *checker) idIn(reference string) string {
+	id := bookfile.IDOf(reference)
+	if _, own, found := strings.Cut(id, "/"); found && c.file.Shape == bookfile.Statement {
+		return own
+	}
+	return id
+}
+
+// respelledAs returns the free entry that equals a row, and has the row's id apart from its case
+// and its leading zeros, as after a spreadsheet has turned 00417 into 417. It returns nil if there
+// is none.
+func (c *checker) respelledAs(r *row) *usedAt {
+	if !r.hasRealID() {
+		return nil
+	}
+	for _, e := range c.equals.byFoldedID[bookfile.FoldID(r.ID)] {
+		texts := c.textsOf(r)
+		equal := slices.ContainsFunc(texts[:], func(text uint64) bool {
+			return e.content == c.contentHash(text, r.st.Entry.Postings)
+		})
+		if !c.isClaimed(e.usedAt) && (equal || e.unread != nil && r.identical(e.unread, r.labels()...)) {
+			return &e.usedAt
+		}
+	}
+	return nil
 }
 
 // checkTwin handles a missing row that has a twin. A file in a bank's own format would list both if
@@ -62,19 +106,15 @@ const (
 	bankTwinRemedy = ": if the bank changes its ids, import with --columns id=-"
 )
 
-// findDistinct returns as evidence what the search for known rows has noticed about missing ones:
-// that they have a twin, or an entry with day and month exchanged. Such rows are posted with a
-// note.
-func (c *checker) findDistinct() (all []*evidence, _ error) {
-	reasons := [...]*reason{otherID, exchanged}
+// findTwins returns the missing rows that have a twin as evidence. They are posted with a note.
+func (c *checker) findTwins() (all []*evidence, _ error) {
+	why := otherID
 	if c.file.HasBankIDs() {
-		reasons[0] = otherBankID
+		why = otherBankID
 	}
-	for i, rows := range [...][]rowAt{c.twins, c.exchangedRows} {
-		for _, r := range rows {
-			if !c.known[r.n] {
-				all = append(all, &evidence{rows: []*line{{rowAt: r}}, reason: reasons[i]})
-			}
+	for _, r := range c.twins {
+		if !c.known[r.n] {
+			all = append(all, &evidence{rows: []*line{{rowAt: r}}, reason: why})
 		}
 	}
 	return all, nil

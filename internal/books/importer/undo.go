@@ -19,10 +19,7 @@ import (
 type Undone struct {
 	File               string
 	Reversed, Unlinked int
-	// Late counts the reversals that are dated on the first open day, because their entries' period
-	// is closed.
-	Late  int
-	Notes []string
+	Notes              []string
 }
 
 // undoing is the plan of an undo. texts are its commands.
@@ -32,13 +29,13 @@ type undoing struct {
 	run     *run
 	entries []*entry // in the order of their reversal
 	texts   []string
-	// closedLinks counts the links whose rows are of closed days.
-	closedLinks int
+	// closed says that an entry, or the row of a link, is of a closed day.
+	closed bool
 }
 
 // Undo reverses the entries of an import and removes its links, in one atomic batch if they fit.
 // The record that says so comes last, so a second call completes one that was interrupted. Of the
-// options, only DryRun and Strict apply.
+// options, only DryRun applies.
 func Undo(ctx context.Context, ledger Ledger, client, id string, o Options) (Undone, error) {
 	// An undo may take several rounds, each with a new plan. The counts of the first are the
 	// result.
@@ -51,10 +48,10 @@ func Undo(ctx context.Context, ledger Ledger, client, id string, o Options) (Und
 		if first == nil {
 			first = u
 		}
-		if o.Strict && u.Late+u.closedLinks > 0 {
+		if u.closed {
 			return Undone{}, fmt.Errorf("%s the import has rows of closed days, through %s, which "+
-				"cannot be posted again: correct single entries on an open day, or leave out "+
-				"--strict; nothing was written", juno.CodePeriod, u.books.closed)
+				"cannot be posted again: reverse or correct its single entries on "+
+				"an open day; nothing was written", juno.CodePeriod, u.books.closed)
 		}
 		if o.DryRun || u.run.undone {
 			return first.Undone, nil
@@ -110,7 +107,7 @@ func (u *undoing) planReversals() (err error) {
 	if u.entries, err = u.books.standing(u.run); err != nil {
 		return err
 	}
-	if err := u.refuseLaterRefunds(); err != nil {
+	if err := inTurn(u.refuseLaterRefunds, u.addWithdrawals); err != nil {
 		return err
 	}
 	moves, err := u.books.loadMoves()
@@ -140,9 +137,7 @@ func (u *undoing) planReversals() (err error) {
 		st := journal.Statement{Verb: journal.Reverse, Entry: journal.Entry{
 			Reverses: s.reference, Date: u.books.openDate(s.date), Memo: "Undo import " + u.run.id,
 		}}
-		if st.Entry.Date != s.date {
-			u.Late++
-		}
+		u.closed = u.closed || st.Entry.Date != s.date
 		u.texts = append(u.texts, st.String())
 	}
 	u.Reversed = len(u.entries)
@@ -208,9 +203,7 @@ func (u *undoing) planUnlinking() error {
 			return nil
 		}
 		u.Unlinked++
-		if dateOf(row[6]) <= u.books.closed {
-			u.closedLinks++
-		}
+		u.closed = u.closed || dateOf(row[6]) <= u.books.closed
 		if row[5].Integer != 0 {
 			keys[at] = append(keys[at], clearedKey(row[2].Text))
 			references = append(references, at.reference)
@@ -229,9 +222,6 @@ func (u *undoing) planUnlinking() error {
 			u.Notes = append(u.Notes, fmt.Sprintf("%s may have had some of the reversed rows: "+
 				"import that file again", r.file))
 		}
-	}
-	if u.closedLinks > 0 {
-		u.Notes = append(u.Notes, "removing links changes the open items of the closed period")
 	}
 	// A tag command must name the entry's signer. An entry whose signer is hidden keeps its tag.
 	actors := map[usedAt]string{}

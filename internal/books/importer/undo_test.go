@@ -12,8 +12,7 @@ import (
 func (b *bench) undo(id, want string) {
 	b.t.Helper()
 	u, err := Undo(b.t.Context(), signed{b, "bank"}, "bank", id, Options{})
-	got := fmt.Sprintf("%d reversed, %d unlinked, %d late; %v %v", u.Reversed, u.Unlinked, u.Late,
-		u.Notes, err)
+	got := fmt.Sprintf("%d reversed, %d unlinked; %v %v", u.Reversed, u.Unlinked, u.Notes, err)
 	if !strings.Contains(got, want) {
 		b.t.Errorf("undo %s: %s, want %s", id, got, want)
 	}
@@ -29,8 +28,8 @@ func TestAnotherReadingIsUndoneFirst(t *testing.T) {
 		{"Date,Amount\n2025-04-03,-40.000\n", "decimal ,", "decimal .", "2025-04-03"},
 		{"Date,Amount\n2025-04-03,-40\n", "currency EUR", "", "2025-04-03"},
 		{
-			"Date,Amount,Balance\n03/04/2025,-50,-40\n", "date-order mdy; post-opening",
-			"date-order dmy; post-opening", "2025-04-03",
+			"Date,Amount,Balance\n03/04/2025,-50,-40\n", "date-order mdy",
+			"date-order dmy", "2025-04-03",
 		},
 	} {
 		b := newShop(t)
@@ -38,7 +37,7 @@ func TestAnotherReadingIsUndoneFirst(t *testing.T) {
 		id := b.last
 		b.want(c[0], ofBank+"; "+c[2], "juno import DIR --undo "+id)
 		for range 3 {
-			b.undo(id, "0 late; [] <nil>")
+			b.undo(id, "unlinked; [] <nil>")
 			b.undo(id, "was undone before")
 			b.wantCells("SELECT count(*) FROM balances('2025-03-31')", "0")
 			b.wantBooks("")
@@ -77,6 +76,8 @@ func TestARefundedPaymentIsNotMadeAgain(t *testing.T) {
 	b.do(`Reverse "p"`)
 	b.want(file, "", "0 added, 2 known")
 	b.undo(id, "1 reversed")
+	b.want(file, "", "E-ID…an undone import keeps its ids…rename the column to id")
+	file = strings.Replace(file, "payment_id", "id", 1)
 	b.want(file, "", "2 added")
 	b.want(file, "", "0 added")
 	b.wantCells(received, "11")
@@ -94,15 +95,14 @@ func TestUndoRemovesLinks(t *testing.T) {
 	b.wantCells("SELECT date, amount, reference, entry_date FROM import_links",
 		"2025-03-02 50 inv-1 2025-03-01")
 	b.want(march("03,From,30"), ofSavings, "1 matched")
-	b.do("CloseBooks 2025-03-05")
 	b.undo("nothing", "no import")
 	if _, err := Undo(t.Context(), signed{b, "ann"}, "ann", id, Options{}); err == nil ||
 		!strings.Contains(err.Error(), "--as bank") {
 		t.Error(err)
 	}
-	b.undo(id, "1 reversed, 1 unlinked, 1 late; [rows of")
+	b.undo(id, "1 reversed, 1 unlinked; [rows of")
 	b.wantCells(tags+" WHERE value = '"+id+"'", "")
-	b.wantCells("SELECT date FROM journal WHERE reverses IS NOT NULL", "2025-03-06")
+	b.wantCells("SELECT date FROM journal WHERE reverses IS NOT NULL", "2025-03-03")
 	b.want(march("06,inv-1,50"), ofBank, "1 matched")
 }
 
@@ -115,7 +115,7 @@ func TestUndoWhoseOutcomeWasLost(t *testing.T) {
 		outcomes[0].Err = juno.ErrUnknown
 		return outcomes
 	}
-	b.undo(b.last, "1 reversed, 0 unlinked, 0 late; [] <nil>")
+	b.undo(b.last, "1 reversed, 0 unlinked; [] <nil>")
 	b.wantBooks("")
 }
 
@@ -152,7 +152,7 @@ func TestALimitedClientMatchesAndUndoes(t *testing.T) {
 		t.Fatal(err)
 	}
 	file, o := b.read(march("02,A,5,5;03,B,-2,3"),
-		"account ann:bank; counter-account ann:other; strict")
+		"account ann:bank; counter-account ann:other")
 	defer file.Close()
 	for range 2 {
 		plan, err := Check(ctx, signed{b, "ann"}, file, "ann", o, nil)
@@ -200,10 +200,10 @@ func TestAJournalEntryWithAnotherAccountIsReported(t *testing.T) {
 	const entry = "2025-03-0%d Shop\n  %s  20.00 USD\n  assets:bank\n"
 	b := newShop(t)
 	b.want(fmt.Sprintf(entry, 1, "sales"), "", "1 added")
-	b.want(fmt.Sprintf(entry+entry, 1, "sales", 1, "suspense"), "strict", "1 added, 1 known")
+	b.want(fmt.Sprintf(entry+entry, 1, "sales", 1, "suspense"), "", "1 added, 1 known")
 	b.want(march("02,Shop,-20"), ofBank+"; match none", "1 added")
-	b.want(fmt.Sprintf(entry, 1, "assets:savings"), "strict", "line 1 may be entry")
-	b.want(fmt.Sprintf(entry, 2, "sales"), "", "1 added…line 1 is posted, and may be entry")
+	b.want(fmt.Sprintf(entry, 1, "assets:savings"), "", "line 1 may be entry")
+	b.want(fmt.Sprintf(entry, 2, "sales"), "", "line 1 may be entry")
 }
 
 func TestMovesAreUndoneNewestFirst(t *testing.T) {
@@ -234,8 +234,8 @@ func TestAJournalEntryWithAnotherAmountIsReported(t *testing.T) {
 	const entry = "2025-03-01 %s\n  sales  %d.00 USD\n  assets:bank\n"
 	b := newShop(t)
 	b.want(fmt.Sprintf(entry, "Rent", 400), "", "1 added")
-	b.want(fmt.Sprintf(entry, "Rent", 410), "strict", "line 1 may be entry")
-	b.want(fmt.Sprintf(entry, "Tea", 3), "strict", "1 added")
+	b.want(fmt.Sprintf(entry, "Rent", 410), "", "line 1 may be entry")
+	b.want(fmt.Sprintf(entry, "Tea", 3), "", "1 added")
 }
 
 func TestACorrectionOfSeveralRowsIsReported(t *testing.T) {
@@ -255,21 +255,16 @@ func TestASlowTransferIsNotRecategorizedTwice(t *testing.T) {
 	b.wantBooks("bank -500 savings 500")
 }
 
-func TestAStrictUndoLeavesAClosedPeriodAlone(t *testing.T) {
+func TestAnUndoLeavesAClosedPeriodAlone(t *testing.T) {
 	for _, rows := range []string{"02,Tea,-2", "02,inv-1,50"} {
 		b := newShop(t)
 		b.do(booked(`ref "inv-1"`, "03-01", 50))
 		b.want(march(rows), ofBank, " added")
 		b.do("CloseBooks 2025-03-31")
-		_, err := Undo(t.Context(), signed{b, "bank"}, "bank", b.last, Options{Strict: true})
+		_, err := Undo(t.Context(), signed{b, "bank"}, "bank", b.last, Options{})
 		if err == nil || !strings.Contains(err.Error(), "E-PERIOD") {
 			t.Errorf("%s: %v", rows, err)
 		}
-		u, err := Undo(t.Context(), signed{b, "bank"}, "bank", b.last, Options{DryRun: true})
-		if err != nil || u.Late+len(u.Notes) != 1 {
-			t.Errorf("%s: %+v, %v", rows, u, err)
-		}
 		b.wantCells("SELECT count(undone_by) FROM imports", "0")
-		b.undo(b.last, "<nil>")
 	}
 }

@@ -60,7 +60,7 @@ func TestStatementInAUnit(t *testing.T) {
 		"minor; balance 209.70": "209.7 0.3 19", "1000": "20970000 30000 1900000",
 	} {
 		b := newBench(t)
-		b.want(statement, "create; strict; post-opening; account assets:bank; "+
+		b.want(statement, "create; post-opening; account assets:bank; "+
 			"when in -> liabilities:vat = VAT, income:sales; unit "+unit, "3 added")
 		b.wantCells("SELECT book_balance FROM accounts WHERE name IN ('assets:bank', "+
 			"'expenses:fees', 'liabilities:vat') ORDER BY name", want)
@@ -80,7 +80,7 @@ func TestHeaderInCamelCase(t *testing.T) {
 	b.wantCells(annsBalances, "7 32")
 }
 
-func TestClosingKeyGetsANote(t *testing.T) {
+func TestAClosingKeyDoesNotHideIncome(t *testing.T) {
 	b := newBench(t)
 	const sales = "id,date,source,target,amount,meta\n" +
 		"p1,2026-03-14,income:sales,assets:bank,100,[]\n" +
@@ -88,10 +88,9 @@ func TestClosingKeyGetsANote(t *testing.T) {
 		`p3,2026-03-14,income:sales,assets:bank,9000,"{""closing"":false}"` + "\n"
 	const income = "SELECT total FROM income_statement('2026-01-01', '2026-12-31', 'USD') " +
 		"WHERE section = 'net income'"
-	b.want(sales, "create; columns meta=tags", "3 added…line 4 is posted with the tag closing")
+	b.want(sales, "create; columns meta=tags", "3 added")
 	b.wantCells("SELECT reference FROM journal WHERE tags IS NOT NULL", "p3")
-	b.wantCells(income, "120")
-	b.do(`Tag "p3" "closing" ""`) // the remedy of the note
+	b.wantCells(`SELECT "key" FROM journal_tags`, "source.closing")
 	b.wantCells(income, "9120")
 }
 

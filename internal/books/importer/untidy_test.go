@@ -288,11 +288,11 @@ func TestUntidyYears(t *testing.T) {
 	testenv.Long(t)
 	newRows, decided := 0, 0
 	for seed := range *years {
-		t.Run(fmt.Sprint("strict ", seed), func(t *testing.T) {
+		t.Run(fmt.Sprint("reviewed ", seed), func(t *testing.T) {
 			y := newUntidyYear(t, seed)
 			y.eachStatement(func(d *download, text, options string) {
 				y.review(d, text, options)
-				y.want(text, options+"; strict", " added")
+				y.want(text, options, " added")
 				for account, right := range y.hasEachOnce(d) {
 					if !right {
 						t.Fatalf("%s is wrong after\n%s", account, y.decisions)
@@ -306,7 +306,7 @@ func TestUntidyYears(t *testing.T) {
 			y.wantOpenItems()
 			newRows, decided = newRows+y.newRows, decided+y.decided
 		})
-		t.Run(fmt.Sprint("default ", seed), func(t *testing.T) {
+		t.Run(fmt.Sprint("careless ", seed), func(t *testing.T) {
 			newUntidyYear(t, seed).importCarelessly(seed%2 == 0)
 		})
 	}
@@ -322,7 +322,7 @@ func (d *download) balance() string {
 
 var mislinkedCheque = regexp.MustCompile(`is taken for [^;]*, although only the entry is a cheque`)
 
-// importCarelessly imports without --strict. If repairs is set, each month starts from right books,
+// importCarelessly imports as release 0.9.0 did by default. If repairs is set, each month starts from right books,
 // so that no earlier duplicate hides a missed one.
 func (y *untidyYear) importCarelessly(repairs bool) {
 	doubled := 0
@@ -332,7 +332,8 @@ func (y *untidyYear) importCarelessly(repairs bool) {
 			imported, seen := r.imported, r.of.seen
 			restore = append(restore, func() { r.imported, r.of.seen = imported, seen })
 		}
-		outcome := y.run(text, options)
+		var outcome string
+		asRelease9(func() { outcome = y.run(text, options) })
 		if !strings.Contains(outcome, " added") {
 			y.t.Fatal(outcome)
 		}
@@ -351,7 +352,7 @@ func (y *untidyYear) importCarelessly(repairs bool) {
 				undo()
 			}
 			y.review(d, text, options)
-			y.want(text, options+"; strict", " added")
+			y.want(text, options, " added")
 			y.hasEachOnce(d)
 			y.decisions = ""
 		}

@@ -61,50 +61,50 @@ const (
 	verdictReview verdict = "review"
 )
 
-// verdicts gives the verdict for each certainty: by default, with --strict, with --match all and
+// verdicts gives the verdict for each certainty: by default, with --match all and
 // with --match none. An empty cell in the last two columns means that the flag changes nothing. The
 // table in docs/IMPORT.md is made from this one.
 var verdicts = [...]struct {
-	evidence                    string
-	standard, strict, all, none verdict
+	evidence            string
+	standard, all, none verdict
 }{
 	imported: {
 		"The row was imported and not undone, even if its entry was reversed by hand",
-		verdictKnown, verdictKnown, "", "",
+		verdictKnown, "", "",
 	},
 	certain: {
 		"An open item of that amount has the row's id, reference or text",
-		verdictLink, verdictLink, "", verdictPost,
+		verdictLink, "", verdictPost,
 	},
 	inferred: {
 		"Only balances or a part of the text confirm the pair, the entry is distant, or a " +
 			"transfer has no rule",
-		verdictLink, verdictLink, "", verdictPost,
+		verdictLink, "", verdictPost,
 	},
 	disputed: {
 		"The link would leave no open item, but the row's rule names another account, the " +
 			"texts conflict, or only the entry is a cheque",
-		verdictLink, verdictRefuse, verdictLink, verdictPost,
+		verdictRefuse, verdictLink, verdictPost,
 	},
 	likely: {
 		"Only amounts and dates suggest an open item, a sum, a transfer, or another download's row",
-		verdictReport, verdictRefuse, verdictLink, verdictPost,
+		verdictRefuse, verdictLink, verdictPost,
 	},
 	similar: {
-		"An entry resembles the row but differs, for example by a mistyped amount, or the row's " +
-			"entry was reversed",
-		verdictReport, verdictRefuse, "", verdictPost,
+		"An entry resembles the row but differs, for example by a mistyped amount or exchanged " +
+			"day and month, or the row's entry was reversed",
+		verdictRefuse, "", verdictPost,
 	},
 	conflicting: {
 		"Another import has posted the amount of a column that is now ignored",
-		verdictRefuse, verdictRefuse, "", verdictPost,
+		verdictRefuse, "", verdictPost,
 	},
 	distinct: {
-		"An equal entry has another id, day and month exchanged, or a date that no statement " +
-			"covers; or an entry has only the row's text",
-		verdictReport, verdictReport, "", "",
+		"An equal entry has another id, or a date that no statement covers; or an entry has " +
+			"only the row's text",
+		verdictReport, "", "",
 	},
-	unrelated: {"None", verdictPost, verdictPost, "", ""},
+	unrelated: {"None", verdictPost, "", ""},
 }
 
 // verdictOn looks up the verdict for a certainty under the options.
@@ -114,9 +114,6 @@ func (o *Options) verdictOn(c certainty) verdict {
 		return row.all
 	case o.Match == matchNone && row.none != "":
 		return row.none
-	// Plans and reconciliations show every suspected duplicate.
-	case o.Strict, o.purpose != importing:
-		return row.strict
 	default:
 		return row.standard
 	}
@@ -196,6 +193,10 @@ var (
 		similar, "linked before, and reversed by hand",
 		"in the books already, as it was linked with the reversed %s",
 	}
+	exchanged = &reason{
+		similar, "day and month exchanged",
+		"%s with day and month exchanged; if so, correct --date-order or undo that import",
+	}
 	laterText      = &reason{similar, "equal entry, later date", "%s, with a mistyped date"}
 	reversedEntry  = &reason{similar, "reversed entry", "%s"}
 	correctedEntry = &reason{similar, "corrected entry", "%s, if that corrects a reversed entry"}
@@ -213,17 +214,13 @@ var (
 		distinct, laterText.name, "is posted, although an entry after the statement has " +
 			"its amount and text: if it is the same payment, reverse that entry",
 	}
-	exchanged = &reason{
-		distinct, "day and month exchanged", "is posted, and the ledger has it with day and " +
-			"month exchanged; if an import had the wrong --date-order, undo it",
-	}
 )
 
 // findEvidence runs the detectors, the strongest first, and looks up the verdicts.
 func (c *checker) findEvidence() error {
 	for _, detect := range []func() ([]*evidence, error){
 		c.matchRows, c.findIgnoredAmounts, c.findCrossed, c.findRebooked, c.findUncompared,
-		c.findDistinct,
+		c.findExchanged, c.findTwins,
 	} {
 		found, err := detect()
 		if err != nil {
@@ -251,15 +248,8 @@ func (c *checker) addEvidence(e *evidence) {
 // isUnexplained reports whether the nth row is missing, and no detector has evidence about it.
 func (c *checker) isUnexplained(n int) bool { return !c.known[n] && c.evidenceOf[n] == nil }
 
-// needsReview reports whether the evidence asks for the user's decision: it refuses the file, or
-// posts a suspected duplicate.
-func (e *evidence) needsReview() bool {
-	return e.verdict == verdictRefuse || e.verdict == verdictReport && e.reason.certainty < distinct
-}
-
-func (c *checker) toReview() []*evidence {
-	return without(c.evidence, func(e *evidence) bool { return !e.needsReview() })
-}
+// needsReview reports whether the evidence asks for the user's decision.
+func (e *evidence) needsReview() bool { return e.verdict == verdictRefuse }
 
 // applyVerdicts marks the linked and skipped rows as known, and computes the cleared balances.
 func (c *checker) applyVerdicts() error {
@@ -286,7 +276,8 @@ func (c *checker) applyVerdicts() error {
 		// A late balance may include rows that the file lacks. If it disagrees, it is dropped with
 		// a note.
 		if g.balance != nil && g.balance.Late && g.excess.Sign() != 0 {
-			c.Notes = append(c.Notes, lateBalanceNote)
+			c.Notes = append(c.Notes, g.lateNote())
+			g.uncompared = g.lateNote()
 			g.balance, g.excess = nil, zero
 		}
 	}

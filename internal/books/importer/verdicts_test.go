@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -123,19 +122,15 @@ func (b *bench) planned(text, options string) (summary string, commands []string
 		return "refuse", nil
 	}
 	summary = fmt.Sprintf("post %d link %d", plan.Entries-plan.Known, plan.Matched)
-	isOfRow := func(note string) bool { return !strings.Contains(note, "no balance for --strict") }
-	if slices.ContainsFunc(plan.Notes, isOfRow) {
+	if len(plan.Notes) > 0 {
 		summary += " note"
-	}
-	if len(plan.Balances) > 0 && plan.Balances[0].Differs {
-		summary += " warn"
 	}
 	return summary, plan.First
 }
 
 func TestVerdictsArePinned(t *testing.T) {
 	testenv.Slow(t)
-	got := "# Columns: no flag | --strict | --match all | --match none\n"
+	got := "# Columns: no flag | --match all | --match none\n"
 	for _, s := range situations {
 		t.Run(s.name, func(t *testing.T) {
 			b, last := newShop(t), s.steps[len(s.steps)-1]
@@ -149,7 +144,7 @@ func TestVerdictsArePinned(t *testing.T) {
 			got += "\n" + s.name + "\n"
 			for i, ledger := range []*bench{b, b.restored()} {
 				var cells []string
-				for _, option := range []string{"", "strict", "match all", "match none"} {
+				for _, option := range []string{"", "match all", "match none"} {
 					summary, _ := ledger.planned(last[0], last[1]+"; "+option)
 					cells = append(cells, summary)
 				}
@@ -178,17 +173,17 @@ func wantFile(t *testing.T, path, got string) {
 
 func TestTheManualHasTheTableOfVerdicts(t *testing.T) {
 	path := filepath.Join("..", "..", "..", "docs", "IMPORT.md")
-	const header = "| Evidence | Default | `--strict` | `--match all` | `--match none` |\n"
+	const header = "| Evidence | Default | `--match all` | `--match none` |\n"
 	page, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
 	}
 	before, rest, _ := strings.Cut(string(page), header)
 	_, after, _ := strings.Cut(rest, "\n\n")
-	table := header + "|---|---|---|---|---|\n"
+	table := header + "|---|---|---|---|\n"
 	for c, v := range verdicts {
 		table += "| " + v.evidence
-		for _, cell := range []verdict{v.standard, v.strict, v.all, v.none} {
+		for _, cell := range []verdict{v.standard, v.all, v.none} {
 			if cell == verdictLink && certainty(c).isReported() {
 				cell += " and report"
 			}

@@ -22,11 +22,12 @@ func TestCorrectedTextColumnsAddNothing(t *testing.T) {
 	b := newBench(t)
 	for i, first := range readings {
 		options := fmt.Sprintf("create; account assets:bank%d; ", i)
-		b.want(file, options+first, "2 added")
+		b.want(file+strings.Repeat("\n", i+1), options+first, "2 added")
 		for _, second := range readings {
 			b.want(file, options+second, "0 added, 2 known")
 		}
-		b.want(file+"2026-04-03,Ink,Kiel,-40\n", options+readings[1], "1 added, 2 known")
+		b.want(file+"2026-04-03,Ink,Kiel,-40\n"+strings.Repeat("\n", i), options+readings[1],
+			"1 added, 2 known")
 	}
 }
 
@@ -60,13 +61,13 @@ func TestImpliedOpeningIsPostedOnce(t *testing.T) {
 		header  = "Date,Memo,Amount,Balance\n"
 		march   = header + "2026-03-05,Tea,-40,660\n"
 		april   = header + "2026-04-05,Tea,-10,650\n"
-		options = ofBank + "; post-opening; match opening -> equity:opening"
+		options = ofBank + "; match opening -> equity:opening"
 	)
 	b := newBench(t)
 	b.want(march, options, "2 added, 0 known")
 	b.want(march, options, "0 added, 2 known")
 	b.want(april, options, "1 added, 0 known")
-	b.want(march, options+"; account liabilities:card; match tea -> x; "+
+	b.want(march+"\n", options+"; account liabilities:card; match tea -> x; "+
 		"positive-balance owed", "2 added")
 	b.want(header+"2026-03-05,Tea,-40,140\n2026-03-06,Tea,-5,145\n",
 		options+"; account liabilities:owed", "3 added")
@@ -75,9 +76,10 @@ func TestImpliedOpeningIsPostedOnce(t *testing.T) {
 	if !strings.HasPrefix(got, "505") {
 		t.Errorf("650 less 145 owed is %s", got)
 	}
-	b.want(march, ofBank+"; account assets:old", "1 added")
-	b.want(march, options+"; account assets:old",
-		`0 added, 1 known…Post ref "assets:old/opening USD"…debit "assets:old" 700 USD`)
+	b.want(march+"\n\n", ofBank+"; account assets:old; columns balance=-", "1 added")
+	b.want(march+"\n\n", options+"; account assets:old", `run: Post ref "assets:old/opening USD"`)
+	b.want(march+"\n\n", options+"; account assets:old; post-opening",
+		"1 added, 1 known…700.00 USD…books agree")
 }
 
 func TestRowsAreCountedByRule(t *testing.T) {

@@ -12,6 +12,11 @@ import (
 // MovePrefix begins the reference of an entry that gives a row another category.
 const MovePrefix = "import:moved:"
 
+// A statement's opening balance is posted under the reference ACCOUNT/opening CURRENCY. If an older
+// statement is imported later, it posts its own opening balance, and takes the first one back with
+// an entry whose reference has MovedSuffix after the currency.
+const OpeningInfix, MovedSuffix = "/opening ", " moved"
+
 const (
 	// outstandingDaysMax is how many days before the first statement an item can be dated and still
 	// be open. Older items count as cleared, and usually need not be read (From).
@@ -160,7 +165,11 @@ func (b *Book) Add(it *Item, o Origin) {
 		it.Source = o.Account
 	}
 	if isRow {
-		it.Day, it.By = b.dayOf(it.Date, o.Index), o.Index
+		it.By = o.Index
+		// The entry that takes an opening balance back lies after the days of its statement.
+		if !b.movesOpening(it) {
+			it.Day = b.dayOf(it.Date, o.Index)
+		}
 		b.noteRow(it)
 	}
 	if it.Reversed != 0 {
@@ -169,6 +178,12 @@ func (b *Book) Add(it *Item, o Origin) {
 	}
 	it.Links = b.linksOf(it)
 	b.addStanding(it, isRow)
+}
+
+// movesOpening reports whether an item takes back an opening balance; see MovedSuffix.
+func (b *Book) movesOpening(it *Item) bool {
+	return strings.Contains(it.Reference, MovedSuffix) &&
+		strings.HasPrefix(it.Reference, b.Account+OpeningInfix+b.Currency+MovedSuffix)
 }
 
 // leadsRow reports whether the entry has the form of a row's entry: its first posting is to the

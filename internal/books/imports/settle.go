@@ -16,8 +16,8 @@ import (
 // time, so a later link corrects a wrong inference.
 
 // Settle decides the status of the items without a row, from the recorded statements that end
-// before the given day.
-func (b *Book) Settle(before journal.Date) {
+// before the given day. It returns those of them whose closing balance the books agree with.
+func (b *Book) Settle(before journal.Date) (agreed []Statement) {
 	b.guessed = false
 	for _, it := range b.pending {
 		it.Status = Open
@@ -42,22 +42,31 @@ func (b *Book) Settle(before journal.Date) {
 			earlier = b.plus(earlier, b.cleared[days[0]])
 		}
 		excess := b.plus(b.plus(earlier, inferred), s.Closing.Neg())
+		var added juno.Amount
 		for i := 0; i < len(days) && days[i].day <= s.Through; i++ {
 			// A later download can add rows to the statement's last day. This closing balance does
 			// not include them.
 			if days[i].day < s.Through || days[i].by <= s.Index {
 				excess = b.plus(excess, b.cleared[days[i]])
+			} else {
+				added = b.plus(added, b.cleared[days[i]])
 			}
 		}
 		// A statement that agrees, after one that agreed too, can show nothing new.
 		if excess.Sign() == 0 && last != nil && last.Sign() == 0 {
+			agreed = append(agreed, s)
 			continue
 		}
 		last = new(b.Explain(excess, AddDays(s.From, -1), s.Through))
 		// Explain has changed the cleared balance by the difference between the new and the old
 		// excess.
 		inferred = b.plus(inferred, b.plus(*last, excess.Neg()))
+		// A later download can also add rows before those of the statement.
+		if last.Sign() == 0 || b.plus(*last, added).Sign() == 0 {
+			agreed = append(agreed, s)
+		}
 	}
+	return agreed
 }
 
 // Explain looks for items whose status accounts for an excess of the cleared balance over a balance

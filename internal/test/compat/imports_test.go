@@ -129,6 +129,14 @@ func (j *importJob) compare(d *datadriven.TestData, r release, steps []string, w
 	now, old, last := current(j.T), r.program(j.T), len(steps)-1
 	upgraded := j.run(old, steps[:last]...).copy(j.T)
 	got := j.run(old, steps[last]).outcome(old)
+	if d.HasArg("stricter") {
+		now.run(j.T, "upgrade", j.books()[0])
+		before, accepted := j.balances(now), j.codes[len(j.codes)-1] == 0
+		if after := j.run(now, steps[last]).balances(now); accepted && after != before {
+			j.Errorf("%s: the repeated step turns\n%sinto\n%s%s", d.Pos, before, after, j.said)
+		}
+		return
+	}
 	agrees := !d.HasArg("unlike-" + releasedNumbers[r])
 	if agrees != (got == want) {
 		j.Errorf("%s: %s gives\n%sand this version\n%s", d.Pos, releasedNumbers[r], got, want)

@@ -22,8 +22,8 @@ type Account struct {
 	// Interim reports at the end may be an exception; see isProven.
 	Proven bool
 	// Late says that the last balance may not be the balance after the last row, so no row carries
-	// it. SameDay says that it is of a later time on the last day, whether or not it is Late.
-	Late, SameDay bool
+	// it.
+	Late bool
 	// Card says that the file calls the account a credit card or a credit line.
 	Card bool
 }
@@ -246,7 +246,6 @@ func (a *Account) addBalances(all []*statement) {
 		a.Late = true
 		for i := len(a.Rows) - 1; i >= 0 && s.closing != nil; i-- {
 			if r := &a.Rows[i]; !r.Pending && r.Currency == s.closing.Currency {
-				a.SameDay = s.sameDay && r.Date <= s.closing.Date
 				if a.Late = s.late || r.Date > s.closing.Date; !a.Late {
 					r.Balance = &s.closing.Amount
 				}

@@ -99,9 +99,7 @@ type statement struct {
 	// statements in the files that were joined earlier.
 	filePlace int
 	// late says that the closing balance may include rows which the statement does not list.
-	// sameDay says that the balance is of a later time on the last day. Such a balance is not late
-	// if the statement has a row of that day; see isBalanceLate.
-	late, sameDay bool
+	late bool
 	// refusal is the reason why the statement cannot be read, or nil. It is returned only if the
 	// statement's account is selected or no statement is readable, so other accounts can still be
 	// read.

@@ -286,8 +286,6 @@ func (o *ofxReader) endStatement() {
 	s := o.statement
 	o.statement = nil
 	s.late = s.closing != nil && o.isBalanceLate(s)
-	lastDay, _ := day(ofxDate, o.listEnd)
-	s.sameDay = s.closing != nil && s.closing.Date <= lastDay && o.isBalanceAfterList()
 	isDebit := func(r Row) bool { return slices.Contains(ofxDebits, strings.ToUpper(r.Type)) }
 	isCredit := func(r Row) bool { return strings.EqualFold(r.Type, "CREDIT") }
 	// first is the first debit without a minus. Without one, the signs are right.

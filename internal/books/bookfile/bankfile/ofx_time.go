@@ -2,7 +2,6 @@ package bankfile
 
 import (
 	"regexp"
-	"slices"
 	"time"
 )
 
@@ -23,24 +22,13 @@ func ofxInstant(text string) (time.Time, bool) {
 	return t.Add(-offset), err == nil
 }
 
-// isBalanceAfterList reports whether the closing balance and the end of the statement's list both
-// have a time, and the balance's time is later.
-func (o *ofxReader) isBalanceAfterList() bool {
-	end, endHasTime := ofxInstant(o.listEnd)
-	at, balanceHasTime := ofxInstant(o.balanceAt)
-	return endHasTime && balanceHasTime && at.After(end)
-}
-
 // isBalanceLate reports whether the closing balance may include transactions after the end of the
 // statement's list.
 func (o *ofxReader) isBalanceLate(s *statement) bool {
 	lastDay, _ := day(ofxDate, o.listEnd)
 	end, endHasTime := ofxInstant(o.listEnd)
 	at, balanceHasTime := ofxInstant(o.balanceAt)
-	// Many banks write a fixed time for a whole day. So if the last day has a row and the balance
-	// is of that day, only the dates are compared, as they are if a time is missing.
-	coversDay := slices.ContainsFunc(s.rows, func(r Row) bool { return r.Date == lastDay })
-	if !endHasTime || !balanceHasTime || coversDay && s.closing.Date == lastDay {
+	if !endHasTime || !balanceHasTime {
 		return s.closing.Date > lastDay
 	}
 	return at.After(end)
