@@ -327,7 +327,7 @@ func (f *File) vetPositiveCharges(card bool, negative int) error {
 	unexplained := 0
 	err := f.eachRow(func(r *row) error {
 		a, _ := f.signedAmount(r) // a faulty row is refused when its entry is built
-		if a.Sign() > 0 && !repaymentStems.in(joined(f.textOf(r), r.text(f.at[roleType]))) {
+		if a.Sign() > 0 && !f.namesRepayment(r) {
 			first = cmp.Or(first, new(r.cell(a.column)))
 			unexplained++
 		}
@@ -346,8 +346,8 @@ func (f *File) vetPositiveCharges(card bool, negative int) error {
 }
 
 // vetCard keeps the charges of a card from being posted as repayments. Issuers often write charges
-// as positive numbers, which would come in. It refuses such a statement if no amount has a sign and
-// the texts name different shops, and adds a note in less certain cases.
+// as positive numbers, which would come in. That is an ambiguity unless the texts name repayments.
+// Any other liability, such as a loan, only gets a note.
 func (f *File) vetCard() error {
 	account, kind := f.options.account, KindOf(f.options.account)
 	card := cardStems.in(account) && (kind == "" || kind == "liability")
@@ -373,23 +373,15 @@ func (f *File) vetCard() error {
 	if !card {
 		return nil
 	}
-	// Rows are repayments if their texts say so, or if all have the same text. Charges name a
-	// different shop each time. Words with digits, such as dates and ids, are not compared. first
-	// is the first text that names no repayment.
-	var first []string
 	return f.eachRow(func(r *row) error {
-		text := joined(f.textOf(r), r.text(f.at[roleType]))
-		name := slices.DeleteFunc(words(text), func(word string) bool {
-			return strings.ContainsAny(word, "0123456789")
-		})
-		if repaymentStems.in(text) || len(name) == 0 || slices.Equal(name, first) {
-			return nil
+		if f.Ambiguity == nil && !f.namesRepayment(r) {
+			f.Ambiguity = f.fault(r, column, "every amount is positive, and would repay the card; a "+
+				"charge has the opposite sign: give --unmarked out if they are charges, or --unmarked in")
 		}
-		if first == nil {
-			first = name
-			return nil
-		}
-		return f.fault(r, column, "every amount is positive, and would repay the card; a charge "+
-			"has the opposite sign: give --unmarked out if they are charges, or --unmarked in")
+		return nil
 	})
+}
+
+func (f *File) namesRepayment(r *row) bool {
+	return repaymentStems.in(joined(f.textOf(r), r.text(f.at[roleType])))
 }

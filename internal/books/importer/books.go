@@ -122,10 +122,6 @@ func Scales(ctx context.Context, ledger Ledger) (map[string]int, error) {
 	return b.scales, err
 }
 
-// isAtomic reports whether the ledger has juno.RulesAtomic, since which its state keeps the records
-// of imports, and the dates and postings of references. Only a reconciliation meets one without.
-func (b *books) isAtomic() bool { return b.rules >= juno.RulesAtomic }
-
 func (b *books) loadScales() error {
 	b.scales = map[string]int{}
 	return b.each(scalesSQL, func(row []juno.Value) error {
@@ -155,9 +151,10 @@ func (b *books) load(p purpose) error {
 	if err != nil {
 		return err
 	}
-	// A reconciliation only reads, so all that it needs is a ledger with journal entries.
+	// A reconciliation only reads, so all that it needs is a state that keeps the records of
+	// imports.
 	if err := typed.CheckRules(b.rules); err != nil &&
-		(p != reconciling || b.rules < juno.RulesJournal) {
+		(p != reconciling || b.rules < juno.RulesAtomic) {
 		return err
 	}
 	b.prefetchBooks()

@@ -64,8 +64,7 @@ type checker struct {
 	movedRows   []*entry
 	suspended   map[string]suspended // by account
 
-	met         tally // the rows that meet the other side of their transfer in suspense
-	movedAcross tally // the rows that are moved to an account whose statement disagrees
+	met tally // the rows that meet the other side of their transfer in suspense
 
 	evidence   []*evidence
 	evidenceOf map[int]*evidence // the strongest, by row
@@ -145,7 +144,7 @@ func (c *checker) checkEntries(progress juno.Progress) error {
 // position if the file is an export, or by its payment id. If not, the search for known rows is
 // skipped.
 func (c *checker) mayKnow() bool {
-	return c.books.references || c.file.Exported || c.hasPaymentIDs() && !c.books.unpaid
+	return c.books.references || c.file.Exported || c.file.HasPaymentIDs() && !c.books.unpaid
 }
 
 // findKnown fills c.known, unless the ledger can have no entry of the file. It first looks for
@@ -200,7 +199,7 @@ func (c *checker) addAll(progress juno.Progress) error {
 		if c.Entries == len(c.known) {
 			c.known = append(c.known, false)
 		}
-		if c.hasPaymentIDs() && !c.mayKnow() {
+		if c.file.HasPaymentIDs() && !c.mayKnow() {
 			c.giveID(e, c.known[c.Entries], journal.CheckID(e.PaymentID) == nil)
 		}
 		return c.add(e, c.known[c.Entries], &st)

@@ -11,7 +11,10 @@
 //
 // A bank statement is also evidence about the books. Its missing rows are matched with the open
 // items of the books, and its balance is compared with their cleared balance; [Reconcile] does only
-// that. One table, in verdict.go, decides about each suspected duplicate. [WritePlan] lists its
+// that. opening.go posts the opening balance, and later_balances.go protects the balances of other
+// statements.
+//
+// One table, in verdict.go, decides about each suspected duplicate. [WritePlan] lists its
 // verdicts, and [Decisions] overrule them. [Undo] takes an import back.
 //
 // A row with the role reverses is a refund, and is posted as a Reverse of its payment unless its
@@ -53,8 +56,8 @@
 //
 // # Older ledgers
 //
-// An import needs the rules version typed.RulesMin. A reconciliation only reads, and also works on
-// a ledger with older rules, which may lack records, links and payment ids.
+// An import needs the rules version typed.RulesMin. A reconciliation only reads, and works from
+// juno.RulesAtomic on.
 //
 // The ledger may hold entries that an earlier release has imported, and importing their file again
 // must add nothing. Several searches therefore look for a row as an earlier release would have

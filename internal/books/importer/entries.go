@@ -78,7 +78,7 @@ func (b *books) eachEntry(s selection, visit func(*entry)) error {
 	if err == nil {
 		err = b.loadReversals(first)
 	}
-	if err == nil && b.isAtomic() && !b.followsSnapshot(bookfile.Date(s.from)) {
+	if err == nil && !b.followsSnapshot(bookfile.Date(s.from)) {
 		err = b.eachLost(s, first, visit)
 	}
 	if err != nil {

@@ -195,11 +195,8 @@ func (c *checker) findUnread(days []bookfile.Date, first int64) error {
 	if rows == 0 {
 		return nil
 	}
-	query := fmt.Sprintf("%sstarts_with(reference, ?) AND log_index < %d", usesWhere, first)
-	if c.books.isAtomic() {
-		query += fmt.Sprintf(" AND (date IS NULL OR date BETWEEN '%s' AND '%s')", days[0],
-			days[len(days)-1])
-	}
+	query := fmt.Sprintf("%sstarts_with(reference, ?) AND log_index < %d AND (date IS NULL OR "+
+		"date BETWEEN '%s' AND '%s')", usesWhere, first, days[0], days[len(days)-1])
 	for _, prefix := range slices.Sorted(maps.Keys(q.prefixes)) {
 		err := c.books.each(query, func(row []juno.Value) error {
 			k := &candidate{use: c.useOf(row), reference: row[0].Text}

@@ -55,7 +55,7 @@ func (c *checker) suspendedTotals() (map[int]*entry, error) {
 	rows := map[usedAt][]*line{}
 	var references []string
 	for _, e := range c.evidence {
-		if c.books.isAtomic() && e.verdict == verdictLink && len(e.rows) > 1 &&
+		if e.verdict == verdictLink && len(e.rows) > 1 &&
 			e.entries[0].stated() && e.rows[0].statement != nil && e.rows[0].statement.Interim {
 			rows[e.entries[0].claimKey()] = e.rows
 			references = append(references, e.entries[0].Reference)

@@ -48,8 +48,8 @@ func TestRowsImportedUnderOldRulesStayKnown(t *testing.T) {
 	}
 }
 
-func TestOldRulesAreReconciledButTakeNoImport(t *testing.T) {
-	for _, rules := range []uint8{juno.RulesJournal, juno.RulesHold} {
+func TestOldRulesTakeNoImport(t *testing.T) {
+	for _, rules := range []uint8{juno.RulesJournal, juno.RulesAtomic, juno.RulesHold} {
 		b := newBenchWithRules(t, rules)
 		b.do(importOfRules3(rentWithID)...)
 		refused := fmt.Sprintf("the ledger has rules version %d,…juno upgrade", rules)
@@ -57,7 +57,7 @@ func TestOldRulesAreReconciledButTakeNoImport(t *testing.T) {
 		b.undo("any", "juno upgrade")
 		file, o := b.read(rentWithID, "account assets:bank")
 		all, err := Reconcile(t.Context(), signed{b, o.As}, file, o.As, o)
-		if err != nil || len(all) != 1 {
+		if (err == nil && len(all) == 1) != (rules >= juno.RulesAtomic) {
 			t.Errorf("under rules version %d: %d reconciliations, %v", rules, len(all), err)
 		}
 		file.Close()

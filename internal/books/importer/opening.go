@@ -47,14 +47,18 @@ func isOpening(reference string) bool { return strings.Contains(reference, impor
 
 func (k flowKey) openingReference() string { return k.account + imports.OpeningInfix + k.currency }
 
+// openingsWhere selects the opening entries of an account in all currencies, so that the query can
+// start before the currency is known.
+const openingsWhere = "starts_with(reference, ?)"
+
 // loadOpenings returns the entries whose references begin like the opening entry of a balance, and
 // those of them that are standing.
 func (b *books) loadOpenings(key flowKey) (stored, standing []*entry, err error) {
-	err = b.eachStored("starts_with(reference, ?)", func(s *entry) {
+	err = b.eachStored(openingsWhere, func(s *entry) {
 		if p := &s.postings[0]; (flowKey{p.Account, p.Currency}) == key {
 			stored = append(stored, s)
 		}
-	}, key.openingReference())
+	}, key.account+imports.OpeningInfix)
 	slices.SortFunc(stored, func(p, q *entry) int { return p.compare(q.usedAt) })
 	byDate := map[journal.Date][]*entry{}
 	for _, s := range stored {

@@ -13,14 +13,11 @@ import (
 	"juno/internal/command/syntax"
 )
 
-// hasPaymentIDs reports whether the file has payment ids, and the ledger's rules can store them.
-func (c *checker) hasPaymentIDs() bool { return c.books.isAtomic() && c.file.HasPaymentIDs() }
-
 // surveyPayments sets books.complete and books.unpaid, which let some searches for payment ids be
 // skipped.
 func (c *checker) surveyPayments() error {
 	b := c.books
-	if !c.hasPaymentIDs() || b.limit.Limited() {
+	if !c.file.HasPaymentIDs() || b.limit.Limited() {
 		return nil
 	}
 	first, err := b.firstIn("log")
@@ -36,7 +33,7 @@ func (c *checker) surveyPayments() error {
 // findPayments finds the rows whose payment id the ledger has with their date and amounts, as one
 // payment or as a whole entry. It returns the others.
 func (c *checker) findPayments(rows []*row) ([]*row, error) {
-	if !c.hasPaymentIDs() {
+	if !c.file.HasPaymentIDs() {
 		return rows, nil
 	}
 	var ids []string
@@ -113,7 +110,7 @@ func (c *checker) notePaymentIDs(chunk []bookfile.Entry, known []bool) {
 // It refuses any other row whose payment id is in use. In a file with refunds, an id must name one
 // payment.
 func (c *checker) giveIDs(chunk []bookfile.Entry, known []bool) error {
-	if !c.hasPaymentIDs() {
+	if !c.file.HasPaymentIDs() {
 		return nil
 	}
 	if err := c.refuseUnreadPositions(chunk, known); err != nil {
@@ -165,9 +162,9 @@ func (c *checker) giveIDs(chunk []bookfile.Entry, known []bool) error {
 }
 
 // idsStayUsed returns a warning to append to the advice to undo an import, or "" if the file has no
-// payment ids or the ledger cannot store them.
+// payment ids.
 func (c *checker) idsStayUsed() string {
-	if !c.hasPaymentIDs() {
+	if !c.file.HasPaymentIDs() {
 		return ""
 	}
 	return " (that frees no payment id: to keep the ids, load a new ledger instead)"

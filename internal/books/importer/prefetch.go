@@ -3,6 +3,7 @@ package importer
 import (
 	"juno"
 	"juno/internal/books/bookfile"
+	"juno/internal/books/imports"
 	"juno/internal/query/nearby"
 )
 
@@ -27,9 +28,7 @@ func (b *books) prefetchBooks() {
 	for _, text := range []string{scalesSQL, derivedSQL, referencesSQL, firstSQL("postings")} {
 		b.prefetch(text)
 	}
-	if b.isAtomic() {
-		b.prefetch(runsSQL)
-	}
+	b.prefetch(runsSQL)
 }
 
 // prefetchFile starts the queries that need only the account and the size of the file.
@@ -37,6 +36,7 @@ func (c *checker) prefetchFile() {
 	b := c.books
 	if c.file.Shape == bookfile.Statement {
 		b.prefetch(registerSQL, c.account)
+		b.prefetch(storedWhere+openingsWhere, c.account+imports.OpeningInfix)
 	}
 	if b.references {
 		for _, prefix := range c.filterPrefixes() {

@@ -201,15 +201,16 @@ func (c *checker) addMove(e *bookfile.Entry, s *entry, n int, postings []bookfil
 }
 
 // checkMovedTransfer refuses a move that would make a row a transfer which the other account's
-// statement has posted already. It counts the row in c.movedAcross if that statement has posted the
-// opposite row to a third account.
+// statement has posted already. It also refuses it if that statement has posted the opposite row
+// to a third account.
 func (c *checker) checkMovedTransfer(e *bookfile.Entry, s *entry) error {
 	it := c.openTransfer(e)
 	if it == nil {
 		// The argument true asks for a row that went to a third account, and not to suspense.
 		found, err := c.otherSideHas(e, true, c.options.days())
 		if found {
-			c.movedAcross.add(e)
+			return c.file.Errorf(e.DateCell, "the row may be %s: correct that row or this rule; "+
+				"--match none moves the row all the same", fmt.Sprintf(crossed.claim, ""))
 		}
 		return err
 	}

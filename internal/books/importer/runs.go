@@ -62,9 +62,6 @@ const runsSQL = "SELECT id, file_name, digest, account, signer, selection, undon
 
 // loadRuns reads the earlier imports.
 func (b *books) loadRuns() error {
-	if !b.isAtomic() {
-		return nil
-	}
 	b.runs, b.batches = nil, nil
 	err := b.each(runsSQL, func(row []juno.Value) error {
 		r := &run{

@@ -351,7 +351,7 @@ func (c *checker) loadAccounts(items []*item) error {
 	}
 	var lost []string
 	for _, it := range items {
-		if _, held := entries[it.claimKey()]; !held && c.books.isAtomic() {
+		if _, held := entries[it.claimKey()]; !held {
 			lost = append(lost, it.Reference)
 		}
 	}

@@ -57,7 +57,7 @@ func (b *books) mayLack(date bookfile.Date) (found bool) {
 	// every reference.
 	ignore := func([]juno.Value) error { return nil }
 	err = b.each("SELECT 1 FROM balances(?) LIMIT 1", ignore, dayBefore(date))
-	if err == nil && b.isAtomic() {
+	if err == nil {
 		err = b.each(fmt.Sprintf("SELECT 1 FROM entry_references WHERE date >= ? AND "+
 			"log_index < %d LIMIT 1", first), note, date.String())
 	}

@@ -116,7 +116,7 @@ func (c *checker) remedy(byHand string) string {
 	switch {
 	case c.options.DryRun:
 		return planRemedy
-	case !c.hasPaymentIDs():
+	case !c.file.HasPaymentIDs():
 		return "run " + c.undoLine(&run{id: c.id, signer: c.client}) + ", " + planRemedy
 	}
 	return byHand

@@ -174,7 +174,6 @@ func (c *checker) transferDays() int { return max(transferDaysMax, c.options.day
 func (c *checker) noteTransfers() {
 	c.noteTally(c.met, fmt.Sprintf("is posted to %s, where the statement of its other account "+
 		"has left the same transfer", bookfile.DefaultCounterAccount), "")
-	c.noteTally(c.movedAcross, "is moved, and may be "+fmt.Sprintf(crossed.claim, ""), "")
 }
 
 // linkedEntries returns the log indexes of the entries whose links meet the condition where. The
