@@ -20,10 +20,10 @@ var bookedBalanceWords = keywords(`balance, current balance, account balance, le
 var neutralWords = keywords(`balance, bal, running, run, book, booked, booking, ledger, account,
 	acct, current, actual, posted, statement, after, post, transaction, txn, trans, entry, amount,
 	total, value, daily, day, period, date, page, for, of, the, from, to, in, as, end, ending,
-	closing, opening, new, previous, last, next, cr, dr, minor, cents, saldo, kontostand, kontosaldo,
-	guthaben, nach, buchung, umsatz, gebucht, gebuchter, solde, comptable, après, opération, du, de,
-	contable, contabile, posterior, na, mutatie, trn, boeking, po, operacji, transakcji, bokfört,
-	bokført, bogført`)
+	closing, opening, new, previous, last, next, cr, dr, minor, cents, saldo, kontostand,
+	kontosaldo, guthaben, nach, buchung, umsatz, gebucht, gebuchter, solde, comptable, après,
+	opération, du, de, contable, contabile, posterior, na, mutatie, trn, boeking, po, operacji,
+	transakcji, bokfört, bokført, bogført`)
 
 // isNeutral reports whether words say nothing about the kind of a balance.
 func isNeutral(words []string) bool {

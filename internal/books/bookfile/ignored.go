@@ -205,8 +205,8 @@ func (f *File) vetStatuses() error {
 				return f.refuseIgnored(Cell{v.row, i}, "the column is not used, but may say that "+
 					"the row moved no money", f.roleFlag(i, roleStatus))
 			case status == pendingStatus:
-				f.recordAmbiguity(f.refuseIgnored(Cell{v.row, i}, "the column is not used, but may "+
-					"say that the row is not booked yet", f.roleFlag(i, roleStatus)))
+				f.recordAmbiguity(f.refuseIgnored(Cell{v.row, i}, "the column is not used, but "+
+					"may say that the row is not booked yet", f.roleFlag(i, roleStatus)))
 			}
 		}
 	}

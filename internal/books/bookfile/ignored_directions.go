@@ -375,8 +375,9 @@ func (f *File) vetCard() error {
 	}
 	return f.eachRow(func(r *row) error {
 		if f.Ambiguity == nil && !f.namesRepayment(r) {
-			f.Ambiguity = f.fault(r, column, "every amount is positive, and would repay the card; a "+
-				"charge has the opposite sign: give --unmarked out if they are charges, or --unmarked in")
+			f.Ambiguity = f.fault(r, column, "every amount is positive, and would repay the "+
+				"card; a charge has the opposite sign: give --unmarked out if they are charges, "+
+				"or --unmarked in")
 		}
 		return nil
 	})

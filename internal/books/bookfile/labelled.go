@@ -76,7 +76,8 @@ type running struct {
 }
 
 // settleLabels decides which of the dated rows that are named like a balance really are balances,
-// and excludes them. The name alone is not proof, since New Balance is also a company that sells shoes.
+// and excludes them. The name alone is not proof, since New Balance is also a company that sells
+// shoes.
 func (f *File) settleLabels() error {
 	if len(f.labels) == 0 || f.Shape != Statement {
 		return nil

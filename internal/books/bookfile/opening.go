@@ -193,8 +193,8 @@ func (b *builder) openingAccount() string {
 	return b.defaultAccount()
 }
 
-// Prepend makes [File.Each] begin with the given results of [File.OpeningEntry], instead of those
-// of an earlier call.
+// Prepend makes [File.Each] begin with the given results of [File.OpeningEntry], and forgets
+// the entries of an earlier call.
 func (f *File) Prepend(openings []Entry) { f.prepended = openings }
 
 // Prepended returns how many entries [File.Prepend] has put before the entries of the rows.

@@ -56,7 +56,8 @@ func (f *File) surveyIDs() error {
 	// numbers says that all ids are integers, from low to high. low begins at 2 because it only
 	// matters whether it reaches 0 or 1.
 	unique, numbers, low, high := true, true, 2, 0
-	further := map[[2]uint64]uint32{}                           // by id and content, the last line, for the repeats of an id
+	// further has the last line by id and content, for the repeats of an id.
+	further := map[[2]uint64]uint32{}
 	amounts, seed := map[[2]uint64]uint32{}, maphash.MakeSeed() // the same by id and amount
 	err := f.build(func(b *builder) error {
 		if b.id == "" {
@@ -88,24 +89,10 @@ func (f *File) surveyIDs() error {
 			equal = earlier.line
 		}
 		further[both] = this.line
-		// With the role id, an exact copy of an entry is refused, and other repeats are numbered.
-		// In a reference column, a repeat only means that the column does not identify the entries.
-		switch {
-		case equal != 0 && f.has(roleID):
-			flag := "--columns"
-			if f.source != nil {
-				flag = f.ColumnsFlag("id=-")
-			}
-			return f.Errorf(b.entry.ReferenceCell, "line %d has the same id and content: remove "+
-				"one, or ignore the column with %s if both count", equal, flag)
-		case f.has(roleID):
+		if f.has(roleID) {
 			f.repeatedIDs[strings.Clone(b.id)] = true
-		case equal != 0 && f.Ambiguity == nil && !f.Exported && f.source == nil:
-			f.Ambiguity = f.Errorf(b.entry.ReferenceCell, "line %d has the same reference and "+
-				"content: remove one, or give %s if both count", equal,
-				f.roleFlag(f.idColumn(), roleMemo))
 		}
-		return nil
+		return b.checkCopy(equal)
 	})
 	identifies := unique || f.has(roleID)
 	// The ids count the rows if they run from 0 or 1 without a gap. A payment id names its payment

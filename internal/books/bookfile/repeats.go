@@ -24,6 +24,27 @@ func (b *builder) repeatedPayment(earlier uint32) error {
 	return nil
 }
 
+// checkCopy handles an entry that repeats an id. equal is the line of an earlier entry with the
+// same id and content, or 0. Other repeats are numbered in a column with the role id. In a
+// reference column, they only mean that the column does not identify the entries.
+func (b *builder) checkCopy(equal uint32) error {
+	switch {
+	case equal == 0:
+	case b.has(roleID):
+		flag := "--columns"
+		if b.source != nil {
+			flag = b.ColumnsFlag("id=-")
+		}
+		return b.Errorf(b.entry.ReferenceCell, "line %d has the same id and content: remove one, "+
+			"or ignore the column with %s if both count", equal, flag)
+	case b.Ambiguity == nil && !b.Exported && b.source == nil:
+		b.Ambiguity = b.Errorf(b.entry.ReferenceCell, "line %d has the same reference and "+
+			"content: remove one, or give %s if both count", equal,
+			b.roleFlag(b.idColumn(), roleMemo))
+	}
+	return nil
+}
+
 // repeatedPostings returns an error if the current entry of a journal consists of several copies.
 func (b *builder) repeatedPostings() error {
 	if b.Exported || b.source != nil || b.label == "" || !repeatsPostings(b.entry.Postings) {
@@ -54,7 +75,8 @@ func (b *builder) roundedID() error {
 	for i, id := range [...]string{b.id, b.entry.PaymentID} {
 		if strings.Contains(id, "+") && !b.Exported && exponentID.MatchString(id) {
 			return b.Errorf(cells[i], "a spreadsheet has rounded this id: export the file again, "+
-				"or give %s to identify rows by their content", b.roleFlag(cells[i].column, roleNone))
+				"or give %s to identify rows by their content",
+				b.roleFlag(cells[i].column, roleNone))
 		}
 	}
 	return nil
@@ -64,9 +86,10 @@ func (b *builder) roundedID() error {
 // order. It is false for fewer than JoinedPostingsMin postings.
 func repeatsPostings(postings []Posting) bool {
 	// Nearly every entry lacks a copy of its first posting, which needs no map to find out.
-	if len(postings) < JoinedPostingsMin || !slices.ContainsFunc(postings[1:], func(p Posting) bool {
+	isCopy := func(p Posting) bool {
 		return p.Account == postings[0].Account && p.Amount.Equal(postings[0].Amount)
-	}) {
+	}
+	if len(postings) < JoinedPostingsMin || !slices.ContainsFunc(postings[1:], isCopy) {
 		return false
 	}
 	counts := map[[3]string]int{}

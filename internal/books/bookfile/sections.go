@@ -63,9 +63,9 @@ func (s *sections) kindOf(f *File, r *row) rowKind {
 		return dataRow
 	}
 	if s.unclear != nil {
-		f.recordAmbiguity(f.Errorf(*s.unclear, "the line may or may not end the pending rows above "+
-			"it: add \"post-status pending\" to --rules if all rows are booked, or else remove "+
-			"the pending rows and their heading"))
+		f.recordAmbiguity(f.Errorf(*s.unclear, "the line may or may not end the pending rows "+
+			"above it: add \"post-status pending\" to --rules if all rows are booked, or else "+
+			"remove the pending rows and their heading"))
 		return dataRow
 	}
 	return skippedRow

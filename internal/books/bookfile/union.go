@@ -55,7 +55,7 @@ type span struct {
 	chain
 	to     Date  // the day of the latest entry
 	source *part // the part whose balance set or last confirmed the opening balance
-	// confirmedBy is the last part whose balance has agreed with that of an earlier one.
+	// confirmedBy is the last part whose balance has agreed with an earlier balance.
 	confirmedBy *part
 }
 
@@ -101,7 +101,8 @@ func (u *union) add(p *part) error {
 		// The entry is new. The date of the latest balance (through) is reset, because that balance
 		// does not cover the entry; joinBalances may set it again if p has a balance.
 		case earlier == nil:
-			l := &listed{key, u.datedTextOf(s, e), strings.Clone(FoldID(e.ID)), e.DateCell, p, p, e.Derived}
+			id := strings.Clone(FoldID(e.ID))
+			l := &listed{key, u.datedTextOf(s, e), id, e.DateCell, p, p, e.Derived}
 			u.byReference[strings.Clone(e.Reference)], added = l, append(added, l)
 			s.moved, s.through, isNew = plus(s.moved, amount), 0, true
 		case !e.Derived && earlier.datedAmount != key:

@@ -82,7 +82,9 @@ func (c *customer) load(x extract) bool {
 
 // leavesGap reports whether some row lies between a download and the nearest loaded one.
 func (c *customer) leavesGap(x extract) bool {
-	return !slices.ContainsFunc(c.loaded, func(y extract) bool { return y.lo <= x.hi && x.lo <= y.hi })
+	return !slices.ContainsFunc(c.loaded, func(y extract) bool {
+		return y.lo <= x.hi && x.lo <= y.hi
+	})
 }
 
 // decideByBank decides the doubtful rows as someone would who knows the bank's transactions.
@@ -93,7 +95,8 @@ func (c *customer) decideByBank(x extract) {
 	for i, first := x.lo, len(plan)-(x.hi-x.lo); i < x.hi; i++ {
 		if at := first + i - x.lo; plan[at][verdictColumn] == "review" {
 			edits[at-1] = "post"
-			if slices.ContainsFunc(c.loaded, func(y extract) bool { return y.lo <= i && i < y.hi }) {
+			hasRow := func(y extract) bool { return y.lo <= i && i < y.hi }
+			if slices.ContainsFunc(c.loaded, hasRow) {
 				edits[at-1] = "link"
 			}
 		}

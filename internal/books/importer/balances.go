@@ -171,7 +171,9 @@ func (c *checker) isContinuedBy(g *register, amount juno.Amount) bool {
 		if amount.Sign() == 0 || !it.isStray() || it.Day > g.through {
 			continue
 		}
-		vouches := func(s imports.Statement) bool { return s.Index == it.By && s.Through >= g.through }
+		vouches := func(s imports.Statement) bool {
+			return s.Index == it.By && s.Through >= g.through
+		}
 		if slices.ContainsFunc(g.agreed, vouches) ||
 			repeats && it.Day == g.through && it.By > g.knownBy {
 			amount = minus(amount, it.Amount)
@@ -350,8 +352,8 @@ func (c *checker) likelyCause(g *register) (journal.Date, string) {
 				"or import the row with --repost", it.name(), it.Reversed)
 		case it.isStray() && g.spans(it.Day):
 			return it.Day, it.name() + " is from another statement and not in this one, so a row " +
-				"may be booked twice: import a download that has all rows of that day, or reverse " +
-				"the entry if the bank has withdrawn it"
+				"may be booked twice: import a download that has all rows of that day, or " +
+				"reverse the entry if the bank has withdrawn it"
 		}
 	}
 	// The remaining causes depend on whether the books explain the opening balance. books is the

@@ -58,7 +58,8 @@ func TestBalancesDoNotProveWhoPaidAUsualAmount(t *testing.T) {
 	b.book("tom", "Lessons Tom Berg", "03-03", 30)
 	b.book("eva", "Lessons Eva Roth", "03-27", 30)
 	b.want(file, ofBank, "line 3 may be…(eva)…other rows have that amount")
-	b.want(file, ofBank+"; match all", "0 added…line 3 is taken for…(eva)…line 2 is taken for…(tom)")
+	b.want(file, ofBank+"; match all",
+		"0 added…line 3 is taken for…(eva)…line 2 is taken for…(tom)")
 }
 
 func TestBalancesLinkEqualPaymentsWhoseEntriesNameNobody(t *testing.T) {

@@ -30,7 +30,9 @@ func generateBank(random *rand.Rand) *generatedBank {
 	bank := &generatedBank{opening: []int{0, 60000, 123456, -4000}[random.IntN(4)]}
 	shops := []string{"Bakery Roth", "Fuel station", "Corner shop", "Book store", "Pharmacy"}
 	for day := range bankDays {
-		add := func(cents int, text string) { bank.rows = append(bank.rows, posted{day, cents, text}) }
+		add := func(cents int, text string) {
+			bank.rows = append(bank.rows, posted{day, cents, text})
+		}
 		for range random.IntN(3) {
 			add(-280, "Tram fare")
 		}
@@ -140,14 +142,15 @@ func (x extract) ofx() string {
 			"</STMTTRN>\n", bankDate(r.day, layout), centsText(r.cents), x.lo+i, r.text)
 	}
 	return text + fmt.Sprintf("</BANKTRANLIST><LEDGERBAL><BALAMT>%s<DTASOF>%s</LEDGERBAL></STMTRS>"+
-		"</STMTTRNRS></BANKMSGSRSV1></OFX>\n", centsText(x.before(x.hi)), bankDate(x.through, layout))
+		"</STMTTRNRS></BANKMSGSRSV1></OFX>\n", centsText(x.before(x.hi)),
+		bankDate(x.through, layout))
 }
 
 func (x extract) camt() string {
 	dated := func(cents int, tag string, day int) string {
 		size, mark := marked(cents, "CRDT", "DBIT")
-		return fmt.Sprintf(`<Amt Ccy="USD">%s</Amt><CdtDbtInd>%s</CdtDbtInd><%s><Dt>%s</Dt></%[3]s>`,
-			size, mark, tag, bankDate(day, time.DateOnly))
+		return fmt.Sprintf(`<Amt Ccy="USD">%s</Amt><CdtDbtInd>%s</CdtDbtInd>`+
+			"<%s><Dt>%s</Dt></%[3]s>", size, mark, tag, bankDate(day, time.DateOnly))
 	}
 	const balance = "<Bal><Tp><CdOrPrtry><Cd>%s</Cd></CdOrPrtry></Tp>%s</Bal>\n"
 	text := `<Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.08"><BkToCstmrStmt>` +
@@ -166,11 +169,13 @@ func (x extract) camt() string {
 func (x extract) mt940() string {
 	field := func(format string, day, cents int) string {
 		size, mark := marked(cents, "C", "D")
-		return fmt.Sprintf(format, mark, bankDate(day, "060102"), strings.Replace(size, ".", ",", 1))
+		size = strings.Replace(size, ".", ",", 1)
+		return fmt.Sprintf(format, mark, bankDate(day, "060102"), size)
 	}
 	text := ":20:S\n:25:22\n" + field(":60F:%s%sUSD%s\n", x.from-1, x.before(x.lo))
 	for _, r := range x.rows[x.lo:x.hi] {
-		text += field(":61:%[2]s%[1]s%[3]sNTRFNONREF\n", r.day, r.cents) + ":86:SEPA " + r.text + "\n"
+		text += field(":61:%[2]s%[1]s%[3]sNTRFNONREF\n", r.day, r.cents)
+		text += ":86:SEPA " + r.text + "\n"
 	}
 	return text + field(":62F:%s%sUSD%s\n-\n", x.through, x.before(x.hi))
 }

@@ -245,7 +245,8 @@ func TestOverlappingFilesPayOnce(t *testing.T) {
 			amount, id := 1+random.IntN(3), i+1
 			if column == "reference" {
 				// A row with the reference and the amount of another would be refused as a copy.
-				for id = 1 + random.IntN(6); slices.Contains(all, fmt.Sprintf("%d,%d", amount, id)); {
+				id = 1 + random.IntN(6)
+				for slices.Contains(all, fmt.Sprintf("%d,%d", amount, id)) {
 					id++
 				}
 			}

@@ -37,8 +37,8 @@ import (
 // A link by text gets a note, unless the texts share a number, or are equal and near. It also gets
 // one if only the entry is a cheque, or beyond 183 days. Two cases need more evidence:
 //
-//   - Your cheque "Rent" and a bank transfer "RENT" three weeks later may be two payments. The import
-//     refuses the file until you choose link or post.
+//   - Your cheque "Rent" and a bank transfer "RENT" three weeks later may be two payments. The
+//     import refuses the file until you choose link or post.
 //   - You import January and March, and book February by hand. February's "Rent" has probably
 //     cleared, so March's is posted, with a note. This applies if statements are missing for more
 //     than 21 days, no balance shows the entry to be open, and it is more than 21 days before the
@@ -186,6 +186,7 @@ func (c *checker) matchRegister(g *register, lines []*line) ([]*evidence, error)
 	}
 	g.confirmOverlap()
 	if g.balance == nil {
+		g.separateByIDs()
 		return found, nil
 	}
 	// whole is the last day on which the book balance, with all open items, equals the bank's.

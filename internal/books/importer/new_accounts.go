@@ -12,7 +12,8 @@ import (
 // that differs only in case. Their rows would not be known, and would be posted again.
 func (c *checker) refuseOtherCase(name string) error {
 	for _, r := range c.books.runs {
-		if name == c.account && !r.undone && r.account != name && strings.EqualFold(r.account, name) {
+		otherCase := r.account != name && strings.EqualFold(r.account, name)
+		if name == c.account && otherCase && !r.undone {
 			return fmt.Errorf("earlier statements went to %s: correct --account, or run Open %s "+
 				"floor none if it is another account", r.account, journal.Quote(name))
 		}

@@ -51,8 +51,8 @@ func (k flowKey) openingReference() string { return k.account + imports.OpeningI
 // start before the currency is known.
 const openingsWhere = "starts_with(reference, ?)"
 
-// loadOpenings returns the entries whose references begin like the opening entry of a balance, and
-// those of them that are standing.
+// loadOpenings returns the opening entries and withdrawals of a balance, and the opening entries
+// that are standing.
 func (b *books) loadOpenings(key flowKey) (stored, standing []*entry, err error) {
 	err = b.eachStored(openingsWhere, func(s *entry) {
 		if p := &s.postings[0]; (flowKey{p.Account, p.Currency}) == key {
@@ -166,7 +166,8 @@ func (c *checker) planOpening(key flowKey, o *opening, balance *bookfile.Opening
 	}) {
 		round--
 	}
-	if o.postponed = round < 0; round != 0 {
+	o.postponed = round < 0
+	if round != 0 {
 		return false
 	}
 	o.planned, o.withdrawn = balance.Amount.Sign() != 0 || len(o.standing) > 0, o.standing
@@ -209,6 +210,7 @@ func (c *checker) fitsOpening(g *register, o *opening) bool {
 		return !it.Matched && !it.stated() && it.Reversed == 0 &&
 			(it.Date < g.from || it.Source == "" && !confirmed)
 	}
+	isLater := func(s imports.Statement) bool { return s.Through >= g.through }
 	booked := g.book.BookedOn(addDays(g.from, -1))
 	// repeats says that the file only repeats rows which were imported without this entry.
 	repeats := g.rows > 0 && !o.redated &&
@@ -224,8 +226,7 @@ func (c *checker) fitsOpening(g *register, o *opening) bool {
 		return false
 	// An opening entry can make the file's balance agree with a wrong link to the row of a later
 	// statement. That statement's balance shows it.
-	case g.linksDownloads() && c.changeOf(g).Sign() != 0 &&
-		slices.ContainsFunc(g.agreed, func(s imports.Statement) bool { return s.Through >= g.through }):
+	case g.linksDownloads() && c.changeOf(g).Sign() != 0 && slices.ContainsFunc(g.agreed, isLater):
 		return false
 	}
 	return o.older || g.version == 0 || g.book.First >= g.from && g.excess.Sign() == 0
@@ -271,8 +272,8 @@ func (c *checker) planWithdrawals() error {
 			continue
 		}
 		if p := o.entry.Postings; o.planned && p[0].Amount.Sign() != 0 {
-			c.Notes = append(c.Notes, fmt.Sprintf("the opening balance of %s is %s on %s", g.account,
-				bookfile.Money(p[0].Amount, g.currency), o.entry.Date))
+			c.Notes = append(c.Notes, fmt.Sprintf("the opening balance of %s is %s on %s",
+				g.account, bookfile.Money(p[0].Amount, g.currency), o.entry.Date))
 		}
 		for _, s := range o.withdrawn {
 			if err := c.planWithdrawal(g, o, s); err != nil {

@@ -108,7 +108,7 @@ func TestWhichBalancesGiveAnOpeningBalance(t *testing.T) {
 	for _, c := range [][4]string{
 		{with(running, "Running balance (USD)"), "", "3 added", "2600"},
 		{with(running, "Available balance"), "", "credit line…Available balance=balance", "0"},
-		{with(running, "Available balance"), "columns Available balance=balance", "3 added", "2600"},
+		{with(running, "Available bal"), "columns Available bal=balance", "3 added", "2600"},
 		{with(running, "Available balance"), "columns Available balance=-", "2 added", "600"},
 		{with(running, "Saldo"), "columns balance=-", "2 added", "600"},
 		{

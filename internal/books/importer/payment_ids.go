@@ -142,7 +142,8 @@ func (c *checker) giveIDs(chunk []bookfile.Entry, known []bool) error {
 				"rename the column to id, which sets only references", juno.CodeID)
 		}
 		// The two sides of a transfer can have one id in the statements of two accounts.
-		if isUsed && (reference == "" || e.ID == e.PaymentID && !strings.HasSuffix(reference, "/"+id)) {
+		isShared := e.ID != e.PaymentID || strings.HasSuffix(reference, "/"+id)
+		if isUsed && (reference == "" || !isShared) {
 			return c.file.Errorf(e.PaymentIDCell, "%s the ledger has this payment id for another "+
 				"date or other amounts, or for a payment that precedes its snapshot or is hidden: "+
 				"remove the row if the ledger has it; a new payment needs another id", juno.CodeID)

@@ -19,7 +19,7 @@ func (l distantLedger) Query(ctx context.Context, q juno.Query) (juno.Rows, erro
 
 func TestRoundTrips(t *testing.T) {
 	b := newBench(t)
-	file, o := b.read("Date,Description,Amount\n2026-03-01,Order,1.25\n",
+	file, o := b.read("Date,Description,Amount\n1999-03-01,Order,1.25\n",
 		"account assets:bank; currency USD; create true")
 	defer file.Close()
 	got := trips.Count(t, func(t *testing.T, link *trips.Link) {

@@ -29,7 +29,8 @@ func TestAReloadWithRespelledIDsPaysOnce(t *testing.T) {
 func TestPaymentIDsThatCountAreReferences(t *testing.T) {
 	b := newWallets(t)
 	b.want(list("payment_id", "4,1 5,2"), "", "2 added")
-	b.wantCells("SELECT reference FROM entry_references WHERE length(reference) = 1 ORDER BY 1", "1 2")
+	b.wantCells("SELECT reference FROM entry_references WHERE length(reference) = 1 ORDER BY 1",
+		"1 2")
 }
 
 func TestEqualFaresAreNoExchangedDatesAndNoCorrections(t *testing.T) {
@@ -40,6 +41,14 @@ func TestEqualFaresAreNoExchangedDatesAndNoCorrections(t *testing.T) {
 	const fare = " Fare\n  sales  3.00 USD\n  assets:savings\n"
 	b.want("2025-03-31"+fare, "", "1 added")
 	b.want("2025-04-01"+fare, "", "1 added")
+}
+
+func TestEqualRowsWithOtherIDsAreOtherPayments(t *testing.T) {
+	const header = "ID,Date,Memo,Amount\n"
+	b := newShop(t)
+	b.want(header+"T7,2025-03-02,Fare,-2\n", ofBank, "1 added")
+	b.want(header+"T8,2025-03-02,Fare,-2\n", ofBank, "1 added")
+	b.want(header+"X1,2025-03-02,CARD TRAM,-2\n", ofBank, "line 2 may be entry")
 }
 
 func TestAnAccountInAnotherCaseIsRefused(t *testing.T) {

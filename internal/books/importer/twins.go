@@ -56,7 +56,8 @@ func (c *checker) respelledAs(r *row) *usedAt {
 		equal := slices.ContainsFunc(texts[:], func(text uint64) bool {
 			return e.content == c.contentHash(text, r.st.Entry.Postings)
 		})
-		if !c.isClaimed(e.usedAt) && (equal || e.unread != nil && r.identical(e.unread, r.labels()...)) {
+		equal = equal || e.unread != nil && r.identical(e.unread, r.labels()...)
+		if equal && !c.isClaimed(e.usedAt) {
 			return &e.usedAt
 		}
 	}
@@ -105,6 +106,19 @@ const (
 	twinRemedy     = ": if it is the same payment, reverse one of them"
 	bankTwinRemedy = ": if the bank changes its ids, import with --columns id=-"
 )
+
+// separateByIDs takes a row of the file's first day for another payment than an imported row that
+// has its text and another id, because a download can begin between two equal payments. Another
+// format would have another text too.
+func (g *register) separateByIDs() {
+	for _, e := range g.matches {
+		l, it := e.rows[0], e.entries[0]
+		if e.reason == otherDownload && l.date == g.first && it.Day == g.first && l.id != "" &&
+			bookfile.IDOf(it.Reference) != "" && wordsOf(it.Memo) == l.words[:l.described] {
+			e.reason = otherPayment
+		}
+	}
+}
 
 // findTwins returns the missing rows that have a twin as evidence. They are posted with a note.
 func (c *checker) findTwins() (all []*evidence, _ error) {

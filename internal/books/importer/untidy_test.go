@@ -322,8 +322,8 @@ func (d *download) balance() string {
 
 var mislinkedCheque = regexp.MustCompile(`is taken for [^;]*, although only the entry is a cheque`)
 
-// importCarelessly imports as release 0.9.0 did by default. If repairs is set, each month starts from right books,
-// so that no earlier duplicate hides a missed one.
+// importCarelessly imports as release 0.9.0 did by default. If repairs is set, each month starts
+// from right books, so that no earlier duplicate hides a missed one.
 func (y *untidyYear) importCarelessly(repairs bool) {
 	doubled := 0
 	y.eachStatement(func(d *download, text, options string) {

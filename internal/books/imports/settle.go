@@ -16,7 +16,7 @@ import (
 // time, so a later link corrects a wrong inference.
 
 // Settle decides the status of the items without a row, from the recorded statements that end
-// before the given day. It returns those of them whose closing balance the books agree with.
+// before the given day. It returns the statements whose closing balance the books agree with.
 func (b *Book) Settle(before journal.Date) (agreed []Statement) {
 	b.guessed = false
 	for _, it := range b.pending {
@@ -61,7 +61,7 @@ func (b *Book) Settle(before journal.Date) (agreed []Statement) {
 		// Explain has changed the cleared balance by the difference between the new and the old
 		// excess.
 		inferred = b.plus(inferred, b.plus(*last, excess.Neg()))
-		// A later download can also add rows before those of the statement.
+		// A later download can also add rows before the rows of the statement.
 		if last.Sign() == 0 || b.plus(*last, added).Sign() == 0 {
 			agreed = append(agreed, s)
 		}
