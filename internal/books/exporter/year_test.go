@@ -171,21 +171,19 @@ func (b books) importMonth(random *rand.Rand, text string, options ...string) {
 	}
 	ledger := importingClient{queried{b}, client}
 	options = append(options, "counter-account equity:suspense")
-	mistakes := [][]string{
-		{"negate", "columns Balance=-", "balance-rows post"},
-		{"match none"},
-		{"account asset:receivable"},
-	}
+	mistakes := [][]string{{"negate", "balance-rows post"}, {}, {"account asset:receivable"}}
 	if n := random.IntN(2 * len(mistakes)); n < len(mistakes) {
 		wrong := strings.ReplaceAll(text, " Q", " W")
-		for _, id := range b.importText(ledger, wrong, append(options, mistakes[n]...)...) {
+		// The import would refuse most mistakes, unless its checks are switched off.
+		forced := append(mistakes[n], "match none", "columns Balance=-")
+		for _, id := range b.importText(ledger, wrong, append(options, forced...)...) {
 			_, err := importer.Undo(b.t.Context(), ledger, "bank", id, importer.Options{})
 			if err != nil {
 				b.t.Fatal(err)
 			}
 		}
 	}
-	b.importText(ledger, text, append(options, "strict", "match invoice -> asset:receivable",
+	b.importText(ledger, text, append(options, "match invoice -> asset:receivable",
 		"match travel -> expense:travel", "match to savings -> asset:savings",
 		"match from checking -> asset:bank")...)
 }

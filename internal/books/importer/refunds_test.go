@@ -83,7 +83,7 @@ func TestWrongRefundsWriteNothing(t *testing.T) {
 		{"r,shop,ann,1,r", "line 3, column 5…E-NOENTRY"},
 		{"r,shop,ann,1,p3 p3,ann,shop,5,", "line 3, column 5…E-NOENTRY…earlier line"},
 		{"a,shop,ann,1,b b,ann,shop,1,a c,shop,ann,1,b", "line 3, column 5…E-NOENTRY"},
-		{"r,shop,ann,31,p1", "line 3, column 5…E-EXCESS…more than the 30 left"},
+		{"r,shop,ann,31,p1", "line 3, column 5…E-EXCESS…more than the 30.00 left"},
 		{"r,shop,ann,20,p1 s,shop,ann,11,p1", "line 4, column 5…E-EXCESS…on earlier lines"},
 		{"r,shop,ann,1,p2", "line 3, column 5…E-REVERSED"},
 		{"r,shop,ben,1,p1", "line 3, column 5…E-EXCESS"},
