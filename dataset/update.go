@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/command/typed"
 	"juno/internal/keys/signing"
 	"juno/internal/sys/workers"
 	"juno/objects"
@@ -27,12 +28,14 @@ const (
 	suffix      = ".parquet"
 )
 
-// Tables are the log tables that a dataset has by default.
+// Tables are the log tables that a dataset has by default. A new dataset also has the table
+// callers, if the ledger's rules have callers.
 var Tables = []string{
 	"log", "commands", "transfers", "postings", "accounts_history", "events", journalTable,
 }
 
 const (
+	callersTable = "callers"
 	journalTable = "journal"
 	// journalColumns are the columns of the table journal that a dataset has. Among others, they
 	// leave out reversed_by, refunded and the tags that were set later. Later entries change those
@@ -236,6 +239,13 @@ func (u *updater) create(ctx context.Context, certified juno.Index) error {
 	u.manifest.Head.Index = u.manifest.From - 1
 	if u.tables = u.Tables; u.tables == nil {
 		u.tables = Tables
+		called, err := new(typed.Rules).HasCallers(ctx, u.Ledger.Query, certified)
+		if err != nil {
+			return err
+		}
+		if called {
+			u.tables = append(slices.Clip(Tables), callersTable)
+		}
 	}
 	if !slices.Contains(u.tables, "log") {
 		return fmt.Errorf("tables %s: want log among them, which proves the others' head",

@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/internal/command/journal"
 	"juno/internal/command/syntax"
+	"juno/internal/command/typed"
 )
 
 // These queries read only columns that never change once an entry is committed, so that a line of
@@ -35,9 +36,12 @@ const (
 // only at the first line that may need it, and then advances with the lines.
 type journalReader struct {
 	ledger Ledger
+	rules  *typed.Rules
 	to     juno.Index
 	lineForm
-	entries, postings, pending, changes, balanceNames cursor
+	entries, postings, pending, changes, balanceNames, callers cursor
+	// callerless is set once the ledger is known to have had no callers before the entry to.
+	callerless bool
 }
 
 // subject describes a log entry, and decides which JSON members its line may have.
@@ -123,7 +127,8 @@ func (j *journalReader) open(ctx context.Context, c *cursor, text string, from i
 }
 
 func (j *journalReader) close() {
-	for _, c := range []cursor{j.entries, j.postings, j.pending, j.changes, j.balanceNames} {
+	all := []cursor{j.entries, j.postings, j.pending, j.changes, j.balanceNames, j.callers}
+	for _, c := range all {
 		if c.rows != nil {
 			c.rows.Close()
 		}

@@ -13,6 +13,7 @@ import (
 	"juno"
 	"juno/internal/access/caller"
 	"juno/internal/command"
+	"juno/internal/command/journal"
 	"juno/internal/command/submit"
 	"juno/internal/command/transaction"
 	"juno/internal/command/written"
@@ -157,14 +158,14 @@ func sizeOf(texts []string) (size int) {
 }
 
 // fitsCommand reports whether the group, together with its Idempotency-Key if it has one, is within
-// the size limit of one command.
+// the size limit of one command. It leaves space for the name of the caller.
 func (s *submission) fitsCommand() bool {
 	text := s.parsed.Text
 	// All stored keys have the same length, so the zero key stands in for the real one.
 	if s.key != "" {
 		text = s.withKey(scopedKey{})
 	}
-	return len(text) <= juno.CommandTextBytesMax
+	return len(text) <= juno.CommandTextBytesMax-journal.CallerBytesMax
 }
 
 // setBatch makes a submission an atomic batch of the commands in all, after it has validated them

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"juno"
+	"juno/internal/command/typed"
 	"juno/internal/health"
 	"juno/internal/sys/budget"
 )
@@ -25,6 +26,7 @@ var errTailFull = errors.New("the cache is full")
 // tail caches the feed's lines for the newest entries. The first follower that needs an entry reads
 // it from the ledger, and the others get it from here, so that many cost little more than one.
 type tail struct {
+	rules    typed.Rules
 	ledger   Ledger
 	form     lineForm
 	bytesMax int
@@ -107,7 +109,7 @@ func (t *tail) read(ctx context.Context, next juno.Index) error {
 	generation := health.Of(t.ledger).Generation
 	var lines [][]byte
 	size := 0
-	err := readEntries(ctx, t.ledger, next, to, t.form, func(line []byte) error {
+	err := readEntries(ctx, t.ledger, &t.rules, next, to, t.form, func(line []byte) error {
 		if len(lines) > 0 && size+len(line) > t.bytesMax {
 			return errTailFull
 		}

@@ -3,6 +3,7 @@ package postgres
 import (
 	"cmp"
 	"context"
+	"errors"
 	"strings"
 
 	"juno"
@@ -269,9 +270,16 @@ func (l signing) Tables(ctx context.Context) []juno.TableInfo {
 // Submit implements transaction.Ledger.
 func (l signing) Submit(
 	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
-) ([]juno.Outcome, error) {
+) (outcomes []juno.Outcome, err error) {
 	if first == 0 {
-		return l.server.options.Sign.SubmitEach(ctx, texts, mode, nil)
+		outcomes, err = l.server.options.Sign.SubmitEach(ctx, texts, mode, nil)
+	} else {
+		outcomes, err = l.server.options.Sign.SubmitEachAt(ctx, first, texts, mode, nil)
 	}
-	return l.server.options.Sign.SubmitEachAt(ctx, first, texts, mode, nil)
+	// A refusal by the signer gets the SQLSTATE that the same refusal by the ledger has.
+	if r, ok := errors.AsType[*juno.RefusalError](err); ok {
+		result := juno.Result{Status: juno.StatusRefused, Code: r.Code, Message: r.Message}
+		return nil, transaction.Refused(juno.Outcome{Result: result})
+	}
+	return outcomes, err
 }

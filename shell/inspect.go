@@ -162,12 +162,16 @@ func (s *session) log(ctx context.Context, args []string) error {
 	of := func(column string) string {
 		return "(SELECT " + column + " FROM commands c WHERE c.log_index = l.log_index)"
 	}
-	command := of("client") + " AS signer, " + of("body") + " AS command"
-	columns := "log_index, kind, leader, term, bytes, hash, committed_at, " + command + ", " +
-		of("status") + " AS status"
+	caller, err := s.callerColumn(ctx, "l.log_index")
+	if err != nil {
+		return err
+	}
+	command := " AS signer, " + of("body") + " AS command"
+	columns := "log_index, kind, leader, term, bytes, hash, committed_at, " + of("client") +
+		command + ", " + of("status") + " AS status, " + caller + " AS caller"
 	if s.onScreen() { // the command needs the width; \tx has the rest
 		columns = "log_index, coalesce(" + of("status") + ", kind) AS status, committed_at, " +
-			command
+			of("client") + " || coalesce(' for ' || " + caller + ", '')" + command
 	}
 	return s.ask(ctx, "SELECT "+columns+" FROM log l "+entries, s.format, values...)
 }
@@ -197,6 +201,10 @@ func (s *session) tx(ctx context.Context, args []string) error {
 			return fmt.Errorf("there is no entry %d yet; the last is %d", n, last)
 		}
 	}
+	caller, err := s.callerColumn(ctx, "commands.log_index")
+	if err != nil {
+		return err
+	}
 	single := s.format
 	if single == FormatTable {
 		single = FormatVertical
@@ -208,7 +216,7 @@ func (s *session) tx(ctx context.Context, args []string) error {
 		{"entry", "SELECT log_index, kind, term, leader, bytes, payload_hash, hash, prev_hash, " +
 			"committed_at FROM log WHERE log_index = ?", single},
 		{"command", "SELECT client, key_id, request_id, kind, body, status, error_code, result, " +
-			"cost FROM commands WHERE log_index = ?", single},
+			"cost, " + caller + " AS caller FROM commands WHERE log_index = ?", single},
 		{"transfers", "SELECT op, source, target, currency, amount, memo FROM transfers " +
 			"WHERE log_index = ? ORDER BY op", s.format},
 		{"accounts", changesText, s.format},

@@ -13,6 +13,7 @@ import (
 
 	"juno"
 	"juno/internal/command/transaction"
+	"juno/internal/command/typed"
 	"juno/internal/query"
 	"juno/internal/sql/expand"
 	"juno/internal/sys/home"
@@ -21,6 +22,9 @@ import (
 
 // session is one run of the shell: its settings, and what it writes to.
 type session struct {
+	// rules remembers the rules version of the ledger.
+	rules *typed.Rules
+
 	sql         query.Settings // the settings for the statements that the user writes
 	initialZone string         // the time zone that RESET restores
 	asOf        past           // the setting juno.as_of, which makes queries read a past state
@@ -82,7 +86,7 @@ func newSession(o Options, format Format) *session {
 	}
 	coordinator := new(transaction.Coordinator)
 	coordinator.Rules.Begin(o.Ledger.Identity().FirstRules)
-	s.txn = transaction.New(signing{s}, coordinator)
+	s.txn, s.rules = transaction.New(signing{s}, coordinator), &coordinator.Rules
 	s.assembler = assembler{reader: o.Ledger, escapes: true}
 	return s
 }

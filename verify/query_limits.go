@@ -23,7 +23,8 @@ var ledgerTables = strings.Fields(`
 	balance_sheet_by balances commands currencies diffs entry_references events guards import_links
 	imports income_statement income_statement_by journal journal_tags keys log modules operations
 	pending_changes pending_entries pending_postings postings prices proofs settings statement
-	transfers trial_balance trial_balance_for open_items closing_postings restatements conversions`)
+	transfers trial_balance trial_balance_for open_items closing_postings restatements conversions
+	callers`)
 
 // limits returns warnings, as sentences, about what a reader could wrongly take as proven.
 func (r *QueryReport) limits() (all []string) {

@@ -1001,10 +1001,11 @@ SQL_TOKEN = (
 UNCLEAR_TOKEN = r"(?s)[`\[$]$|[eE]'|[uU]&|/\*.*/\*|--.*\r."
 LEDGER_TABLES = """
     account_changes account_statement accounts accounts_history assertions balance balance_sheet
-    balance_sheet_by balances commands currencies diffs entry_references events guards import_links
-    imports income_statement income_statement_by journal journal_tags keys log modules operations
-    pending_changes pending_entries pending_postings postings prices proofs settings statement
-    transfers trial_balance trial_balance_for open_items closing_postings restatements conversions
+    balance_sheet_by balances callers commands currencies diffs entry_references events guards
+    import_links imports income_statement income_statement_by journal journal_tags keys log
+    modules operations pending_changes pending_entries pending_postings postings prices proofs
+    settings statement transfers trial_balance trial_balance_for open_items closing_postings
+    restatements conversions
 """.split()
 
 
@@ -2292,7 +2293,11 @@ REFERENCE_FIRST = re.compile(
     rf'( +(of|id){NEXT_TEXT})* +(ref|key) +"[^"]'
 )
 STRING = re.compile(r'"(?:[^"\\]|\\.)*"', re.DOTALL)
-COMPUTED_WORD = re.compile(r'(?<=[ \t\r\n"])(all|prorata)\b')
+# The groups are the first word of a journal command, its quoted caller, and the rest.
+CALLER = re.compile(
+    r'([ \t\r\n]*[A-Za-z]+)[ \t\r\n]+by[ \t\r\n]*("(?:[^"\\]|\\.)*")(.*)', re.DOTALL
+)
+NEWEST_WORD = re.compile(r'(?<=[ \t\r\n"])(all|prorata|by)\b')
 # A string, a comment, or the beginning of a Hoplite primitive, which is the group.
 PRIMITIVE = re.compile(r'"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)', re.DOTALL)
 # The beginning of a program, which is the group, or of a journal command.
@@ -2379,13 +2384,15 @@ def is_idempotent(text: str) -> bool:
     """Says whether a command's first clause, apart from id and of, is a reference or an
     idempotency key. The command may be the first statement of a group that expects versions. The
     ledger applies such a text once, under however many request numbers it is signed."""
-    return bool(REFERENCE_FIRST.match(text)) and language_of(text) == 3
+    called = CALLER.fullmatch(text)
+    rest = called[1] + called[3] if called else text
+    return bool(REFERENCE_FIRST.match(rest)) and language_of(text) == 3
 
 
-def computed_word(text: str) -> str:
-    """Returns "all" or "prorata" if a command leaves amounts to the ledger, and otherwise "". It
+def newest_word(text: str) -> str:
+    """Returns "all", "prorata" or "by" if a command has that word of rules version 7, or "". It
     stops at a program, in which those words mean nothing special."""
-    found = COMPUTED_WORD.search(STRING.sub('""', text).partition("(")[0])
+    found = NEWEST_WORD.search(STRING.sub('""', text).partition("(")[0])
     return found[0] if found and language_of(text) == 3 else ""
 
 
@@ -3601,7 +3608,7 @@ def entry_write(e: NewEntry) -> Write:
 
 
 def text_write(text: str) -> Write:
-    needs, pays_again = computed_word(text), not is_idempotent(text)
+    needs, pays_again = newest_word(text), not is_idempotent(text)
     rules = RULES_SHARES if needs else RULES_ATOMIC
     return Write(text, "POST", "/v1/commands", {"text": text}, needs, rules, pays_again)
 
@@ -4466,6 +4473,7 @@ KEYED_GROUP = re.compile(
     r'Group(?: (?:key|digest|nonce) "(?:[^"\\]|\\.)*")+ \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}',
     re.DOTALL,
 )
+WRAPPED_TEXT = re.compile(r'Group \{ Do ("(?:[^"\\]|\\.)*") \}', re.DOTALL)
 HEADER_FIELDS = {"ref": "reference", "memo": "memo"}
 PENDING_EVENTS = {"pending": "placed", "Adjust": "adjusted", "Void": "voided"}
 
@@ -4475,6 +4483,22 @@ def unquote(token: str) -> str:
     return JOURNAL_ESCAPE.sub(
         lambda m: chr(int(m[1], 16)) if m[1] else short.get(m[2], m[2]), token[1:-1]
     )
+
+
+def cut_caller(text: str) -> tuple[str | None, str]:
+    """Returns the caller that a journal command names, and the command without that clause."""
+    found = CALLER.fullmatch(text)
+    if not found:
+        return None, text
+    gap = "" if found[3][:1] in ' \t\r\n"{' else " "
+    return unquote(found[2]), found[1] + gap + found[3]
+
+
+def unwrapped(text: str) -> str:
+    """Returns the command of another language that a gateway has put into a group to name its
+    caller, which is what the feed shows of it. Any other text is returned as it is."""
+    found = WRAPPED_TEXT.fullmatch(text)
+    return unquote(found[1]) if found else text
 
 
 def has_idempotency_key(text: str) -> bool:
@@ -5164,9 +5188,15 @@ def check_signed_fields(entry: Any, payload: bytes, altered: str) -> Thing:
     """Requires the command of a line to be the one that was signed, and returns that."""
     signed, told = whole(payload, read_command), entry["command"]
     want((told["key"], int(told["request"])) == (signed.key.hex(), signed.request), altered)
+    caller, rest = cut_caller(signed.text) if signed.language == 3 else (None, signed.text)
+    # A ledger before rules version 7 refuses the clause, and shows it as a part of the text.
+    if "caller" in told or told["status"] == "applied":
+        want(told.get("caller") == caller, altered)
+        signed.text = rest
     if told.get("text", "") != signed.text:
-        want(signed.language == 3 and has_idempotency_key(signed.text), altered)
-        told["text"] = without_idempotency_key(signed.text)
+        keyed = signed.language == 3 and has_idempotency_key(signed.text)
+        want(keyed or "caller" in told, altered)
+        told["text"] = (without_idempotency_key if keyed else unwrapped)(signed.text)
     return signed
 
 
@@ -5881,7 +5911,7 @@ class Ledger(Gateway, Commands[Outcome]):
         twice: another one provably has its number, or it has a reference."""
         warn_of_empty_group(text)
         with deadline_after(self._timeout):
-            self._require_rules(computed_word(text), RULES_SHARES)
+            self._require_rules(newest_word(text), RULES_SHARES)
             return self._send(text, tries)
 
     def _send(self, text: str, tries: int | None = None) -> Outcome:
@@ -5939,7 +5969,7 @@ class Ledger(Gateway, Commands[Outcome]):
         with deadline_after(self._timeout):
             self._require_rules("a deal", RULES_PARTIES)
             text = deal_text(command)
-            self._require_rules(computed_word(text), RULES_SHARES)
+            self._require_rules(newest_word(text), RULES_SHARES)
             return self._dealer.propose(text, cosigners, until)
 
     def read_deal(self, file: bytes) -> Deal:

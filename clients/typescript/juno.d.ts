@@ -957,6 +957,8 @@ interface Entry$1 {
 	command?: {
 		status: string;
 		client?: string;
+		/** The name for which the client has signed, such as the token of a gateway's caller. */
+		caller?: string;
 		key?: Hex;
 		request?: number | string;
 		text?: string;

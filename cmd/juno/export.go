@@ -100,6 +100,7 @@ func (e *exportCall) run(ctx context.Context, c cli.Console, path, file string) 
 	}
 	// Standard output is read by a program, and not by a spreadsheet.
 	e.raw = e.raw || file == "-"
+	whole := e.table == ""
 	query, err := e.query()
 	if err != nil {
 		return err
@@ -130,7 +131,13 @@ func (e *exportCall) run(ctx context.Context, c cli.Console, path, file string) 
 			return writeParquet(w, table, ledger.Directory().Genesis, scale, rows)
 		}
 	}
-	rows, err := ledger.Query(ctx, juno.Query{Text: query, At: at})
+	q := juno.Query{Text: query, At: at}
+	if whole {
+		if q, err = exporter.PostingsQuery(ctx, ledger, at, e.format == "xlsx"); err != nil {
+			return err
+		}
+	}
+	rows, err := ledger.Query(ctx, q)
 	if err != nil {
 		return err
 	}
@@ -186,14 +193,12 @@ func (e *exportCall) report(w io.Writer, file string, rows juno.Rows) {
 }
 
 // query returns the query whose rows are written. Without --table, the formats ledger and xlsx
-// export the postings.
+// export the postings, whose query depends on the ledger, and is returned as "".
 func (e *exportCall) query() (string, error) {
 	switch {
 	case e.table == "" && (e.format == "ledger" || e.format == "xlsx"):
-		if e.table = "postings"; e.format == "xlsx" {
-			return exporter.WorkbookQuery, nil
-		}
-		return exporter.PostingsQuery, nil
+		e.table = "postings"
+		return "", nil
 	case e.format == "ledger":
 		return "", cli.Usagef("--format ledger writes all entries, and takes no --table")
 	case e.table == "":

@@ -38,6 +38,7 @@ An address that other machines can reach also needs --tls-cert, --trusted-proxy 
 
 Tokens and certificates are reloaded when their files change, and on SIGHUP. Every write is logged
 to standard error with the name of its token; --access-log adds reads and logins.
+--record-callers also signs that name into each command, where the table callers shows it.
 
 Behind a reverse proxy, --trusted-proxy takes the client's address, the scheme and a path prefix
 from the proxy's headers. docs/HTTP.md has a configuration for nginx.

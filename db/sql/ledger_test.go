@@ -428,6 +428,10 @@ func (v *ledgerView) Postings(s PostingScan) (Cursor[PostingRow], error) {
 func (v *ledgerView) Commands(s CommandScan) (Cursor[CommandRow], error) {
 	v.check(s.Range)
 	rows := entries(v.l.commands, s.Range, func(r *CommandRow) juno.Index { return r.LogIndex })
+	if s.Called {
+		anonymous := func(r CommandRow) bool { return r.Caller == "" }
+		rows = slices.DeleteFunc(slices.Clone(rows), anonymous)
+	}
 	return cursorOf(v.l, rows).backward(s.Descending), nil
 }
 

@@ -215,6 +215,8 @@ type CommandScan struct {
 	Request juno.RequestID
 	NoKind  bool // the caller does not read Kind
 	NoBody  bool // the caller does not read Body
+	// Called selects the commands that have a CommandRow.Caller. It excludes Request and NoBody.
+	Called bool
 }
 
 // VerifyKind names a check.

@@ -360,6 +360,7 @@ var filled = map[string]string{
 	"account_changes": "account committed_at",
 	"restatements":    "change subject last_day committed_at closed_through",
 	"commands":        "committed_at",
+	"callers":         "caller committed_at",
 	"log":             "committed_at",
 	"operations":      "committed_at",
 	"events":          "committed_at",
@@ -407,5 +408,6 @@ func ledgerTables() []*tableInfo {
 		journalTable(), journalTagsTable(), referencesTable(), pendingEntriesTable(),
 		pendingPostingsTable(), pricesTable(), assertionsTable(), importsTable(),
 		importLinksTable(), fieldChangesTable(), pendingChangesTable(), restatementsTable(),
+		callersTable(),
 	}
 }

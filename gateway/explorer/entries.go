@@ -165,6 +165,9 @@ func buildEntry(v *visit) (any, error) {
 	command := ""
 	if len(e.Command) > 0 { // the text and the status are shown above the other facts
 		e.Status, e.Command = e.Command[0].Cell, e.Command[1:]
+		if e.Command, err = v.withCaller(e.Command, index); err != nil {
+			return nil, err
+		}
 		body, err := v.one("SELECT body FROM commands WHERE log_index = ?", at)
 		if err != nil {
 			return nil, err

@@ -24,7 +24,7 @@ func serveJournal(t *testing.T) *site {
 		"Group { " + strings.Join(many, "; ") + " }",
 		`Post ref "inv-17" date 2025-12-31 memo "<b>Repairs" tag "order" "17" ` +
 			`debit "assets:bank" 108 USD, credit "income:sales" 100 USD, credit "tax" 8 USD`,
-		`Post ref "inv-18" debit "assets:bank" 5 USD, credit "income:sales" 5 USD`,
+		`Post by "ben" ref "inv-18" debit "assets:bank" 5 USD, credit "income:sales" 5 USD`,
 		`Reverse "inv-18" memo "Billed twice"`,
 		`SetAccount "tax" status frozen`,
 	} {
@@ -40,7 +40,7 @@ func TestJournalPages(t *testing.T) {
 			"Date 2025-12-31 Reference inv-17 Memo &lt;b&gt;Repairs",
 			"assets:bank 108.00 USD income:sales 100.00 USD tax 8.00 USD",
 		},
-		"/entries/6":                {"Reversed in entry 7"},
+		"/entries/6":                {"Reversed in entry 7", "Client bank Caller ben"},
 		"/entries/7":                {"Reverses 6", "income:sales 5.00 USD"},
 		"/entries/4":                {"n19 ", "All postings"},
 		"/journal":                  {"2025-12-31 &lt;b&gt;Repairs order: 17 Entry 5", "n13 "},

@@ -10,13 +10,17 @@ import (
 )
 
 // atomicRules reports whether the ledger had juno.RulesAtomic at the entry that is shown. Only then
-// can it have pending entries. Genesis.Contracts is the version with which the ledger began.
-func (v *visit) atomicRules() (bool, error) {
-	if v.site.ledger.Genesis().Contracts >= juno.RulesAtomic {
+// can it have pending entries.
+func (v *visit) atomicRules() (bool, error) { return v.hasRules(juno.RulesAtomic) }
+
+// hasRules reports whether the ledger had at least a rules version at the entry that is shown.
+// Genesis.Contracts is the version with which the ledger began.
+func (v *visit) hasRules(version uint8) (bool, error) {
+	if v.site.ledger.Genesis().Contracts >= version {
 		return true, nil
 	}
 	row, err := v.one("SELECT 1 FROM settings WHERE name = 'rules_version' AND "+
-		"CAST(value AS INTEGER) >= ?", juno.IntegerValue(juno.RulesAtomic))
+		"CAST(value AS INTEGER) >= ?", juno.IntegerValue(int64(version)))
 	return row != nil, err
 }
 

@@ -38,6 +38,9 @@ func newAccess(o Options) (*access, error) {
 	if o.Trust.UserHeader != "" && (len(o.Trust.Proxies) == 0 || !o.authenticates()) {
 		return nil, cli.Usagef("--user-header needs --trusted-proxy and --tokens")
 	}
+	if o.RecordCallers && (o.SignAs == "" || !o.authenticates()) {
+		return nil, cli.Usagef("--record-callers needs --sign-as and --tokens")
+	}
 	a := &access{options: o}
 	if o.Tokens != "" {
 		a.tokens = newTokenFile(o)

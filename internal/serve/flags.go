@@ -22,6 +22,8 @@ type Flags struct {
 	Hosts string
 	// SignAs is the client whose key signs the unsigned commands of callers. It may be empty.
 	SignAs string
+	// RecordCallers adds the name of the caller's token to each command that is signed as SignAs.
+	RecordCallers bool
 	// RequireTLS makes the start fail unless both ports accept only TLS.
 	RequireTLS bool
 	// Plaintext lets a port that other machines can reach go without TLS. With a certificate, it
@@ -56,6 +58,8 @@ func (f *Flags) Add(set *flag.FlagSet) {
 		"a.example,b.example")
 	set.StringVar(&f.SignAs, "sign-as", "",
 		"sign unsigned commands as this `client`; any caller with write access can spend its funds")
+	set.BoolVar(&f.RecordCallers, "record-callers", false,
+		"with --sign-as, record the name of each write's token in the ledger, permanently")
 	set.Var(&f.Transactions, "transactions", transaction.ModeUsage)
 	set.Var(&f.Trust.Proxies, "trusted-proxy",
 		"accept X-Forwarded headers from these `addresses`, such as 127.0.0.1,10.0.0.0/24")

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"os"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -26,6 +27,27 @@ import (
 // connections, as a multiple of their CPU time without it. Both take turns on one ledger. The time
 // includes the clients.
 func BenchmarkAccounting(b *testing.B) {
+	comparePayments(b, Flags{}, func(s *Server) {
+		s.gateway.UseBudget(nil)
+		s.sessions.UseBudget(nil)
+	})
+}
+
+// BenchmarkRecordedCallers reports the CPU time of small payments with --record-callers, as a
+// multiple of their CPU time without it.
+func BenchmarkRecordedCallers(b *testing.B) {
+	tokens := filepath.Join(b.TempDir(), "tokens")
+	if err := os.WriteFile(tokens, []byte(tokenLines(b, "alice submit")), 0o600); err != nil {
+		b.Fatal(err)
+	}
+	comparePayments(b, Flags{Tokens: tokens, RecordCallers: true},
+		func(s *Server) { s.options.RecordCallers = false })
+}
+
+// comparePayments starts two servers with some flags on one ledger, and turns a feature of the
+// first one off. It reports the CPU time of the second as a multiple of the first's.
+func comparePayments(b *testing.B, flags Flags, turnOff func(*Server)) {
+	flags.Postgres, flags.SignAs = "127.0.0.1:0", "alice"
 	must := func(err error) {
 		if err != nil {
 			b.Fatal(err)
@@ -39,14 +61,12 @@ func BenchmarkAccounting(b *testing.B) {
 	defer ledger.Close()
 	var servers [2]*Server
 	for i := range servers {
-		servers[i], err = Start(backend.NewLocal(ledger), Options{
-			HTTP: "127.0.0.1:0", Flags: Flags{Postgres: "127.0.0.1:0", SignAs: "alice"},
-		})
+		o := Options{HTTP: "127.0.0.1:0", Flags: flags}
+		servers[i], err = Start(backend.NewLocal(ledger), o)
 		must(err)
 		defer servers[i].Close()
 	}
-	servers[0].gateway.UseBudget(nil)
-	servers[0].sessions.UseBudget(nil)
+	turnOff(servers[0])
 	must(paySQL(b, servers[0], `CALL CreateCurrency USD 2; CALL Open "shop" floor none; `+
 		`CALL Open "till"`, 1))
 
@@ -89,7 +109,8 @@ func cpuTime() time.Duration {
 }
 
 func paySQL(b *testing.B, s *Server, text string, n int) error {
-	conn, err := pgconn.Connect(b.Context(), s.PostgresURL()+"?user=alice&sslmode=disable")
+	conn, err := pgconn.Connect(b.Context(), s.PostgresURL()+
+		"?user=alice&sslmode=disable&password="+secret("alice"))
 	if err != nil {
 		return err
 	}
@@ -107,7 +128,8 @@ func payHTTP(b *testing.B, s *Server, n int) error {
 	}
 	defer conn.Close()
 	request := fmt.Appendf(nil, "POST /v1/journal HTTP/1.1\r\nHost: localhost\r\nContent-Type: "+
-		"application/json\r\nContent-Length: %d\r\n\r\n%s", len(entryJSON), entryJSON)
+		"application/json\r\nAuthorization: Bearer %s\r\nContent-Length: %d\r\n\r\n%s",
+		secret("alice"), len(entryJSON), entryJSON)
 	for in := bufio.NewReader(conn); n > 0; n-- {
 		if _, err := conn.Write(request); err != nil {
 			return err

@@ -58,7 +58,7 @@ func (e events) Write(line []byte) (int, error) {
 func secret(name string) string { return "secret-of-" + name }
 
 // tokenLines returns a tokens file of "NAME ROLE" pairs.
-func tokenLines(t *testing.T, pairs ...string) string {
+func tokenLines(t testing.TB, pairs ...string) string {
 	var text strings.Builder
 	for _, pair := range pairs {
 		name, role, _ := strings.Cut(pair, " ")

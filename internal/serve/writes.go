@@ -42,7 +42,8 @@ func (s *submission) memory() int {
 	return n
 }
 
-// loggedSigner is what both ports sign with. It refuses revoked callers, and logs every write.
+// loggedSigner is what both ports sign with. It refuses revoked callers, records callers in the
+// commands, and logs every write.
 type loggedSigner struct {
 	postgres.Signer
 	book *book
@@ -52,6 +53,10 @@ type loggedSigner struct {
 func (s loggedSigner) SubmitEach(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
+	texts, err := s.book.nameCaller(ctx, texts)
+	if err != nil {
+		return nil, err
+	}
 	sent := submission{client: s.Name(), texts: texts, atomic: mode == juno.Atomic}
 	return s.write(ctx, sent, func(ctx context.Context) ([]juno.Outcome, error) {
 		return s.Signer.SubmitEach(ctx, texts, mode, progress)
@@ -63,6 +68,10 @@ func (s loggedSigner) SubmitEachAt(
 	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 	progress juno.Progress,
 ) ([]juno.Outcome, error) {
+	texts, err := s.book.nameCaller(ctx, texts)
+	if err != nil {
+		return nil, err
+	}
 	sent := submission{client: s.Name(), first: first, texts: texts, atomic: mode == juno.Atomic}
 	return s.write(ctx, sent, func(ctx context.Context) ([]juno.Outcome, error) {
 		return s.Signer.SubmitEachAt(ctx, first, texts, mode, progress)

@@ -4,11 +4,13 @@ import { hash, Newer, Refused, unhex, want, whole, type Hex } from "./bytes.ts";
 import { isLost } from "./errors.ts";
 import { additionsMatch, withoutAdditions } from "./feed_changes.ts";
 import {
+  cutCaller,
   hasIdempotencyKey,
   isDeadlineStep,
   isPlainEntry,
   journalMatches,
   pendingMatches,
+  unwrapped,
   withoutIdempotencyKey,
 } from "./feed_journal.ts";
 import { chainHash, readCommand, TYPES } from "./formats.ts";
@@ -31,6 +33,8 @@ export interface Entry {
   command?: {
     status: string;
     client?: string;
+    /** The name for which the client has signed, such as the token of a gateway's caller. */
+    caller?: string;
     key?: Hex;
     request?: number | string;
     text?: string;
@@ -167,9 +171,16 @@ function checkContent(entry: Entry): Signed | undefined {
   }
   const [signed, told] = [whole(payload, readCommand), entry.command!];
   want(told.key === signed.key && BigInt(told.request!) === signed.request, altered);
+  const [caller, rest] = signed.language === 3 ? cutCaller(signed.text) : [undefined, signed.text];
+  // A ledger before rules version 7 refuses the clause, and shows it as a part of the text.
+  if ("caller" in told || told.status === "applied") {
+    want(told.caller === caller, altered);
+    signed.text = rest;
+  }
   if ((told.text ?? "") !== signed.text) {
-    want(signed.language === 3 && hasIdempotencyKey(signed.text), altered);
-    told.text = withoutIdempotencyKey(signed.text);
+    const keyed = signed.language === 3 && hasIdempotencyKey(signed.text);
+    want(keyed || "caller" in told, altered);
+    told.text = (keyed ? withoutIdempotencyKey : unwrapped)(signed.text);
   }
   return signed;
 }

@@ -2,16 +2,18 @@
 //
 // The ledger applied the text, so it is well formed. What only execution determines is not
 // compared: the postings of a program, those of a Reverse or a Capture that it does not state, the
-// amount of a sweep, what a Capture inherits, a future date that a Reverse inherits, and the entries
-// after a program or a Do in a group.
+// amount of a sweep, what a Capture inherits, a future date that a Reverse inherits, and the
+// entries after a program or a Do in a group.
 
 import { amountText, SWEEP_WORDS } from "./amounts.ts";
 import type { Entry, JournalEntry, PendingEvent } from "./feed.ts";
 import { canonical, type Fields } from "./json.ts";
+import { CALLER } from "./language.ts";
 
 const TOKEN = /"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+/gs;
 const KEYED_GROUP =
   /^Group(?: (?:key|digest|nonce) "(?:[^"\\]|\\.)*")+ \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}$/s;
+const WRAPPED_TEXT = /^Group \{ Do ("(?:[^"\\]|\\.)*") \}$/s;
 const SHORT_ESCAPES: Record<string, string> = { n: "\n", r: "\r", t: "\t" };
 const VERBS = ["Do", "Post", "Reverse", "Capture", "Adjust", "Void"];
 export const PENDING_EVENTS: Record<string, string> = {
@@ -44,6 +46,20 @@ export const unquote = (token: string) =>
     .replace(/\\u\{(\w+)\}|\\(.)/g, (_, digits?: string, c = "") =>
       digits ? String.fromCodePoint(parseInt(digits, 16)) : (SHORT_ESCAPES[c] ?? c),
     );
+
+/** Returns the caller that a journal command names, and the command without that clause. */
+export function cutCaller(text: string): [caller: string | undefined, rest: string] {
+  const [, verb, name, rest = ""] = CALLER.exec(text) ?? [];
+  if (!verb || !name) return [undefined, text];
+  return [unquote(name), verb + (/^[^ \t\r\n"{]/.test(rest) ? " " : "") + rest];
+}
+
+/** Returns the command of another language that a gateway has put into a group to name its caller,
+ * which is what the feed shows of it. Any other text is returned as it is. */
+export function unwrapped(text: string): string {
+  const [, quoted] = WRAPPED_TEXT.exec(text) ?? [];
+  return quoted ? unquote(quoted) : text;
+}
 
 export function hasIdempotencyKey(text: string): boolean {
   const tokens: string[] = text.match(TOKEN) ?? [];

@@ -92,13 +92,16 @@ function marksAreText(text: string, program: boolean): boolean {
   return !quoted && depth === 0;
 }
 
-/** Returns "all" or "prorata" if a command leaves amounts to the ledger. It stops at a program, in
- * which those words mean nothing special. */
-export function computedWord(text: string): string | undefined {
+/** Returns "all", "prorata" or "by" if a command has that word of rules version 7. It stops at a
+ * program, in which those words mean nothing special. */
+export function newestWord(text: string): string | undefined {
   const [words = ""] = text.replace(/"(?:[^"\\]|\\.)*"/gs, '""').split("(", 1);
-  const found = /[ \t\r\n"](all|prorata)\b/.exec(words);
+  const found = /[ \t\r\n"](all|prorata|by)\b/.exec(words);
   return found && languageOf(text) === 3 ? found[1] : undefined;
 }
+
+/** The groups are the first word of a journal command, its quoted caller, and the rest. */
+export const CALLER = /^([ \t\r\n]*[A-Za-z]+)[ \t\r\n]+by[ \t\r\n]*("(?:[^"\\]|\\.)*")(.*)$/s;
 
 const REFERENCE_FIRST =
   /^[ \t\r\n]*(Group( +expect +"([^"\\]|\\.)*" +[0-9A-Z]+ +version +[0-9]+)* +\{ +)?(Post|Group|(Reverse( +id)?|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2}( +cleared)? +on +[0-9-]+( +cleared)?)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/;
@@ -106,4 +109,4 @@ const REFERENCE_FIRST =
 /** Says whether a command's first clause, apart from id and of, is a reference or an idempotency
  * key. The command may be the first statement of a group that expects versions. The ledger applies
  * such a text once, under however many request numbers it is signed. */
-export const isIdempotent = (text: string) => REFERENCE_FIRST.test(text) && languageOf(text) === 3;
+export const isIdempotent = (text: string) => REFERENCE_FIRST.test(text.replace(CALLER, "$1$3")) && languageOf(text) === 3;

@@ -5,10 +5,10 @@ const TOKEN =
 // After these tokens the dialects disagree on what is quoted.
 const UNCLEAR_TOKEN = /^(?:[`[$]$|[eE]'|[uU]&|\/\*.*\/\*|--.*\r.)/s;
 const LEDGER_TABLES = `
-  account_changes account_statement accounts accounts_history assertions balance
-  balance_sheet balance_sheet_by balances commands currencies diffs entry_references events
-  guards import_links imports income_statement income_statement_by journal journal_tags keys
-  log modules operations pending_changes pending_entries pending_postings postings prices proofs
+  account_changes account_statement accounts accounts_history assertions balance balance_sheet
+  balance_sheet_by balances callers commands currencies diffs entry_references events guards
+  import_links imports income_statement income_statement_by journal journal_tags keys log
+  modules operations pending_changes pending_entries pending_postings postings prices proofs
   settings statement transfers trial_balance trial_balance_for open_items closing_postings
   restatements conversions`.match(/\w+/g)!;
 

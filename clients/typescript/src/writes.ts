@@ -6,7 +6,7 @@ import { hex, utf8 } from "./bytes.ts";
 import { durationText, untilText } from "./deadlines.ts";
 import type { AccountChange, AccountSettings, Amount, EntryOptions } from "./journal.ts";
 import type { Keyed, NewAccount, Posting, PostOptions } from "./journal.ts";
-import { computedWord, isIdempotent, languageOf } from "./language.ts";
+import { isIdempotent, newestWord, languageOf } from "./language.ts";
 import type { AdjustOptions, Amendment, CaptureOptions, Deadline, Part } from "./pending.ts";
 import type { EntryName, PendingOptions, RefundOptions, ReverseOptions } from "./pending.ts";
 import type { VoidOptions } from "./pending.ts";
@@ -327,7 +327,7 @@ export function command(text: string): Write {
 
 /** Returns the rules version that a command needs for its computed amounts, if it has any. */
 export function needsOf(text: string): Pick<Write, "needs" | "rules"> {
-  const needs = computedWord(text);
+  const needs = newestWord(text);
   return needs ? { needs, rules: RULES_SHARES } : {};
 }
 

@@ -216,6 +216,8 @@ func decodeExported(x *plaintext.Transaction) (index, reference string, tags []T
 			index = value
 		case "ref":
 			reference = unescape(value)
+		case "called_by":
+			// The importing client cannot vouch for the caller of another ledger's command.
 		default:
 			tags = append(tags, Tag{strings.Clone(unescape(key)), strings.Clone(unescape(value))})
 		}

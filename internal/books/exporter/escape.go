@@ -65,7 +65,8 @@ func escapeMemo(memo string) string { return escape(memo, ";", "(*!") }
 func escapeValue(value string) string { return escape(value, ",[", ":") }
 
 // reservedTags have a meaning in hledger, in Ledger or in this export.
-var reservedTags = strings.Fields("date date2 payee uuid value ref log_index actor reverses memo")
+var reservedTags = strings.Fields(
+	"date date2 payee uuid value ref log_index actor reverses memo " + callerTag)
 
 // escapeKey escapes the key of a tag. Escaping the first letter of a reserved key takes its meaning
 // away.

@@ -52,6 +52,7 @@ func writeTransaction(w io.Writer, e *entry, scales map[string]int) error {
 	}
 	tag("log_index", fmt.Sprint(e.index))
 	tag("actor", e.actor)
+	tag(callerTag, e.caller)
 	tag("ref", e.reference)
 	tag("reverses", e.reverses)
 	for _, key := range slices.Sorted(maps.Keys(e.tags)) {

@@ -71,7 +71,11 @@ func (b books) do(texts []string, codes ...juno.Code) {
 
 func (b books) export() string {
 	b.t.Helper()
-	rows, err := b.Query(b.t.Context(), juno.Query{Text: PostingsQuery})
+	q, err := PostingsQuery(b.t.Context(), b, 0, false)
+	if err != nil {
+		b.t.Fatal(err)
+	}
+	rows, err := b.Query(b.t.Context(), q)
 	if err != nil {
 		b.t.Fatal(err)
 	}

@@ -109,6 +109,9 @@ func (b *builder) build() (*Report, error) {
 		parts = append(parts, b.statements, b.locate, b.backdatedEntries, b.laterReversals, b.tags,
 			b.links, b.cosigners, b.pending, b.prices)
 	}
+	if b.report.Version > callerlessVersion {
+		parts = append(parts, b.callers)
+	}
 	for _, part := range append(parts, b.describe) {
 		if err := part(); err != nil {
 			return nil, err

@@ -158,11 +158,15 @@ opening balances here. Give both folders to juno verify to prove that.
 
 // files returns the CSV files of the package.
 func (r *Report) files() []*file {
-	switch {
-	case r.Version == 1:
+	if r.Version == 1 {
 		return csvFiles
-	case r.Currency == "":
-		return slices.Concat(csvFiles, detailFiles)
 	}
-	return slices.Concat(csvFiles, detailFiles, convertedFiles)
+	all := slices.Concat(csvFiles, detailFiles)
+	if r.Version > callerlessVersion {
+		all = append(all, &callersFile)
+	}
+	if r.Currency != "" {
+		all = append(all, convertedFiles...)
+	}
+	return all
 }

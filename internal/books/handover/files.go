@@ -12,7 +12,10 @@ import (
 
 const (
 	// Version is the newest version of the format.
-	Version = 2
+	Version = 3
+	// callerlessVersion lacks only callers.csv. It is for ledgers whose rules have no callers,
+	// because their nodes may not know that table.
+	callerlessVersion = 2
 
 	manifestName = "juno-audit.json"
 	readmeName   = "README.txt"

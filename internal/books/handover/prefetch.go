@@ -25,5 +25,8 @@ func (b *builder) prefetch() error {
 		start(cosignersStatement, r.args()...)
 		start(pricesStatement, r.args()...)
 	}
+	if r.Version > callerlessVersion {
+		start(callersStatement)
+	}
 	return nil
 }

@@ -146,6 +146,9 @@ func (r *Report) uncovered() []string {
 		fmt.Sprint("anything recorded after entry ", r.Proof.Head.Index),
 		neverCovered,
 	}
+	if r.Version <= callerlessVersion {
+		all = append(all, "the callers of commands, if the ledger has recorded any")
+	}
 	if r.Version == 1 {
 		return append(all, details+", later reversals and backdated entries")
 	}
@@ -154,8 +157,8 @@ func (r *Report) uncovered() []string {
 			"they are only summed in the opening balances")
 	}
 	if r.First > 1 {
-		all = append(all, fmt.Sprintf("cosigners of entries 1 to %d, and restatements from before "+
-			"a day of the period was closed", r.First-1))
+		all = append(all, fmt.Sprintf("cosigners and callers of entries 1 to %d, and restatements "+
+			"from before a day of the period was closed", r.First-1))
 	}
 	return all
 }

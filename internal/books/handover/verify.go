@@ -96,8 +96,11 @@ func (c *checker) claim() (p Report, _ error) {
 	case err != nil:
 	case m.Format == formatName(1):
 		p.Version = 1
-	case m.Format == newest:
+	case m.Format == newest || m.Format == formatName(callerlessVersion):
 		p.Version, p.Currency = Version, m.Currency
+		if m.Format != newest {
+			p.Version = callerlessVersion
+		}
 		p.After, err = parsePosition(m.After)
 	default:
 		err = fmt.Errorf("format %.40q, this program knows %q", m.Format, newest)

@@ -54,6 +54,8 @@
 //	           | "debit" TEXT "all" CURRENCY | "credit" TEXT "rest" CURRENCY
 //	amount     = NUMBER CURRENCY
 //
+// The first word of a command, but not of a member, may be followed by "by" TEXT (caller.go).
+//
 // TEXT is in double quotes, with the escapes \" \\ \n \r \t and \u{HEX}. DATE is YYYY-MM-DD. NUMBER
 // is a decimal or a ratio, 12.50 or 1%3. PROGRAM is one or more Hopper forms in parentheses. A
 // command, and the last member of a group, may end with a semicolon. A unit of time may be

@@ -10,7 +10,13 @@ import (
 
 // String returns the canonical text of the command. Texts are quoted, so no value is read as
 // syntax; currencies and programs are written as they are. Parse reports values that are invalid.
-func (c *Command) String() string { return string(c.appendText(nil, true)) }
+func (c *Command) String() string {
+	text := string(c.appendText(nil, true))
+	if c.Caller != "" {
+		return insertCaller(text, c.Caller)
+	}
+	return text
+}
 
 // String returns the canonical text of the statement, which is a command unless it is a Do.
 func (st *Statement) String() string { return string(st.appendText(nil, true)) }
@@ -19,8 +25,8 @@ func (st *Statement) String() string { return string(st.appendText(nil, true)) }
 func (st *Statement) Append(b []byte) []byte { return st.appendText(b, true) }
 
 // AppendContent appends the content of a group, which its reference identifies: its text without
-// the key, digest, ids, nonces and "expect moves". Some statements have their postings sorted in
-// it.
+// the caller, key, digest, ids, nonces and "expect moves". Some statements have their postings
+// sorted in it.
 func (c *Command) AppendContent(b []byte) []byte { return c.appendText(b, false) }
 
 // AppendContent appends the content of a statement, which its reference identifies: its text
@@ -28,8 +34,9 @@ func (c *Command) AppendContent(b []byte) []byte { return c.appendText(b, false)
 // sweep.
 func (st *Statement) AppendContent(b []byte) []byte { return st.appendText(b, false) }
 
-// appendText appends the canonical text of the command. If nonces is false, it appends only the
-// content, which omits the key, the digest, the ids, the nonces and "expect moves".
+// appendText appends the canonical text of the command without its caller. If nonces is false, it
+// appends only the content, which omits the key, the digest, the ids, the nonces and "expect
+// moves".
 func (c *Command) appendText(b []byte, nonces bool) []byte {
 	if !c.Group {
 		return c.Statements[0].appendText(b, nonces)

@@ -36,10 +36,11 @@ func (c *Command) ParseUnder(rules uint8, text string) *Error {
 // command takes the whole text. The first statement appends to postings.
 func (s *scanner) command(c *Command, postings []Posting) {
 	if c.Group = s.takeWord(groupWord); c.Group {
+		s.caller(c)
 		s.group(c)
 	} else {
 		c.Statements = append(c.Statements, Statement{Entry: Entry{Postings: postings}})
-		s.statement(&c.Statements[0], false)
+		s.statement(c, &c.Statements[0])
 	}
 	s.take(';')
 	if s.peek(); s.at < len(s.text) {
@@ -84,7 +85,7 @@ func (s *scanner) group(c *Command) {
 	}
 	for s.err == nil {
 		c.Statements = append(c.Statements, Statement{})
-		s.statement(&c.Statements[len(c.Statements)-1], true)
+		s.statement(c, &c.Statements[len(c.Statements)-1])
 		more := s.take(';')
 		if s.take('}') {
 			return
@@ -127,20 +128,24 @@ func (s *scanner) expectation() (e Expectation) {
 	return e
 }
 
-// statement takes one statement. inGroup says that it is a member of a group.
-func (s *scanner) statement(st *Statement, inGroup bool) {
+// statement takes one statement of a command.
+func (s *scanner) statement(c *Command, st *Statement) {
 	const alone = "Open, Post, Reverse, Capture, Adjust, Void, Tag, Price, Assert, " +
 		"SetAccount, CloseBooks, SetQuota or SetScope"
 	// verbNames ends with Do and Expire. Do is allowed only in a group, and Expire in no command.
 	verbs, what := verbNames[:Do], alone
-	if inGroup {
+	if c.Group {
 		verbs, what = verbNames[:Expire], "Do, "+alone
 	}
 	// A placeholder must not stand for the verb, although oneOf would accept one.
 	if s.atValue() {
 		s.want(what)
 	}
-	switch st.Verb = Verb(s.oneOf(verbs, what)); st.Verb {
+	st.Verb = Verb(s.oneOf(verbs, what))
+	if !c.Group {
+		s.caller(c)
+	}
+	switch st.Verb {
 	case Do:
 		if s.atomic() && s.takeWord("id") {
 			st.Entry.ID = s.id()

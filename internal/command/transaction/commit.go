@@ -281,7 +281,7 @@ func fitsGroup(b *buffer, items []*item, expect []journal.Expectation) bool {
 		gas, values = gas+it.gas, values+len(it.value)
 	}
 	c.Expect = expect
-	return len(c.String()) <= bytesMax-pinBytes && gas <= cost.Program/2 &&
+	return len(c.String()) <= bytesMax-pinBytes-journal.CallerBytesMax && gas <= cost.Program/2 &&
 		values <= journal.ValueBytesMax/4
 }
 

@@ -54,15 +54,18 @@ func (r *Rules) Require(ctx context.Context, query Query) error {
 	return CheckRules(int(version))
 }
 
-// RequireFor returns a *juno.RefusalError if one of some commands leaves amounts to the ledger, and
-// the ledger's rules are too old for that. The ledger would log such a command as a syntax error.
-// Other commands cost no query.
+// RequireFor returns a *juno.RefusalError if one of some commands names its caller or leaves
+// amounts to the ledger, and the ledger's rules are too old for that. The ledger would log such a
+// command as a syntax error. Other commands cost no query.
 func (r *Rules) RequireFor(ctx context.Context, query Query, texts ...string) error {
 	if r.version.Load() >= juno.RulesShares {
 		return nil
 	}
 	for _, text := range texts {
 		clause := computedClause(text)
+		if journal.CallerOf(text) != "" {
+			clause = "by"
+		}
 		if clause == "" {
 			continue
 		}
@@ -88,6 +91,20 @@ func computedClause(text string) string {
 		return ""
 	}
 	return c.ComputedClause()
+}
+
+// HasCallers reports whether the table callers can be queried at the entry at, or at the newest
+// entry if at is 0. A ledger with earlier rules has no callers, and may still have nodes that do
+// not know that table.
+func (r *Rules) HasCallers(ctx context.Context, query Query, at juno.Index) (bool, error) {
+	if r.version.Load() >= juno.RulesShares {
+		return true, nil
+	}
+	version, err := r.ask(ctx, query, at)
+	if version >= juno.RulesShares {
+		r.version.Store(int64(version))
+	}
+	return version >= juno.RulesShares, err
 }
 
 // At returns the rules version at the entry at, or at the newest entry if at is 0.

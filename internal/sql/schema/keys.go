@@ -12,6 +12,7 @@ var keys = map[string]string{
 	"balance_sheet":       "account currency",
 	"balance_sheet_by":    periodKeys,
 	"balances":            "account currency",
+	"callers":             "log_index",
 	"commands":            "log_index, client request_id",
 	"currencies":          "name",
 	"diffs":               "log_index item",

@@ -115,6 +115,7 @@ func (w *world) respond(
 ) (*http.Response, []byte) {
 	r := must(http.NewRequestWithContext(w.ctx, method, ports.URL()+path, bytes.NewReader(body)))
 	r.Header.Set("Content-Type", "application/json")
+	r.Header.Set("Authorization", "Bearer "+callerSecret)
 	r.Close = true
 	response := must(http.DefaultClient.Do(r))
 	defer response.Body.Close()
@@ -126,7 +127,7 @@ func isQuery(statement string) bool {
 }
 
 func runPostgres(w *world, client string, statements []string) (results [][]string, _ error) {
-	conn := must(pgconn.Connect(w.ctx, w.gateway(client).PostgresURL()))
+	conn := must(pgconn.Connect(w.ctx, postgresURL(w.gateway(client))))
 	defer conn.Close(w.ctx)
 	for _, statement := range statements {
 		result := conn.ExecParams(w.ctx, statement, nil, nil, nil, nil).Read()

@@ -45,7 +45,7 @@ func (w *world) maintain() {
 
 // leaveOpen returns a session that has locked an account, and has not committed its payment.
 func (w *world) leaveOpen() *pgconn.PgConn {
-	conn := must(pgconn.Connect(w.ctx, w.gateway(operator).PostgresURL()))
+	conn := must(pgconn.Connect(w.ctx, postgresURL(w.gateway(operator))))
 	must(conn.Exec(w.ctx,
 		"BEGIN; SELECT 1 FROM accounts WHERE name = 'x' FOR UPDATE; CALL "+onePaymentToY).ReadAll())
 	return conn

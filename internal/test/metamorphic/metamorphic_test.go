@@ -131,7 +131,7 @@ func TestEveryTableGetsRows(t *testing.T) {
 		return strings.Contains(st.String(), imminentDeadline)
 	})
 	s = append(s, step{client: operator, commands: []command{
-		closingOn("2024-12-31"), always("Price 2024-12-31 EUR 2 USD"),
+		closingOn("2024-12-31"), always(`Price by "clerk" 2024-12-31 EUR 2 USD`),
 		always(`(orders.note! "last" "words")`),
 	}})
 	failed := inWorld(t.Context(), reference(testenv.Juno(t), juno.RulesVersion()), func(w *world) {

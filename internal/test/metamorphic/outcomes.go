@@ -162,7 +162,7 @@ func (w *world) httpPayer(ports *serve.Server) payer {
 
 func (w *world) sqlPayer(ports *serve.Server) payer {
 	return func(reference string) (told, any) {
-		conn := must(pgconn.Connect(w.ctx, ports.PostgresURL()))
+		conn := must(pgconn.Connect(w.ctx, postgresURL(ports)))
 		defer conn.Close(w.ctx)
 		_, err := conn.Exec(w.ctx, "CALL "+paymentText(operator, reference)).ReadAll()
 		e, answered := errors.AsType[*pgconn.PgError](err)

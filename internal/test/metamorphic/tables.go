@@ -69,6 +69,7 @@ var tables = map[string]table{
 
 	"commands": {same: perLedger}, "log": {same: perLedger}, "keys": {same: perLedger},
 	"settings": {same: perLedger}, "restatements": {same: perLedger},
+	"callers": {same: perLedger},
 	"trial": {same: perLedger, where: " WHERE command = 'transfer(bob->ann, 1 USD)' " +
 		"AND signers = 'bob'"},
 

@@ -71,7 +71,7 @@ func (w *world) checkUnfitPorts(ports *serve.Server, head juno.Index, query stri
 	unfitNode.compare("the node before", observation{query: want},
 		"its stale read", observation{query: csvRows(text, nil)})
 
-	conn := must(pgconn.Connect(w.ctx, ports.PostgresURL()))
+	conn := must(pgconn.Connect(w.ctx, postgresURL(ports)))
 	defer conn.Close(w.ctx)
 	readOnly := conn.ParameterStatus("default_transaction_read_only")
 	if _, err := conn.Exec(w.ctx, query).ReadAll(); err == nil {

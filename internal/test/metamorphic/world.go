@@ -234,7 +234,7 @@ func (w *world) backend(client string) backend.Backend {
 func (w *world) gateway(client string) *serve.Server {
 	if w.gateways[client] == nil {
 		w.gateways[client] = must(serve.Start(w.backend(client), serve.Options{
-			HTTP: "127.0.0.1:0", Flags: serve.Flags{Postgres: "127.0.0.1:0", SignAs: client},
+			HTTP: "127.0.0.1:0", Flags: w.gatewayFlags(client),
 		}))
 	}
 	return w.gateways[client]

@@ -11,11 +11,13 @@ from .encoding import sha256, unhex, whole
 from .errors import Refused, too_new, want
 from .feed_changes import additions_match, without_additions
 from .feed_journal import (
+    cut_caller,
     has_idempotency_key,
     is_deadline_step,
     is_plain_entry,
     journal_matches,
     pending_matches,
+    unwrapped,
     without_idempotency_key,
 )
 from .formats import TYPES, chain_hash, read_command, term_text, time_text
@@ -104,9 +106,15 @@ def check_signed_fields(entry: Any, payload: bytes, altered: str) -> Thing:
     """Requires the command of a line to be the one that was signed, and returns that."""
     signed, told = whole(payload, read_command), entry["command"]
     want((told["key"], int(told["request"])) == (signed.key.hex(), signed.request), altered)
+    caller, rest = cut_caller(signed.text) if signed.language == 3 else (None, signed.text)
+    # A ledger before rules version 7 refuses the clause, and shows it as a part of the text.
+    if "caller" in told or told["status"] == "applied":
+        want(told.get("caller") == caller, altered)
+        signed.text = rest
     if told.get("text", "") != signed.text:
-        want(signed.language == 3 and has_idempotency_key(signed.text), altered)
-        told["text"] = without_idempotency_key(signed.text)
+        keyed = signed.language == 3 and has_idempotency_key(signed.text)
+        want(keyed or "caller" in told, altered)
+        told["text"] = (without_idempotency_key if keyed else unwrapped)(signed.text)
     return signed
 
 

@@ -14,6 +14,7 @@ from types import SimpleNamespace as Thing
 from typing import Any
 
 from .amounts import SWEEP_WORDS, amount_text, amount_value
+from .language import CALLER
 
 JOURNAL_TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+', re.DOTALL)
 JOURNAL_ESCAPE = re.compile(r"\\u\{(\w+)\}|\\(.)")
@@ -21,6 +22,7 @@ KEYED_GROUP = re.compile(
     r'Group(?: (?:key|digest|nonce) "(?:[^"\\]|\\.)*")+ \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}',
     re.DOTALL,
 )
+WRAPPED_TEXT = re.compile(r'Group \{ Do ("(?:[^"\\]|\\.)*") \}', re.DOTALL)
 HEADER_FIELDS = {"ref": "reference", "memo": "memo"}
 PENDING_EVENTS = {"pending": "placed", "Adjust": "adjusted", "Void": "voided"}
 
@@ -30,6 +32,22 @@ def unquote(token: str) -> str:
     return JOURNAL_ESCAPE.sub(
         lambda m: chr(int(m[1], 16)) if m[1] else short.get(m[2], m[2]), token[1:-1]
     )
+
+
+def cut_caller(text: str) -> tuple[str | None, str]:
+    """Returns the caller that a journal command names, and the command without that clause."""
+    found = CALLER.fullmatch(text)
+    if not found:
+        return None, text
+    gap = "" if found[3][:1] in ' \t\r\n"{' else " "
+    return unquote(found[2]), found[1] + gap + found[3]
+
+
+def unwrapped(text: str) -> str:
+    """Returns the command of another language that a gateway has put into a group to name its
+    caller, which is what the feed shows of it. Any other text is returned as it is."""
+    found = WRAPPED_TEXT.fullmatch(text)
+    return unquote(found[1]) if found else text
 
 
 def has_idempotency_key(text: str) -> bool:

@@ -23,7 +23,11 @@ REFERENCE_FIRST = re.compile(
     rf'( +(of|id){NEXT_TEXT})* +(ref|key) +"[^"]'
 )
 STRING = re.compile(r'"(?:[^"\\]|\\.)*"', re.DOTALL)
-COMPUTED_WORD = re.compile(r'(?<=[ \t\r\n"])(all|prorata)\b')
+# The groups are the first word of a journal command, its quoted caller, and the rest.
+CALLER = re.compile(
+    r'([ \t\r\n]*[A-Za-z]+)[ \t\r\n]+by[ \t\r\n]*("(?:[^"\\]|\\.)*")(.*)', re.DOTALL
+)
+NEWEST_WORD = re.compile(r'(?<=[ \t\r\n"])(all|prorata|by)\b')
 # A string, a comment, or the beginning of a Hoplite primitive, which is the group.
 PRIMITIVE = re.compile(r'"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)', re.DOTALL)
 # The beginning of a program, which is the group, or of a journal command.
@@ -110,13 +114,15 @@ def is_idempotent(text: str) -> bool:
     """Says whether a command's first clause, apart from id and of, is a reference or an
     idempotency key. The command may be the first statement of a group that expects versions. The
     ledger applies such a text once, under however many request numbers it is signed."""
-    return bool(REFERENCE_FIRST.match(text)) and language_of(text) == 3
+    called = CALLER.fullmatch(text)
+    rest = called[1] + called[3] if called else text
+    return bool(REFERENCE_FIRST.match(rest)) and language_of(text) == 3
 
 
-def computed_word(text: str) -> str:
-    """Returns "all" or "prorata" if a command leaves amounts to the ledger, and otherwise "". It
+def newest_word(text: str) -> str:
+    """Returns "all", "prorata" or "by" if a command has that word of rules version 7, or "". It
     stops at a program, in which those words mean nothing special."""
-    found = COMPUTED_WORD.search(STRING.sub('""', text).partition("(")[0])
+    found = NEWEST_WORD.search(STRING.sub('""', text).partition("(")[0])
     return found[0] if found and language_of(text) == 3 else ""
 
 

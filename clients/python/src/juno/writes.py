@@ -13,7 +13,7 @@ from typing import Any, TypeVar, cast, get_args
 from .amounts import SWEEP_WORDS, Amount, amount_text
 from .deadlines import duration_text, until_text
 from .journal import Ceiling, Currencies, Floor, Identifier, Kind, NewEntry, Posting, SweepPosting
-from .language import computed_word, is_idempotent, language_of
+from .language import is_idempotent, newest_word, language_of
 from .rules import RULES_ATOMIC, RULES_PARTIES, RULES_PAYMENTS, RULES_SHARES
 
 CURRENCY_PATTERN = "[A-Z][A-Z0-9]{0,31}"
@@ -331,6 +331,6 @@ def entry_write(e: NewEntry) -> Write:
 
 
 def text_write(text: str) -> Write:
-    needs, pays_again = computed_word(text), not is_idempotent(text)
+    needs, pays_again = newest_word(text), not is_idempotent(text)
     rules = RULES_SHARES if needs else RULES_ATOMIC
     return Write(text, "POST", "/v1/commands", {"text": text}, needs, rules, pays_again)

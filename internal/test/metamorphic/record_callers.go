@@ -1,0 +1,39 @@
+package metamorphic
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"os"
+	"sync"
+
+	"juno"
+	"juno/internal/serve"
+	"juno/postgres"
+)
+
+// The gateways of a ledger with juno.RulesShares record their callers. The properties
+// thus also check that recording changes nothing else.
+
+// callerName is the name of the only token, and callerSecret is its secret.
+const callerName, callerSecret = "clerk", "secret-of-the-clerk"
+
+var callerTokens = sync.OnceValue(func() []byte {
+	return fmt.Appendf(nil, "%s %x submit %s\n", callerName, sha256.Sum256([]byte(callerSecret)),
+		must(postgres.Verifier(callerSecret)))
+})
+
+// gatewayFlags returns the flags of a gateway that signs for a client.
+func (w *world) gatewayFlags(client string) serve.Flags {
+	f := serve.Flags{Postgres: "127.0.0.1:0", SignAs: client}
+	if w.rules >= juno.RulesShares {
+		f.Tokens, f.RecordCallers = w.newPath("tokens"), true
+		check(os.WriteFile(f.Tokens, callerTokens(), 0o600))
+	}
+	return f
+}
+
+// postgresURL returns the address of a PostgreSQL port with the token, which a port without tokens
+// ignores.
+func postgresURL(ports *serve.Server) string {
+	return ports.PostgresURL() + "?user=" + callerName + "&password=" + callerSecret
+}

@@ -1,0 +1,12 @@
+package shell
+
+import "context"
+
+// callerColumn returns an expression for the caller of the command whose log index is in a column.
+// It is NULL on a ledger with earlier rules, whose nodes may not know the table callers.
+func (s *session) callerColumn(ctx context.Context, index string) (string, error) {
+	if has, err := s.rules.HasCallers(ctx, s.ledger.Query, 0); !has || err != nil {
+		return "NULL", err
+	}
+	return "(SELECT caller FROM callers k WHERE k.log_index = " + index + ")", nil
+}
