@@ -30,7 +30,7 @@ export RAPID_SEED := $(SEED)
 VERSION ?= $(shell deploy/version)
 
 # Which ZeroMQ implementation `make build` and `make install` use: builtin, in a static program, or
-# libzmq (docs/OPERATIONS.md).
+# libzmq (docs/operate/OPERATIONS.md).
 ZMQ ?= builtin
 BUILD = go build -ldflags "-X main.version=$(VERSION)"
 BUILD_builtin = $(BUILD)
@@ -100,7 +100,7 @@ FORGERIES ?= 1000000
 # time of a forgery.
 REMEMBER = go run ./internal/test/mutate -edits verify/forge/testdata/remember.edits
 # The path of the TigerBeetle binary that `make bench` compares with, if any. PARTS chooses what it
-# measures (docs/BENCHMARKS.md), and BENCHFLAGS are further flags of bench/report.
+# measures (docs/reference/BENCHMARKS.md), and BENCHFLAGS are further flags of bench/report.
 TIGERBEETLE ?=
 PARTS ?=
 BENCHFLAGS ?=
@@ -123,7 +123,7 @@ ASMFILE = $$package/$${package\#\#*/}_amd64.s
 
 help:
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-13s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
-	@echo "docs/TESTING.md describes the targets of the other suites and campaigns."
+	@echo "docs/internals/TESTING.md describes the targets of the other suites and campaigns."
 
 build: $(if $(filter libzmq,$(ZMQ)),setup-cc,setup) ## build bin/juno; with ZMQ=libzmq it links libzmq
 	@mkdir -p bin
@@ -304,7 +304,7 @@ setup-check: setup-cc setup-clients clients/typescript/node_modules clients/post
 
 # Make the README's picture of the pages anew.
 picture: setup-clients
-	go test -count=1 -run 'TestBrowserPicture' ./gateway/explorer -browser -picture $(CURDIR)/docs/explorer.png
+	go test -count=1 -run 'TestBrowserPicture' ./gateway/explorer -browser -picture $(CURDIR)/docs/books/explorer.png
 
 fmt: setup ## format the code
 	go tool gofumpt -l -w .
@@ -488,7 +488,7 @@ static: setup
 	deploy/package "$(VERSION)" static
 	go test -count=1 -v -run 'TestStatic$$' ./cmd/juno -package $(CURDIR)/dist
 
-bench: build setup-clients ## measure Juno and its peers, write docs/BENCHMARKS.md (make bench PARTS=payments)
+bench: build setup-clients ## measure Juno and its peers, write docs/reference/BENCHMARKS.md (make bench PARTS=payments)
 	go -C bench/report run -mod=mod . -only '$(PARTS)' -tigerbeetle '$(abspath $(TIGERBEETLE))' $(BENCHFLAGS)
 
 clean: ## remove what was built

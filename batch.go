@@ -8,7 +8,7 @@ import (
 
 // BatchCommandsMax bounds a client batch that is not atomic, so that the head and its commands fit
 // one append. That is the message in which a leader sends up to 4,096 entries, or one atomic batch,
-// to the other nodes (docs/SPECIFICATION.md, N1).
+// to the other nodes (docs/internals/SPECIFICATION.md, N1).
 const BatchCommandsMax = 4095
 
 // The limits of an atomic batch: the number of its commands, and the total bytes of their texts.

@@ -37,7 +37,7 @@ func (k CertificateKind) String() string {
 
 // certificateHeadersMax limits how far a vote may be ahead of the certificate's position. It equals
 // the size of a leader's window of entries in flight, although an atomic batch can be longer
-// (docs/SPECIFICATION.md, N1 and N13).
+// (docs/internals/SPECIFICATION.md, N1 and N13).
 const certificateHeadersMax = 65536
 
 // QuorumCertificate (a QC) proves that a quorum of voters supported a position in one term. With
@@ -62,8 +62,8 @@ type QuorumCertificate struct {
 	Headers  []EntryHeader
 }
 
-// Rank orders certificates (F2 of docs/SPECIFICATION.md): by term, and by index within a term,
-// never by index alone. A certificate of a later term can have a lower index, if that term
+// Rank orders certificates (F2 of docs/internals/SPECIFICATION.md): by term, and by index within a
+// term, never by index alone. A certificate of a later term can have a lower index, if that term
 // abandoned the tail of the log.
 type Rank struct {
 	Term  Term
@@ -173,8 +173,8 @@ func (c *QuorumCertificate) support(v *SignedVote) Pos {
 
 // Check verifies everything but the signatures. The votes must come from a quorum of distinct
 // voters of cfg. Each must be of the certificate's term, and for its position or a later one on the
-// same chain. The entry at the position must satisfy [TermMatch] (docs/SPECIFICATION.md §3.3). log
-// may be nil if the certificate is Detached.
+// same chain. The entry at the position must satisfy [TermMatch] (docs/internals/SPECIFICATION.md
+// §3.3). log may be nil if the certificate is Detached.
 func (c *QuorumCertificate) Check(cfg *EpochConfig, log History) error {
 	if c.Detached {
 		log = c.history()
@@ -229,7 +229,7 @@ func (c *QuorumCertificate) checkPosition(cfg *EpochConfig, log History) error {
 
 // TermMatch reports whether a vote or certificate of term t may count at the entry with the header
 // head. It counts only at an entry of that very term, or at the entry that ends the term's epoch.
-// The safety of the protocol rests on this rule (docs/SPECIFICATION.md, F1).
+// The safety of the protocol rests on this rule (docs/internals/SPECIFICATION.md, F1).
 func TermMatch(head EntryHeader, t Term) bool {
 	return head.Term == t || (head.Type == EntryConfig && head.Term.Epoch() == t.Epoch())
 }
@@ -334,7 +334,7 @@ type Vote struct {
 	Node NodeID
 	// Accepted is the end of the chain that the node received from the leader of Term and has on
 	// disk. It is nil if the node has accepted nothing in that term, or may accept no more in it
-	// (docs/SPECIFICATION.md, F10).
+	// (docs/internals/SPECIFICATION.md, F10).
 	Accepted *Pos
 	// Prepared is a position of Term for which the node has a prepare certificate on disk. It is
 	// nil if there is none, or if Accepted is nil.

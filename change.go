@@ -125,8 +125,8 @@ func (c *EpochConfig) publicKeys() map[KeyID]PublicKey {
 	return keys
 }
 
-// ConfigChange ends an epoch and says who the members of the next one are (docs/SPECIFICATION.md,
-// M1).
+// ConfigChange ends an epoch and says who the members of the next one are
+// (docs/internals/SPECIFICATION.md, M1).
 //
 // Canonical bytes, the payload of an entry of type EntryConfig: version (1), hash of the present
 // membership (32), the next membership (AppendConfig), Possessed (count, then key id (8) and
@@ -284,7 +284,7 @@ func (c *ConfigChange) Verify(present *EpochConfig, cluster ClusterID) error {
 // modeReasonBytesMax limits ModeChange.Reason.
 const modeReasonBytesMax = 1024
 
-// ModeChange halts or resumes the ledger (docs/SPECIFICATION.md, H1).
+// ModeChange halts or resumes the ledger (docs/internals/SPECIFICATION.md, H1).
 //
 // Canonical bytes, the payload of an entry of type EntryMode: version (1), halted (1), nonce
 // (uvarint), reason (text), approvals of administrators (count, then key id (8) and signature (64)

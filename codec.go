@@ -18,7 +18,7 @@ import (
 // written: longer forms, other versions, numbers and lengths beyond their limits, trailing bytes,
 // booleans other than 0 and 1, and text that is not UTF-8. Lengths are checked before memory is
 // allocated. Most payloads of entries, and most signed bodies, begin with a version;
-// docs/FORMATS.md lists the versions.
+// docs/internals/FORMATS.md lists the versions.
 //
 //	what          layout at          payload of, or read by
 //	Entry         AppendEntry        Decoder.Entry

@@ -1,7 +1,7 @@
 // Package juno defines the values that an application exchanges with a Juno ledger, and the
 // canonical encodings, hashes and signatures that all of Juno's packages share.
 //
-// This package is for applications (docs/CLIENTS.md#go-packages).
+// This package is for applications (docs/develop/GO.md#go-packages).
 //
 // # Writing an application
 //
@@ -15,7 +15,7 @@
 // A payment is a [JournalEntry] of two or more [Posting] values, each with an exact [Amount] (see
 // [ParseAmount]). A [Hold] reserves funds for a later payment. The ledger returns a [PostedEntry],
 // or a [RefusalError] with a [Code]. A [BalanceQuery] reads balances, and a [Query] runs SQL and
-// returns [Rows]. docs/CLIENTS.md has examples.
+// returns [Rows]. docs/develop/GO.md has examples.
 //
 // docs/GLOSSARY.md defines the terms of a ledger. The sections below are for authors of verifiers,
 // and for Juno's maintainers. In the source, read entry.go first, then command.go, signature.go and

@@ -14,7 +14,7 @@ import (
 // EntryType says what the payload of an entry is.
 type EntryType uint8
 
-// The types of entries (docs/SPECIFICATION.md §3.2). The numbers are part of the format.
+// The types of entries (docs/internals/SPECIFICATION.md §3.2). The numbers are part of the format.
 const (
 	EntryTermStart EntryType = 1 // a leader opened its term; payload: hash of its election proof
 	EntryCommand   EntryType = 2 // a client's command: Command
@@ -98,8 +98,8 @@ func (e *Entry) Header() EntryHeader {
 }
 
 // ChainHash returns h_i = SHA-256("juno1/entry" | h_{i-1} | index | term | time | type |
-// SHA-256(payload)), numbers as eight bytes big-endian, the type as one (docs/SPECIFICATION.md
-// §3.2). h_0 is the ClusterID.
+// SHA-256(payload)), numbers as eight bytes big-endian, the type as one
+// (docs/internals/SPECIFICATION.md §3.2). h_0 is the ClusterID.
 func (e *Entry) ChainHash(prev Hash) Hash { return e.Header().Chain(prev, e.Index) }
 
 // Chain returns the chain hash at index, given the one before it.

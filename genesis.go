@@ -63,11 +63,11 @@ const (
 	RulesHold = 5
 	// RulesParties is the rules version for parties who hold their own keys, such as the cosigners
 	// of a deal. It differs from RulesHold by accepting more commands and by corrections;
-	// docs/RULES.md lists them.
+	// docs/reference/RULES.md lists them.
 	RulesParties = 6
 	// RulesShares is the rules version since which a command can name its caller, and the ledger
 	// computes the shares of a refund and the amount of a sweep. It also has corrections;
-	// docs/RULES.md lists them.
+	// docs/reference/RULES.md lists them.
 	RulesShares = 7
 )
 

@@ -11,7 +11,7 @@ import (
 // Limits of a membership.
 const (
 	// VotersMax limits the voters of a cluster. Voting costs n² messages, so more than a hundred
-	// voters would need another way of collecting votes (docs/SPECIFICATION.md §2.4).
+	// voters would need another way of collecting votes (docs/internals/SPECIFICATION.md §2.4).
 	VotersMax       = 100
 	observersMax    = 1000
 	adminsMax       = 100
@@ -45,7 +45,7 @@ type EpochConfig struct {
 }
 
 // Quorum returns q = ceil((n+f+1)/2) for n voters. Any two sets of q voters share at least f+1, and
-// therefore a correct voter (docs/SPECIFICATION.md, F3).
+// therefore a correct voter (docs/internals/SPECIFICATION.md, F3).
 func Quorum(n int) int { return (n + Faulty(n) + 2) / 2 }
 
 // Faulty returns f = floor((n-1)/3), the number of Byzantine voters that n voters tolerate.
@@ -59,7 +59,7 @@ func (c *EpochConfig) Faulty() int { return Faulty(len(c.Voters)) }
 
 // Leader returns the leader of a term. Leadership rotates through the voters, one round each,
 // starting with FirstLeader. The leader is a function of the term, so no node can nominate itself
-// (docs/SPECIFICATION.md, F6).
+// (docs/internals/SPECIFICATION.md, F6).
 func (c *EpochConfig) Leader(t Term) NodeID {
 	first := uint64(max(0, c.voterIndex(c.FirstLeader)))
 	// Compute in 64 bits: on a machine with 32-bit ints, a large round would be negative.

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// TestQuorumTable is the table of docs/SPECIFICATION.md §3.1.
+// TestQuorumTable is the table of docs/internals/SPECIFICATION.md §3.1.
 func TestQuorumTable(t *testing.T) {
 	for _, c := range [][3]int{
 		{1, 0, 1},
@@ -356,8 +356,8 @@ func TestCertificatesAccepted(t *testing.T) {
 	}
 }
 
-// TestTermMatch is rule F1 of docs/SPECIFICATION.md: votes of a later term do not count for an
-// entry of an earlier one, unless the entry ends their epoch.
+// TestTermMatch is rule F1 of docs/internals/SPECIFICATION.md: votes of a later term do not count
+// for an entry of an earlier one, unless the entry ends their epoch.
 func TestTermMatch(t *testing.T) {
 	s := newScene(t, 4)
 	later := func(index Index, term Term) *QuorumCertificate {

@@ -30,8 +30,8 @@ type Query struct {
 	TimeZone string
 }
 
-// The dialects of SQL. They share one parser and one list of functions; docs/SQL.md has the
-// differences.
+// The dialects of SQL. They share one parser and one list of functions; docs/reference/SQL.md has
+// the differences.
 const (
 	DialectJuno     = "juno"
 	DialectPostgres = "postgres"
@@ -289,7 +289,7 @@ type FunctionInfo struct {
 }
 
 // KindRevolution is the kind of a signed statement by which an administrator demands another leader
-// (docs/SPECIFICATION.md, E6).
+// (docs/internals/SPECIFICATION.md, E6).
 const KindRevolution Kind = 16
 
 // Envelopes returns the approvals of the change as statements to be opened by a Keyring.

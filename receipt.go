@@ -25,7 +25,7 @@ const (
 )
 
 // EpochChange proves that an epoch ended, and who the members of the next one are
-// (docs/SPECIFICATION.md §3.10).
+// (docs/internals/SPECIFICATION.md §3.10).
 type EpochChange struct {
 	Prev        Hash               // the chain hash before Entry
 	Entry       Entry              // of type EntryConfig
@@ -41,8 +41,8 @@ type BatchProof struct {
 
 // Receipt proves, to a reader who has nothing else, that an entry is committed in a ledger and who
 // signed it. If enough nodes have signed the result, it proves the result too
-// (docs/SPECIFICATION.md §3.10). It needs no server, and no trust in whoever hands it over. Package
-// verify says what exactly is proven.
+// (docs/internals/SPECIFICATION.md §3.10). It needs no server, and no trust in whoever hands it
+// over. Package verify says what exactly is proven.
 //
 // A receipt is made with NewReceipt, and AddBatch for a batched command; Result and Answers are
 // set as they are known. Its text is JSON, see FormatReceipt.

@@ -8,10 +8,10 @@ import (
 )
 
 // Recovery continues a ledger that has lost its quorum, with new voters and under a new identity
-// (docs/SPECIFICATION.md, D1). The old ledger is the predecessor, its last entry is the head, and
-// the new ledger is the successor. The chain continues with one Config entry after the head. No
-// quorum commits that entry. Instead, its chain hash is the ClusterID of the successor, so the
-// entry counts only for those who trust that ClusterID. Package verify checks what a recovery
+// (docs/internals/SPECIFICATION.md, D1). The old ledger is the predecessor, its last entry is the
+// head, and the new ledger is the successor. The chain continues with one Config entry after the
+// head. No quorum commits that entry. Instead, its chain hash is the ClusterID of the successor, so
+// the entry counts only for those who trust that ClusterID. Package verify checks what a recovery
 // proves.
 //
 // Canonical bytes: Epochs (count, then AppendEpochChange each), term (8), time (8), the payload of

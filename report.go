@@ -12,7 +12,7 @@ import (
 // each other: the reader ignores facts that it does not know.
 //
 // The names of the facts, with underscores for spaces, are the keys of juno status --format json,
-// and do not change. docs/METRICS.md explains them.
+// and do not change. docs/operate/METRICS.md explains them.
 type NodeReport struct {
 	Node    NodeID
 	Version string // the version of its program

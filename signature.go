@@ -411,7 +411,7 @@ func newBatchKey(public PublicKey) *batchKey {
 }
 
 // Kind is the kind of a signed statement. It is part of the signed bytes, so that a statement of
-// one kind can never be presented as another (docs/SPECIFICATION.md, B9).
+// one kind can never be presented as another (docs/internals/SPECIFICATION.md, B9).
 type Kind uint8
 
 // The kinds of signed statements. The numbers are part of the format. Further kinds are declared

@@ -3,7 +3,7 @@
 //	last, err := archive.Update(ctx, &archive.Options{Ledger: ledger, ID: id, To: store})
 //	err = archive.Read(ctx, store, id, receiver, nil)
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // Read update.go first, which writes an archive, and repair.go, which fills its gaps. Then read.go
 // reads one, and held.go checks which entries a node may drop from its log. docs/GLOSSARY.md

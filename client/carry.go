@@ -17,8 +17,8 @@ import (
 // signed the same result. It can be called again with the same payload, because a command is
 // executed only once. If the outcome is not known when ctx ends, the error is juno.ErrUnknown.
 //
-// The payload may also be a signed batch (docs/FORMATS.md). Carry then returns the outcome of the
-// batch's first command.
+// The payload may also be a signed batch (docs/internals/FORMATS.md). Carry then returns the
+// outcome of the batch's first command.
 func (c *Client) Carry(ctx context.Context, payload []byte) (juno.Outcome, error) {
 	if err := c.keyProblem(); err != nil {
 		return juno.Outcome{}, err

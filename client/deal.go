@@ -9,7 +9,7 @@ import (
 )
 
 // Propose returns the file of a deal: a command with a reference, which others cosign with their
-// own keys before a deadline (docs/DEALS.md). A cosigner is a client's name or a key id.
+// own keys before a deadline (docs/develop/DEALS.md). A cosigner is a client's name or a key id.
 func (c *Client) Propose(
 	ctx context.Context, command api.Command, until time.Time, cosigners ...string,
 ) ([]byte, error) {

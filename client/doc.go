@@ -15,7 +15,7 @@
 // [Keys] changes the keys of clients. [Client.ChangeMembers] and [Client.ChangeMode] submit a
 // change that administrators have signed, and wait until it is in force.
 //
-// This package is for applications (docs/CLIENTS.md#go-packages).
+// This package is for applications (docs/develop/GO.md#go-packages).
 //
 // Read client.go first, which defines the terms of the source. Then read submit.go and pending.go
 // for commands, or read.go and quorum.go for queries. docs/GLOSSARY.md defines the terms of a

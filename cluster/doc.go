@@ -3,11 +3,11 @@
 // carries out the writes and sends that it asks for, and answers clients. Applications use the
 // packages embedded, server and client, which are built on this one.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
-// Read loop.go first, and then node.go, which defines the terms of the source. docs/PROTOCOL.md
-// explains the protocol, and docs/GLOSSARY.md and package consensus define its terms. Names such as
-// N16 or Y5 are rules of docs/SPECIFICATION.md.
+// Read loop.go first, and then node.go, which defines the terms of the source.
+// docs/internals/PROTOCOL.md explains the protocol, and docs/GLOSSARY.md and package consensus
+// define its terms. Names such as N16 or Y5 are rules of docs/internals/SPECIFICATION.md.
 //
 // A proposal is a signed request on its way into the log: a command, a client batch, or a change of
 // keys, membership or mode. Its ticket is the handle on which the submitter waits for the outcome.
@@ -53,7 +53,7 @@
 //
 // A ticket ends with an outcome only after its entries are committed, on this node's disk, and
 // executed. A message that promises durability is never sent before the sync. The node asserts the
-// table of docs/SPECIFICATION.md §3.4 for every message of the core.
+// table of docs/internals/SPECIFICATION.md §3.4 for every message of the core.
 //
 // If execution or the writer fails, the node stops at once. Tickets whose entries may be in a log
 // end with juno.ErrUnknown. The node never retries, because after a failed sync the contents of the

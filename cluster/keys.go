@@ -76,7 +76,8 @@ func (n *Node) Secret() juno.PrivateKey {
 
 // mustObserve reports whether the node is a voter of a membership but may not vote, because it
 // lacks the key that the membership names. Another process may sign with that key, or the key may
-// have been lost together with the record of the votes signed with it (docs/SPECIFICATION.md §3.4).
+// have been lost together with the record of the votes signed with it
+// (docs/internals/SPECIFICATION.md §3.4).
 func (n *Node) mustObserve(config *juno.EpochConfig) bool {
 	m, voting, ok := n.members.acting(config).Member(n.cfg.ID)
 	if !ok || !voting {

@@ -12,8 +12,8 @@ import (
 // A probe measures the round trip to a peer, and asks for the peer's bound. That is an index at or
 // after every committed entry for which the peer has voted that it holds a prepare certificate. A
 // quorum has cast such a vote for every committed entry, so ReadIndex needs the bounds of a quorum
-// (docs/SPECIFICATION.md §3.9). The answer to a probe is its echo. Neither frame is signed, because
-// the transport authenticates them and no third node sees them.
+// (docs/internals/SPECIFICATION.md §3.9). The answer to a probe is its echo. Neither frame is
+// signed, because the transport authenticates them and no third node sees them.
 //
 //	kind  body
 //	5     a probe: run (8), stamp (8)

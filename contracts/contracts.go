@@ -1,7 +1,7 @@
 // Package contracts is a library of contracts in Hopper, the language of the ledger: modules that
 // people deploy as they are, or copy and change. README.md lists them.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // Each contract is a file NAME.hop with a comment that says when to use it, and one module called
 // NAME. Its tests are in NAME_test.hop. The tests of this package run those tests. They also remove

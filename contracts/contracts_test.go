@@ -112,10 +112,10 @@ func TestTexts(t *testing.T) {
 	}
 }
 
-// TestPage runs the examples of docs/CONTRACTS.md. Each contract has a section with its name, which
-// begins on a ledger of its own that has all contracts.
+// TestPage runs the examples of docs/develop/CONTRACTS.md. Each contract has a section with its
+// name, which begins on a ledger of its own that has all contracts.
 func TestPage(t *testing.T) {
-	page, err := os.ReadFile(filepath.Join("..", "docs", "CONTRACTS.md"))
+	page, err := os.ReadFile(filepath.Join("..", "docs", "develop", "CONTRACTS.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -145,7 +145,7 @@ func TestPage(t *testing.T) {
 	}
 	for _, name := range Names() {
 		if !shown[name] {
-			t.Errorf("docs/CONTRACTS.md has no section %s", name)
+			t.Errorf("docs/develop/CONTRACTS.md has no section %s", name)
 		}
 	}
 }

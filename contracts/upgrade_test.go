@@ -17,7 +17,7 @@ import (
 // upgrades it before each form in turn. The example has to pass, and to end with the same
 // balances.
 func TestUpgrade(t *testing.T) {
-	page, err := os.ReadFile(filepath.Join("..", "docs", "CONTRACTS.md"))
+	page, err := os.ReadFile(filepath.Join("..", "docs", "develop", "CONTRACTS.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

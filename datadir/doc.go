@@ -6,7 +6,7 @@
 //	dir, err := datadir.Open("books")
 //	key, err := dir.ClientKey("bank")
 //
-// This package is for applications (docs/CLIENTS.md#go-packages). To read its source, begin with
+// This package is for applications (docs/develop/GO.md#go-packages). To read its source, begin with
 // directory.go.
 //
 // # Concepts

@@ -32,8 +32,8 @@ var ErrDamagedKey = keyfile.ErrDamaged
 var ErrPassphrase = keyfile.ErrPassphrase
 
 // SetPassphrasePrompt sets the function that this process calls for the passphrase of a key file if
-// the environment has none (docs/KEYS.md). isNew is true if the passphrase is needed to encrypt a
-// new file. Without such a function, nobody is asked. The function must not read keys.
+// the environment has none (docs/operate/KEYS.md). isNew is true if the passphrase is needed to
+// encrypt a new file. Without such a function, nobody is asked. The function must not read keys.
 func SetPassphrasePrompt(ask func(path string, isNew bool) (string, error)) {
 	keyfile.SetPrompt(ask)
 }

@@ -14,13 +14,13 @@ import (
 	"juno/internal/test/testenv"
 )
 
-var _ = flag.Bool("rewrite", false, "write the Settings table of docs/REFERENCE.md anew")
+var _ = flag.Bool("rewrite", false, "write the Settings table of docs/reference/REFERENCE.md anew")
 
 // describedSetting is a paragraph of settingsText: a description, a name and its default.
 var describedSetting = regexp.MustCompile(`(?m)\n\n((?:# .*\n)+)# (\w+) = ?(.*)$`)
 
-// TestSettingsTable generates the table of settings in docs/REFERENCE.md from the juno.conf of a
-// new directory, and checks that this file has every setting with its real default.
+// TestSettingsTable generates the table of settings in docs/reference/REFERENCE.md from the
+// juno.conf of a new directory, and checks that this file has every setting with its real default.
 func TestSettingsTable(t *testing.T) {
 	ranges := map[string]string{
 		"snapshots_kept":      fmt.Sprint("1 to ", snapshotsKeptMax),
@@ -45,7 +45,7 @@ func TestSettingsTable(t *testing.T) {
 	if len(missing) > 0 {
 		t.Errorf("settingsText does not describe %v", missing)
 	}
-	testenv.Table(t, filepath.Join("..", "docs", "REFERENCE.md"), "Settings", rows)
+	testenv.Table(t, filepath.Join("..", "docs", "reference", "REFERENCE.md"), "Settings", rows)
 }
 
 func checkDefault(t *testing.T, name, value string) {

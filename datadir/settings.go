@@ -115,7 +115,7 @@ func DefaultSettings() Settings {
 }
 
 // settingsText is the file that Create writes: every setting at its default, commented out. The
-// table of settings in docs/REFERENCE.md is generated from it.
+// table of settings in docs/reference/REFERENCE.md is generated from it.
 const settingsText = `# Settings of this Juno node: lines "name = value".
 # A line that begins with # does nothing.
 # JUNO_SNAPSHOTS_KEPT and so on in the environment override the file, flags override both.

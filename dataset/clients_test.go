@@ -136,10 +136,10 @@ func exactSum(t *testing.T, directory string) {
 	}
 }
 
-// page runs what docs/DATASETS.md shows for DuckDB.
+// page runs what docs/books/DATASETS.md shows for DuckDB.
 func page(t *testing.T, directory string) {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join("..", "docs", "DATASETS.md"))
+	text, err := os.ReadFile(filepath.Join("..", "docs", "books", "DATASETS.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

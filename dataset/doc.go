@@ -4,7 +4,7 @@
 //	m, err := dataset.Update(ctx, dataset.Options{Ledger: ledger, ID: id, To: store, Key: &key})
 //	report, err := dataset.Verify(ctx, store, dataset.Checks{Pinned: id})
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // # Concepts
 //

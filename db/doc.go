@@ -1,7 +1,7 @@
 // Package db applies the committed log to the state, keeps the state at every index, and supplies
 // the rows of the SQL tables.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // Read ledger.go first, for the types and the terms of the source. Then follow an entry through
 // apply.go, projector.go, project.go and point.go. open.go has the start of a ledger, and its

@@ -2,7 +2,7 @@
 # (juno server DIR --gateway ADDRESS). The gateways of the cluster are in the same job, with the
 # label part="gateway", and so is juno restore --follow --metrics ADDRESS, with part="standby".
 # A primary and its standby count as nodes. The series of juno gateway --books have the label book.
-# docs/METRICS.md says what to do about each.
+# docs/operate/METRICS.md says what to do about each.
 groups:
   - name: juno
     rules:

@@ -20,7 +20,7 @@ import (
 )
 
 // backgroundFailures has a way to break each goroutine of "Background work and its failures" in
-// docs/ARCHITECTURE.md, apart from those that have their own tests:
+// docs/internals/ARCHITECTURE.md, apart from those that have their own tests:
 //
 //   - the projector: TestBackgroundFailureOfTheStateStopsTheNode;
 //   - the writer of sync points: TestFailedSyncPointStopsTheNode;

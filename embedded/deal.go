@@ -9,8 +9,8 @@ import (
 )
 
 // Propose returns the file of a deal: a command with a reference, which other clients cosign with
-// their own keys before a deadline (docs/DEALS.md). Each cosigner is given by a client's name or a
-// key id.
+// their own keys before a deadline (docs/develop/DEALS.md). Each cosigner is given by a client's
+// name or a key id.
 func (c *Client) Propose(
 	ctx context.Context, command api.Command, until time.Time, cosigners ...string,
 ) ([]byte, error) {

@@ -11,7 +11,7 @@
 // program that embeds Juno runs the same code as the juno command: a cluster of one voter, with the
 // same consensus core, log and execution as a larger cluster.
 //
-// This package is for applications (docs/CLIENTS.md#go-packages).
+// This package is for applications (docs/develop/GO.md#go-packages).
 //
 // # Concepts
 //
@@ -72,7 +72,7 @@
 //     state's missing history from the archive.
 //   - export*.go, import*.go and update*.go write and read copies of the ledger.
 //
-// Labels such as H4 and X3 name rules in docs/SPECIFICATION.md. The terms that only the source uses
-// are defined in ledger.go, and for the log, the archive and copies in log.go, archive.go and
-// import.go.
+// Labels such as H4 and X3 name rules in docs/internals/SPECIFICATION.md. The terms that only the
+// source uses are defined in ledger.go, and for the log, the archive and copies in log.go,
+// archive.go and import.go.
 package embedded

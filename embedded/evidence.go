@@ -12,7 +12,7 @@ import (
 
 // evidenceRows returns the evidence of misbehaviour in the log as rows for SQL. Their number is
 // bounded, because the node keeps one record of each kind against a member in an epoch
-// (docs/SPECIFICATION.md, F16).
+// (docs/internals/SPECIFICATION.md, F16).
 func (l *Ledger) evidenceRows(ctx context.Context) ([]sql.EvidenceRow, error) {
 	var rows []sql.EvidenceRow
 	for r, err := range l.log.wal().Records(juno.RecordEvidence, 0, 0) {

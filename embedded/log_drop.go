@@ -35,9 +35,9 @@ func (l *Ledger) openStateFreeingSpace() error {
 }
 
 // dropAtStart drops the entries that the last run could have dropped: the ones before the
-// second-newest certified checkpoint (docs/SPECIFICATION.md, Y4). It keeps the entries after the
-// index executed, which the state still needs. It drops nothing from a damaged log. A failure is
-// only a warning, because it merely keeps the entries.
+// second-newest certified checkpoint (docs/internals/SPECIFICATION.md, Y4). It keeps the entries
+// after the index executed, which the state still needs. It drops nothing from a damaged log. A
+// failure is only a warning, because it merely keeps the entries.
 func (l *Ledger) dropAtStart(executed juno.Index) {
 	if l.settings.LogKept == datadir.KeepAll || len(l.log.wal().Damage()) > 0 {
 		return

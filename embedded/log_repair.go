@@ -20,8 +20,8 @@ import (
 )
 
 // The consensus core repairs all damage that the log lists, whichever reader has found it: see X1
-// to X5 in docs/SPECIFICATION.md. On other engines the log is repaired only from sources, which are
-// the archive and the copies in Options.RepairFrom (package repair).
+// to X5 in docs/internals/SPECIFICATION.md. On other engines the log is repaired only from sources,
+// which are the archive and the copies in Options.RepairFrom (package repair).
 
 var _ optional.RepairableLog = (*clusterLog)(nil)
 

@@ -15,9 +15,10 @@ import (
 const quarantineName = "quarantine"
 
 // quarantine implements cluster.Config.Quarantine. The node calls it when other voters contradict
-// its history or its state (docs/SPECIFICATION.md, H2), or have committed an entry that its
-// validator refuses. It writes the details that an operator needs to find out which side is wrong
-// into a folder named after the time. It repairs nothing: the log and the state stay as they are.
+// its history or its state (docs/internals/SPECIFICATION.md, H2), or have committed an entry that
+// its validator refuses. It writes the details that an operator needs to find out which side is
+// wrong into a folder named after the time. It repairs nothing: the log and the state stay as they
+// are.
 func (l *Ledger) quarantine(reason string) {
 	l.dumping.Go(func() {
 		<-l.started

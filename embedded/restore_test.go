@@ -194,7 +194,7 @@ func TestCopyOfAnOpenLedger(t *testing.T) {
 	<-load
 }
 
-// Whoever goes back to an older log on purpose, as docs/RECOVERY.md says, has a ledger that
+// Whoever goes back to an older log on purpose, as docs/operate/RECOVERY.md says, has a ledger that
 // verifies again: what is left of the history that was given up can be removed.
 func TestAnAbandonedFutureIsForgotten(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "books")

@@ -43,8 +43,8 @@ func (l *Ledger) SubmitProposal(p *cluster.Proposal) (*cluster.Ticket, error) {
 }
 
 // SubmitSigned submits a payload that any client has signed, and waits for its outcome. With the
-// kind juno.EntryCommand it also accepts a signed atomic batch (docs/FORMATS.md), and returns the
-// outcome of its first command.
+// kind juno.EntryCommand it also accepts a signed atomic batch (docs/internals/FORMATS.md), and
+// returns the outcome of its first command.
 func (l *Ledger) SubmitSigned(
 	ctx context.Context, kind juno.EntryType, payload []byte,
 ) (juno.Outcome, error) {

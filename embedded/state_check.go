@@ -24,8 +24,9 @@ const (
 	compareEvery = 2 * time.Second
 )
 
-// stateCheck exchanges state hashes with the other members (docs/SPECIFICATION.md, H4). It shares
-// the engine's transport, and so works on every engine. A frame is a message on that transport.
+// stateCheck exchanges state hashes with the other members (docs/internals/SPECIFICATION.md, H4).
+// It shares the engine's transport, and so works on every engine. A frame is a message on that
+// transport.
 //
 // A comparison may give a verdict: a sample of this node, beside the hash that enough voters have
 // at the same position. The verdict confirms the state if the two hashes are equal, and otherwise

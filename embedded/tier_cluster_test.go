@@ -30,7 +30,7 @@ func runWithVault(t *testing.T, test func(*testing.T)) {
 }
 
 // All four nodes of a cluster that drops what is archived are replaced, one by one. Then each gives
-// the same answers to the recipes of docs/AUDIT.md as before, and a receipt for entry 2.
+// the same answers to the recipes of docs/books/AUDIT.md as before, and a receipt for entry 2.
 func TestTierOutlivesAllNodes(t *testing.T) {
 	testenv.Slow(t)
 	runWithVault(t, testTierOutlivesAllNodes)
@@ -173,7 +173,8 @@ func testTierAfterFallingBehind(t *testing.T) {
 	w.Settle()
 }
 
-// keepSampleBooks submits the commands of the books that docs/AUDIT.md examines, at their times.
+// keepSampleBooks submits the commands of the books that docs/books/AUDIT.md examines, at their
+// times.
 func (w *town) keepSampleBooks(clock *atomic.Int64) {
 	lines, err := os.ReadFile(filepath.Join("..", "internal", "demo", "sample_books.txt"))
 	if err != nil {
@@ -208,9 +209,9 @@ func (w *town) keepSampleBooks(clock *atomic.Int64) {
 	}
 }
 
-// auditQuestions asks a node the recipes of docs/AUDIT.md, and historyQueries.
+// auditQuestions asks a node the recipes of docs/books/AUDIT.md, and historyQueries.
 func auditQuestions(t *testing.T, l *Ledger) *questions {
-	page, err := os.ReadFile(filepath.Join("..", "docs", "AUDIT.md"))
+	page, err := os.ReadFile(filepath.Join("..", "docs", "books", "AUDIT.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,7 +14,7 @@ import (
 )
 
 // TestFilesOfANewerVersion shows each file with the version after ours to this program: what
-// docs/FORMATS.md says of it.
+// docs/internals/FORMATS.md says of it.
 func TestFilesOfANewerVersion(t *testing.T) {
 	ctx := context.Background()
 	path := newLedger(t, true)

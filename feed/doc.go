@@ -1,7 +1,7 @@
 // Package feed carries the entries of a ledger to another system, such as a webhook or a stream of
 // NATS, each at least once and in order.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // # Terms
 //

@@ -49,7 +49,7 @@ def save_state(index, was_low):
 
 func TestClientsRunTheRecipesForBalances(t *testing.T) {
 	needClients(t)
-	page, err := os.ReadFile(filepath.Join("..", "docs", "PENDING.md"))
+	page, err := os.ReadFile(filepath.Join("..", "docs", "develop", "PENDING.md"))
 	must(t, err)
 	find := func(pattern string) []byte {
 		found := regexp.MustCompile("(?s)" + pattern).FindSubmatch(page)

@@ -1,7 +1,7 @@
 // Package gateway serves a ledger over HTTP: to curl and browsers, to programs in any language, to
 // Prometheus and to the probes of a scheduler.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // Read gateway.go first: it lists the routes of the API, and the steps that their requests pass
 // through. The file port.go has the interfaces that the gateway needs of a ledger, and command.go

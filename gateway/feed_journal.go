@@ -181,7 +181,7 @@ var headerFields = []string{
 // which e[2] has the tags as JSON, and e[3] the date.
 func (j *journalReader) appendHeader(b []byte, e []juno.Value, s *subject) []byte {
 	// A scheduled payment has a date of its own, which only pending=all gives. The other forms have
-	// the day of the commit, as docs/HTTP.md says and the client libraries verify.
+	// the day of the commit, as docs/reference/HTTP.md says and the client libraries verify.
 	if s.step && !j.allPending {
 		e = slices.Clone(e)
 		e[3] = juno.TextValue(s.day)

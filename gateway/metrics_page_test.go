@@ -20,8 +20,8 @@ import (
 var metricFields = regexp.MustCompile(
 	`fqName: "(\w+)", help: ("(?:[^"\\]|\\.)*"), .*variableLabels: \{(.*?)\}`)
 
-// TestMetricsTable generates the tables of docs/METRICS.md. It reads the registry, so that it also
-// finds the metrics of a new collector.
+// TestMetricsTable generates the tables of docs/operate/METRICS.md. It reads the registry, so that
+// it also finds the metrics of a new collector.
 func TestMetricsTable(t *testing.T) {
 	g := &Gateway{}
 	g.options.Postgres = func() juno.PostgresReport { return juno.PostgresReport{} }
@@ -41,7 +41,7 @@ func TestMetricsTable(t *testing.T) {
 				delete(rows, name)
 			}
 		}
-		testenv.Table(t, filepath.Join("..", "docs", "METRICS.md"), heading, table)
+		testenv.Table(t, filepath.Join("..", "docs", "operate", "METRICS.md"), heading, table)
 	}
 	listed := func(list []gauge) (names []string) {
 		for _, g := range list {

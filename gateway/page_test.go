@@ -12,8 +12,8 @@ import (
 	"juno/internal/test/testenv"
 )
 
-// TestRoutesTable generates the table of routes in docs/HTTP.md from the router and the OpenAPI
-// document.
+// TestRoutesTable generates the table of routes in docs/reference/HTTP.md from the router and the
+// OpenAPI document.
 func TestRoutesTable(t *testing.T) {
 	doc, err := openapi3.NewLoader().LoadFromData(document)
 	if err != nil {
@@ -30,7 +30,7 @@ func TestRoutesTable(t *testing.T) {
 		op := item.GetOperation(method)
 		rows = append(rows, []string{"`" + r.pattern + "`", roles[r.role], op.Summary, inputs(op)})
 	}
-	testenv.Table(t, filepath.Join("..", "docs", "HTTP.md"), "Routes", rows)
+	testenv.Table(t, filepath.Join("..", "docs", "reference", "HTTP.md"), "Routes", rows)
 }
 
 // inputs lists the fields of an operation's body, or else its query parameters.

@@ -23,7 +23,7 @@ type Ledger interface {
 
 	// Submit relays the payload of a command that its client has signed, and waits for the outcome.
 	// It returns the errors of package juno (ErrBusy, ErrUnknown, …). A ledger that takes a signed
-	// batch here (docs/FORMATS.md) returns its first command's outcome.
+	// batch here (docs/internals/FORMATS.md) returns its first command's outcome.
 	Submit(ctx context.Context, payload []byte) (juno.Outcome, error)
 
 	// ClientOf returns the client that owns a key, or "" if none does.

@@ -10,7 +10,7 @@
 // and bucket.go have the two implementations. A [Folder] is for files whose names several machines
 // compete for.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // # Guarantees
 //

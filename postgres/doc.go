@@ -1,7 +1,7 @@
 // Package postgres serves a ledger to the drivers and tools of PostgreSQL, by protocol 3.0 as
 // https://www.postgresql.org/docs/15/protocol.html describes it.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // Read session.go first: it has the loop that reads a client's messages and responds to them.
 //

@@ -16,7 +16,7 @@ import (
 
 // TestPage: the statements on the page for PostgreSQL's clients work, the last ones twice.
 func TestPage(t *testing.T) {
-	page, err := os.ReadFile(filepath.Join("..", "docs", "POSTGRES.md"))
+	page, err := os.ReadFile(filepath.Join("..", "docs", "reference", "POSTGRES.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -24,15 +24,15 @@ import (
 	"juno/wal"
 )
 
-// TestDailyAuditBesideALiar types the auditor's routine of docs/AUDIT.md. Node 1, which is asked
-// first, votes honestly and sends the auditor other amounts.
+// TestDailyAuditBesideALiar types the auditor's routine of docs/books/AUDIT.md. Node 1, which is
+// asked first, votes honestly and sends the auditor other amounts.
 func TestDailyAuditBesideALiar(t *testing.T) {
 	if path := os.Getenv("LYING_NODE"); path != "" {
 		serveLies(t, path)
 		return
 	}
 	testenv.Slow(t)
-	page, err := os.ReadFile(filepath.Join("..", "docs", "AUDIT.md"))
+	page, err := os.ReadFile(filepath.Join("..", "docs", "books", "AUDIT.md"))
 	self, errSelf := os.Executable()
 	_, routine, _ := strings.Cut(string(page), "\n## Keep your own copy\n")
 	routine, _, _ = strings.Cut(routine, "\n## ")

@@ -10,7 +10,7 @@ import (
 
 // Event is the value of the field "event" in a node's log, such as "quorum_lost". The values are
 // stable, so that programs can search for them; the messages beside them may change.
-// docs/METRICS.md lists the events with their fields.
+// docs/operate/METRICS.md lists the events with their fields.
 type Event string
 
 // The events of a node.

@@ -89,7 +89,7 @@ func (s *Server) watchPredecessor(ctx context.Context) {
 		var probes sync.WaitGroup
 		for _, m := range members.Of(r.Term.Epoch()).Config().Voters {
 			probes.Go(func() {
-				// D1 names the rule on recoveries in docs/SPECIFICATION.md.
+				// D1 names the rule on recoveries in docs/internals/SPECIFICATION.md.
 				text := fmt.Sprintf("D1: %s of the superseded ledger %s runs at %s: halt it with "+
 					"juno recover fence, then stop and retire it", m.ID,
 					r.Change.Predecessor.Short(), m.Address)

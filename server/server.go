@@ -3,7 +3,7 @@
 // cluster/zmq and cluster/tls), and answers clients (package cluster/rpc). It is separate from
 // package embedded, because an embedded ledger needs no network.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // Read server.go first. The file transport.go keeps the connections in step with the membership,
 // and watch.go logs the changes of the node's status.

@@ -187,7 +187,7 @@ func TestEventsAreDocumented(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	page, err := os.ReadFile(filepath.Join("..", "docs", "METRICS.md"))
+	page, err := os.ReadFile(filepath.Join("..", "docs", "operate", "METRICS.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -197,7 +197,7 @@ func TestEventsAreDocumented(t *testing.T) {
 	}
 	for _, name := range names {
 		if !bytes.Contains(page, fmt.Appendf(nil, "`%s`", name[1])) {
-			t.Errorf("docs/METRICS.md does not name the event %s", name[1])
+			t.Errorf("docs/operate/METRICS.md does not name the event %s", name[1])
 		}
 	}
 }

@@ -9,8 +9,8 @@ import (
 	"juno/internal/query"
 )
 
-// codeNames maps the error codes of docs/COMMANDS.md to short names, which a terminal shows beside
-// them.
+// codeNames maps the error codes of docs/reference/COMMANDS.md to short names, which a terminal
+// shows beside them.
 var codeNames = map[juno.Code]string{
 	"E-ACCT-EXISTS": "already exists",
 	"E-AMOUNT":      "invalid amount",

@@ -179,7 +179,7 @@ func settings() []*backslashCommand {
 		},
 		{
 			name: "request", usage: "[N]", most: 1, run: (*session).setRequest,
-			help: "set the next request number; see docs/RETRIES.md",
+			help: "set the next request number; see docs/develop/RETRIES.md",
 		},
 		{
 			name: "places", usage: "[on|off]", most: 1, argument: argumentWord, words: onOff,
@@ -317,7 +317,8 @@ func (s *session) help(context.Context, []string) error {
 	for _, v := range taughtVerbs {
 		helpLine(out, helpColumns+4, v.example, v.help)
 	}
-	fmt.Fprint(out, "  docs/COMMANDS.md has the 2016 prototype's commands, and load tests.\n\n")
+	fmt.Fprint(out, "  "+
+		"docs/reference/COMMANDS.md has the 2016 prototype's commands, and load tests.\n\n")
 	fmt.Fprintf(out, "%s\n%s\n", st.bold("SQL, on one or more lines, ending with a semicolon"),
 		helpSQL)
 	fmt.Fprintf(out, "%s\n", st.bold("Shell"))

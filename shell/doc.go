@@ -2,7 +2,7 @@
 // ledger commands, SQL and the shell's own commands. It reaches the ledger only through the
 // interface [Ledger] and its optional extensions, such as [Cluster].
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // Read options.go first, then session.go. An assembler (input.go) collects lines of input into
 // units: one SQL statement, one ledger command or one shell command. The session runs each unit,
@@ -33,5 +33,6 @@
 // invalid options, 3 \verify found a fault, 4 the outcome of a command is unknown, 130 interrupted.
 //
 // The package signs nothing and keeps no connection. It writes temporary views and the files of
-// read_csv into each statement, so a Ledger needs to know neither. docs/SHELL.md is the manual.
+// read_csv into each statement, so a Ledger needs to know neither. docs/books/SHELL.md is the
+// manual.
 package shell

@@ -8,9 +8,9 @@ import (
 	"juno/internal/test/testenv"
 )
 
-// TestCommandTables keeps the references in docs/SHELL.md equal to the shell's own tables.
+// TestCommandTables keeps the references in docs/books/SHELL.md equal to the shell's own tables.
 func TestCommandTables(t *testing.T) {
-	page := filepath.Join("..", "docs", "SHELL.md")
+	page := filepath.Join("..", "docs", "books", "SHELL.md")
 	code := func(text string) string { return "`" + strings.ReplaceAll(text, "|", `\|`) + "`" }
 	prose := strings.NewReplacer("*", `\*`, "<", "&lt;").Replace
 	only := map[where]string{localOnly: " (on a directory)", clusterOnly: " (with `--connect`)"}

@@ -1,7 +1,7 @@
 // Package snapshot stores signed copies of the whole replicated state, and exports and imports
 // ledgers as single files.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // # Concepts
 //

@@ -3,7 +3,7 @@
 // of the consensus engines (cluster/consensus and engines/cometbft), nothing else decides which
 // voters a certificate needs.
 //
-// This package is for applications (docs/CLIENTS.md#go-packages).
+// This package is for applications (docs/develop/GO.md#go-packages).
 //
 // To check a receipt, call [Receipt] or [QueryReceipt]. In the source, read membership.go first,
 // then position.go and receipt.go. docs/GLOSSARY.md defines the terms of a ledger.

@@ -2,7 +2,7 @@
 // implementations: the real file system, one in memory that can simulate a power failure, and a
 // wrapper that injects errors into either. Read vfs.go first.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // # Concepts
 //

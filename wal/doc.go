@@ -1,7 +1,7 @@
 // Package wal implements the write-ahead log, which is the authoritative copy of a ledger. The
 // ledger's state can be rebuilt by executing the log's entries.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // Read log.go first. Then follow one of these paths:
 //   - Writing: append.go, encode.go, and roll.go, which seals a segment and begins the next.

@@ -1,7 +1,7 @@
 // Package witness lets third parties check that a ledger has only one history. Read witness.go
 // first for the witness's side, and ask.go for the ledger's.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // # Concepts
 //

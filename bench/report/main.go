@@ -1,4 +1,5 @@
-// Command report runs the benchmarks of Juno and its peers, and writes docs/BENCHMARKS.md.
+// Command report runs the benchmarks of Juno and its peers, and writes
+// docs/reference/BENCHMARKS.md.
 //
 //	make bench TIGERBEETLE=PATH       all parts of the page
 //	make bench PARTS=payments,comet   these parts; the page keeps the results of the others
@@ -103,7 +104,7 @@ func (s settings) run(ctx context.Context, wanted []part) (err error) {
 	if err := os.Chdir("../.."); err != nil {
 		return err
 	}
-	s.page, s.files = "docs/BENCHMARKS.md", "bin/bench"
+	s.page, s.files = "docs/reference/BENCHMARKS.md", "bin/bench"
 	if s.trial {
 		s.page, s.files = "bin/bench/trial/BENCHMARKS.md", "bin/bench/trial"
 	}

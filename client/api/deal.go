@@ -6,7 +6,7 @@ import (
 	"juno"
 )
 
-// Deal is everything that the cosigner of a deal signs (docs/DEALS.md).
+// Deal is everything that the cosigner of a deal signs (docs/develop/DEALS.md).
 type Deal struct {
 	Ledger    juno.ClusterID
 	Sender    Party
@@ -24,7 +24,7 @@ type Deal struct {
 	// Warnings name what Text and State leave unsaid, such as the holder of a pending entry.
 	Warnings []string
 	// State is "open", "executed", "paid", "withdrawn", "superseded", "revoked", "expired" or
-	// "unknown", which docs/DEALS.md defines.
+	// "unknown", which docs/develop/DEALS.md defines.
 	State string
 }
 

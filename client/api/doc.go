@@ -1,7 +1,7 @@
 // Package api has the arguments and results that the clients of packages client and embedded share
 // for batches, dry runs, cosigned commands, deals and lists.
 //
-// This package is for applications (docs/CLIENTS.md#go-packages).
+// This package is for applications (docs/develop/GO.md#go-packages).
 //
 // A [Command] is a write that has not been sent:
 //

@@ -5,7 +5,7 @@
 //	go test ./clients/postgres -clients -run 'TestClients/JDBC'     # one client
 //	go test ./clients/postgres -clients -run 'TestClients' -write   # writes the table anew
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // # Concepts
 //
@@ -13,8 +13,8 @@
 // For example, it lists tables, passes parameters and cancels a statement. A check prints the
 // names, types and values that the client received as one line of JSON. The same program runs on
 // both servers, and the lines have to be equal, except for the differences that
-// differences_test.go lists with their reasons. The table in docs/POSTGRES.md is generated from the
-// results and that list.
+// differences_test.go lists with their reasons. The table in docs/reference/POSTGRES.md is
+// generated from the results and that list.
 //
 // The data that pg_dump writes has to restore into PostgreSQL with the same rows, and Django's
 // inspectdb has to make the same models of both servers. ActiveRecord and postgres_fdw write to

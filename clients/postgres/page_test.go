@@ -11,9 +11,9 @@ import (
 	"testing"
 )
 
-var writeFlag = flag.Bool("write", false, "write the table of docs/POSTGRES.md anew")
+var writeFlag = flag.Bool("write", false, "write the table of docs/reference/POSTGRES.md anew")
 
-var page = filepath.Join("..", "..", "docs", "POSTGRES.md")
+var page = filepath.Join("..", "..", "docs", "reference", "POSTGRES.md")
 
 // A table of the page is between two marks. The first has the name of the table.
 const (

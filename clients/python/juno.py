@@ -483,8 +483,9 @@ def read_key(path: str | os.PathLike[str]) -> tuple[Ed25519PrivateKey, bytes]:
 # --- formats --------------------------------------------------------------------------------------
 # The binary formats of a ledger.
 #
-# Each function reads one thing that docs/RECEIPTS.md describes. What is signed or hashed is kept as
-# the bytes that were read: there is only one way to write a thing, so nothing is written again.
+# Each function reads one thing that docs/internals/VERIFIERS.md describes. What is signed or hashed
+# is kept as the bytes that were read: there is only one way to write a thing, so nothing is written
+# again.
 
 
 TYPES = (None, "term-start", "command", "batch", "config", "key", "mode", "noop")
@@ -1304,7 +1305,7 @@ def in_words(r: Thing, w: Any) -> dict[str, Any]:
 
 
 # --- recovery -------------------------------------------------------------------------------------
-# What the genesis of a recovered ledger proves (docs/RECEIPTS.md, "Recovered ledgers").
+# What the genesis of a recovered ledger proves (docs/books/RECEIPTS.md, "Recovered ledgers").
 
 
 End = tuple[bytes, Thing, Thing]  # the hash before an epoch's last entry, that, its certificate
@@ -2317,7 +2318,7 @@ AFTER_MEMO = re.compile(
 
 
 def language_of(text: str) -> int:
-    """Returns the number of the language to sign a command with (docs/RECEIPTS.md)."""
+    """Returns the number of the language to sign a command with (docs/internals/VERIFIERS.md)."""
     text = text.lstrip(" \t\r\n")
     marked = MARK in text
     if JOURNAL_VERB.match(text) and (not marked or marks_are_text(text, program=False)):
@@ -2330,7 +2331,7 @@ def language_of(text: str) -> int:
 
 
 def only_language_of(text: str) -> int:
-    """Is language_of, but raises ValueError for a text with two readings (docs/RECEIPTS.md)."""
+    """Is language_of, but raises ValueError for a text with two readings."""
     language = language_of(text)
     memo, mark, rest = text.partition(MARK)
     breaks_line = rest.startswith("\ntransfer(") or (
@@ -4689,7 +4690,8 @@ def read_clause(statement: Thing, word: str, tokens: Iterator[str]) -> None:
 # --- deals ----------------------------------------------------------------------------------------
 # Deals: commands that several parties sign with their own keys, one after the other.
 #
-# The file of a deal is a command with the deadline in place of the request number (docs/FORMATS.md).
+# The file of a deal is a command with the deadline in place of the request number
+# (docs/internals/FORMATS.md).
 
 
 COSIGNERS_MAX = 63
@@ -5516,7 +5518,7 @@ def pending_entry_of(e: Any) -> PendingEntry:
 
 
 # --- signed_batches -------------------------------------------------------------------------------
-# Batches that the client signs (docs/FORMATS.md).
+# Batches that the client signs (docs/internals/FORMATS.md).
 #
 # A conflict may be about any of a batch's request numbers, and is not proven. Instead the first
 # command has an idempotency key, so the batch is applied once however often it is signed. Of

@@ -2,8 +2,9 @@
 
     python3 juno_export.py verify books.juno --ledger HASH
 
-It proves the chain, who signed every entry, and that nodes committed it (docs/RECEIPTS.md,
-"Checking an export"). What commands do is not computed. The program zstd unpacks the file.
+It proves the chain, who signed every entry, and that nodes committed it
+(docs/internals/VERIFIERS.md, "Checking an export"). What commands do is not computed. The program
+zstd unpacks the file.
 """
 
 import hashlib
@@ -183,7 +184,7 @@ class Log:
             want(on, "an epoch that ended with another entry")
 
     def append(self, e):
-        """Judges the next entry by those before it (docs/SPECIFICATION.md, C1)."""
+        """Judges the next entry by those before it (docs/internals/SPECIFICATION.md, C1)."""
         want(e.index == self.tip[0] + 1, f"entry {e.index} behind entry {self.tip[0]}")
         if e.index > 1:
             juno.check_order([self.headers[-1], e])

@@ -326,7 +326,8 @@ func (c *Core) validate(e *juno.Entry) error {
 }
 
 // checkGroups checks that every client batch in entries is complete and within its size limit. One
-// signature covers the whole batch, so it must be validated at once (docs/SPECIFICATION.md §3.2).
+// signature covers the whole batch, so it must be validated at once
+// (docs/internals/SPECIFICATION.md §3.2).
 func checkGroups(entries []juno.Entry) error {
 	for i := 0; i < len(entries); {
 		// The group that begins at i must have want entries, whose payloads take size bytes.
@@ -357,15 +358,15 @@ func checkGroups(entries []juno.Entry) error {
 	return nil
 }
 
-// A client batch is validated as a whole (docs/SPECIFICATION.md §3.2), so it must also be committed
-// as a whole. If a term began in the middle of a batch, the rest of the batch could not follow the
-// term-start.
+// A client batch is validated as a whole (docs/internals/SPECIFICATION.md §3.2), so it must also be
+// committed as a whole. If a term began in the middle of a batch, the rest of the batch could not
+// follow the term-start.
 //
 // Correct nodes accept only whole batches. But a Byzantine vote for a position inside a batch could
 // make that position the highest one that a quorum has reached. So certificates, bases and commits
 // count only at the ends of batches, and other positions are rounded down or refused (N9, E4, Y3).
-// The safety proof in docs/SPECIFICATION.md §2.2 still holds, because a vote for a position is also
-// a vote for the rounded one.
+// The safety proof in docs/internals/SPECIFICATION.md §2.2 still holds, because a vote for a
+// position is also a vote for the rounded one.
 
 // wholeTo rounds an index of the log down to the nearest index that does not split a client batch.
 // A committed index is returned unchanged.

@@ -15,7 +15,7 @@ type Config struct {
 	Limits  Limits
 	// Observe makes the node follow and never vote, whatever the membership says. A voter whose
 	// disk was lost does not know what it has promised: it must run as an observer until a new
-	// membership gives it another key (docs/SPECIFICATION.md §3.4).
+	// membership gives it another key (docs/internals/SPECIFICATION.md §3.4).
 	Observe bool
 	// Recall makes a voter ask its peers what it has signed before it votes or leads (H3). A host
 	// must set it unless it knows that the log is the newest copy. A newly started process cannot
@@ -81,7 +81,7 @@ type Limits struct {
 	SearchTimeouts uint64
 }
 
-// DefaultLimits returns the numbers of docs/SPECIFICATION.md §3, for ticks of 10 ms.
+// DefaultLimits returns the numbers of docs/internals/SPECIFICATION.md §3, for ticks of 10 ms.
 func DefaultLimits() Limits {
 	return Limits{
 		InFlightMax:      4,

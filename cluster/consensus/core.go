@@ -57,7 +57,7 @@ type Core struct {
 	heritage heritage
 	known    *juno.EpochConfig // see Config.Known
 
-	// These fields are the durable state; see docs/SPECIFICATION.md §3.4.
+	// These fields are the durable state; see docs/internals/SPECIFICATION.md §3.4.
 	hard         HardState
 	accepted     Accepted // valid for the current term only if hasAccepted
 	everAccepted bool     // accepted is set, for this term or an earlier one

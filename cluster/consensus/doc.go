@@ -3,11 +3,12 @@
 // of its own. The program around it, called the host, supplies those. The hosts are package cluster
 // and the simulator, package sim.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
-// Read docs/PROTOCOL.md first, and then core.go. docs/GLOSSARY.md defines the terms of a cluster,
-// and message.go the further terms of the protocol, with their names in PBFT, HotStuff and Raft.
-// The names of rules in the comments, such as N5, E3 and Y3, are defined in docs/SPECIFICATION.md.
+// Read docs/internals/PROTOCOL.md first, and then core.go. docs/GLOSSARY.md defines the terms of a
+// cluster, and message.go the further terms of the protocol, with their names in PBFT, HotStuff and
+// Raft. The names of rules in the comments, such as N5, E3 and Y3, are defined in
+// docs/internals/SPECIFICATION.md.
 //
 // # How a host uses the core
 //

@@ -293,8 +293,8 @@ func (c *Core) checkCertificate(cert *juno.QuorumCertificate) error {
 	return cert.Check(c.epoch.config, nil)
 }
 
-// checkElection checks an election certificate of term t (docs/SPECIFICATION.md §3.3). Its
-// signatures are already verified.
+// checkElection checks an election certificate of term t (docs/internals/SPECIFICATION.md §3.3).
+// Its signatures are already verified.
 func (c *Core) checkElection(e *ElectionCertificate, t juno.Term) error {
 	if e.Term != t || len(e.NewTerms) < c.epoch.quorum {
 		return fmt.Errorf("election of term %s with %d new-term messages: want %d of term %s",

@@ -158,7 +158,7 @@ func (c *Core) startEpoch(e *epoch) {
 
 // openRound0 resets the state of the term. In round 0 of an epoch that is not inherited it also
 // sets the base, because that round needs no election: its base is the end of the previous epoch
-// (docs/SPECIFICATION.md §3.1).
+// (docs/internals/SPECIFICATION.md §3.1).
 func (c *Core) openRound0() {
 	c.term = termState{}
 	if c.hard.Term.Round() == 0 && c.epoch.end == nil {

@@ -85,9 +85,9 @@ import (
 // MessageKind tells messages apart on the wire. The numbers are part of the format.
 type MessageKind uint8
 
-// The kinds of messages (docs/SPECIFICATION.md §3.3). The comments give short names, of which the
-// first four come from the prototype of the protocol. For example, RV is Raft's RequestVote, and
-// AER is its AppendEntries response.
+// The kinds of messages (docs/internals/SPECIFICATION.md §3.3). The comments give short names, of
+// which the first four come from the prototype of the protocol. For example, RV is Raft's
+// RequestVote, and AER is its AppendEntries response.
 const (
 	KindTermChange  MessageKind = 1  // RV
 	KindNewTerm     MessageKind = 2  // RVR

@@ -11,10 +11,10 @@ import (
 )
 
 // Mutant breaks one rule of the protocol on purpose, so that a test can show that the rule is
-// needed, and that breaking it is noticed (docs/SPECIFICATION.md §4.2). The production files do not
-// mention mutants. This file exists only in builds with the tag mutant. For such a build,
-// internal/test/mutate also applies the edits of testdata/mutants.edits to the source, which make
-// the core call the functions below.
+// needed, and that breaking it is noticed (docs/internals/SPECIFICATION.md §4.2). The production
+// files do not mention mutants. This file exists only in builds with the tag mutant. For such a
+// build, internal/test/mutate also applies the edits of testdata/mutants.edits to the source, which
+// make the core call the functions below.
 type Mutant uint8
 
 // The mutants. Each comment says what a node with that mutant does wrong.

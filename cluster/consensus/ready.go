@@ -82,7 +82,7 @@ type Committed struct {
 // Role is what a node does in the present term.
 type Role uint8
 
-// The roles of a node (docs/SPECIFICATION.md §3.1).
+// The roles of a node (docs/internals/SPECIFICATION.md §3.1).
 const (
 	Follower    Role = 1 // follows the leader of the term and votes
 	Candidate   Role = 2 // designated leader of the term, without an election certificate yet
@@ -170,8 +170,9 @@ type outbox struct {
 	seq       uint64 // the Seq of the newest Ready
 	persisted uint64 // the highest Seq that Persisted has reported
 	// gate is the Seq of a Ready that must be on disk before any further message is sent, because
-	// it records that the node leads the term or that an epoch has ended (docs/SPECIFICATION.md
-	// §3.4). While persisted < gate, the gate is closed and no message is added to Ready.Now.
+	// it records that the node leads the term or that an epoch has ended
+	// (docs/internals/SPECIFICATION.md §3.4). While persisted < gate, the gate is closed and no
+	// message is added to Ready.Now.
 	gate  uint64
 	gated int // the number of calls of send while the gate was closed
 

@@ -203,17 +203,17 @@ func ParseHighQC(b []byte) (h HighQC, err error) {
 	return h, nil
 }
 
-// promise is one requirement of the table in docs/SPECIFICATION.md §3.4. It names state that must
-// be on disk before a message of some kind is sent, because a node that lost that state in a crash
-// could contradict the message.
+// promise is one requirement of the table in docs/internals/SPECIFICATION.md §3.4. It names state
+// that must be on disk before a message of some kind is sent, because a node that lost that state
+// in a crash could contradict the message.
 type promise struct {
 	message MessageKind
 	needs   string                           // describes the state, for the error message
 	kept    func(d *Durable, m Message) bool // reports whether the state is on disk
 }
 
-// promises is the table in docs/SPECIFICATION.md §3.4. Kinds of messages without a row of their
-// own, such as term changes and checkpoints, are subject only to the last row.
+// promises is the table in docs/internals/SPECIFICATION.md §3.4. Kinds of messages without a row of
+// their own, such as term changes and checkpoints, are subject only to the last row.
 var promises = []promise{
 	{KindNewTerm, "HardState.Term = the new-term message's", func(d *Durable, m Message) bool {
 		return d.hard.Term >= m.(*NewTerm).Term

@@ -9,8 +9,8 @@ import (
 )
 
 // restore rebuilds the durable state from the log. A restart makes a node merely slow, and never
-// faulty, because every promise that it made was on disk before it was sent (docs/SPECIFICATION.md
-// §2.2).
+// faulty, because every promise that it made was on disk before it was sent
+// (docs/internals/SPECIFICATION.md §2.2).
 func (c *Core) restore(st *Stored, store Log) error {
 	if err := st.Genesis.Check(); err != nil {
 		return err
@@ -259,7 +259,7 @@ func (c *Core) resume() {
 // be led again.
 //
 // This is correct only for a cluster with one voter. With more voters, a node must never use an
-// identity whose earlier messages it does not know (docs/SPECIFICATION.md §3.4).
+// identity whose earlier messages it does not know (docs/internals/SPECIFICATION.md §3.4).
 func AloneRecords(proof *juno.QuorumCertificate) []juno.Record {
 	hard := HardState{Term: proof.Term, Led: proof.Term, EverLed: true, Committed: proof.Pos}
 	accepted := Accepted{Term: proof.Term, Pos: proof.Pos}

@@ -12,8 +12,9 @@ import (
 	"juno"
 )
 
-// attacks are the rows of docs/SPECIFICATION.md §1, each with what shows it: a scenario, or a test.
-// That what is named here is there, and that nothing else of that name is, TestAttacks checks.
+// attacks are the rows of docs/internals/SPECIFICATION.md §1, each with what shows it: a scenario,
+// or a test. That what is named here is there, and that nothing else of that name is, TestAttacks
+// checks.
 var attacks = map[string][]string{
 	"S1":  {"s1_fig8.txt"},
 	"S2":  {"s2_overwrite.txt"},
@@ -71,7 +72,7 @@ func TestAttacks(t *testing.T) {
 	}
 	for id, got := range found {
 		if attacks[id] == nil {
-			t.Errorf("%v: docs/SPECIFICATION.md has no attack %s", got, id)
+			t.Errorf("%v: docs/internals/SPECIFICATION.md has no attack %s", got, id)
 		}
 	}
 }
@@ -148,10 +149,10 @@ func TestAttack_L7(t *testing.T) {
 	}
 }
 
-// TestSpecificationNames holds docs/SPECIFICATION.md against the files: every file and every
-// scenario that it names is there, and it names what shows each attack.
+// TestSpecificationNames holds docs/internals/SPECIFICATION.md against the files: every file and
+// every scenario that it names is there, and it names what shows each attack.
 func TestSpecificationNames(t *testing.T) {
-	doc := read(t, filepath.Join("..", "..", "docs", "SPECIFICATION.md"))
+	doc := read(t, filepath.Join("..", "..", "docs", "internals", "SPECIFICATION.md"))
 	name := regexp.MustCompile("`([a-z]+[.]go|[a-z]+[0-9]+[a-z]?_[a-z0-9_]+|" +
 		"(?:vc|raft)_[a-z0-9_]+)`")
 	for _, m := range name.FindAllStringSubmatch(doc, -1) {
@@ -160,13 +161,13 @@ func TestSpecificationNames(t *testing.T) {
 			path = filepath.Join("testdata", path+".txt")
 		}
 		if _, err := os.Stat(path); err != nil {
-			t.Errorf("docs/SPECIFICATION.md names %s: %v", m[1], err)
+			t.Errorf("docs/internals/SPECIFICATION.md names %s: %v", m[1], err)
 		}
 	}
 	for id, tests := range attacks {
 		for _, test := range tests {
 			if row := strings.TrimSuffix(test, ".txt"); !strings.Contains(doc, row) {
-				t.Errorf("docs/SPECIFICATION.md does not name %s, which shows %s", row, id)
+				t.Errorf("SPECIFICATION.md does not name %s, which shows %s", row, id)
 			}
 		}
 	}

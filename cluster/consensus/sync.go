@@ -311,8 +311,8 @@ func (c *Core) proofFrom(from, end juno.Index) *juno.QuorumCertificate {
 
 // addTermState adds to a reply the election of the current term, and the leader's uncommitted
 // appends as signed headers with their entries. With those the requester can accept and vote even
-// if the leader sends it nothing (docs/SPECIFICATION.md §2.3). An append is added whole or not at
-// all.
+// if the leader sends it nothing (docs/internals/SPECIFICATION.md §2.3). An append is added whole
+// or not at all.
 func (c *Core) addTermState(r *SyncReply, m *SyncRequest, budget int) {
 	if !c.term.known || m.Term > c.hard.Term {
 		return

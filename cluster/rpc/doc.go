@@ -2,7 +2,7 @@
 // encodings, and implements the server side on top of the interface Ledger. Applications use
 // package client, which implements the other side.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // Read frame.go first, for the list of messages and their encoding, and then server.go.
 // docs/GLOSSARY.md defines the terms of a ledger.

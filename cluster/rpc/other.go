@@ -10,7 +10,7 @@ import (
 
 // Position asks for the node's committed position and its highest certificate. A client asks a
 // quorum of nodes, and reads at an index that it derives from their answers. That read then misses
-// no command which was acknowledged before the read began (docs/SPECIFICATION.md §3.9).
+// no command which was acknowledged before the read began (docs/internals/SPECIFICATION.md §3.9).
 //
 // Body: nonce (32).
 type Position struct {

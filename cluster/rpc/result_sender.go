@@ -218,7 +218,7 @@ func (b *sheetBatch) addStep(s *step) {
 
 // audienceOf returns which sessions of the signing key are sent the result of an entry. A command
 // with a request tag names its session. Another session that waits for the same request id and text
-// would otherwise mistake the result for its own (docs/PROTOCOL.md#request-tags).
+// would otherwise mistake the result for its own (docs/internals/PROTOCOL.md#request-tags).
 func audienceOf(e *juno.Entry) calltag.Audience {
 	if e.Type != juno.EntryCommand {
 		// The zero audience includes every session.

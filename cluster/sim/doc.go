@@ -2,10 +2,10 @@
 // break them. Read run.go first, which describes the faults of a run, and then world.go and
 // node.go. adversary.go describes the adversary, and oracle.go the invariants.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // docs/GLOSSARY.md and package consensus define the terms of the protocol. Names such as H3 or I7
-// are rules and invariants of docs/SPECIFICATION.md.
+// are rules and invariants of docs/internals/SPECIFICATION.md.
 //
 // # Terms of the simulator
 //
@@ -47,5 +47,5 @@
 //
 // The simulator models no real network stack and no goroutines. The transports and package cluster
 // have their own tests. Runs without a violation are evidence, and not proof. The proof is in
-// docs/SPECIFICATION.md §2.2.
+// docs/internals/SPECIFICATION.md §2.2.
 package sim

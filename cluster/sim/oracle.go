@@ -10,10 +10,10 @@ import (
 	"juno/cluster/consensus"
 )
 
-// The oracle checks the invariants I1 to I21 of docs/SPECIFICATION.md §4.1. It checks most of them
-// after each step of a correct node, against the messages that the node signs and the entries that
-// it commits and executes. Others are checked when a client accepts a result, at a recovery, or at
-// the end of the run. The simulator also checks these:
+// The oracle checks the invariants I1 to I21 of docs/internals/SPECIFICATION.md §4.1. It checks
+// most of them after each step of a correct node, against the messages that the node signs and the
+// entries that it commits and executes. Others are checked when a client accepts a result, at a
+// recovery, or at the end of the run. The simulator also checks these:
 //
 //	alarm no correct node raises an alarm that the injected faults do not explain
 //	D1    a disaster recovery succeeds with the sources that have survived
@@ -31,7 +31,7 @@ import (
 // Violation is an invariant that a run broke.
 type Violation struct {
 	At   Micros
-	Rule string // I1, I2, …, see docs/SPECIFICATION.md §4.1
+	Rule string // I1, I2, …, see docs/internals/SPECIFICATION.md §4.1
 	Text string
 }
 

@@ -3,7 +3,7 @@
 // encrypts the connections and authenticates the keys. Package wire has the logic that needs no
 // socket, such as the send queues and the decision who may connect.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // Read transport.go first. listener.go handles inbound connections, and outbound.go outbound ones.
 //

@@ -3,7 +3,7 @@
 // moves the frames. This package authenticates the keys (identity.go) and delimits the frames
 // (channel.go).
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // # Keys
 //

@@ -5,7 +5,7 @@
 // cluster/zmq and cluster/tls encrypt them. Package wiretest has the tests that every transport
 // must pass. Applications use these packages through the packages server and client.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // Read endpoint.go first. listener.go is the inbound side, and link.go the outbound side. budget.go
 // lists the limits on connections, and docs/GLOSSARY.md defines the terms of a cluster.

@@ -4,7 +4,7 @@
 // (handshake.go, to be read first), and encrypts and delimits the frames (channel.go). It
 // implements the protocol itself, and is tested against libzmq.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // With the build tag libzmq, which needs cgo and Linux, libzmq does the authentication and the
 // encryption instead. Each connection is then relayed to a libzmq socket of its own, which is a

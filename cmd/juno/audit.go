@@ -24,7 +24,7 @@ var auditVerb = cli.Verb{
 The folder has the financial statements, the trial balances, the journal with its tags, links and
 cosigners, late and backdated entries, later reversals, pending entries, prices, restatements, the
 accounts and the signers. README.txt and columns.csv describe them. The ledger must still have the
-entries of the period, and the client must not be limited to some accounts. See docs/AUDIT.md.
+entries of the period, and the client must not be limited to some accounts. See docs/books/AUDIT.md.
 `,
 	Setup: setupAudit,
 }

@@ -47,8 +47,8 @@ func (s site) awaitBook(book served, status int) {
 		func() bool { return book.headStatus() == status })
 }
 
-// TestBooksReturnToTheirTenants loses the machine of twenty books, and follows docs/TENANTS.md. The
-// gateway runs with the command of its systemd unit.
+// TestBooksReturnToTheirTenants loses the machine of twenty books, and follows
+// docs/operate/TENANTS.md. The gateway runs with the command of its systemd unit.
 func TestBooksReturnToTheirTenants(t *testing.T) {
 	testenv.Slow(t)
 	s := newSite(t)

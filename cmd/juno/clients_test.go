@@ -12,9 +12,9 @@ import (
 )
 
 var clientsFlag = flag.Bool("clients", false,
-	"run TestDemoShell, with the programs of docs/CLIENTS.md that are not in Go")
+	"run TestDemoShell, with the programs of docs/develop/CLIENTS.md that are not in Go")
 
-// clients run the programs of docs/CLIENTS.md: in which language, where, with what.
+// clients run the programs of docs/develop/CLIENTS.md: in which language, where, with what.
 var clients = []struct {
 	language, directory string
 	run                 []string

@@ -18,8 +18,8 @@ import (
 
 // The references of the command language and of SQL.
 var (
-	commandsPage = filepath.Join("..", "..", "docs", "COMMANDS.md")
-	sqlPage      = filepath.Join("..", "..", "docs", "SQL.md")
+	commandsPage = filepath.Join("..", "..", "docs", "reference", "COMMANDS.md")
+	sqlPage      = filepath.Join("..", "..", "docs", "reference", "SQL.md")
 )
 
 // typedAs is a line that a client types at the prompt of a shell: "alice> CreateAccount a".
@@ -112,7 +112,7 @@ func TestPagesHaveEveryCode(t *testing.T) {
 		sources []string
 	}{
 		{commandsPage, []string{"../../result.go", "../../db/state/refusal.go"}},
-		{filepath.Join("..", "..", "docs", "HOPPER.md"), []string{"../../db/hopper/error.go"}},
+		{"../../docs/reference/HOPPER.md", []string{"../../db/hopper/error.go"}},
 	} {
 		page, err := os.ReadFile(row.page)
 		if err != nil {

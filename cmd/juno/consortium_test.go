@@ -17,7 +17,7 @@ import (
 	"juno/internal/test/typist"
 )
 
-// TestConsortiumGuide follows docs/CONSORTIUM.md as four Unix users.
+// TestConsortiumGuide follows docs/operate/CONSORTIUM.md as four Unix users.
 func TestConsortiumGuide(t *testing.T) {
 	testenv.Long(t)
 	t.Run("as written", func(t *testing.T) {
@@ -42,7 +42,7 @@ func TestConsortiumGuide(t *testing.T) {
 // behind, if any, misses the last entries before it.
 func (c *consortium) followGuide(behind string) {
 	t := c.t
-	turns := typist.Turns(t, filepath.Join("..", "..", "docs", "CONSORTIUM.md"))
+	turns := typist.Turns(t, filepath.Join("..", "..", "docs", "operate", "CONSORTIUM.md"))
 	disaster := slices.IndexFunc(turns, func(turn typist.Turn) bool {
 		return strings.HasPrefix(turn.Command, "kill -9")
 	})

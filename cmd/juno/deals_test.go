@@ -17,7 +17,7 @@ import (
 
 func TestDealsSession(t *testing.T) {
 	testenv.Slow(t)
-	typeSession(t, filepath.Join("..", "..", "docs", "DEALS.md"))
+	typeSession(t, filepath.Join("..", "..", "docs", "develop", "DEALS.md"))
 }
 
 // bank is a program of testdata/clients, which has only the key of one limited client.

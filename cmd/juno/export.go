@@ -49,7 +49,7 @@ does not fit, and omitted if no currency has a fixed scale. Times are TIMESTAMP,
 identifies the ledger and the entry.
 
 ledger writes all entries as a journal for hledger and Ledger, and takes no --table. xlsx has typed
-cells, and without --table holds the postings. docs/IMPORT.md describes both.
+cells, and without --table holds the postings. docs/reference/IMPORT.md describes both.
 
 Other subcommands copy more: juno snapshot export writes the ledger as one verifiable file, juno
 backup copies it with its keys, juno archive keeps its log, juno dataset writes its history as

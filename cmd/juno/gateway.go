@@ -41,19 +41,19 @@ to standard error with the name of its token; --access-log adds reads and logins
 --record-callers also signs that name into each command, where the table callers shows it.
 
 Behind a reverse proxy, --trusted-proxy takes the client's address, the scheme and a path prefix
-from the proxy's headers. docs/HTTP.md has a configuration for nginx.
+from the proxy's headers. docs/reference/HTTP.md has a configuration for nginx.
 
 With --books it serves each subdirectory NAME for as long as it has a file named tokens. HTTP
 clients find it below /NAME/, and PostgreSQL clients as the database NAME. --sign-as names a client
 of each ledger. --tokens guards /metrics, and /-/books, where a token of juno token --manage
-creates books and their tokens. See docs/TENANTS.md.
+creates books and their tokens. See docs/operate/TENANTS.md.
 
 With --scratch it prints its address as JSON. A line such as "advance 7 days" on standard input
 moves the ledger's clock, and the end of the input deletes the ledger.
 
 With --standby, a copy from juno restore follows the primary of --archive, and serves reads. juno
 promote makes it the primary, and so does --promote-after. A replaced primary becomes a standby by
-itself, so both machines can have the same flags. See docs/FAILOVER.md.
+itself, so both machines can have the same flags. See docs/operate/FAILOVER.md.
 ` + archiveFlagHelp,
 	Args:  "[DIR]",
 	Setup: setupGateway,

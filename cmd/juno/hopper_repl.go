@@ -44,7 +44,7 @@ const replHelp = `Type a form, on one or more lines: (transfer! "alice" "bob" "U
   :send              submit the session's commands to the ledger; nothing is written until then
   :quit
 
-docs/HOPPER.md teaches the language.
+docs/reference/HOPPER.md teaches the language.
 `
 
 // repl is one session of juno hopper repl. Its commands run in a script.Session, and reach the

@@ -43,9 +43,9 @@ repeat an import, also after a crash, or to import an overlapping download. A st
 matched with the open items of the books. The oldest statement of an account also posts its opening
 balance. Nothing is written if the bank's balance would differ from the cleared balance, or if a row
 may be a duplicate; decide such a row with --plan and --decisions. The table imports lists the ids
-that --undo takes. docs/IMPORT.md describes columns, rules files, matching and limits, and
-docs/RECONCILIATION.md open items and balances.
-docs/MIGRATION.md explains how to move an application's ledger to Juno.
+that --undo takes. docs/reference/IMPORT.md describes columns, rules files, matching and limits, and
+docs/books/RECONCILIATION.md open items and balances.
+docs/develop/MIGRATION.md explains how to move an application's ledger to Juno.
 `,
 	Args:  "[DIR] [FILE]...",
 	Setup: setupImportFile,

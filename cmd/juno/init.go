@@ -43,7 +43,7 @@ client's key nor its money. See juno help admin protect.
 
 --nodes generates every key on this machine, which suits a trial. With --member, the genesis is made
 from the key requests (FILE.pub) that juno key generate writes, and DIR holds no secret: each party
-runs juno join. Nodes are numbered in the order of their requests. See docs/CONSORTIUM.md.
+runs juno join. Nodes are numbered in the order of their requests. See docs/operate/CONSORTIUM.md.
 `,
 	Setup: setupInit,
 }

@@ -70,7 +70,7 @@ func checkManual(t *testing.T, prefix string) {
 	}
 	man := run(t, nil, filepath.Join(prefix, "bin", "juno"), "manual")
 	for pattern, text := range map[string]string{
-		`docs/([\w.]+\.md)`: man, `\]\(([\w./]+\.md)`: string(index),
+		`docs/([\w./]+\.md)`: man, `\]\(([\w./]+\.md)`: string(index),
 	} {
 		cited := regexp.MustCompile(pattern).FindAllStringSubmatch(text, -1)
 		if len(cited) == 0 {
@@ -119,7 +119,7 @@ func TestInstall(t *testing.T) {
 	for _, name := range []string{
 		"bin/juno", "share/man/man1/juno.1", "share/bash-completion/completions/juno",
 		"share/zsh/site-functions/_juno", "share/fish/vendor_completions.d/juno.fish",
-		filepath.Join("share", "doc", "juno", "docs/OPERATIONS.md"),
+		filepath.Join("share", "doc", "juno", "docs/operate/OPERATIONS.md"),
 	} {
 		if st, err := os.Stat(filepath.Join(prefix, name)); err != nil || st.Size() == 0 {
 			t.Fatalf("%s is missing or empty: %v", name, err)
@@ -130,13 +130,13 @@ func TestInstall(t *testing.T) {
 	typist.Session(t, readme, filepath.Join(prefix, "bin"))
 }
 
-// TestGoModule follows the recipe of docs/CLIENTS.md in a new module, and runs that page's Go
+// TestGoModule follows the recipe of docs/develop/GO.md in a new module, and runs that page's Go
 // program there. It uses the last commit of this repository, to which git redirects the URL.
 func TestGoModule(t *testing.T) {
 	root := checkout(t)
 	commit := strings.TrimSpace(run(t, nil, "git", "-C", root, "rev-parse", "HEAD"))
-	recipe := strings.ReplaceAll(typist.Blocks(t, clientsPage, "text")[0], "COMMIT", commit)
-	program := typist.Blocks(t, clientsPage, "go")[0]
+	recipe := strings.ReplaceAll(typist.Blocks(t, goPage, "text")[0], "COMMIT", commit)
+	program := typist.Blocks(t, goPage, "go")[0]
 	t.Chdir(t.TempDir())
 	if err := os.WriteFile("main.go", []byte(program), 0o600); err != nil {
 		t.Fatal(err)

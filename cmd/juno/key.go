@@ -46,7 +46,8 @@ keys are kept; repeat the command to resolve and complete the change.
   juno key rotate --connect books --as carol
   juno key rotate books --as carol --to new.key
 
-A fresh key is protected like the old one. A key in an SSH agent needs --to; see docs/KEYS.md.
+A fresh key is protected like the old one. A key in an SSH agent needs --to; see
+docs/operate/KEYS.md.
 `,
 			Setup: setupKey("rotate", ""),
 		},

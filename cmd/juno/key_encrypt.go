@@ -18,7 +18,7 @@ var keyEncryptVerb = cli.Verb{
 
 The new passphrase is read from the terminal, or from the file named by JUNO_NEW_PASSPHRASE_FILE.
 FILE is replaced atomically by an OpenSSH private key. Backups and other copies of the file keep
-their old protection. See docs/KEYS.md.
+their old protection. See docs/operate/KEYS.md.
 `,
 	Setup: convertKey((*keyfile.File).Encrypt, "%s is encrypted\n"),
 }

@@ -21,7 +21,7 @@ var keyGenerateVerb = cli.Verb{
 
 FILE is the private key, and stays with its owner. FILE.pub holds no secret: send it to whoever runs
 juno init --member, or enrols the key later. Neither file is ever overwritten. See
-docs/CONSORTIUM.md, and docs/KEYS.md for passphrases and agents.
+docs/operate/CONSORTIUM.md, and docs/operate/KEYS.md for passphrases and agents.
 `,
 	Setup: setupKeyGenerate,
 }

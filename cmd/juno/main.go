@@ -61,7 +61,7 @@ var version string
 // manualNotes end the man page.
 const manualNotes = `.PP
 juno status \-\-connect also exits with 10 to 16, and any juno status with 16;
-docs/REFERENCE.md lists these codes.
+docs/reference/REFERENCE.md lists these codes.
 .SH SEE ALSO
 The manual begins at docs/README.md. Paths that begin with docs/ are relative to
 .IR /usr/share/doc/juno ,

@@ -19,7 +19,8 @@ import (
 	"juno/internal/test/typist"
 )
 
-// migration is a folder in which docs/MIGRATION.md is followed, and the old system's database.
+// migration is a folder in which docs/develop/MIGRATION.md is followed, and the old system's
+// database.
 type migration struct {
 	t   *testing.T
 	dir string
@@ -42,7 +43,7 @@ func TestMigrationGuide(t *testing.T) {
 		"cat > from-juno.sql":             func(string) { m.stopWrites() },
 		"cat > ended.sql":                 func(string) { m.retriesHolds(2) }, // voided, captured
 	}
-	page := filepath.Join("..", "..", "docs", "MIGRATION.md")
+	page := filepath.Join("..", "..", "docs", "develop", "MIGRATION.md")
 	steps := typist.Steps(strings.Join(typist.Blocks(t, page, "console"), ""))
 	var switchOver []typist.Step // the steps from the switch-over to the last comparison
 	for _, s := range steps {

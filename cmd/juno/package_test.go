@@ -158,12 +158,12 @@ func TestPackageRPM(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	pages, err := filepath.Glob(filepath.Join(checkout(t), "docs", "*.md"))
+	pages, err := filepath.Glob(filepath.Join(checkout(t), "docs", "*", "*.md"))
 	if err != nil || len(pages) == 0 {
 		t.Fatalf("no pages in docs: %v", err)
 	}
 	names := []string{"/usr/share/doc/juno/docs/"}
-	for _, page := range append(pages, "CHANGELOG.md", "THIRD_PARTY_NOTICES") {
+	for _, page := range append(pages, "TUTORIAL.md", "CHANGELOG.md", "THIRD_PARTY_NOTICES") {
 		names = append(names, filepath.Base(page))
 	}
 	for _, want := range names {

@@ -48,7 +48,7 @@ Lost entries may have voided a scheduled payment. So --accept-loss holds deadlin
 pending. Send the lost commands again, and then end the hold with juno resume.
 
 Exit code 4 means that the old primary may have been stopped, and DIR has not taken over: repeat the
-command. A promotion does not end a halt. See docs/FAILOVER.md.
+command. A promotion does not end a halt. See docs/operate/FAILOVER.md.
 `,
 	Args:  "[DIR]",
 	Setup: setupPromoteBooks,

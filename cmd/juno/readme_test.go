@@ -16,8 +16,11 @@ import (
 // readme is the page that everybody begins with.
 var readme = filepath.Join("..", "..", "README.md")
 
-// clientsPage has the example programs.
-var clientsPage = filepath.Join("..", "..", "docs", "CLIENTS.md")
+// These pages have the example programs.
+var (
+	goPage      = filepath.Join("..", "..", "docs", "develop", "GO.md")
+	clientsPage = filepath.Join("..", "..", "docs", "develop", "CLIENTS.md")
+)
 
 // TestReadmeSession types the README's session into one shell.
 func TestReadmeSession(t *testing.T) {
@@ -34,18 +37,18 @@ func TestTutorialSession(t *testing.T) {
 // TestBooksSession does so with the way from a bank statement to a balance sheet.
 func TestBooksSession(t *testing.T) {
 	testenv.Slow(t)
-	typeSession(t, filepath.Join("..", "..", "docs", "BOOKS.md"))
+	typeSession(t, filepath.Join("..", "..", "docs", "books", "BOOKS.md"))
 }
 
 // TestPendingSession does so with pending entries and their recipes.
 func TestPendingSession(t *testing.T) {
 	testenv.Slow(t)
-	typeHere(t, filepath.Join("..", "..", "docs", "PENDING.md"))
+	typeHere(t, filepath.Join("..", "..", "docs", "develop", "PENDING.md"))
 }
 
 // TestRetriesSession does so with the page on retries.
 func TestRetriesSession(t *testing.T) {
-	typeHere(t, filepath.Join("..", "..", "docs", "RETRIES.md"))
+	typeHere(t, filepath.Join("..", "..", "docs", "develop", "RETRIES.md"))
 }
 
 // TestTransactionsSession does so with transactions, through psql.
@@ -53,35 +56,35 @@ func TestTransactionsSession(t *testing.T) {
 	testenv.Long(t)
 	testenv.Need(t, "curl")
 	testenv.Need(t, "psql")
-	typeSession(t, filepath.Join("..", "..", "docs", "TRANSACTIONS.md"))
+	typeSession(t, filepath.Join("..", "..", "docs", "develop", "TRANSACTIONS.md"))
 }
 
 // TestReconciliationSession does so with the matching of statements and books.
 func TestReconciliationSession(t *testing.T) {
 	testenv.Slow(t)
-	typeSession(t, filepath.Join("..", "..", "docs", "RECONCILIATION.md"))
+	typeSession(t, filepath.Join("..", "..", "docs", "books", "RECONCILIATION.md"))
 }
 
 // TestImportSession does so with each shape of an imported file.
 func TestImportSession(t *testing.T) {
 	testenv.Slow(t)
-	typeSession(t, filepath.Join("..", "..", "docs", "IMPORT.md"))
+	typeSession(t, filepath.Join("..", "..", "docs", "reference", "IMPORT.md"))
 }
 
 // TestFunctionsSession does so with the examples of SQL functions.
 func TestFunctionsSession(t *testing.T) {
-	typeHere(t, filepath.Join("..", "..", "docs", "FUNCTIONS.md"))
+	typeHere(t, filepath.Join("..", "..", "docs", "reference", "FUNCTIONS.md"))
 }
 
 // TestPrivacySession does so with the page on limited readers.
 func TestPrivacySession(t *testing.T) {
 	testenv.Slow(t)
-	typeSession(t, filepath.Join("..", "..", "docs", "PRIVACY.md"))
+	typeSession(t, filepath.Join("..", "..", "docs", "operate", "PRIVACY.md"))
 }
 
 // TestAuditSession does so with the audit recipes.
 func TestAuditSession(t *testing.T) {
-	typeSession(t, filepath.Join("..", "..", "docs", "AUDIT.md"))
+	typeSession(t, filepath.Join("..", "..", "docs", "books", "AUDIT.md"))
 }
 
 // TestTenantsSession does so with the page on many books.
@@ -90,33 +93,33 @@ func TestTenantsSession(t *testing.T) {
 	for _, program := range []string{"curl", "psql", "flock"} {
 		testenv.Need(t, program)
 	}
-	typeSession(t, filepath.Join("..", "..", "docs", "TENANTS.md"))
+	typeSession(t, filepath.Join("..", "..", "docs", "operate", "TENANTS.md"))
 }
 
 // TestHTTPSession does so with the examples of the HTTP API.
 func TestHTTPSession(t *testing.T) {
 	testenv.Long(t)
 	testenv.Need(t, "curl")
-	typeSession(t, filepath.Join("..", "..", "docs", "HTTP.md"))
+	typeSession(t, filepath.Join("..", "..", "docs", "reference", "HTTP.md"))
 }
 
 // TestBackupSession does so with backups and restores.
 func TestBackupSession(t *testing.T) {
 	testenv.Long(t)
-	typeSession(t, filepath.Join("..", "..", "docs", "BACKUP.md"))
+	typeSession(t, filepath.Join("..", "..", "docs", "operate", "BACKUP.md"))
 }
 
 // TestFailoverSession does so with a primary and its standby.
 func TestFailoverSession(t *testing.T) {
 	testenv.Long(t)
 	testenv.Need(t, "curl")
-	typeSession(t, filepath.Join("..", "..", "docs", "FAILOVER.md"))
+	typeSession(t, filepath.Join("..", "..", "docs", "operate", "FAILOVER.md"))
 }
 
 // TestRecoverySession does so with the recovery of a voter and of a lost quorum.
 func TestRecoverySession(t *testing.T) {
 	testenv.Long(t)
-	typeSession(t, filepath.Join("..", "..", "docs", "RECOVERY.md"))
+	typeSession(t, filepath.Join("..", "..", "docs", "operate", "RECOVERY.md"))
 }
 
 // TestRestoredVoterSession does what that page forbids: it starts a voter from a backup.
@@ -128,31 +131,31 @@ func TestRestoredVoterSession(t *testing.T) {
 // TestContractsSession does so with the session of the page on contracts.
 func TestContractsSession(t *testing.T) {
 	testenv.Slow(t)
-	typeSession(t, filepath.Join("..", "..", "docs", "CONTRACTS.md"))
+	typeSession(t, filepath.Join("..", "..", "docs", "develop", "CONTRACTS.md"))
 }
 
 // TestOperationsSession does so with what operators are told to do.
 func TestOperationsSession(t *testing.T) {
 	testenv.Long(t)
-	typeSession(t, filepath.Join("..", "..", "docs", "OPERATIONS.md"))
+	typeSession(t, filepath.Join("..", "..", "docs", "operate", "OPERATIONS.md"))
 }
 
 // TestKeysSession does so with the page on keys.
 func TestKeysSession(t *testing.T) {
 	testenv.Long(t)
-	typeSession(t, filepath.Join("..", "..", "docs", "KEYS.md"))
+	typeSession(t, filepath.Join("..", "..", "docs", "operate", "KEYS.md"))
 }
 
 // TestArchivesSession does so with that of the page on archives.
 func TestArchivesSession(t *testing.T) {
 	testenv.Slow(t)
-	typeSession(t, filepath.Join("..", "..", "docs", "ARCHIVES.md"))
+	typeSession(t, filepath.Join("..", "..", "docs", "operate", "ARCHIVES.md"))
 }
 
 // TestDatasetsSession does so with that of the page on datasets.
 func TestDatasetsSession(t *testing.T) {
 	testenv.Slow(t)
-	typeSession(t, filepath.Join("..", "..", "docs", "DATASETS.md"))
+	typeSession(t, filepath.Join("..", "..", "docs", "books", "DATASETS.md"))
 }
 
 // TestWitnessesSession does so with the page on witnesses: a thief of all keys of a ledger shows a
@@ -160,7 +163,7 @@ func TestDatasetsSession(t *testing.T) {
 func TestWitnessesSession(t *testing.T) {
 	testenv.Long(t)
 	testenv.Need(t, "curl")
-	typeSession(t, filepath.Join("..", "..", "docs", "WITNESSES.md"))
+	typeSession(t, filepath.Join("..", "..", "docs", "operate", "WITNESSES.md"))
 }
 
 // typeSession types the sessions of a page into a shell. The juno there is the one of TestMain.
@@ -173,11 +176,11 @@ func typeSession(t *testing.T, page string) {
 	typist.Session(t, page, filepath.Dir(program))
 }
 
-// TestClientsProgram runs the Go program of docs/CLIENTS.md and compares its output with its
+// TestClientsProgram runs the Go program of docs/develop/GO.md and compares its output with its
 // comment. A second run finds the ledger of the first, and must print the same.
 func TestClientsProgram(t *testing.T) {
 	testenv.Long(t)
-	for _, program := range typist.Blocks(t, clientsPage, "go") {
+	for _, program := range typist.Blocks(t, goPage, "go") {
 		built := filepath.Join(t.TempDir(), "program")
 		buildHere(t, program, built)
 		_, comment, _ := strings.Cut(program, "// Output:\n")

@@ -14,7 +14,7 @@ import (
 )
 
 func TestReceiptsPage(t *testing.T) {
-	typeHere(t, filepath.Join("..", "..", "docs", "RECEIPTS.md"))
+	typeHere(t, filepath.Join("..", "..", "docs", "books", "RECEIPTS.md"))
 }
 
 // TestReceiptsOfCluster: every receipt that a cluster of four issues verifies, with its result

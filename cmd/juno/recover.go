@@ -39,7 +39,7 @@ books is a clients' directory. A source is the directory of a stopped node, a ba
 an archive; entries that are damaged in one source are taken from the others. The ledger continues
 after the highest certified entry of all sources, with new nodes and a new hash; the threshold of
 administrators must approve. If the cluster still has a quorum, use juno node recover instead.
-docs/RECOVERY.md has the procedure.
+docs/operate/RECOVERY.md has the procedure.
 `,
 	Verbs: []cli.Verb{
 		{

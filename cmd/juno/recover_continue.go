@@ -22,7 +22,7 @@ var continueVerb = cli.Verb{
 
 NEWDIR gets the history, the settings and the clients' keys of COPY, with a new identity and a new
 node key. Its genesis records that later entries were left behind. COPY is not changed. If any
-entry is pending, NEWDIR holds its deadlines until juno resume. See docs/BACKUP.md.
+entry is pending, NEWDIR holds its deadlines until juno resume. See docs/operate/BACKUP.md.
 `,
 	Setup: setupContinue,
 }

@@ -11,10 +11,10 @@ import (
 	"juno/internal/cli"
 )
 
-// TestReferenceSubcommands checks that docs/REFERENCE.md lists the subcommands under the same
-// headings, and in the same order, as juno help.
+// TestReferenceSubcommands checks that docs/reference/REFERENCE.md lists the subcommands under the
+// same headings, and in the same order, as juno help.
 func TestReferenceSubcommands(t *testing.T) {
-	page, err := os.ReadFile(filepath.Join("..", "..", "docs", "REFERENCE.md"))
+	page, err := os.ReadFile(filepath.Join("..", "..", "docs", "reference", "REFERENCE.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -36,6 +36,6 @@ func TestReferenceSubcommands(t *testing.T) {
 		t.Errorf("juno help lacks headings or subcommands:\n%s", help.String())
 	}
 	if !slices.Equal(got, want) {
-		t.Errorf("docs/REFERENCE.md lists the subcommands\n%v, want\n%v", got, want)
+		t.Errorf("docs/reference/REFERENCE.md lists the subcommands\n%v, want\n%v", got, want)
 	}
 }

@@ -36,7 +36,8 @@ var restoreVerb = cli.Verb{
 
 SOURCE is a backup, a node's directory, an archive or an export, and is not changed. DIR must be
 absent or empty. The history is verified and executed, so DIR is ready to be queried. The command
-prints the last entry, its time, and the pending entries that are overdue now. See docs/BACKUP.md.
+prints the last entry, its time, and the pending entries that are overdue now. See
+docs/operate/BACKUP.md.
 
 After a kill or Ctrl-C, repeat the command. It verifies all of SOURCE again, and continues the
 execution where it stopped, provided that SOURCE still has the same history.
@@ -50,7 +51,7 @@ is unreachable, incomplete or older than DIR, it warns and tries again. It exits
 promote or juno resume has made DIR the primary. It exits with 3 if the archive has another history,
 as when DIR has entries that a promotion has abandoned. SOURCE becomes the setting archive of DIR,
 and is refused if that setting names another archive. --metrics serves the standby's lag to
-Prometheus. See docs/FAILOVER.md.
+Prometheus. See docs/operate/FAILOVER.md.
 
 --writer restores the entries that a promotion has abandoned, read-only. juno status prints the id.
 If a copy has forked the history without being promoted or resumed, --writer can also select that
@@ -72,7 +73,7 @@ original ledger.
 its tokens. The archive that --from names supplies the newer entries and changes of tokens, also for
 a restored book that has not yet taken over. Without such an archive, a book with tokens needs
 --accept-old-tokens. Books that were created by API need no backup, but only the archive and their
-master key. A book that fails stops no other. See docs/TENANTS.md.
+master key. A book that fails stops no other. See docs/operate/TENANTS.md.
 
 A restored ledger of one node accepts no writes until juno promote makes it the primary, or juno
 resume if it has no archive. Both hold deadlines if it has pending entries, so that lost commands
@@ -405,7 +406,8 @@ func (r *restored) printNext(c cli.Console) {
 	const readOnly = "it is read-only, because a write would fork the ledger; to continue it: "
 	switch dir := shellWord(r.path); {
 	case r.Rewound && r.Voters > 1:
-		fmt.Fprintf(c.Out, readOnly+"juno recover approve with --from %s (docs/RECOVERY.md)\n", dir)
+		fmt.Fprintf(c.Out, readOnly+"juno recover approve with --from %s "+
+			"(docs/operate/RECOVERY.md)\n", dir)
 	case r.Rewound && r.CanWrite:
 		fmt.Fprintf(c.Out, readOnly+"juno recover continue %s NEWDIR\n", dir)
 	case r.Rewound:

@@ -36,7 +36,7 @@ if any entry is pending. Send the lost commands again, and then end the hold wit
 --release-deadlines. Without that flag, repeating the command keeps the hold.
 
 A copy with an archive is refused. It needs juno promote, which catches up and fences the old
-primary. See docs/FAILOVER.md, and docs/BACKUP.md for held deadlines.
+primary. See docs/operate/FAILOVER.md, and docs/operate/BACKUP.md for held deadlines.
 `,
 	Args:  "[DIR]",
 	Setup: forBooks(setupMode(false), "sign-only", "with"),

@@ -28,11 +28,11 @@ var shellVerb = cli.Verb{
   juno shell books --arg who=alice --arg at:index=6 \
       -c 'SELECT balance FROM accounts AS OF :at WHERE name = :who'
 
-In the shell, \? lists what can be typed, and \h NAME explains one command. docs/SHELL.md describes
-read_csv, temporary views and \copy.
+In the shell, \? lists what can be typed, and \h NAME explains one command. docs/books/SHELL.md
+describes read_csv, temporary views and \copy.
 
 Exit code 4 means that the outcome of a command is unknown. Send it again with the same reference
-(ref): it is applied once. See docs/RETRIES.md, which also explains --request.
+(ref): it is applied once. See docs/develop/RETRIES.md, which also explains --request.
 
 --arg binds a SQL parameter: NAME=VALUE for :name, 1=VALUE for the first ? or ?1. Values are text,
 unless NAME:KIND=VALUE gives another type: int, amount, bool, index, time, bytes, real or null.
@@ -44,7 +44,7 @@ COMMIT, they are discarded and the exit code is 1.
 the command to a file with --sign-only FILE. He signs it with --with FILE and the same text after
 -c, and the original sender submits it with --with FILE. A command with a ref is then a deal: it can
 wait until the deadline of --until, and its sender can --withdraw it. If the deal has an id, any
-party can end all proposals with that id by --cancel. See docs/DEALS.md.
+party can end all proposals with that id by --cancel. See docs/develop/DEALS.md.
 `,
 	Args:  "[DIR]",
 	Setup: setupShell,

@@ -19,7 +19,9 @@ import (
 	"juno/internal/test/testenv"
 )
 
-func TestShellPage(t *testing.T) { typeSession(t, filepath.Join("..", "..", "docs", "SHELL.md")) }
+func TestShellPage(t *testing.T) {
+	typeSession(t, filepath.Join("..", "..", "docs", "books", "SHELL.md"))
+}
 
 // TestHelpExamples runs the examples of \h in their order.
 func TestHelpExamples(t *testing.T) {

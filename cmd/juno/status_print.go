@@ -115,8 +115,8 @@ func printStatusCSV(c cli.Console, s *diagnosis.Cluster) error {
 	return csv.NewWriter(c.Out).WriteAll(rows)
 }
 
-// statusJSON is the output of juno status --format json. docs/METRICS.md explains the names,
-// which do not change.
+// statusJSON is the output of juno status --format json. docs/operate/METRICS.md explains the
+// names, which do not change.
 type statusJSON struct {
 	Ledger   string              `json:"ledger"`
 	Epoch    uint32              `json:"epoch"`

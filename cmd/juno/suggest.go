@@ -15,10 +15,10 @@ func suggest(word string, verbs []cli.Verb) string {
 	case "create", "new":
 		return "juno init DIR creates a ledger"
 	case "failover", "switchover", "takeover":
-		return "juno help promote says how a standby takes over; see docs/FAILOVER.md"
+		return "juno help promote says how a standby takes over; see docs/operate/FAILOVER.md"
 	case "standby", "replica", "follow":
 		return "juno restore ARCHIVE DIR --update --follow keeps a standby, and juno promote " +
-			"lets it take over; see docs/FAILOVER.md"
+			"lets it take over; see docs/operate/FAILOVER.md"
 	case "dump", "copy":
 		return "juno help export lists the ways to copy data out"
 	}

@@ -36,7 +36,7 @@ shop and shop:eu, but not shop2. With --client it also sees all commands of that
 writes only as that client. Both need a SetScope that limits the client to the token's accounts.
 
 With --manage, a token in the --tokens file of juno gateway --books can create books, and issue and
-revoke their tokens, below /-/books. It cannot read a book itself. See docs/TENANTS.md.
+revoke their tokens, below /-/books. It cannot read a book itself. See docs/operate/TENANTS.md.
 
 If standard output is the file tokens in a ledger's directory, that file also gets a comment with
 the ledger's hash. juno gateway --books then serves no other ledger with these tokens.

@@ -28,7 +28,7 @@ release on every node: the upgrade is refused unless every voter reports that it
 rules. Administrators approve it; in a ledger that has none, the key of its node does.
 
 An upgrade cannot be undone. Afterwards earlier releases refuse the ledger's log, backups and
-exports. See docs/UPGRADING.md.
+exports. See docs/operate/UPGRADING.md.
 `,
 	Args:  "[DIR]",
 	Setup: setupUpgrade,

@@ -51,7 +51,8 @@ func (o *otherLedger) compareReceipt(
 		var verdict ties.Verdict
 		verdict, err = o.compareRows(ctx, c, r.query)
 		what, same = "rows", verdict != ties.Different
-		hint = "; if an earlier release signed them, see \"Recheck receipts\" in docs/RECEIPTS.md"
+		hint = "; if an earlier release signed them, see \"Recheck receipts\" " +
+			"in docs/books/RECEIPTS.md"
 		if verdict == ties.Equivalent {
 			what += ", apart from an order or a choice that the statement leaves open"
 		}

@@ -32,7 +32,7 @@ var witnessVerb = cli.Verb{
 
 A witness cosigns a ledger's head only if it extends the last head that it cosigned. All verifiers
 that require its signature therefore see the same history, even if every node key is stolen. See
-docs/WITNESSES.md.
+docs/operate/WITNESSES.md.
 `,
 	Verbs: []cli.Verb{
 		{

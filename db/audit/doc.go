@@ -2,7 +2,7 @@
 // verify functions of SQL and juno verify, which checks a directory, an export or a snapshot
 // offline. Read auditor.go first.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // # Concepts
 //

@@ -1,7 +1,7 @@
 // Package hopper is the language of contracts: small, typed, strict and functional, written in
-// s-expressions. docs/HOPPER.md teaches it.
+// s-expressions. docs/reference/HOPPER.md teaches it.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // Read exec.go first, then check.go. docs/GLOSSARY.md defines the terms of a ledger.
 //

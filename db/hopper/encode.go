@@ -10,7 +10,7 @@ import (
 )
 
 // These tags are the first byte of an encoded value. The comments list what follows the tag.
-// Lengths and numbers of values are uvarints. docs/FORMATS.md has the table.
+// Lengths and numbers of values are uvarints. docs/internals/FORMATS.md has the table.
 const (
 	tagUnit   = 0x00
 	tagFalse  = 0x01

@@ -6,10 +6,10 @@ import (
 	"juno/internal/access/scope"
 )
 
-// A limited reader gets a View that already hides the rows outside its scope (docs/PRIVACY.md), so
-// the engine does not filter those rows. It must refuse the tables and functions that could read
-// past that View. It allows those that are declared here to read nothing but the View or public
-// data.
+// A limited reader gets a View that already hides the rows outside its scope
+// (docs/operate/PRIVACY.md), so the engine does not filter those rows. It must refuse the tables
+// and functions that could read past that View. It allows those that are declared here to read
+// nothing but the View or public data.
 
 // access says what a table or a native function gives to a limited reader.
 type access uint8

@@ -12,7 +12,7 @@ func TestEveryTableAndFunctionIsDeclaredForLimitedReaders(t *testing.T) {
 	}
 	for _, name := range names {
 		if accessOf(name) == accessUndeclared {
-			t.Errorf("%s: declare it in access.go, and in docs/PRIVACY.md", name)
+			t.Errorf("%s: declare it in access.go, and in docs/operate/PRIVACY.md", name)
 		}
 	}
 	if r := (run{limited: true}); r.admit("new_table") == nil {

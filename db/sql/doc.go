@@ -1,7 +1,7 @@
 // Package sql executes SQL queries over the ledger: over every table, at any point in time,
 // with exact arithmetic.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // The tables read a [Source]. SQLite (modernc.org/sqlite/lib) serves as a library of functions.
 // Read engine.go first, then table.go, which shows how a table is defined. In the files tables*.go,
@@ -11,7 +11,7 @@
 //
 // A statement is in the dialect [juno.DialectJuno] and the time zone UTC, unless the fields of its
 // [juno.Query] or the prefix SET STATEMENT dialect = '…', timezone = '…' FOR choose others.
-// docs/SQL.md lists the differences. What PostgreSQL has and the engine lacks is a
+// docs/reference/SQL.md lists the differences. What PostgreSQL has and the engine lacks is a
 // [juno.QueryError] with the code 0A000.
 //
 // # How a statement is executed

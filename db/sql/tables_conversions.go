@@ -5,7 +5,7 @@ import "juno/db/internal/books"
 // conversionsTable defines conversions, which explains the exchange gains and losses of an income
 // statement in one reporting currency. An exchange has two sides, the money sold and the money
 // bought, which may be posted in separate entries. The report pairs them, and a side without a
-// partner is open (docs/SQL.md#exchanges-in-separate-entries).
+// partner is open (docs/reference/SQL.md#exchanges-in-separate-entries).
 func conversionsTable() *tableInfo {
 	type row = books.ConversionRow
 	return reportTable(tableInfo{

@@ -10,7 +10,7 @@ import (
 )
 
 // Statements share the slots of a lane in time slices. Equal reports therefore end together, and
-// not one after another. docs/DECISIONS.md gives the reasons.
+// not one after another. docs/internals/DECISIONS.md gives the reasons.
 
 const (
 	// timeSlice is how long a statement computes before it offers its slot to others.

@@ -2,7 +2,7 @@
 // balances, currencies, keys and request windows, and whether an entry is valid in the log at all.
 // It reads no clock and no disk: the same log gives the same bytes on every node.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // Read machine.go first. payment.go then shows how money moves, journal.go how a journal command is
 // executed, and prefix.go how an entry is validated before it is appended. element.go lists the
@@ -32,7 +32,8 @@
 // never changes, so that old logs replay to the same hashes. The code therefore keeps the behaviour
 // of every version, and branches on [juno.RulesJournal] (3), [juno.RulesAtomic] (4),
 // [juno.RulesHold] (5), [juno.RulesParties] (6) and [juno.RulesShares] (7). A constant that is
-// "part of" a rules version must never be changed. docs/RULES.md lists what each version adds.
+// "part of" a rules version must never be changed. docs/reference/RULES.md lists what each version
+// adds.
 //
 // # Accounts
 //

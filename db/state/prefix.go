@@ -25,11 +25,11 @@ var (
 	ErrPayload = errors.New("bad payload")
 )
 
-// Prefix validates entries against the log before them (docs/SPECIFICATION.md §3.8), however much
-// of that log has been executed. It checks structure and size, the validity of the key, request
-// ids, expiry, client batches, and changes of keys, membership and mode. Apart from HaltedBy, its
-// state depends only on the genesis and the log, so all correct nodes give the same verdict on an
-// entry. It can be rolled back to any index that is not committed yet.
+// Prefix validates entries against the log before them (docs/internals/SPECIFICATION.md §3.8),
+// however much of that log has been executed. It checks structure and size, the validity of the
+// key, request ids, expiry, client batches, and changes of keys, membership and mode. Apart from
+// HaltedBy, its state depends only on the genesis and the log, so all correct nodes give the same
+// verdict on an entry. It can be rolled back to any index that is not committed yet.
 //
 // Append does not check the signatures of commands and batches. Checking them one by one would cost
 // twenty times as much as everything else. The caller must first check them with Verify, which
@@ -126,7 +126,8 @@ func (p *Prefix) Rules() uint8 { return p.rules }
 func (p *Prefix) Mode() Mode { return p.mode }
 
 // BatchLeft returns how many commands of a client batch must still follow, or 0 between batches.
-// The entries that a leader sends together must end between batches (docs/SPECIFICATION.md §3.2).
+// The entries that a leader sends together must end between batches
+// (docs/internals/SPECIFICATION.md §3.2).
 func (p *Prefix) BatchLeft() int {
 	if p.batch == nil {
 		return 0

@@ -19,7 +19,7 @@ import (
 // juno.RulesParties it may also debit the accounts of its cosigners (see scopeAllows). It may not
 // otherwise read or change an account or a module outside its scope. Its result may show whether
 // such an account exists and takes a payment, but must not reveal its balance or its terms
-// (docs/PRIVACY.md).
+// (docs/operate/PRIVACY.md).
 
 func appendScopeKey(b []byte, client string) []byte {
 	return append(append(b, journal.ScopePrefix...), client...)

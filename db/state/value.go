@@ -47,8 +47,9 @@ type Account struct {
 	daily bool
 }
 
-// Terms returns the kind, status, limits and tags of the account, encoded as docs/FORMATS.md
-// describes. It returns nil if neither Open nor SetAccount has touched the account.
+// Terms returns the kind, status, limits and tags of the account, encoded as
+// docs/internals/FORMATS.md describes. It returns nil if neither Open nor SetAccount has touched
+// the account.
 func (a *Account) Terms() []byte {
 	if a.terms == nil {
 		return nil

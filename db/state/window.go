@@ -11,7 +11,7 @@ import (
 
 // WindowRequests is the number of a client's latest request ids that are remembered one by one. An
 // id that is this much or more below the highest one is too old to be used, whether or not it was
-// used before (docs/SPECIFICATION.md, C1).
+// used before (docs/internals/SPECIFICATION.md, C1).
 const WindowRequests = cost.WindowRequests
 
 const windowBytesMax = WindowRequests / 8

@@ -8,5 +8,5 @@
 //
 // The package cannot open an existing directory, so it never sets the clock of a real ledger.
 //
-// This package is for applications (docs/CLIENTS.md#go-packages).
+// This package is for applications (docs/develop/GO.md#go-packages).
 package scratch

@@ -1,7 +1,7 @@
 // Package cometbft lets the nodes of a Juno ledger reach consensus by CometBFT instead of package
 // cluster. It is a module of its own, so that other programs need not depend on CometBFT.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // Read application.go first, which is the ledger as CometBFT's application (ABCI). Then read
 // start.go, which assembles a node, and notary.go, which makes Juno's certificates.

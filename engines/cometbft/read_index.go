@@ -10,9 +10,10 @@ import (
 )
 
 // A node confirms a read with heartbeats, as package cluster does with its probes
-// (docs/SPECIFICATION.md §3.9). An acknowledged entry has a certificate, so a quorum of voters has
-// executed it. Any other quorum includes a correct one of them. So the node has every acknowledged
-// entry once it has executed as much as each voter of a quorum reports after the read has begun.
+// (docs/internals/SPECIFICATION.md §3.9). An acknowledged entry has a certificate, so a quorum of
+// voters has executed it. Any other quorum includes a correct one of them. So the node has every
+// acknowledged entry once it has executed as much as each voter of a quorum reports after the read
+// has begun.
 
 // quorumRead is the state of one call of ReadIndex in one epoch. For example, a read that has begun
 // at the stamp 8,000 has heard since then that node2 has executed entry 9, and node3 entry 7.

@@ -1,7 +1,7 @@
 // Package explorer is the web UI of a ledger. The gateway serves its pages beside the API, and does
 // any authentication of the reader before it calls this package.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // # Pages
 //
@@ -67,6 +67,6 @@
 // and no inline ones. No page writes to the ledger.
 //
 // Only charts, folding, the live list, saving and checking receipts, and conveniences such as
-// following the slider while it moves need JavaScript. docs/DEPENDENCIES.md lists the third-party
-// files in the folder static.
+// following the slider while it moves need JavaScript. docs/internals/DEPENDENCIES.md lists the
+// third-party files in the folder static.
 package explorer

@@ -36,7 +36,7 @@ type proxied struct {
 
 // nginxOfManual returns the manual's configuration, and its lines for single sign-on.
 func nginxOfManual(t *testing.T) (config, signOn string) {
-	manual, err := os.ReadFile(filepath.Join("..", "..", "docs", "HTTP.md"))
+	manual, err := os.ReadFile(filepath.Join("..", "..", "docs", "reference", "HTTP.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -24,8 +24,8 @@ var errTwoReadings = &juno.RefusalError{
 // In the language Hoplite, a text may begin with a memo, which juno.CodeMark separates from the
 // code. The mark can also occur in a comment or a string of a program. So Language returns a
 // *juno.RefusalError if the text has two readings: as a memo with a command, and as a program or a
-// journal command (docs/RECEIPTS.md). That never happens for a text from juno.TransferText, or for
-// a canonical text without a program.
+// journal command (docs/internals/VERIFIERS.md). That never happens for a text from
+// juno.TransferText, or for a canonical text without a program.
 func Language(text string) (juno.Language, error) {
 	language, err := SignedLanguage(text)
 	memo, rest, marked := strings.Cut(text, juno.CodeMark)

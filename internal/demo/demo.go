@@ -42,7 +42,7 @@ Runs four juno server processes and one client on this machine, for about half a
 uses an embedded ledger instead. The demo ends in the shell, or exits if there is no terminal or
 with --batch. It leaves no process running.
 
---audit only creates an embedded ledger with the invented books that docs/AUDIT.md examines.
+--audit only creates an embedded ledger with the invented books that docs/books/AUDIT.md examines.
 `,
 		Setup: func(set *flag.FlagSet) cli.Action { return setup(set, tools) },
 	}

@@ -21,8 +21,8 @@ import (
 //go:embed sample_books.txt
 var sampleBooks string
 
-// createSampleBooks creates the ledger of docs/AUDIT.md. Audit queries depend on commit times, so
-// the ledger runs on a clock that shows the time of each line.
+// createSampleBooks creates the ledger of docs/books/AUDIT.md. Audit queries depend on commit
+// times, so the ledger runs on a clock that shows the time of each line.
 func createSampleBooks(ctx context.Context, path string) error {
 	return createBooks(ctx, path, sampleBooks)
 }

@@ -47,7 +47,7 @@ var correctedBooks = strings.NewReplacer(
 
 // TestRecipesWithCapturesAndParts runs recipes of the manual on correctedBooks.
 func TestRecipesWithCapturesAndParts(t *testing.T) {
-	page, err := os.ReadFile(filepath.Join("..", "..", "docs", "AUDIT.md"))
+	page, err := os.ReadFile(filepath.Join("..", "..", "docs", "books", "AUDIT.md"))
 	path := filepath.Join(t.TempDir(), "books")
 	if err == nil {
 		err = createBooks(t.Context(), path, correctedBooks)

@@ -25,8 +25,8 @@ const (
 	// MayBeReplaced is why the reads of such a node may be stale.
 	MayBeReplaced = "cannot reach its archive, so a standby may have replaced it"
 	// HaltedItself is reported by a node that accepts no commands because two different states
-	// at one checkpoint each have enough voters to overrule a node (docs/SPECIFICATION.md, Y4).
-	// Its report also has Halted set.
+	// at one checkpoint each have enough voters to overrule a node
+	// (docs/internals/SPECIFICATION.md, Y4). Its report also has Halted set.
 	HaltedItself = "the node has halted itself, because the voters had different states at a " +
 		"checkpoint; when juno status shows equal states, juno resume ends that"
 )

@@ -120,7 +120,7 @@ func GatewayWarning(v Verdict) string {
 
 // Votes reports whether a node that the membership lists as a voter signs votes. On Juno's own
 // engine, a node whose state is wrong or damaged normally goes on voting, because votes need only
-// the log (docs/SPECIFICATION.md, H4).
+// the log (docs/internals/SPECIFICATION.md, H4).
 func Votes(r *juno.NodeReport) bool {
 	// CometBFT stores the hash of the state with its blocks, so a wrong state stops the node.
 	stopped := r.Role == roleQuarantined || r.Quarantine != "" && onOtherEngine(r)
@@ -131,7 +131,7 @@ func Votes(r *juno.NodeReport) bool {
 func Answers(r *juno.NodeReport) bool { return r.Quarantine == "" && r.Stalled != Rebuilding }
 
 // roleQuarantined is the role of a node that has left the consensus, because other voters
-// contradict its log or its state at a checkpoint (docs/SPECIFICATION.md, H2).
+// contradict its log or its state at a checkpoint (docs/internals/SPECIFICATION.md, H2).
 const roleQuarantined = "quarantined"
 
 // readRefusal returns the error for reads at a node whose state must not be used, or nil.

@@ -22,8 +22,8 @@ import (
 	"juno/internal/test/testenv"
 )
 
-// push is one way to take a limit of docs/REFERENCE.md to its end. It returns the last result. What
-// it leaves open in its session stays open.
+// push is one way to take a limit of docs/reference/REFERENCE.md to its end. It returns the last
+// result. What it leaves open in its session stays open.
 type push func(h *hosted, conn *pgconn.PgConn) string
 
 // sending returns a push that sends a text, and then another n times with a new number for #.

@@ -2,7 +2,7 @@
 // pg_catalog and information_schema from a [juno.Schema]. A client that lists tables, columns and
 // keys gets the rows that it would get from a PostgreSQL server with the same tables.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // Read catalog.go first, and then ledger.go, which fills the relations. As in PostgreSQL, a
 // relation is a table, view or index, an attribute is a column, and an oid is the number of an

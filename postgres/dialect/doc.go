@@ -2,7 +2,7 @@
 // For a query it also finds the types of the parameters and results, and whether it is for the
 // ledger (package juno/db/sql) or for juno/postgres/catalog.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // Read statement.go first, and then read.go. To read a statement, in this package, is to parse it.
 // An oid is PostgreSQL's number for a type or another object. To resolve a query is to look up its

@@ -1,7 +1,7 @@
 // Package reference starts a real PostgreSQL server for tests that compare Juno's results with
 // PostgreSQL's. It is only for tests.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // The server is this machine's PostgreSQL 15. It listens on its own loopback port, and is stopped
 // when the test ends.

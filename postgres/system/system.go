@@ -2,7 +2,7 @@
 // of pg_catalog and information_schema with their columns. Package juno/postgres/dialect needs them
 // to classify a query, and package juno/postgres/catalog to answer it.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // Both lists were taken from a PostgreSQL server. Oids, the numbers of objects, are the same on
 // every server below 10000, and clients rely on some of them. The higher ones are as on that

@@ -2,7 +2,7 @@
 // passes their contents to package verify, which alone decides what they prove, and to db/audit,
 // which replays the log. In the source, read options.go and directory.go first.
 //
-// This package is for applications (docs/CLIENTS.md#go-packages).
+// This package is for applications (docs/develop/GO.md#go-packages).
 //
 // # Concepts
 //

@@ -1,4 +1,4 @@
-// The bytes that the cosigners of a deal sign (docs/FORMATS.md).
+// The bytes that the cosigners of a deal sign (docs/internals/FORMATS.md).
 
 import { fixed, join, unhex, uvarint, type Hex } from "./bytes.ts";
 

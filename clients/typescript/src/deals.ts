@@ -1,5 +1,5 @@
 // Deals: commands that several parties sign with their own keys, one after the other. The file of
-// a deal is a command with the deadline in place of the request number (docs/FORMATS.md).
+// a deal is a command with the deadline in place of the request number (docs/internals/FORMATS.md).
 
 import { batchWrite, fitsGroup, writesOf, type Batch } from "./batches.ts";
 import { hash, hex, join, Refused, sized, unhex, utf8, uvarint, want, whole } from "./bytes.ts";

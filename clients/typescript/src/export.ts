@@ -1,6 +1,6 @@
 // Whole ledgers in a file (juno snapshot export --whole): the chain, who signed every entry, and
-// that nodes committed it (docs/RECEIPTS.md, "Checking an export"). What commands do is not
-// computed.
+// that nodes committed it (docs/internals/VERIFIERS.md, "Checking an export"). What commands do is
+// not computed.
 
 import { Decompress } from "fzstd";
 import { hash, join, Reader, Refused, same, U64, want, whole } from "./bytes.ts";
@@ -209,7 +209,7 @@ class Log {
     }
   }
 
-  /** Judges the next entry by those before it (docs/SPECIFICATION.md, C1). */
+  /** Judges the next entry by those before it (docs/internals/SPECIFICATION.md, C1). */
   append(e: Entry): void {
     want(e.index === this.tip.index + 1n, `entry ${e.index} behind entry ${this.tip.index}`);
     const before = this.headers.at(-1);

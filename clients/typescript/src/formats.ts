@@ -1,6 +1,6 @@
-// What the bytes of each thing are. Each function reads one thing that docs/RECEIPTS.md describes.
-// What is signed or hashed is kept as the bytes that were read: there is only one way to write a
-// thing, so nothing is written again.
+// What the bytes of each thing are. Each function reads one thing that docs/internals/VERIFIERS.md
+// describes. What is signed or hashed is kept as the bytes that were read: there is only one way to
+// write a thing, so nothing is written again.
 
 import { ascend, fixed, hash, hex, join, Reader, TIME_MAX, U64, unhex, utf8 } from "./bytes.ts";
 import { cosignedBody, isDealTag } from "./deal_format.ts";

@@ -1,5 +1,5 @@
-// The JSON of a receipt, read by value (docs/RECEIPTS.md, "The text"). What two parsers could read
-// differently is refused: duplicate keys, invalid Unicode and inexact numbers.
+// The JSON of a receipt, read by value (docs/internals/VERIFIERS.md, "The text"). What two parsers
+// could read differently is refused: duplicate keys, invalid Unicode and inexact numbers.
 
 import { fromUTF8, U64, want } from "./bytes.ts";
 

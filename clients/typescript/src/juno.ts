@@ -1,8 +1,9 @@
 // Checks receipts of a Juno ledger, and talks to a ledger over HTTP.
 //
-// This program follows docs/RECEIPTS.md and shares no code with Juno, so that two programs have to
-// be wrong in the same way before you believe something false. Read bytes.ts, signatures.ts,
-// formats.ts, proofs.ts, json.ts and receipt.ts in this order: each uses only those before it.
+// This program follows docs/internals/VERIFIERS.md and shares no code with Juno, so that two
+// programs have to be wrong in the same way before you believe something false. Read bytes.ts,
+// signatures.ts, formats.ts, proofs.ts, json.ts and receipt.ts in this order: each uses only those
+// before it.
 
 export { Batch } from "./batches.ts";
 export { Books, type BookStatus, type TokenOptions } from "./books.ts";

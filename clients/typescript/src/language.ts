@@ -1,4 +1,4 @@
-// The language that a command is signed with (docs/RECEIPTS.md).
+// The language that a command is signed with (docs/internals/VERIFIERS.md).
 
 const MARK = "##CODE";
 const ADMIN_VERB =

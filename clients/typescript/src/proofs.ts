@@ -1,4 +1,5 @@
-// Who may vote, and what their votes prove (docs/RECEIPTS.md, "What is checked", 2 and 3).
+// Who may vote, and what their votes prove (docs/internals/VERIFIERS.md, "What is checked", 2 and
+// 3).
 
 import { hash, hex, same, want, whole, type Hex, type Position } from "./bytes.ts";
 import { chainHash, CONFIG, readChange } from "./formats.ts";

@@ -1,5 +1,5 @@
 // What a query receipt proves: the rows of one SQL statement at one position of a ledger
-// (docs/RECEIPTS.md, "Query receipts").
+// (docs/internals/VERIFIERS.md, "Query receipts").
 
 import { sha256 } from "@noble/hashes/sha2.js";
 import { fixed, hex, Refused, same, unhex, utf8, uvarint, visible, want, whole } from "./bytes.ts";

@@ -1,5 +1,6 @@
 // The values of a query receipt: from the text that people read to the bytes that nodes sign
-// (docs/RECEIPTS.md, "Query receipts"). Each value has exactly one text, and every other is refused.
+// (docs/internals/VERIFIERS.md, "Query receipts"). Each value has exactly one text, and every other
+// is refused.
 
 import { fixed, hex, join, sized, unhex, utf8, want } from "./bytes.ts";
 

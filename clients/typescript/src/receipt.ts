@@ -1,5 +1,5 @@
-// The text of a receipt, and what is proven by it (docs/RECEIPTS.md, "The text" and "What is
-// checked").
+// The text of a receipt, and what is proven by it (docs/internals/VERIFIERS.md, "The text" and
+// "What is checked").
 
 import { fixed, Refused, same, sized, U64, unhex, utf8, uvarint } from "./bytes.ts";
 import { refuseNewerFormat } from "./bytes.ts";

@@ -1,4 +1,4 @@
-// What the genesis of a recovered ledger proves (docs/RECEIPTS.md, "Recovered ledgers").
+// What the genesis of a recovered ledger proves (docs/books/RECEIPTS.md, "Recovered ledgers").
 
 import { hex, join, same, sized, U64, unhex, utf8, uvarint, visible } from "./bytes.ts";
 import { want, whole, type Hex } from "./bytes.ts";

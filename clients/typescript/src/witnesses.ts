@@ -1,4 +1,4 @@
-// What witnesses have seen of a ledger (docs/RECEIPTS.md, "7. The witnesses").
+// What witnesses have seen of a ledger (docs/internals/VERIFIERS.md, "7. The witnesses").
 
 import { hash, hex, unhex, utf8, want, type Hex, type Position } from "./bytes.ts";
 import { merkleRoot } from "./proofs.ts";

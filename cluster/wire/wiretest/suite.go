@@ -1,7 +1,7 @@
 // Package wiretest is the conformance test suite for transports; see package wire. Every transport
 // runs the same tests, by calling Run.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // The tests create worlds, which are groups of endpoints in one process. The endpoints exchange
 // frames, restart, and change their peers and keys. Clients are served and refused. Hostile callers

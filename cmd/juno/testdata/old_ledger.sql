@@ -1,4 +1,4 @@
--- The application's ledger that docs/MIGRATION.md moves. It has both transfers and postings.
+-- The application's ledger that docs/develop/MIGRATION.md moves. It has both transfers and postings.
 CREATE TABLE accounts (id serial, name text, currency text DEFAULT 'USD', owner text,
   balance_cents bigint DEFAULT 0, held_cents bigint DEFAULT 0, floor_cents bigint DEFAULT 0,
   PRIMARY KEY (name, currency), CHECK (balance_cents - held_cents >= floor_cents));

@@ -1,6 +1,6 @@
 // Package hoplite runs programs in the language of the 2016 prototype, as the prototype did.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // A program is one form, such as (#transfer "a" "b" (% 5 2) "label"), which pays 5/2 from the
 // account a to b. It may have let, lambda and the primitives #+ and #- around it. A primitive is a

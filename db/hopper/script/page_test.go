@@ -9,7 +9,7 @@ import (
 
 // TestPage runs the examples of the language's page, one after the other, as the page says.
 func TestPage(t *testing.T) {
-	page, err := os.ReadFile(filepath.Join("..", "..", "..", "docs", "HOPPER.md"))
+	page, err := os.ReadFile(filepath.Join("..", "..", "..", "docs", "reference", "HOPPER.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -23,7 +23,7 @@
 // key of $ops satisfies. With Runner.Base, account-status and account-ceiling are errors. The
 // prelude always runs before the file. [Runner] in script.go is the entry point.
 //
-// This package is not for applications (docs/CLIENTS.md#go-packages).
+// This package is not for applications (docs/develop/GO.md#go-packages).
 package script
 
 import (

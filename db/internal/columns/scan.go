@@ -22,9 +22,9 @@
 // of a log entry covers all entries up to it, and so ties a block to one log.
 //
 // Packages db and views fill blocks, and views implements [Source]. Packages execute and vector
-// evaluate queries over a [Scan]. A [Store] keeps the full blocks in files (docs/FORMATS.md). The
-// rows after the last full block are the open block, which is in memory in a [Builder]; sealing
-// writes it to a file.
+// evaluate queries over a [Scan]. A [Store] keeps the full blocks in files
+// (docs/internals/FORMATS.md). The rows after the last full block are the open block, which is in
+// memory in a [Builder]; sealing writes it to a file.
 //
 // A scan never answers from bytes with a wrong checksum, or from blocks of another log: it reads
 // the log instead. It does trust valid checksums; [Store.Verify] does not.

@@ -1,6 +1,6 @@
 // Package execute plans and runs the queries that package resolve has turned into typed trees. Read
 // host.go first for the interface to the database, then query.go, which compiles a SELECT.
-// docs/DECISIONS.md gives the reasons for the design.
+// docs/internals/DECISIONS.md gives the reasons for the design.
 // docs/GLOSSARY.md defines the terms of a ledger, and join_order.go the terms of the planner.
 //
 // [Prepare] rewrites the tree of a statement once. [Plan.Start] compiles the tree for one

@@ -3,8 +3,8 @@
 //
 // Read store.go first, then keys.go, which has the format, write.go, read.go and elements.go. The
 // other files extend the format, guard against badger's faults, or let another process read a
-// store. docs/DECISIONS.md gives the reasons for both. docs/GLOSSARY.md defines the terms of a
-// ledger, and tables.go the terms of badger.
+// store. docs/internals/DECISIONS.md gives the reasons for both. docs/GLOSSARY.md defines the terms
+// of a ledger, and tables.go the terms of badger.
 //
 // # Concepts
 //

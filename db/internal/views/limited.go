@@ -16,7 +16,8 @@ import (
 	sqlquery "juno/internal/query"
 )
 
-// limitedView is the one filter between the ledger and a reader with a scope (docs/PRIVACY.md).
+// limitedView is the one filter between the ledger and a reader with a scope
+// (docs/operate/PRIVACY.md).
 //
 // It denies by default. It does not embed the view, so a new method of sql.View does not compile
 // without a decision here, and the engine finds no optional interface that it does not declare. It

@@ -1,4 +1,4 @@
-# docs/KUBERNETES.md describes installation, upgrades and recovery.
+# docs/operate/KUBERNETES.md describes installation, upgrades and recovery.
 
 # The image of deploy/Dockerfile, in a registry of yours. The tag "" stands for the release number
 # of this chart.

@@ -26,9 +26,9 @@ import (
 	"juno/internal/test/typist"
 )
 
-// TestDrills follows docs/CONSORTIUM.md on both engines, as four Unix users who cannot read each
-// other's homes. Dan pays through his own node from the founding until the disaster takes its disk.
-// His backup, his archive, Cem's replaced node and the recovered ledger lack no payment.
+// TestDrills follows docs/operate/CONSORTIUM.md on both engines, as four Unix users who cannot read
+// each other's homes. Dan pays through his own node from the founding until the disaster takes its
+// disk. His backup, his archive, Cem's replaced node and the recovered ledger lack no payment.
 func TestDrills(t *testing.T) {
 	t.Parallel()
 	for _, engine := range []string{datadir.OwnEngine, cometbft.Name} {
@@ -89,7 +89,7 @@ func newDrill(t *testing.T, engine string) *drill {
 	root := t.TempDir()
 	d := &drill{
 		t: t, engine: engine, users: map[string]*typist.User{}, gateway: testcluster.Address(t, 1),
-		turns: typist.Turns(t, filepath.Join("..", "..", "..", "docs", "CONSORTIUM.md")),
+		turns: typist.Turns(t, filepath.Join("..", "..", "..", "docs", "operate", "CONSORTIUM.md")),
 	}
 	shared, bin := filepath.Join(root, "shared"), filepath.Join(root, "bin")
 	d.check(os.Chmod(filepath.Dir(root), 0o755), os.Chmod(root, 0o755), os.Mkdir(shared, 0o700),
@@ -146,7 +146,8 @@ func (d *drill) followUntil(command string) {
 	}
 }
 
-// serve starts a node, on CometBFT as docs/ENGINES.md says. A recovered ledger is refused there.
+// serve starts a node, on CometBFT as docs/operate/ENGINES.md says. A recovered ledger is refused
+// there.
 func (d *drill) serve(party string, command []string) {
 	d.t.Helper()
 	comet, recovered := asProgram+"="+asValidator+" juno-comet ", len(d.hashes) > 1

@@ -97,8 +97,8 @@ func (s *scene) goApplication(name string) *application {
 	}}
 }
 
-// libpqApplication does what docs/POSTGRES.md advises: it sets statement_timeout, and repeats a
-// failed payment with its reference on a new connection.
+// libpqApplication does what docs/reference/POSTGRES.md advises: it sets statement_timeout, and
+// repeats a failed payment with its reference on a new connection.
 func (s *scene) libpqApplication(name string) *application {
 	target := fmt.Sprintf("postgres://app@%s,%s/juno?target_session_attrs=read-write",
 		s.postgres[s.unfit], s.postgres[s.healthy])

@@ -10,7 +10,7 @@ import (
 	"juno/internal/test/typist"
 )
 
-// TestPage types what docs/ENGINES.md tells operators to do.
+// TestPage types what docs/operate/ENGINES.md tells operators to do.
 func TestPage(t *testing.T) {
 	root := filepath.Join("..", "..", "..")
 	bin := t.TempDir()
@@ -25,5 +25,5 @@ func TestPage(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(bin, "juno-comet"), []byte(text), 0o700); err != nil {
 		t.Fatal(err)
 	}
-	typist.Session(t, filepath.Join(root, "docs", "ENGINES.md"), bin)
+	typist.Session(t, filepath.Join(root, "docs", "operate", "ENGINES.md"), bin)
 }

@@ -21,7 +21,7 @@ var startVerb = cli.Verb{
   juno-comet start books/node1 --gateway 127.0.0.1:7180 --pg 127.0.0.1:7132
   juno-comet start books/node1 --archive s3://bucket/books
 ` + service.NodeHelp + `
-With --archive it also archives the log, as juno server does. See docs/ARCHIVES.md.
+With --archive it also archives the log, as juno server does. See docs/operate/ARCHIVES.md.
 `,
 	Args:  "DIR",
 	Setup: setupStart,

@@ -27,8 +27,9 @@ type Books interface {
 	RevokeToken(ctx context.Context, book, name string) error
 }
 
-// Status describes one book, as in {Book: "north", State: "ok", LastIndex: 7}. docs/TENANTS.md
-// explains the names, which do not change. An age is -1 if no run of the job is recorded.
+// Status describes one book, as in {Book: "north", State: "ok", LastIndex: 7}.
+// docs/operate/TENANTS.md explains the names, which do not change. An age is -1 if no run of the
+// job is recorded.
 type Status struct {
 	Book   string `json:"book"`
 	Ledger string `json:"ledger"`

@@ -1,4 +1,4 @@
-// Package scope limits a reader to the accounts under some prefixes (docs/PRIVACY.md).
+// Package scope limits a reader to the accounts under some prefixes (docs/operate/PRIVACY.md).
 //
 // A front end puts the scope of its caller into the context with [With]. Every read of
 // embedded.Ledger, db, db/sql and client.Client that has a context takes the scope from there, and

@@ -1,7 +1,7 @@
 // Package bookfile reads CSV, TSV and xlsx files, banks' statements and Ledger journals into dated,
-// balanced entries with references. docs/IMPORT.md describes the files and the options. The package
-// knows no ledger: whether accounts exist, and who may post, is for the caller. Read file.go first:
-// File.settle lists the steps.
+// balanced entries with references. docs/reference/IMPORT.md describes the files and the options.
+// The package knows no ledger: whether accounts exist, and who may post, is for the caller. Read
+// file.go first: File.settle lists the steps.
 //
 // # Reading a file
 //

@@ -1,5 +1,5 @@
 // Package handover writes and verifies audit packages: the books of a period as CSV files, with the
-// query receipts that prove them (docs/FORMATS.md). A receipt is a query with its result,
+// query receipts that prove them (docs/internals/FORMATS.md). A receipt is a query with its result,
 // signed by the ledger's nodes.
 //
 // One function, builder.build, turns the results of a fixed series of queries into the files. Write

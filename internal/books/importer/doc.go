@@ -1,5 +1,5 @@
-// Package importer posts the entries of a file to a ledger. docs/IMPORT.md is its manual. Read
-// importer.go first, then check.go and apply.go.
+// Package importer posts the entries of a file to a ledger. docs/reference/IMPORT.md is its manual.
+// Read importer.go first, then check.go and apply.go.
 //
 // [Check] reads the ledger at one index and decides which entries are missing and whether the
 // ledger would accept all of them. It writes nothing. [Plan.Apply] then creates what is needed and

@@ -50,8 +50,8 @@ func eachMovedPayment() iter.Seq[movedPayment] {
 	}
 }
 
-// BenchmarkMigration loads the same entries into a new ledger as docs/MIGRATION.md does, and in
-// atomic batches over HTTP. It runs the program of -juno.
+// BenchmarkMigration loads the same entries into a new ledger as docs/develop/MIGRATION.md does,
+// and in atomic batches over HTTP. It runs the program of -juno.
 func BenchmarkMigration(b *testing.B) {
 	juno := *program
 	for i, load := range []func(*testing.B, string, string) cost{loadByImport, loadByHTTP} {

@@ -50,7 +50,8 @@ func (c *checker) noteNewAccounts() {
 	}
 	if c.file.Shape != bookfile.Statement {
 		note("new accounts without a kind have no floor, and can pay any amount (%d of them): "+
-			"after the load, give each wallet one, as in SetAccount %s floor 0; docs/MIGRATION.md "+
+			"after the load, give each wallet one, as in SetAccount %s floor 0; "+
+			"docs/develop/MIGRATION.md "+
 			"sets all at once", count, journal.Quote(first))
 	}
 }

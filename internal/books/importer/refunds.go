@@ -258,7 +258,7 @@ func (c *checker) refuseUncounted() error {
 		if payment, readable := reverses[r.entry]; readable && payment != r.payment {
 			return c.file.Errorf(r.cell, "entry %d of the ledger is this row, but is no refund of "+
 				"%q, which can therefore be refunded again: load a new ledger, or link the refund "+
-				"as in docs/MIGRATION.md and empty this cell", r.entry.index, r.payment)
+				"as in docs/develop/MIGRATION.md and empty this cell", r.entry.index, r.payment)
 		}
 	}
 	return nil

@@ -123,7 +123,7 @@ func TestKnownRefundMustCountAgainstItsPayment(t *testing.T) {
 		"3 added")
 	b.want(paymentList("r1,shop,ann,10,p1"), withRefunds, `line 2, column 5…no refund of "p1"`)
 	b.do(`Group ref "link-r1" { Reverse id "p1" amount 10 USD; ` +
-		`Post debit "ann" 10 USD, credit "shop" 10 USD }`) // the remedy of docs/MIGRATION.md
+		`Post debit "ann" 10 USD, credit "shop" 10 USD }`) // the remedy of MIGRATION.md
 	b.want(paymentList("r1,shop,ann,10,"), withRefunds, "0 added, 1 known")
 	b.wantCells(refundedSQL, "p1 10")
 	b.wantCells(standingSQL, "ann -70 shop 70")

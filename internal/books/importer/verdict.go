@@ -6,7 +6,8 @@ import (
 
 // Detectors are the searches that return evidence that the ledger has a row. Only the table
 // verdicts, or the user's decision, says what becomes of the row. The detectors and their reasons
-// are frozen, because each guess that helps a rare case harms an ordinary one (docs/DECISIONS.md).
+// are frozen, because each guess that helps a rare case harms an ordinary one
+// (docs/internals/DECISIONS.md).
 
 // A line is a missing row of a statement during matching. A detector is a search that returns
 // evidence, which says that some lines may be some items. Evidence has a reason, and each reason
@@ -63,7 +64,7 @@ const (
 
 // verdicts gives the verdict for each certainty: by default, with --match all and
 // with --match none. An empty cell in the last two columns means that the flag changes nothing. The
-// table in docs/IMPORT.md is made from this one.
+// table in docs/reference/IMPORT.md is made from this one.
 var verdicts = [...]struct {
 	evidence            string
 	standard, all, none verdict

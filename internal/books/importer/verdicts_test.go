@@ -172,7 +172,7 @@ func wantFile(t *testing.T, path, got string) {
 }
 
 func TestTheManualHasTheTableOfVerdicts(t *testing.T) {
-	path := filepath.Join("..", "..", "..", "docs", "IMPORT.md")
+	path := filepath.Join("..", "..", "..", "docs", "reference", "IMPORT.md")
 	const header = "| Evidence | Default | `--match all` | `--match none` |\n"
 	page, err := os.ReadFile(path)
 	if err != nil {

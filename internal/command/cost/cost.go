@@ -238,12 +238,12 @@ func (e Estimate) Total() int64 {
 }
 
 // WindowRequests is how many of a client's newest request numbers a ledger remembers one by one.
-// It is part of the rules (docs/SPECIFICATION.md, C1), and clients must stay within it.
+// It is part of the rules (docs/internals/SPECIFICATION.md, C1), and clients must stay within it.
 const WindowRequests = 4096
 
 // These constants bound the encoded size of an ordinary and of an atomic batch, with the head that
 // precedes its commands. Consensus never splits a batch between two append messages
-// (docs/SPECIFICATION.md §3.2). A command of a batch has under 36 bytes besides its text.
+// (docs/internals/SPECIFICATION.md §3.2). A command of a batch has under 36 bytes besides its text.
 const (
 	BatchBytesMax  = 4 << 20
 	AtomicBytesMax = juno.AtomicTextBytesMax + 36*juno.AtomicCommandsMax

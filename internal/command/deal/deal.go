@@ -4,8 +4,8 @@
 // cosignatures of a deal cover a deadline instead.
 //
 // For example, north makes a [Proposal] and signs it, south cosigns it on the next day, and north
-// submits its [Proposal.Numbered] command. docs/FORMATS.md has the bytes, and docs/DEALS.md the
-// safety argument. The package is pure.
+// submits its [Proposal.Numbered] command. docs/internals/FORMATS.md has the bytes, and
+// docs/develop/DEALS.md the safety argument. The package is pure.
 package deal
 
 import (

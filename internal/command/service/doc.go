@@ -10,8 +10,8 @@
 // A deal is a command that its sender proposes in a file, that other parties cosign, and that the
 // sender submits before a deadline. It is executed at most once, because it uses up a reference of
 // the sender, and optionally a payment id, which is unique in the whole ledger. To withdraw a deal
-// is to use up one of these with a command that does nothing else. docs/DEALS.md defines the states
-// of a deal.
+// is to use up one of these with a command that does nothing else. docs/develop/DEALS.md defines
+// the states of a deal.
 //
 // The package keeps no state. A batch is checked whole before any of it is sent, and all pages of a
 // list are read at one log index. Numbering and resending are left to the [Sender], except that

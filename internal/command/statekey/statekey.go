@@ -2,7 +2,7 @@
 //
 // The state machine says which keys a command has read and written, and package reach says which
 // keys a query reads. A digest is a hash of the state under one key. A precondition of a command
-// has a key and a digest, and requires that state to be unchanged (docs/FORMATS.md).
+// has a key and a digest, and requires that state to be unchanged (docs/internals/FORMATS.md).
 //
 // The state is a sorted map, and an element is one of its keys with its value. One [Key] can cover
 // several elements. A reference is the name that a client gives to a journal entry, and a pending

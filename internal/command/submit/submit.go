@@ -200,7 +200,8 @@ func (s *Submission) cut(at int) []juno.Command {
 	}
 	n, likely := 0, 0
 	for n < len(rest) && n < s.BatchMax {
-		// This also keeps a batch within one message to a follower (docs/SPECIFICATION.md, N1).
+		// This also keeps a batch within one message to a follower
+		// (docs/internals/SPECIFICATION.md, N1).
 		if likely += cost.Likely(&rest[n]); n > 0 && likely > cost.Budget {
 			break
 		}

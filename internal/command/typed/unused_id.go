@@ -14,7 +14,7 @@ import (
 // versions of a write, and the way in which its failure is reported.
 
 // unusedIDs returns the preconditions that hold while the payment ids of statements are unused. It
-// computes the digest of an unused id as the ledger does; docs/FORMATS.md defines it.
+// computes the digest of an unused id as the ledger does; docs/internals/FORMATS.md defines it.
 func unusedIDs(statements []journal.Statement) (all []journal.Expectation) {
 	for i := range statements {
 		if id := statements[i].Entry.ID; id != "" {

@@ -21,7 +21,7 @@ import (
 )
 
 // The exit codes of juno status for a cluster, worst first. Where several apply, the process ends
-// with the lowest. They are a contract with scripts; docs/REFERENCE.md has the same list.
+// with the lowest. They are a contract with scripts; docs/reference/REFERENCE.md has the same list.
 const (
 	ExitContradiction cli.ExitCode = 10 // states differ, or a node is quarantined
 	ExitNoQuorum      cli.ExitCode = 11 // no write can commit
@@ -253,7 +253,8 @@ func (s *Cluster) checkNode(n *Node) {
 	}
 	if r.Quarantine != "" {
 		s.add(ExitContradiction, n, "quarantined: %s; its evidence is in the folder quarantine of "+
-			"its directory: compare it with the other nodes, see docs/RECOVERY.md", r.Quarantine)
+			"its directory: compare it with the other nodes, "+
+			"see docs/operate/RECOVERY.md", r.Quarantine)
 	}
 	if n.Behind > client.LagMax || n.BehindSeconds > behindMax.Seconds() {
 		s.add(ExitBehind, n, "behind by %d entries, %.0f seconds", n.Behind, n.BehindSeconds)

@@ -46,7 +46,7 @@ func (s *Cluster) checkStatesAt(at juno.Index, nodes []*Node) {
 		switch state := n.Report.State; {
 		case len(agreed) == 1 && state != agreed[0]:
 			s.add(ExitContradiction, n, "STATES DIFFER: this node is wrong at entry %d, where %s "+
-				"agree: use those nodes; see Quarantine in docs/RECOVERY.md", at,
+				"agree: use those nodes; see Quarantine in docs/operate/RECOVERY.md", at,
 				strings.Join(voters[agreed[0]], ", "))
 		case len(agreed) != 1 && state != nodes[0].Report.State:
 			s.add(ExitContradiction, nil, "STATES DIFFER: %s and %s at entry %d: stop all nodes, "+

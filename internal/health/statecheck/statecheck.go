@@ -1,5 +1,5 @@
 // Package statecheck compares a node's state hashes with those that the voters report
-// (docs/SPECIFICATION.md, H4).
+// (docs/internals/SPECIFICATION.md, H4).
 //
 // Hashes can be compared only at the same entry. A sample is a state hash with the position of that
 // entry. An idle node takes a sample at its last entry. A busy one takes it before the first entry

@@ -129,7 +129,7 @@ func (s *Sender) submitDeal(ctx context.Context, a Author) (_ []juno.Outcome, er
 }
 
 // RefusedDealIsOpen reports whether Submit has sent a deal that was refused, and that may execute
-// if it is sent again. docs/DEALS.md lists the refusals that end a deal.
+// if it is sent again. docs/develop/DEALS.md lists the refusals that end a deal.
 func (s *Sender) RefusedDealIsOpen() bool {
 	const forged = "E-SIG" // state.CodeSignature, which a client does not import
 	switch s.refusal {

@@ -10,5 +10,6 @@
 // beside it as the next key.
 //
 // A request proves that its maker holds the key, not who the maker is: people compare a
-// [Fingerprint] for that. docs/FORMATS.md has the format, and docs/CONSORTIUM.md the procedure.
+// [Fingerprint] for that. docs/internals/FORMATS.md has the format, and docs/operate/CONSORTIUM.md
+// the procedure.
 package enrol

@@ -93,7 +93,7 @@ func remedy(
 		return fmt.Sprintf("the ledger lacks its rotation, so after the takeover run: juno key "+
 			"rotate %s --as %s", dir.Path, juno.Clean(name)), false
 	}
-	advice = "take the file from another copy, or see Lost keys in docs/RECOVERY.md"
+	advice = "take the file from another copy, or see Lost keys in docs/operate/RECOVERY.md"
 	if role != juno.RoleNode {
 		advice += "; if its owner keeps the valid key elsewhere, delete the file"
 	}

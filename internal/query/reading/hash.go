@@ -3,8 +3,8 @@
 //
 // A reading has the hash of a question (text, row limit, index, arguments) and the hash of its
 // answer (columns, rows). The protocol, the embedded ledger and the verifier all compute them here,
-// so they cannot disagree. docs/RECEIPTS.md specifies the bytes; in the comments, a number in
-// parentheses is a size in bytes. The package checks no signature: package verify does.
+// so they cannot disagree. docs/internals/VERIFIERS.md specifies the bytes; in the comments, a
+// number in parentheses is a size in bytes. The package checks no signature: package verify does.
 package reading
 
 import (

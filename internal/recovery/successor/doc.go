@@ -1,4 +1,4 @@
-// Package successor carries out a disaster recovery on files and nodes (docs/RECOVERY.md).
+// Package successor carries out a disaster recovery on files and nodes (docs/operate/RECOVERY.md).
 //
 // A recovery replaces a ledger, the predecessor, by a successor with a new genesis and new node
 // keys. The successor continues the predecessor's history after a position called the head. Package

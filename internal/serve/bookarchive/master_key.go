@@ -2,7 +2,8 @@
 // tokens and its settings. With those, and with the master key of its root, a book can be restored
 // or followed without a backup.
 //
-// Read master_key.go first, then names.go and tokens.go. docs/FORMATS.md describes the files.
+// Read master_key.go first, then names.go and tokens.go. docs/internals/FORMATS.md describes the
+// files.
 //
 // # Terms
 //

@@ -14,7 +14,8 @@ import (
 
 var testKey = MasterKey("0123456789abcdef0123456789abcdef")
 
-// The expected values come from Python's hmac and Node's crypto, by the rules of docs/FORMATS.md.
+// The expected values come from Python's hmac and Node's crypto, by the rules of
+// docs/internals/FORMATS.md.
 func TestGoldenDerivation(t *testing.T) {
 	nonce := [32]byte{0: 1, 16: 2, 31: 3}
 	for got, want := range map[string]string{

@@ -5,7 +5,7 @@
 // book, and a [Binding] binds a token file to its ledger. The gateway checks both before it opens a
 // book. [List] makes the same checks for the subcommands that work on all books.
 //
-// docs/FORMATS.md describes the files.
+// docs/internals/FORMATS.md describes the files.
 package bookroot
 
 import (

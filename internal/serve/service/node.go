@@ -21,8 +21,8 @@ import (
 const NodeHelp = `
 The node runs until SIGINT or SIGTERM, and then shuts down cleanly. SIGHUP reloads tokens and
 certificates. It logs to standard error, one line per event with the time, the level and the field
-event, whose values docs/METRICS.md lists. Under systemd with Type=notify, it reports readiness
-and pings the watchdog.
+event, whose values docs/operate/METRICS.md lists. Under systemd with Type=notify, it reports
+readiness and pings the watchdog.
 `
 
 // Node is the subcommand that runs a node of a cluster, such as juno server.

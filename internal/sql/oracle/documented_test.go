@@ -12,7 +12,8 @@ import (
 	"juno/internal/test/testenv"
 )
 
-// isDocumented recognizes two differences that docs/POSTGRES.md lists, in a result of one value.
+// isDocumented recognizes two differences that docs/reference/POSTGRES.md lists, in a result of one
+// value.
 func isDocumented(t *testing.T, postgres *pgconn.PgConn, text string, got, want outcome) bool {
 	if len(want.rows) != 1 || len(want.columns) != 1 {
 		return false

@@ -92,7 +92,7 @@ func init() {
 	}
 }
 
-// documentedRefusal matches the errors that docs/SQL.md gives where SQLite would guess.
+// documentedRefusal matches the errors that docs/reference/SQL.md gives where SQLite would guess.
 var documentedRefusal = regexp.MustCompile(
 	`^cannot compare the text '.*' with a number|: a value names no column|^times in the layout`)
 

@@ -20,9 +20,9 @@ import (
 	"juno/internal/test/testenv"
 )
 
-var _ = flag.Bool("rewrite", false, "write the tables of docs/FUNCTIONS.md anew")
+var _ = flag.Bool("rewrite", false, "write the tables of docs/reference/FUNCTIONS.md anew")
 
-// TestFunctionsTable generates the tables of docs/FUNCTIONS.md.
+// TestFunctionsTable generates the tables of docs/reference/FUNCTIONS.md.
 func TestFunctionsTable(t *testing.T) {
 	families := map[string]types.Family{
 		"Numbers": numbers.Family(), "Text": texts.Family(), "Dates and times": times.Family(),
@@ -42,7 +42,7 @@ func TestFunctionsTable(t *testing.T) {
 			sections[topic] = append(sections[topic], rows...)
 		}
 	}
-	page := filepath.Join("..", "..", "..", "docs", "FUNCTIONS.md")
+	page := filepath.Join("..", "..", "..", "docs", "reference", "FUNCTIONS.md")
 	for topic, rows := range sections {
 		header := [][]string{{"Function", "Returns", "Dialect"}}
 		testenv.Table(t, page, topic, append(header, rows...))

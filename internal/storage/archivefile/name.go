@@ -39,7 +39,7 @@
 //
 // If an archive lost its records, readers would see only the first timeline. An archive with a
 // record therefore also gets the gap marker, which is named like a part far beyond the last entry,
-// and shows such a loss. See docs/SPECIFICATION.md §6.
+// and shows such a loss. See docs/internals/SPECIFICATION.md §6.
 package archivefile
 
 import (

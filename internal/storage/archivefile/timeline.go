@@ -14,8 +14,8 @@ import (
 	"juno/snapshot"
 )
 
-// This file chooses the winning timeline. docs/SPECIFICATION.md §6 gives the rules and their
-// reasons.
+// This file chooses the winning timeline. docs/internals/SPECIFICATION.md §6 gives the rules and
+// their reasons.
 
 const (
 	// gapEntry is the entry that the gap marker is named for.

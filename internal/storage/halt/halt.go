@@ -12,7 +12,7 @@
 // in the archive whose name records an event. Anybody who can write to the archive can forge one,
 // so a name only claims a halt.
 //
-// Read halt.go first. docs/DECISIONS.md#halts gives the reasons for this design.
+// Read halt.go first. docs/internals/DECISIONS.md#halts gives the reasons for this design.
 package halt
 
 import (

@@ -1,11 +1,11 @@
 // Package rejection records in a node's directory that the other voters have contradicted the
-// node's state (docs/SPECIFICATION.md, H4). The node is then in quarantine: it does not serve that
-// state, and writes the details into a folder for its operator. Every checksum of such a state is
-// valid, so without the record the next process would serve it.
+// node's state (docs/internals/SPECIFICATION.md, H4). The node is then in quarantine: it does not
+// serve that state, and writes the details into a folder for its operator. Every checksum of such a
+// state is valid, so without the record the next process would serve it.
 //
-// The record is the control file state.rejected; see docs/FORMATS.md. It exists from the beginning
-// of a quarantine until the voters confirm the state, or the state is deleted with the log. A
-// second file keeps the [Outcomes] of the rejected state.
+// The record is the control file state.rejected; see docs/internals/FORMATS.md. It exists from the
+// beginning of a quarantine until the voters confirm the state, or the state is deleted with the
+// log. A second file keeps the [Outcomes] of the rejected state.
 package rejection
 
 import (

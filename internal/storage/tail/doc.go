@@ -5,8 +5,8 @@
 // the history never branches, however many directories have the node's key. Clocks decide when a
 // directory tries to become the primary, but never whether it succeeds.
 //
-// Read object.go first, then writer.go and follower.go. docs/SPECIFICATION.md §6 states the
-// protocol, and package internal/test/failover searches a model of it.
+// Read object.go first, then writer.go and follower.go. docs/internals/SPECIFICATION.md §6 states
+// the protocol, and package internal/test/failover searches a model of it.
 //
 // # Terms
 //

@@ -49,7 +49,8 @@ var (
 )
 
 // UnfitStore is the remedy for an objects.ErrUnconditional.
-const UnfitStore = "Choose a store that docs/FAILOVER.md lists as fit, or keep only a backup in " +
+const UnfitStore = "Choose a store that " +
+	"docs/operate/FAILOVER.md lists as fit, or keep only a backup in " +
 	"this one, with juno archive --follow"
 
 // LostRemedy is the remedy for an ErrLost in the archive of a directory.

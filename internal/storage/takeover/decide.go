@@ -33,7 +33,7 @@ const (
 )
 
 // decide returns the next step of a directory. It implements the table "If a directory refuses to
-// write" in docs/ARCHIVES.md. An empty case means that the directory may write.
+// write" in docs/operate/ARCHIVES.md. An empty case means that the directory may write.
 func decide(f facts) step {
 	switch {
 	case f.barred:

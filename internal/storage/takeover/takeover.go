@@ -55,8 +55,8 @@
 // valid record with the highest number is the winner. Readers see its timeline, and rounds add
 // their parts to it. This release reads records and fence files, and writes none.
 //
-// Package archivefile has the details. docs/SPECIFICATION.md §6 states the protocol, and
-// docs/DECISIONS.md#failover gives the reasons for it.
+// Package archivefile has the details. docs/internals/SPECIFICATION.md §6 states the protocol, and
+// docs/internals/DECISIONS.md#failover gives the reasons for it.
 package takeover
 
 import (

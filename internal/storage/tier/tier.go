@@ -1,5 +1,5 @@
 // Package tier reads the entries that a log has dropped from an archive that is not trusted.
-// docs/DECISIONS.md#archives gives the reasons for its design.
+// docs/internals/DECISIONS.md#archives gives the reasons for its design.
 //
 // Read tier.go first. reader.go serves reads from the cache, and fetch.go fills the cache.
 //

@@ -98,8 +98,8 @@ type LockHolder interface {
 	ReleaseLock() error
 }
 
-// ScopedLedger is an rpc.Ledger whose clients may be limited to some accounts (docs/PRIVACY.md).
-// Its reads take the scope from their context.
+// ScopedLedger is an rpc.Ledger whose clients may be limited to some accounts
+// (docs/operate/PRIVACY.md). Its reads take the scope from their context.
 type ScopedLedger interface {
 	// AsReader returns a context with the current scope of the client of a key. It waits only for
 	// a key whose registration the node has not executed yet.

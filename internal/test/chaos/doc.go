@@ -43,7 +43,7 @@
 // TestExactlyOnce (make exactly-once) tests the responses that applications get. Sixteen workers
 // pay with one key over HTTP, the PostgreSQL protocol and the Go client, while two gateways and
 // four nodes are killed. Each payment has its own amount, and the responses limit how often it may
-// be in the ledger. docs/TESTING.md lists the workloads and the checks.
+// be in the ledger. docs/internals/TESTING.md lists the workloads and the checks.
 //
 // # Large transactions
 //

@@ -1,4 +1,4 @@
-// Package chart tests the Helm chart, with the commands of docs/KUBERNETES.md.
+// Package chart tests the Helm chart, with the commands of docs/operate/KUBERNETES.md.
 //
 // With -helm, the containers and probes of the rendered pods run as processes. Directories stand
 // for their volumes, and loopback ports for their addresses. With -kubernetes, the chart is

@@ -84,7 +84,7 @@ func (w *workstation) read(name string) string {
 // manual returns the first code block in a language after a heading.
 func (w *workstation) manual(heading, language string) string {
 	w.Helper()
-	page, err := os.ReadFile(filepath.Join(repository, "docs/KUBERNETES.md"))
+	page, err := os.ReadFile(filepath.Join(repository, "docs/operate/KUBERNETES.md"))
 	w.must(err)
 	block := regexp.MustCompile("(?s)# " + heading + "\n.*?```" + language + "\n(.*?)```").
 		FindSubmatch(page)

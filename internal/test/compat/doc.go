@@ -1,4 +1,4 @@
-// Package compat tests the two promises of docs/UPGRADING.md. It has tests only.
+// Package compat tests the two promises of docs/operate/UPGRADING.md. It has tests only.
 //
 // Whatever any release has stored must open. Without flags, the tests use what the releases left
 // in testdata: their ledgers must open, verify, replay to the same results and state hashes, and
@@ -15,5 +15,5 @@
 // the last release.
 //
 // internal/test/compat/testdata/README.md says how to record a corrected result, and
-// docs/RELEASING.md how to record a release.
+// docs/internals/RELEASING.md how to record a release.
 package compat

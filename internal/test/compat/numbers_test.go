@@ -51,13 +51,13 @@ func TestReleaseNumbers(t *testing.T) {
 			t.Errorf("CHANGELOG.md has neither a section nor a row for release %v", n)
 		}
 	}
-	page := readLines(t, filepath.Join(moduleRoot, "docs/UPGRADING.md"))
+	page := readLines(t, filepath.Join(moduleRoot, "docs/operate/UPGRADING.md"))
 	for r, n := range releasedNumbers {
 		isRow := func(line string) bool {
 			return strings.HasPrefix(line, "| ["+n+"]") && strings.Contains(line, string(r))
 		}
 		if !slices.ContainsFunc(page, isRow) {
-			t.Errorf("docs/UPGRADING.md has no row for release %s with commit %s", n, r)
+			t.Errorf("docs/operate/UPGRADING.md has no row for release %s with commit %s", n, r)
 		}
 	}
 }

@@ -33,7 +33,7 @@ func (o *takeover) generate(t *testing.T, name, role string, flags ...string) st
 	return file
 }
 
-// replaceKeys follows docs/CONSORTIUM.md.
+// replaceKeys follows docs/operate/CONSORTIUM.md.
 func (o *takeover) replaceKeys(t *testing.T) {
 	now := o.now
 	key := o.generate(t, "admin", "admin")

@@ -1,5 +1,6 @@
 // Package failover is an executable model of the failover protocol of a single-node ledger, which
-// docs/SPECIFICATION.md §6 describes. It is for tests only, and shares no code with the product.
+// docs/internals/SPECIFICATION.md §6 describes. It is for tests only, and shares no code with the
+// product.
 //
 // # What is modelled
 //

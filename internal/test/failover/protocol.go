@@ -1,6 +1,6 @@
 package failover
 
-// rule names a rule of the protocol, as docs/SPECIFICATION.md §6 does.
+// rule names a rule of the protocol, as docs/internals/SPECIFICATION.md §6 does.
 type rule string
 
 const (

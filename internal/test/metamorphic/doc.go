@@ -9,5 +9,6 @@
 //
 // An observation is the rows of every table and report, of generated joins and filters, of the feed
 // and of the audit package. An independent model supplies the verdict of each command, the balances
-// and the pending entries. docs/TESTING.md lists the properties, and says how to add a feature.
+// and the pending entries. docs/internals/TESTING.md lists the properties, and says how to add a
+// feature.
 package metamorphic

@@ -6,7 +6,7 @@ import (
 	"juno/internal/test/testcluster"
 )
 
-// property is a claim about the whole product. docs/TESTING.md describes each.
+// property is a claim about the whole product. docs/internals/TESTING.md describes each.
 type property string
 
 const (

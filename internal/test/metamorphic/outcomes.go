@@ -19,7 +19,7 @@ import (
 	"juno/shell"
 )
 
-// told is what a payer concludes from a response, by the table of docs/RETRIES.md.
+// told is what a payer concludes from a response, by the table of docs/develop/RETRIES.md.
 type told string
 
 const (

@@ -20,12 +20,13 @@
 //   - Words on exports (docs.go): a package comment for every package, a doc comment for every
 //     exported identifier.
 //   - Banned words (words.go): unfinished work, sleeping tests, paths of one machine.
-//   - Package rows (packages.go): every package, or its group, has a row in docs/ARCHITECTURE.md.
+//   - Package rows (packages.go): every package, or its group, has a row in
+//     docs/internals/ARCHITECTURE.md.
 //   - References (references.go, pages.go): a Markdown file, section, anchor, lemma or rule of the
 //     protocol that a comment or a string cites is there, and so is what Markdown links lead to.
 //   - Toolchain (toolchain.go): README and containers name the Go of go.mod.
 //   - Modules (modules.go): every third-party module that is imported has its row in
-//     docs/DEPENDENCIES.md.
+//     docs/internals/DEPENDENCIES.md.
 //
 // # What it does not do
 //

@@ -15,7 +15,7 @@ import (
 )
 
 var rewrite = flag.Bool("rewrite", false,
-	"write the Limits table of docs/REFERENCE.md anew, and remove needless exemptions")
+	"write the Limits table of docs/reference/REFERENCE.md anew, and remove needless exemptions")
 
 // placeholder is a constant in a limit's text: its package, its name, and optionally its unit.
 var placeholder = regexp.MustCompile(`\{(\S+) (\w+)(?: (bytes|time))?\}`)
@@ -126,7 +126,7 @@ func TestLimits(t *testing.T) {
 	if len(faults) > 0 {
 		t.Fatalf("internal/test/tidy/testdata/limits.txt:\n%s", strings.Join(faults, "\n"))
 	}
-	testenv.Table(t, filepath.Join(root, "docs", "REFERENCE.md"), "Limits", rows)
+	testenv.Table(t, filepath.Join(root, "docs", "reference", "REFERENCE.md"), "Limits", rows)
 }
 
 func TestLimitRows(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 )
 
 // Modules reports third-party modules that the code or its tests import and that are not in the
-// first cell of a row in docs/DEPENDENCIES.md, whose text is handed in.
+// first cell of a row in docs/internals/DEPENDENCIES.md, whose text is handed in.
 func Modules(sources []*Source, dependencies string) []Fault {
 	modules := make(map[string]bool)
 	for _, line := range prose(dependencies) {
@@ -28,7 +28,7 @@ func Modules(sources []*Source, dependencies string) []Fault {
 			if !listed(name, modules) {
 				faults = append(faults, s.fault(spec.Pos(),
 					"add \"| `module/path` | its purpose, and why this one | its licence |\"",
-					"%s has no row in docs/DEPENDENCIES.md", name))
+					"%s has no row in docs/internals/DEPENDENCIES.md", name))
 			}
 		}
 	}

@@ -43,15 +43,15 @@ func StaleTenancies(sources []*Source) []Fault {
 	return faults
 }
 
-// packageRow is a row of the package table in docs/ARCHITECTURE.md: name and purpose.
+// packageRow is a row of the package table in docs/internals/ARCHITECTURE.md: name and purpose.
 var packageRow = regexp.MustCompile("^\\| (`[^`|]+`|root) \\|[^|]+\\|$")
 
 // PackageRows reports differences between the packages and the tables of folders in
-// docs/ARCHITECTURE.md, whose text is handed in. A row covers a folder and all packages below it;
-// the root's row covers only the root, and internal cannot have one, so that each group needs its
-// own. Every package is covered, and every row covers a package.
+// docs/internals/ARCHITECTURE.md, whose text is handed in. A row covers a folder and all packages
+// below it; the root's row covers only the root, and internal cannot have one, so that each group
+// needs its own. Every package is covered, and every row covers a package.
 func PackageRows(architecture string, sources []*Source) []Fault {
-	const page = "docs/ARCHITECTURE.md"
+	const page = "docs/internals/ARCHITECTURE.md"
 	var faults []Fault
 	var rows, packages []string
 	for _, s := range sources {
@@ -90,7 +90,7 @@ func PackageRows(architecture string, sources []*Source) []Fault {
 	return faults
 }
 
-// quoted writes the name of a package as docs/ARCHITECTURE.md does.
+// quoted writes the name of a package as docs/internals/ARCHITECTURE.md does.
 func quoted(pkg string) string {
 	if pkg == "." {
 		return "root"

@@ -108,12 +108,17 @@ func prose(text string) []string {
 }
 
 // find returns the page that a name means in a comment: a path from the root of the module, or the
-// bare name of a page in docs.
+// bare name of a page in docs or its folders, where no two pages have the same name.
 func (p *Pages) find(name string) *pageOf {
 	if page := p.pages[name]; page != nil {
 		return page
 	}
-	return p.pages["docs/"+name]
+	for full, page := range p.pages {
+		if strings.HasPrefix(full, "docs/") && path.Base(full) == name {
+			return page
+		}
+	}
+	return nil
 }
 
 // Links reports links of a Markdown file to files or anchors that are not there.

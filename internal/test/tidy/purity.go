@@ -10,15 +10,16 @@ import (
 	"strings"
 )
 
-// The ways in which a row of docs/ARCHITECTURE.md and a package comment call their package pure.
+// The ways in which a row of docs/internals/ARCHITECTURE.md and a package comment call their
+// package pure.
 var (
 	pureRow     = regexp.MustCompile(`(?i)\bpure\b`)
 	pureComment = regexp.MustCompile(`\b(is|is\s+a)\s+pure\b|\bPure\b`)
 )
 
 // PurePackages returns the packages in purePackages, and those that their package comment or their
-// row in docs/ARCHITECTURE.md, whose text is handed in, calls pure, so that no such claim goes
-// unchecked. Pure means that the same inputs give the same bytes on every node, in every run.
+// row in docs/internals/ARCHITECTURE.md, whose text is handed in, calls pure, so that no such claim
+// goes unchecked. Pure means that the same inputs give the same bytes on every node, in every run.
 func PurePackages(architecture string, sources []*Source) []string {
 	packages := slices.Clone(purePackages)
 	for _, line := range prose(architecture) {

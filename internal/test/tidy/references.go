@@ -8,7 +8,7 @@ import (
 )
 
 // specification is the page that defines the names of the protocol's rules.
-const specification = "docs/SPECIFICATION.md"
+const specification = "docs/internals/SPECIFICATION.md"
 
 // rulePackages are the packages whose comments cite rules of the protocol by their names alone.
 var rulePackages = strings.Fields("cluster cluster/consensus cluster/sim")

@@ -22,14 +22,14 @@ func TestReferencesRule(t *testing.T) {
 	for name, text := range map[string]string{
 		"wal/wal.go": `package wal
 
-// See docs/SPECIFICATION.md, README.md and SPECIFICATION.md.
+// See docs/internals/SPECIFICATION.md, README.md and SPECIFICATION.md.
 // See design.md. want ` + "`which is not there`" + `
-// See docs/SPECIFICATION.md §1.2, docs/SPECIFICATION.md, N1, docs/SPECIFICATION.md
-// §1 and docs/SPECIFICATION.md#12-two-too-1.
-// See docs/SPECIFICATION.md §3. want ` + "`which is not there`" + `
-// See docs/SPECIFICATION.md §7. want ` + "`which is not there`" + `
-// See docs/SPECIFICATION.md#two. want ` + "`#two, which is not there`" + `
-// See docs/SPECIFICATION.md, N2. want ` + "`cites N2 of`" + `
+// See docs/internals/SPECIFICATION.md §1.2, docs/internals/SPECIFICATION.md, N1,
+// docs/internals/SPECIFICATION.md §1 and docs/internals/SPECIFICATION.md#12-two-too-1.
+// See docs/internals/SPECIFICATION.md §3. want ` + "`which is not there`" + `
+// See docs/internals/SPECIFICATION.md §7. want ` + "`which is not there`" + `
+// See docs/internals/SPECIFICATION.md#two. want ` + "`#two, which is not there`" + `
+// See docs/internals/SPECIFICATION.md, N2. want ` + "`cites N2 of`" + `
 // Lemma 1, Lemma 2. want ` + "`which docs`" + `
 // RFC 8032 §7.1, PBFT §2 and "A title", §3 and
 // this (§1.2). want ` + "`a section of no document`" + `
@@ -61,13 +61,13 @@ func TestScenarioRule(t *testing.T) {
 }
 
 func TestLinksRule(t *testing.T) {
-	text := "[a](SPECIFICATION.md) [b](../README.md#read-me) [c](plan.svg) [d](#here)\n" +
+	text := "[a](internals/SPECIFICATION.md) [b](../README.md#read-me) [c](plan.svg) [d](#here)\n" +
 		"# Here\n[e](https://example.org/x.md) `[f](g.md)`\n```\n[h](i.md)\n```\n" +
 		"[j](k.md) want `there is no docs/k.md`\n" +
-		"[l](SPECIFICATION.md#13-three) want `no such heading`\n" +
+		"[l](internals/SPECIFICATION.md#13-three) want `no such heading`\n" +
 		"![m](plan.svg#n) want `no such heading`\n" +
 		"[n](#there) want `docs/A.md has no such`\n" +
-		"[o](SPECIFICATION.md#n1) [p](SPECIFICATION.md#12-two-too-1)\n" +
+		"[o](internals/SPECIFICATION.md#n1) [p](internals/SPECIFICATION.md#12-two-too-1)\n" +
 		"[q](README.md) want `there is no docs/README.md`\n"
 	file := TextFile{Path: "docs/A.md", Text: text}
 	pages := NewPages(append([]TextFile{file}, library...), libraryPages().exists)

@@ -6,7 +6,7 @@ import "strings"
 const Module = "juno"
 
 // independent are the folders that do not import each other, nor the packages that connect them.
-// Each declares the interface that it needs (docs/ARCHITECTURE.md).
+// Each declares the interface that it needs (docs/internals/ARCHITECTURE.md).
 var (
 	independent = strings.Fields("wal snapshot db cluster shell")
 	connecting  = strings.Fields("embedded server")

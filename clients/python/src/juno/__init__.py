@@ -1,9 +1,9 @@
 """A client of a Juno ledger, and a verifier of its receipts.
 
 A receipt is a file that proves, without any server, that an entry is in a ledger. The verifier
-follows docs/RECEIPTS.md and shares no code with Juno. Read its modules in this order: errors,
-encoding, signatures, formats, proofs, witnesses, receipt_json, receipts, and for query receipts
-query_values and query_receipts. The client is in ledger.
+follows docs/internals/VERIFIERS.md and shares no code with Juno. Read its modules in this order:
+errors, encoding, signatures, formats, proofs, witnesses, receipt_json, receipts, and for query
+receipts query_values and query_receipts. The client is in ledger.
 
 The names in __all__ are the interface for applications; the modules are not. The other names below
 are the parts of the verifier that juno_export needs.

@@ -1,6 +1,7 @@
 """Deals: commands that several parties sign with their own keys, one after the other.
 
-The file of a deal is a command with the deadline in place of the request number (docs/FORMATS.md).
+The file of a deal is a command with the deadline in place of the request number
+(docs/internals/FORMATS.md).
 """
 
 import datetime

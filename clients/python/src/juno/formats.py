@@ -1,7 +1,8 @@
 """The binary formats of a ledger.
 
-Each function reads one thing that docs/RECEIPTS.md describes. What is signed or hashed is kept as
-the bytes that were read: there is only one way to write a thing, so nothing is written again.
+Each function reads one thing that docs/internals/VERIFIERS.md describes. What is signed or hashed
+is kept as the bytes that were read: there is only one way to write a thing, so nothing is written
+again.
 """
 
 import datetime

@@ -47,7 +47,7 @@ AFTER_MEMO = re.compile(
 
 
 def language_of(text: str) -> int:
-    """Returns the number of the language to sign a command with (docs/RECEIPTS.md)."""
+    """Returns the number of the language to sign a command with (docs/internals/VERIFIERS.md)."""
     text = text.lstrip(" \t\r\n")
     marked = MARK in text
     if JOURNAL_VERB.match(text) and (not marked or marks_are_text(text, program=False)):
@@ -60,7 +60,7 @@ def language_of(text: str) -> int:
 
 
 def only_language_of(text: str) -> int:
-    """Is language_of, but raises ValueError for a text with two readings (docs/RECEIPTS.md)."""
+    """Is language_of, but raises ValueError for a text with two readings."""
     language = language_of(text)
     memo, mark, rest = text.partition(MARK)
     breaks_line = rest.startswith("\ntransfer(") or (

@@ -1,4 +1,4 @@
-"""What the genesis of a recovered ledger proves (docs/RECEIPTS.md, "Recovered ledgers")."""
+"""What the genesis of a recovered ledger proves (docs/books/RECEIPTS.md, "Recovered ledgers")."""
 
 from collections.abc import Sequence
 from types import SimpleNamespace as Thing

@@ -1,4 +1,4 @@
-"""Batches that the client signs (docs/FORMATS.md).
+"""Batches that the client signs (docs/internals/FORMATS.md).
 
 A conflict may be about any of a batch's request numbers, and is not proven. Instead the first
 command has an idempotency key, so the batch is applied once however often it is signed. Of

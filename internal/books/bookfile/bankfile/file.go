@@ -1,6 +1,6 @@
 // Package bankfile reads the formats in which banks deliver statements: OFX and QFX, camt.052 to
-// camt.054, MT940, MT942 and QIF. docs/IMPORT.md says what is taken from each. Read file.go first,
-// and then account.go.
+// camt.054, MT940, MT942 and QIF. docs/reference/IMPORT.md says what is taken from each. Read
+// file.go first, and then account.go.
 //
 // [Detect] finds the format, and [Format.Read] parses a decoded text into statements with rows. A
 // reader opens no file and resolves no XML entity that the text declares, and it names the fields

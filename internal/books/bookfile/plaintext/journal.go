@@ -1,5 +1,5 @@
 // Package plaintext reads the journals of Ledger and hledger into transactions whose amounts are
-// all known. docs/IMPORT.md lists the syntax. Read journal.go first, and then parser.go.
+// all known. docs/reference/IMPORT.md lists the syntax. Read journal.go first, and then parser.go.
 //
 // It reads what both programs agree on, and otherwise follows hledger. Syntax that would post other
 // money in one of them, or that it does not know, is refused by name.

@@ -1,7 +1,7 @@
 #!/bin/bash
 # make.sh BINARY DIR [PART...]: writes the data of a set of fixtures into DIR. Without a PART, it writes all parts,
 # and DIR must not exist. Some parts depend on timing, so name a part to repeat it if it fails on a busy machine.
-# docs/RELEASING.md has the next step. The keys in the fixtures are for tests only.
+# docs/internals/RELEASING.md has the next step. The keys in the fixtures are for tests only.
 # Nine loopback ports from PORT (24501) on are used. A juno-comet beside BINARY adds a chain, on the ports 24601 to 24608.
 set -euo pipefail
 juno=$(realpath "$1"); mkdir ${3:+-p} "$2"; dir=$(realpath "$2"); port=${PORT:-24501}

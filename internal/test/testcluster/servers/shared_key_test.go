@@ -74,8 +74,8 @@ func (s *sharedKey) gateway(path string) *backend.Remote {
 
 type submitFunc func(context.Context, []string, juno.Mode, juno.Progress) ([]juno.Outcome, error)
 
-// The procedure of docs/KEYS.md: every directory gets the next key, and then one rotates. No write
-// fails at a gateway or at a node's own port, and the log has each once.
+// The procedure of docs/operate/KEYS.md: every directory gets the next key, and then one rotates.
+// No write fails at a gateway or at a node's own port, and the log has each once.
 func TestRotationOfASharedKey(t *testing.T) {
 	eachSeed(t, func(r run) {
 		s, ctx := newSharedKey(r), r.Context()

@@ -26,11 +26,12 @@ import (
 	"juno/vfs"
 )
 
-// noticedWithin is the minute that docs/FAILOVER.md promises, and the time for one comparison.
+// noticedWithin is the minute that docs/operate/FAILOVER.md promises, and the time for one
+// comparison.
 const noticedWithin = time.Minute + time.Second
 
 // A ledger of one node passes from standby to standby, by each kind of takeover. In between, its
-// archive fails and updates are interrupted. The model is docs/FAILOVER.md.
+// archive fails and updates are interrupted. The model is docs/operate/FAILOVER.md.
 func TestTakeovers(t *testing.T) {
 	eachSeed(t, func(r run) {
 		s, began := newSite(r), time.Now()

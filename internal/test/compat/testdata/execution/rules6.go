@@ -48,7 +48,7 @@ func (d *draw) step6() {
 
 // deals submits some deals twice each. The operator cosigns them, and some expire or are withdrawn.
 func (d *draw) deals(prefix string, sender int) {
-	const dealTag = 5 << 48 // see docs/FORMATS.md
+	const dealTag = 5 << 48 // see docs/internals/FORMATS.md
 	d.client = sender
 	for n := range 4 {
 		name := fmt.Sprint("deal-", n, "-", prefix)
