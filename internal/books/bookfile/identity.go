@@ -136,7 +136,7 @@ func (f *File) findPaymentIDs() error {
 	f.paymentColumn = slices.IndexFunc(f.columns, func(c column) bool {
 		// If --columns is a list by position, it must give the column a role.
 		listed := c.role != roleNone || !f.options.positional()
-		return c.name == "payment_id" && listed &&
+		return strings.EqualFold(c.name, "payment_id") && listed &&
 			(!c.given || c.role == roleID || c.role == roleReference)
 	})
 	return nil

@@ -81,3 +81,11 @@ func TestNewPaymentIDIsNoCorrection(t *testing.T) {
 	b.want(strings.ReplaceAll(journal("payment_id", "txn-3", 7), "03-01", "03-02"), walletOptions,
 		"line 2 may be entry")
 }
+
+// Some databases export the names of columns in capitals.
+func TestPaymentIDsUnderAHeaderInCapitals(t *testing.T) {
+	b := newBench(t)
+	b.want("PAYMENT_ID,DATE,SOURCE,TARGET,AMOUNT\np-1,2026-03-01,world,ann,5\n", walletOptions,
+		"1 added")
+	b.wantCells("SELECT payment_id FROM transfers", "p-1")
+}
