@@ -1655,8 +1655,9 @@ def verify_query(
     place.committed_in = U64
     said = [
         f"proven: that is the result at entry {r.index} of {time} in ledger {ledger.hex()}",
-        f"because {len(signers)} of the {len(m.voters)} voters of epoch {m.epoch} signed that, and "
-        f"it takes {m.faulty + 1}: {', '.join(f'node{node}' for node in signers)}",
+        f"because that was signed in epoch {m.epoch} by "
+        f"{', '.join(f'node{node}' for node in signers)}; it needs {m.faulty + 1} of the voters' "
+        "signatures",
         f"proven: the chain hash of entry {r.index} is {r.at[1].hex()}",
         *query_limits(query["sql"], query["settings"]),
         *check_known(place, known),
@@ -1854,8 +1855,8 @@ def check_result(r: Thing, at: Position, members: Thing) -> tuple[list[str], str
     words = " ".join(filter(None, (r.result.words["status"], result.code)))
     words += f" {result.value!r}" if result.value else ""
     return [
-        f"proven: its result is {words}; voters of epoch {members.epoch} who signed that: "
-        f"{len(answered)}, it takes {members.faulty + 1}"
+        f"proven: its result is {words}; it has {len(answered)} of the voters' signatures, and "
+        f"needs {members.faulty + 1}"
     ], None
 
 

@@ -237,8 +237,8 @@ export function verifyQuery(
   const place = { ledger: its, epochs, index, term: r.header.term, chain: [hash], committedIn: U64 };
   const proven = [
     `proven: that is the result at entry ${index} of ${time} in ledger ${its}`,
-    `because ${signers.length} of the ${m.voters.size} voters of epoch ${m.epoch} signed that, ` +
-      `and it takes ${m.faulty + 1}: ${signers.join(", ")}`,
+    `because that was signed in epoch ${m.epoch} by ${signers.join(", ")}; it needs ` +
+      `${m.faulty + 1} of the voters' signatures`,
     `proven: the chain hash of entry ${index} is ${hash}`,
     ...queryLimits(query.sql, query.settings),
     ...checkKnown(place, known),

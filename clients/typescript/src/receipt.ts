@@ -350,7 +350,7 @@ function checkResult(
   }
   const value = result.value && JSON.stringify(result.value);
   const words = [result.status, result.code, value].filter(Boolean).join(" ");
-  const counted = `${answered.size}, it takes ${members.faulty + 1}`;
-  const voters = `voters of epoch ${members.epoch} who signed that`;
-  return { result: [`proven: its result is ${words}; ${voters}: ${counted}`] };
+  const needed = members.faulty + 1;
+  const counted = `it has ${answered.size} of the voters' signatures, and needs ${needed}`;
+  return { result: [`proven: its result is ${words}; ${counted}`] };
 }

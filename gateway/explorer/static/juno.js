@@ -1181,17 +1181,16 @@ c.ends);h(g>=u.at,"a position before the entry that was asked for");let T=g>1n||
 genesis.origin;h(T,"a first entry that follows no genesis"),h(c.header.time>=st(x,c.header.term,c.at).
 time,"an entry older than its epoch");let[w,O]=[x.at(-1).members,De(c.header.time)],E=ef(c,w),v=Ur(c.
 seen,p,c.at,n.map(Cr),r),b={ledger:p,epochs:x,index:g,term:c.header.term,chain:[y],committedIn:ge},I=[
-`proven: that is the result at entry ${g} of ${O} in ledger ${p}`,`because ${E.length} of the ${w.voters.
-size} voters of epoch ${w.epoch} signed that, and it takes ${w.faulty+1}: ${E.join(", ")}`,`proven: \
-the chain hash of entry ${g} is ${y}`,...Ta(u.sql,u.settings),...Mr(b,s),...v.map($=>`${$}; witnesse\
-s check the entry, and not the rows`),...Pr(b,m,i),`assumed: at most ${w.faulty} of those ${w.voters.
-size} voters lie`,zd,"not proven: that later entries have not changed the result"];return i||I.push(
-"not proven: that this is the ledger you mean; compare its hash"),{ledger:p,...u,index:g,hash:y,time:O,
-columns:d,rows:f,proven:I.map(Ie)}}a(vt,"verifyQuery");function Ba(t){let e=a(r=>Ie(ie(r)),"json"),n={
-dialect:"juno",timezone:"UTC",...t.settings};return[`proven: the statement ${e(t.sql)}`,`with settin\
-gs ${e(n)} and arguments ${e(t.args)}`,`has the columns ${e(t.columns)}`,`and exactly ${t.rows.length}\
- ${t.rows.length===1?"row":"rows"}:`,...t.rows.map(r=>`    ${e(r)}`),...t.proven]}a(Ba,"querySentenc\
-es");var Ye=class extends Y{static{a(this,"UnprovenResult")}proven;constructor(e,n){super(e),this.proven=
+`proven: that is the result at entry ${g} of ${O} in ledger ${p}`,`because that was signed in epoch ${w.
+epoch} by ${E.join(", ")}; it needs ${w.faulty+1} of the voters' signatures`,`proven: the chain hash\
+ of entry ${g} is ${y}`,...Ta(u.sql,u.settings),...Mr(b,s),...v.map($=>`${$}; witnesses check the en\
+try, and not the rows`),...Pr(b,m,i),`assumed: at most ${w.faulty} of those ${w.voters.size} voters \
+lie`,zd,"not proven: that later entries have not changed the result"];return i||I.push("not proven: \
+that this is the ledger you mean; compare its hash"),{ledger:p,...u,index:g,hash:y,time:O,columns:d,
+rows:f,proven:I.map(Ie)}}a(vt,"verifyQuery");function Ba(t){let e=a(r=>Ie(ie(r)),"json"),n={dialect:"\
+juno",timezone:"UTC",...t.settings};return[`proven: the statement ${e(t.sql)}`,`with settings ${e(n)}\
+ and arguments ${e(t.args)}`,`has the columns ${e(t.columns)}`,`and exactly ${t.rows.length} ${t.rows.
+length===1?"row":"rows"}:`,...t.rows.map(r=>`    ${e(r)}`),...t.proven]}a(Ba,"querySentences");var Ye=class extends Y{static{a(this,"UnprovenResult")}proven;constructor(e,n){super(e),this.proven=
 n}},qr=class extends Y{static{a(this,"NotApplied")}proven;constructor(e,n){super(e),this.proven=n}};
 function tf(t){let{status:e,code:n,value:r,message:o}=t,s=k(K(["ok","refused"].indexOf(e)+1,1),Lr(n),
 Lr(r)),i={status:e,code:n,value:r,message:o},c=BigInt(t.gas??0);return c&&(h(c>0n&&c<=ge,"gas that i\
@@ -1265,8 +1264,8 @@ T,la,t.genesis.ledger,m.body,m.signature,x),d.add(m.node)}let f=s.some(m=>m.resu
 if(h(f||!s.length,"a message that is not that of any answer"),d.size<=n.faulty){let m=`it has ${d.size}\
  of the ${n.faulty+1} voter signatures that it needs`;return{result:[],problem:`the result is not pr\
 oven: ${m}; the entry itself is proven`}}let l=o.value&&JSON.stringify(o.value),p=[o.status,o.code,l].
-filter(Boolean).join(" "),g=`${d.size}, it takes ${n.faulty+1}`,y=`voters of epoch ${n.epoch} who si\
-gned that`;return{result:[`proven: its result is ${p}; ${y}: ${g}`]}}a(cf,"checkResult");var ws=2n**52n,kn=a(()=>BigInt("0x"+M(es(8))),"random64"),Gr=a(()=>ws+kn()%ws,"newCallTag"),Wr=a(()=>M(
+filter(Boolean).join(" "),g=n.faulty+1,y=`it has ${d.size} of the voters' signatures, and needs ${g}`;
+return{result:[`proven: its result is ${p}; ${y}`]}}a(cf,"checkResult");var ws=2n**52n,kn=a(()=>BigInt("0x"+M(es(8))),"random64"),Gr=a(()=>ws+kn()%ws,"newCallTag"),Wr=a(()=>M(
 es(16)),"newIdempotencyKey");function Sn(t){try{let{expires:e,request:n}=S(t,de);return e/ws===1n?n:
 void 0}catch(e){if(e instanceof Y)return;throw e}}a(Sn,"taggedRequest");async function Kr(t,e,n){let o=rn(
 "SELECT log_index FROM commands WHERE client = ? AND request_id = ?",[e,n]),[s]=(await t.ask("/v1/qu\

@@ -224,8 +224,9 @@ def verify_query(
     place.committed_in = U64
     said = [
         f"proven: that is the result at entry {r.index} of {time} in ledger {ledger.hex()}",
-        f"because {len(signers)} of the {len(m.voters)} voters of epoch {m.epoch} signed that, and "
-        f"it takes {m.faulty + 1}: {', '.join(f'node{node}' for node in signers)}",
+        f"because that was signed in epoch {m.epoch} by "
+        f"{', '.join(f'node{node}' for node in signers)}; it needs {m.faulty + 1} of the voters' "
+        "signatures",
         f"proven: the chain hash of entry {r.index} is {r.at[1].hex()}",
         *query_limits(query["sql"], query["settings"]),
         *check_known(place, known),

@@ -193,6 +193,6 @@ def check_result(r: Thing, at: Position, members: Thing) -> tuple[list[str], str
     words = " ".join(filter(None, (r.result.words["status"], result.code)))
     words += f" {result.value!r}" if result.value else ""
     return [
-        f"proven: its result is {words}; voters of epoch {members.epoch} who signed that: "
-        f"{len(answered)}, it takes {members.faulty + 1}"
+        f"proven: its result is {words}; it has {len(answered)} of the voters' signatures, and "
+        f"needs {members.faulty + 1}"
     ], None
