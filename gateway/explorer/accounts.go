@@ -126,14 +126,19 @@ const (
 // historySQL lists the balance changes of the account ?1 before the entry ?2, newest first. It
 // names the other side of each change, and the date and the memos of its postings. ?3 is the
 // account's bookSign, and ?4 and ?5 choose the rows.
-var historySQL = "SELECT (SELECT max(x.date) FROM postings x WHERE " + sameChange +
-	" AND x.account = h.name) AS date, h.log_index, (SELECT group_concat(DISTINCT x.memo) " +
-	"FROM postings x WHERE " + sameChange + " AND x.account = h.name) AS memo, " +
+//
+// One subquery finds the date and the memos, and joins them, because each subquery reads the entry
+// again.
+var historySQL = "SELECT substr(posted, 1, 10) AS date, log_index, " +
+	"nullif(substr(posted, 11), '') AS memo, counterparties, delta, balance, currency, " +
+	"committed_at, actor FROM (SELECT h.log_index, (SELECT max(x.date) || " +
+	"coalesce(group_concat(DISTINCT x.memo), '') FROM postings x WHERE " + sameChange +
+	" AND x.account = h.name) AS posted, " +
 	counterparties("json_group_array", "h.name", "h.delta < 0", sameChange) +
 	" AS counterparties, fixed(h.delta * ?3, h.currency) AS delta, " +
-	"fixed(h.balance * ?3, h.currency) AS balance, h.currency, h.committed_at, h.actor, " +
-	cosignersOf("h") + " FROM accounts_history h WHERE h.name = ?1 AND h.log_index < ?2 " +
-	"AND h.currency IS NOT NULL ORDER BY h.log_index DESC LIMIT ?4 OFFSET ?5"
+	"fixed(h.balance * ?3, h.currency) AS balance, h.currency, h.committed_at, h.actor " +
+	"FROM accounts_history h WHERE h.name = ?1 AND h.log_index < ?2 " +
+	"AND h.currency IS NOT NULL ORDER BY h.log_index DESC LIMIT ?4 OFFSET ?5) r"
 
 // chartPoints is how many points a chart aims at. A short range of entries has fewer, and since the
 // step is rounded down, a chart can have up to twice as many.
@@ -200,6 +205,9 @@ func (a *accountPage) history(v *visit, name string, sign int64) (err error) {
 	more, err := v.table(&a.History, size, historySQL, juno.TextValue(name),
 		juno.IndexValue(before), juno.IntegerValue(sign), juno.IntegerValue(int64(size+1)),
 		juno.IntegerValue(int64(shown)))
+	if err == nil {
+		err = v.addCosigners(&a.History, 1)
+	}
 	if !more {
 		v.turn(&a.History)
 		return err

@@ -61,10 +61,10 @@
 //
 // # Safety
 //
-// Any client can choose names and memos, so they are untrusted. The templates escape them, and
-// juno.Clean shows control characters, such as a change of the writing direction, as escapes. The
-// Content-Security-Policy lets the browser use only scripts and styles from the site's own origin,
-// and no inline ones. No page writes to the ledger.
+// Any client can choose names and memos, so they are untrusted. The templates and markup.go escape
+// them, and juno.Clean shows control characters, such as a change of the writing direction, as
+// escapes. The Content-Security-Policy lets the browser use only scripts and styles from the site's
+// own origin, and no inline ones. No page writes to the ledger.
 //
 // Only charts, folding, the live list, saving and checking receipts, and conveniences such as
 // following the slider while it moves need JavaScript. docs/internals/DEPENDENCIES.md lists the

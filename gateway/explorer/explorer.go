@@ -139,8 +139,7 @@ var templates = sync.OnceValue(parseTemplates)
 
 func parseTemplates() map[string]*template.Template {
 	shared := template.Must(template.New("").Funcs(template.FuncMap{
-		// A long name of an account wraps after a separator.
-		"segments":  func(name string) []string { return strings.SplitAfter(name, separator) },
+		"name":      nameHTML,
 		"shortTime": func(t juno.Millis) string { return shortTime(t.String()) },
 	}).ParseFS(files, "templates/frame.html", "templates/table.html", "templates/report.html"))
 	all := map[string]*template.Template{}

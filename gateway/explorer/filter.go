@@ -11,6 +11,7 @@ import (
 
 	"juno"
 	"juno/internal/access/scope"
+	"juno/internal/query"
 )
 
 // The parameters that narrow a report.
@@ -166,11 +167,13 @@ func (r *report) run(v *visit, params []string, build func() error) error {
 	switch {
 	case err == nil || isFile(v.format):
 		return err
-	case errors.As(err, &refused):
+	// No other filter helps if the reader may not read, or if the nodes cannot answer.
+	case errors.As(err, &refused) && !errors.Is(err, scope.ErrForbidden) &&
+		!query.Unavailable(refused):
 		r.Error = &sqlError{Message: juno.Clean(refused.Message), Hint: juno.Clean(refused.Hint)}
 	case errors.As(err, new(missing)):
 		r.Error, r.status = &sqlError{Message: err.Error()}, http.StatusNotFound
-	case errors.Is(err, scope.ErrForbidden):
+	case errors.As(err, new(hidden)):
 		r.Error, r.status = &sqlError{Message: err.Error()}, http.StatusForbidden
 	default:
 		return err

@@ -54,7 +54,7 @@ const (
 	entriesPerStatement = 500
 
 	// The format argument of both statements is the positions of the journal entries, as VALUES.
-	// shownEntriesSQL has a second one, with five more columns.
+	// shownEntriesSQL has a second one, with four more columns.
 	shownEntriesSQL = "WITH m(log_index, entry) AS (VALUES %s) " +
 		"SELECT j.log_index, j.entry, j.date, j.reference, j.memo, j.actor, j.tags, j.reverses, " +
 		"j.reversed_by, %s FROM m JOIN journal j ON j.log_index = m.log_index AND " +
@@ -283,15 +283,16 @@ func placeOf(row []juno.Value) place { return place{juno.Index(row[0].Integer), 
 // read adds the journal entries at the given positions, in their order.
 func (p *journalPage) read(v *visit, places []place) error {
 	values := make([]string, len(places))
-	byPlace := map[place]*journalEntry{}
+	byPlace, indexes := map[place]*journalEntry{}, make([]juno.Index, len(places))
 	for i, at := range places {
 		values[i], byPlace[at] = fmt.Sprintf("(%d, %d)", at.index, at.number), &journalEntry{}
-		p.Entries = append(p.Entries, byPlace[at])
+		p.Entries, indexes[i] = append(p.Entries, byPlace[at]), at.index
 	}
 	list := strings.Join(values, ", ")
 	most := juno.IntegerValue(int64(v.shownOfEntry(postingsShownMax)))
 	postings := fmt.Sprintf(shownPostingsSQL, list)
 	v.prefetch(postings, most)
+	v.prefetch(cosignedSQL(indexes))
 	atomic, err := v.atomicRules()
 	if err != nil {
 		return err
@@ -301,7 +302,11 @@ func (p *journalPage) read(v *visit, places []place) error {
 	if atomic {
 		further = reversesPart + ", " + refundedSoFar + ", j.captures_reference"
 	}
-	further += ", j.forced, " + cosignersOf("j")
+	further += ", j.forced"
+	cosigners, err := v.cosigners(indexes)
+	if err != nil {
+		return err
+	}
 	err = v.each(fmt.Sprintf(shownEntriesSQL, list, further), func(row []juno.Value) {
 		*byPlace[placeOf(row)] = journalEntry{
 			Index: row[0].Integer, Href: toEntry(v, plain(&row[0])), Date: row[2].Text,
@@ -310,7 +315,7 @@ func (p *journalPage) read(v *visit, places []place) error {
 			Reverses: v.entryCell(&row[7]), ReversedBy: v.entryCell(&row[8]),
 			Partial: row[9].Integer != 0, Refunded: grouped(row[10].Text),
 			Captures: Cell{Text: oneLine(row[11].Text), Href: toPending(v, row[11].Text)},
-			Forced:   row[12].Integer != 0, Cosigners: v.names(row[13].Text, toClient),
+			Forced:   row[12].Integer != 0, Cosigners: cosigners[plain(&row[0])],
 		}
 	})
 	if err != nil {

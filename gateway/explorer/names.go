@@ -2,6 +2,7 @@ package explorer
 
 import (
 	"encoding/json"
+	"slices"
 	"strings"
 
 	"juno"
@@ -18,6 +19,61 @@ const unseenAccount = "another account"
 func cosignersOf(table string) string {
 	return "(SELECT c.cosigners FROM commands c WHERE c.log_index = " + table +
 		".log_index) AS cosigners"
+}
+
+// cosignedSQL returns a statement that lists the cosigned commands among some entries, and possibly
+// others. Entries that are close together in the log take one scan of the index of cosigned
+// commands, which is faster than a lookup of each. There must be at least one entry.
+func cosignedSQL(indexes []juno.Index) string {
+	const entriesPerLookup = 4
+	const text = "SELECT log_index, cosigners FROM commands WHERE cosigners IS NOT NULL AND "
+	first, last := slices.Min(indexes), slices.Max(indexes)
+	if int(last-first) <= entriesPerLookup*len(indexes) {
+		return text + "log_index BETWEEN " + indexText(first) + " AND " + indexText(last)
+	}
+	var list []string
+	for _, index := range indexes {
+		list = append(list, indexText(index))
+	}
+	return text + "log_index IN (" + strings.Join(list, ", ") + ")"
+}
+
+// cosigners returns the cosigners of some entries by their numbers. Most entries have none.
+func (v *visit) cosigners(indexes []juno.Index) (map[string]Cell, error) {
+	all := map[string]Cell{}
+	return all, v.each(cosignedSQL(indexes), func(row []juno.Value) {
+		if slices.Contains(indexes, juno.Index(row[0].Integer)) {
+			all[plain(&row[0])] = v.names(row[1].Text, toClient)
+		}
+	})
+}
+
+// addCosigners appends the column of the cosigners to a table, if one of its rows has any. column
+// is the position of the entries' numbers.
+func (v *visit) addCosigners(t *Table, column int) error {
+	var indexes []juno.Index
+	for _, row := range t.Rows {
+		index, err := entryNumber(row[column].Text)
+		if err != nil {
+			return err
+		}
+		indexes = append(indexes, index)
+	}
+	if indexes == nil {
+		return nil
+	}
+	all, err := v.cosigners(indexes)
+	if len(all) == 0 {
+		return err
+	}
+	shown := presentations["cosigners"]
+	t.Columns = append(t.Columns, Heading{shown.heading, shown.class})
+	for i, row := range t.Rows {
+		cell := all[row[column].Text]
+		cell.Class = shown.class
+		t.Rows[i] = append(row, cell)
+	}
+	return err
 }
 
 // namesIn returns the names in a JSON array. A NULL becomes the empty name.

@@ -62,6 +62,12 @@ func TestCosignersAreNamed(t *testing.T) {
 	}
 }
 
+func TestOpenItemsOfACard(t *testing.T) {
+	r := serveCommands(t, gateway.Options{}, opening("liability/card", "expense/food"),
+		posting("2025-01-01", "food", "card", "175 USD"))
+	r.reads("/open-items?account=card", "card USD 0.00 175.00 175.00…2025-01-01 4 175.00 USD")
+}
+
 func TestCashNamesItsAccounts(t *testing.T) {
 	const current = "Assets:Current Assets:"
 	r := serveCommands(t, gateway.Options{},
