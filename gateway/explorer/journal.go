@@ -292,7 +292,6 @@ func (p *journalPage) read(v *visit, places []place) error {
 	most := juno.IntegerValue(int64(v.shownOfEntry(postingsShownMax)))
 	postings := fmt.Sprintf(shownPostingsSQL, list)
 	v.prefetch(postings, most)
-	v.prefetch(cosignedSQL(indexes))
 	atomic, err := v.atomicRules()
 	if err != nil {
 		return err
@@ -302,12 +301,13 @@ func (p *journalPage) read(v *visit, places []place) error {
 	if atomic {
 		further = reversesPart + ", " + refundedSoFar + ", j.captures_reference"
 	}
-	further += ", j.forced"
+	entries := fmt.Sprintf(shownEntriesSQL, list, further+", j.forced")
+	v.prefetch(entries)
 	cosigners, err := v.cosigners(indexes)
 	if err != nil {
 		return err
 	}
-	err = v.each(fmt.Sprintf(shownEntriesSQL, list, further), func(row []juno.Value) {
+	err = v.each(entries, func(row []juno.Value) {
 		*byPlace[placeOf(row)] = journalEntry{
 			Index: row[0].Integer, Href: toEntry(v, plain(&row[0])), Date: row[2].Text,
 			Reference: oneLine(row[3].Text), Memo: oneLine(row[4].Text),

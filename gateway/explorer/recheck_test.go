@@ -49,7 +49,7 @@ func TestRecheck(t *testing.T) {
 	r.site.submit(t, "bank", marchEntry)
 	r.site.submit(t, "bank", `Open "later"`)
 	page := post(receipt)
-	for _, want := range []string{"Changed", "- cash USD 100", "&#43; cash USD 107", "late"} {
+	for _, want := range []string{"Changed", "- cash USD 100", "+ cash USD 107", "late"} {
 		if !strings.Contains(words(page), want) {
 			t.Errorf("%q is not in %s", want, words(page))
 		}
