@@ -65,9 +65,9 @@ func (c *checker) lacksID(e *bookfile.Entry) bool {
 }
 
 // seekEqual notes a row that the first pass did not find, so that findEquals reads the entries of
-// its day. It ignores a row that can have no equal entry (mayHaveEqual).
+// its day. A row of an export is found by its position instead.
 func (c *checker) seekEqual(r *row) {
-	if !c.books.references || !c.mayHaveEqual(r.Entry) {
+	if !c.books.references || (c.file.Exported || r.IsOpening()) && !c.mayHaveTwin(r.Entry) {
 		return
 	}
 	q := &c.equals

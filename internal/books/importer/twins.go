@@ -17,9 +17,10 @@ func (c *checker) mayHaveTwin(e *bookfile.Entry) bool {
 	return c.file.HasBankIDs() || e.PaymentID != "" && !c.lacksID(e)
 }
 
-// mayHaveEqual reports whether the ledger may have an entry of the file under an unknown id.
+// mayHaveEqual reports whether the ledger may have an entry of the file under an unknown id, or
+// under another spelling of its id. It must be called after findEquals.
 func (c *checker) mayHaveEqual(e *bookfile.Entry) bool {
-	return !c.file.Exported && !e.IsOpening() || c.mayHaveTwin(e)
+	return c.lacksID(e) || c.mayHaveTwin(e) || c.equals.byFoldedID[bookfile.FoldID(e.ID)] != nil
 }
 
 // foldedEqual is an entry with an id. It has the contentHash of an entry of the log, or else the
