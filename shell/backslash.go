@@ -277,8 +277,9 @@ func suggestion(name string) string {
 
 // argument is one argument of a backslash command, without its quotes.
 type argument struct {
-	text   string
-	quoted bool // it was written as '…', "…" or :'name'
+	text string
+	// isText is true if it was in quotes, or has a variable that is a text. It is then no number.
+	isText bool
 }
 
 // splitArguments splits a text at blanks, except inside an argument of the form '…' or "…". A
@@ -295,15 +296,26 @@ func (b *bindings) splitArguments(text string) (args []argument, _ error) {
 }
 
 // cutArgument cuts off the first argument. Outside quotes, it replaces variables by their values.
+// psql keeps the name of an unknown variable, so that a misspelling goes unnoticed into a report.
 func (b *bindings) cutArgument(text string) (arg argument, rest string, err error) {
 	text = strings.TrimLeft(text, " \t")
 	arg.text, rest, err = cutValue(text)
-	if arg.quoted = strings.IndexAny(text, `'"`) == 0; !arg.quoted {
-		arg.quoted = strings.HasPrefix(text, ":'")
-		arg.text = b.replace(arg.text, false,
-			func(name string) string { return variableText(b.named[name]) })
+	rest = strings.TrimLeft(rest, " \t")
+	if err != nil || strings.IndexAny(text, `'"`) == 0 {
+		return argument{arg.text, true}, rest, err
 	}
-	return arg, strings.TrimLeft(rest, " \t"), err
+	for _, m := range mention.FindAllStringSubmatch(arg.text, -1) {
+		name := strings.Trim(m[2], "'")
+		v, isSet := b.named[name]
+		if !isSet && juno.CheckArgName(name) == nil {
+			err = fmt.Errorf("there is no variable %s; for the text itself, write ':%[1]s'", name)
+			return arg, rest, err
+		}
+		arg.isText = arg.isText || v.Kind == juno.Text || m[2] != name
+	}
+	arg.text = b.replace(arg.text, false,
+		func(name string) string { return variableText(b.named[name]) })
+	return arg, rest, nil
 }
 
 // help prints what can be typed.

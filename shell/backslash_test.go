@@ -15,7 +15,8 @@ func TestSplitArguments(t *testing.T) {
 		{`i 'a file.sql'`, "i|a file.sql"},
 		{`i "it's"`, "i|it's"},
 		{`i 'it''s'`, "i|it's"},
-		{`echo :v :'v' ':v' x=:v/y x:v ::v :w`, "echo|a :v|a :v|:v|x=a :v/y|x:v|::v|:w"},
+		{`echo :v :'v' ':v' x=:v/y x:v ::v :30`, "echo|a :v|a :v|:v|x=a :v/y|x:v|::v|:30"},
+		{`echo :w`, "there is no variable w; for the text itself, write ':w'"},
 		{`o ''`, "o|"},
 		{`i 'a`, "the quote in 'a is not closed"},
 	} {

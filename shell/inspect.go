@@ -169,7 +169,8 @@ func (s *session) log(ctx context.Context, args []string) error {
 	command := " AS signer, " + of("body") + " AS command"
 	columns := "log_index, kind, leader, term, bytes, hash, committed_at, " + of("client") +
 		command + ", " + of("status") + " AS status, " + caller + " AS caller"
-	if s.onScreen() { // the command needs the width; \tx has the rest
+	// The command needs the width, and \tx has the rest. The second value is an account.
+	if s.onScreen() || len(values) > 1 && s.format.forPeople() {
 		columns = "log_index, coalesce(" + of("status") + ", kind) AS status, committed_at, " +
 			of("client") + " || coalesce(' for ' || " + caller + ", '')" + command
 	}

@@ -9,11 +9,12 @@ import (
 	"juno/internal/query/find"
 )
 
-// This file reads the arguments of \tx and \log. A bare number is an index or a count. In quotes it
-// is a name, such as the reference '1001' or the account '4400'.
+// This file reads the arguments of \tx and \log. A bare number is an index or a count. In quotes,
+// or from a variable that is a text, it is a name, such as the reference '1001' or the account
+// '4400'.
 
 // isNumber reports whether an argument is a number, and not a name.
-func (a argument) isNumber() bool { return !a.quoted && find.IsNumber(a.text) }
+func (a argument) isNumber() bool { return !a.isText && find.IsNumber(a.text) }
 
 // namedEntry returns the entry that the arguments of \tx name.
 func (s *session) namedEntry(ctx context.Context, line string) (uint64, error) {
@@ -25,6 +26,9 @@ func (s *session) namedEntry(ctx context.Context, line string) (uint64, error) {
 	}
 	if !args[0].isNumber() {
 		index, err := find.Entry(ctx, s.ledger.Query, args[0].text)
+		if err != nil && find.IsNumber(args[0].text) {
+			err = fmt.Errorf(`%w; an index is a bare number, or set as in \set n:index 7`, err)
+		}
 		return uint64(index), err
 	}
 	n, err := parseIndex(args[0].text)

@@ -43,7 +43,7 @@ func variables() []*backslashCommand {
 var mention = regexp.MustCompile(`(^|[^\pL\pN_:]):('\w+'|\w+)`)
 
 // replace calls with for each variable that a text mentions, and puts the result in its place. A
-// name without a value stays as it is, as in psql. If inSQL is true, so do strings and comments.
+// name without a value stays as it is. If inSQL is true, so do strings and comments.
 func (b *bindings) replace(text string, inSQL bool, with func(name string) string) string {
 	var out strings.Builder
 	var quotes quoteState

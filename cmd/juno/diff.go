@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -13,6 +14,7 @@ import (
 	"juno/internal/cli"
 	"juno/internal/query"
 	"juno/internal/query/diff"
+	"juno/internal/recovery/salvage"
 	"juno/internal/serve/backend"
 	"juno/internal/sql/times"
 	"juno/shell"
@@ -35,6 +37,9 @@ default query is
 
   ` + diff.Balances + `
 
+That is the stored balance, which is negative for an asset that holds money; accountants select
+book_balance. RECEIPT is the same as --receipt.
+
 A point in time is an index, a time, or a date, which stands for the end of that day. DIR and
 --against may also be an export or an archive. With --against, --since is a point in that copy.
 
@@ -44,7 +49,7 @@ bisection, so it can miss a change that a later entry has undone.
 Exit code 3: the receipt is forged or of another history, and no rows are printed; or --exit-code
 was given, and the results differ. The log itself is not verified; juno verify does that.
 `,
-	Args:  "[DIR]",
+	Args:  "[DIR] [RECEIPT]",
 	Setup: setupDiff,
 }
 
@@ -79,6 +84,9 @@ func setupDiff(set *flag.FlagSet) cli.Action {
 	as, read := readerFlag(set), readFlag(set)
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
 		ledger := source{far: *far != "", name: *as}
+		if words, err = cutReceipt(set, words, *far); err != nil {
+			return err
+		}
 		if ledger.path, _, err = place(words, *far, ""); err != nil {
 			return err
 		}
@@ -90,6 +98,24 @@ func setupDiff(set *flag.FlagSet) cli.Action {
 		}
 		return ledger.with(ctx, c, func(s *backend.Session) error { return d.run(ctx, c, s) })
 	}
+}
+
+// cutReceipt makes an argument after the ledger the value of --receipt, and returns the others. A
+// second ledger is refused there, because its position would not say which side is the earlier one.
+func cutReceipt(set *flag.FlagSet, words []string, far string) ([]string, error) {
+	last := len(words) - 1
+	if last != 1 && far == "" || last != 0 && far != "" {
+		return words, nil
+	}
+	switch kind := salvage.KindOf(words[last]); {
+	case cli.GivenFlags(set)["receipt"]:
+		return nil, cli.Usagef("want one receipt, got --receipt and %s", words[last])
+	case kind == salvage.Directory || kind == salvage.Export || kind == salvage.Archive:
+		other := shellWord(salvage.NameOf(words[last]))
+		return nil, cli.Usagef("%s is %s; if it is the earlier copy, write: juno diff %s "+
+			"--against %[1]s", other, kind, shellWord(cmp.Or(far, words[0])))
+	}
+	return words[:last], set.Set("receipt", words[last])
 }
 
 // checkFlags refuses a flag that would be ignored, because exit code 0 would then stand for a

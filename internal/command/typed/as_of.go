@@ -3,6 +3,7 @@ package typed
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"strconv"
 	"strings"
@@ -72,7 +73,11 @@ func (a AsOf) indexAt(ctx context.Context, value string) (juno.Index, error) {
 	}
 	q.Text = query.Settings{DateOrder: a.DateOrder}.Prefix() + q.Text
 	rows, err := a.Query(ctx, q)
-	if err != nil {
+	// An error without a position is about the time, such as one that has not come, and not about
+	// the way in which it is written.
+	if e, ok := errors.AsType[*juno.QueryError](err); ok && e.Offset < 0 {
+		return 0, a.invalid(e.Hint, " %.60q: %s", value, e.Message)
+	} else if err != nil {
 		const hint = "It is the number of an entry, or a time such as '2026-03-31 23:59:59'."
 		return 0, a.invalid(hint, " %.60q: %v", value, err)
 	}

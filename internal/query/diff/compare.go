@@ -87,10 +87,7 @@ func Compare(ctx context.Context, r Request) (*Comparison, error) {
 		}
 	}
 	if c.foreign {
-		c.unrelated = checkPosition(ctx, r.Ledger, was.head)
-	}
-	if isUnproven(c.unrelated) {
-		c.note("the other copy is not an earlier state of this ledger: %v", c.unrelated)
+		c.relate(ctx)
 	}
 	if namesPresent(r.Query) {
 		c.note("the query reads the current time, so time alone can change its result")
@@ -139,12 +136,28 @@ func (c *Comparison) Differs() bool { return len(c.Rows.Cells) > 0 }
 
 // Summary says in one sentence which entries were compared, and whether the results differ.
 func (c *Comparison) Summary() string {
-	verdict := "is the same at"
-	if c.Differs() {
-		verdict = "differs between"
+	name := func(h juno.Head) string { return fmt.Sprintf("entry %d (%s)", h.Index, h.Time) }
+	switch {
+	case c.Differs():
+		return fmt.Sprintf("the result differs between %s and %s", name(c.Earlier), name(c.Later))
+	case c.Earlier == c.Later:
+		return "the result is the same, because both sides are at " + name(c.Later)
 	}
-	return fmt.Sprintf("the result %s entry %d of %s and entry %d of %s", verdict, c.Earlier.Index,
-		c.Earlier.Time, c.Later.Index, c.Later.Time)
+	return fmt.Sprintf("the result is the same at %s and %s", name(c.Earlier), name(c.Later))
+}
+
+// relate sets c.unrelated, and notes if the other copy is no earlier state of the ledger.
+func (c *Comparison) relate(ctx context.Context) {
+	if c.Earlier.Index > c.Later.Index {
+		c.unrelated = fmt.Errorf("the other copy is newer: it is at entry %d, and the ledger at "+
+			"entry %d; swap the two", c.Earlier.Index, c.Later.Index)
+		c.note("%v", c.unrelated)
+		return
+	}
+	// A ledger that has dropped the entry cannot tell, which only the search needs to know.
+	if c.unrelated = checkPosition(ctx, c.later.ledger, c.Earlier); isUnproven(c.unrelated) {
+		c.note("the other copy is not an earlier state of this ledger: %v", c.unrelated)
+	}
 }
 
 func (c *Comparison) note(format string, args ...any) {

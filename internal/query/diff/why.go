@@ -40,7 +40,7 @@ var errEnough = errors.New("more entries have changed the result than are listed
 // log_index, committed_at, actor and command. It adds to c.Notes what the list may lack.
 func (c *Comparison) Why(ctx context.Context) (*juno.FixedRows, error) {
 	if c.unrelated != nil {
-		return nil, fmt.Errorf("no entries lead from the other copy to this one: %w", c.unrelated)
+		return nil, fmt.Errorf("cannot search from the other copy: %w", c.unrelated)
 	}
 	s := search{Comparison: c, ctx: ctx, found: &juno.FixedRows{Shape: entryColumns, At: c.Later}}
 	whole := span{c.Earlier.Index, c.Later.Index, c.before, c.after}
