@@ -41,12 +41,15 @@ func ExampleClient_Post() {
 		fmt.Println("refused:", refusal.Code)
 	}
 	for _, e := range must(shop.Lookup(ctx, "order-17", shop.Name())) {
-		fmt.Println(e.Date, e.Postings)
+		for _, p := range e.Postings {
+			fmt.Println(e.Date, p.Side, p.Account, p.Amount, p.Currency)
+		}
 	}
 	// Output:
 	// replayed: true
 	// refused: E-STATUS
-	// 2026-01-31 [{cash debit 12.5 USD} {sales credit 12.5 USD}]
+	// 2026-01-31 debit cash 12.5 USD
+	// 2026-01-31 credit sales 12.5 USD
 }
 
 func must[T any](v T, err error) T {

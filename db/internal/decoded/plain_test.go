@@ -109,7 +109,7 @@ func TestPlainPaymentsKnowEveryField(t *testing.T) {
 	for typ, want := range map[reflect.Type]int{
 		reflect.TypeFor[effects.Entry]():   10,
 		reflect.TypeFor[effects.Payment](): 9,
-		reflect.TypeFor[journal.Entry]():   15,
+		reflect.TypeFor[journal.Entry]():   16,
 	} {
 		if got := typ.NumField(); got != want {
 			t.Errorf("%s has %d fields instead of %d: review AppendPlainPayment", typ, got, want)
