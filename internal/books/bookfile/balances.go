@@ -12,6 +12,7 @@ type chain struct {
 	account, currency string
 	first             int  // the index of the account's first row
 	firstDay          Date // the date of that row
+	opensOn           Date // the date that a table gives its opening balance, or 0
 
 	moved   juno.Amount // the sum of all rows so far
 	opening juno.Amount // the balance before the first row, as the first balance implies it

@@ -148,7 +148,7 @@ func (f *File) compareColumn(column int, marks map[string]side) error {
 	case mostly && !f.signsGiven:
 		f.recordAmbiguity(f.Errorf(first,
 			"the mark contradicts the sign, by which the money %s: %s "+
-				"if every sign is reversed, or give --unmarked in if the money does go that way",
+				"if every sign is reversed, or give --unmarked in if the signs are right",
 			way, f.reversal()))
 	case mostly || !confirmed:
 		f.note("%v", f.Errorf(first, "the money %s by its sign, against this mark; such rows: %d",
@@ -270,7 +270,7 @@ func (f *File) compareRepayments() error {
 		return err
 	}
 	ambiguity := f.Errorf(*repayment, "the text says that money came in, and by its sign it goes "+
-		"out: %s if every sign is reversed, or give --unmarked in if the money does go that way",
+		"out: %s if every sign is reversed, or give --unmarked in if the signs are right",
 		f.reversal())
 	// Without further evidence, the finding matters only if the ledger has the account as a
 	// liability.

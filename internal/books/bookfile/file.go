@@ -123,6 +123,7 @@ type File struct {
 	// one of those fees.
 	feeRows, feesElsewhere map[int]bool
 
+	period     period
 	chains     []chain // the balances that were checked
 	owed       bool    // the balances rise with money that goes out
 	prepended  []Entry
@@ -224,9 +225,9 @@ func (f *File) settle(fill func() error) (*File, error) {
 	for _, step := range []func() error{
 		fill, f.checkTableOptions, f.finishRows, f.findLayout, f.alignRows, f.findExport,
 		f.findPaymentIDs, f.findPlaces, f.classifyRows, f.checkRefundsShape, f.vetReading,
-		f.adoptOpeningRows, f.vetBalanceColumn,
-		f.findNamedUnit, f.adoptBalance, f.findContradictions, f.surveyIDs, f.listOtherWordings,
-		f.noteConversionAccount,
+		f.readStatementTitle, f.adoptOpeningRows, f.vetBalanceColumn,
+		f.findNamedUnit, f.adoptBalance, f.dateOpenings, f.findContradictions, f.surveyIDs,
+		f.listOtherWordings, f.noteConversionAccount,
 	} {
 		if err := step(); err != nil {
 			return nil, cmp.Or(f.Close(), err)

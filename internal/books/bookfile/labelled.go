@@ -90,9 +90,7 @@ func (f *File) settleLabels() error {
 		}
 		days[i] = f.date(&r)
 	}
-	if days[order[0]] > days[order[len(order)-1]] {
-		slices.Reverse(order)
-	}
+	order = f.inOrderOfBalances(order, days)
 	// first is the starting state of the first currency that occurs. Other currencies begin without
 	// a known balance.
 	first, err := f.openingWithoutAmount()
@@ -131,6 +129,37 @@ func (f *File) settleLabels() error {
 	}
 	f.order = slices.DeleteFunc(f.order, func(i int32) bool { return f.kinds[i] != dataRow })
 	return nil
+}
+
+// inOrderOfBalances returns the rows oldest first. A file can list its opening and its closing
+// balance together, above or below its rows. Each then goes to the end that its date belongs to.
+func (f *File) inOrderOfBalances(order []int32, days []Date) []int32 {
+	isLabelled := func(i int32) bool { return f.labels[int(i)].kind != textRow }
+	rows := slices.DeleteFunc(slices.Clone(order), isLabelled)
+	if len(rows) == 0 {
+		rows = order
+	}
+	first, last := days[rows[0]], days[rows[len(rows)-1]]
+	// The labelled rows decide the order only if the others are all of one day.
+	if first > last || first == last && days[order[0]] > days[order[len(order)-1]] {
+		slices.Reverse(order)
+		first, last = last, first
+	}
+	n := len(order)
+	for _, at := range [...]int{0, n - 2} {
+		if n < 3 || !isLabelled(order[at]) || !isLabelled(order[at+1]) {
+			continue
+		}
+		opening, closing := order[at], order[at+1]
+		if f.labels[int(opening)].kind == closingRow {
+			opening, closing = closing, opening
+		}
+		if f.labels[int(opening)].kind == openingRow && f.labels[int(closing)].kind == closingRow &&
+			days[opening] <= first && days[closing] >= last {
+			return slices.Concat([]int32{opening}, order[:at], order[at+2:], []int32{closing})
+		}
+	}
+	return order
 }
 
 // openingWithoutAmount returns the opening balance that the file states outside its rows of data,

@@ -33,6 +33,7 @@ type Opening struct {
 	// first is the account's first row, and stated is the dated row that states the opening
 	// balance. Each is noRow if the file has none.
 	first, stated int
+	opensOn       Date // see chain.opensOn
 }
 
 // noRow is the row of a Cell whose value is in no row of the table.
@@ -86,7 +87,7 @@ func (f *File) Openings() (all []Opening) {
 		o := Opening{
 			Account: c.account, Currency: c.currency, Amount: c.opening, Through: c.through,
 			Derived: c.derived, Late: c.late, Unproven: c.unproven, FirstRow: c.firstDay,
-			first: c.first, stated: noRow,
+			first: c.first, stated: noRow, opensOn: c.opensOn,
 		}
 		if f.owed {
 			o.Amount = o.Amount.Neg()
@@ -158,7 +159,7 @@ func (f *File) entryOfOpeningRow(index int) (e Entry, err error) {
 	return Entry{Date: part.date(&r)}, nil
 }
 
-// statedOpeningDate returns the date of the opening balance of a bank's own format, if that
+// statedOpeningDate returns the date of the opening balance that the file states, if that
 // precedes the first row. Otherwise it returns the date of that row.
 func (f *File) statedOpeningDate(o *Opening) Date {
 	for _, s := range f.Statements {
@@ -166,7 +167,7 @@ func (f *File) statedOpeningDate(o *Opening) Date {
 			return min(b.Date, o.FirstRow)
 		}
 	}
-	return o.FirstRow
+	return min(cmp.Or(o.opensOn, o.FirstRow), o.FirstRow)
 }
 
 // impliedOpening returns an opening entry that is built from no row.

@@ -95,7 +95,11 @@ func (p *part) fits(earlier *part) error {
 	case p.Shape != earlier.Shape || p.Transfers != earlier.Transfers ||
 		p.Exported != earlier.Exported || p.HasPaymentIDs() != earlier.HasPaymentIDs():
 		cause = "are different kinds of file: " + hintApart
-	case alike && p.BankAccount != earlier.BankAccount:
+	case alike && p.source == nil && p.options.bankAccount == "" && earlier.BankAccount != "" &&
+		cmp.Or(p.BankAccount, earlier.BankAccount) != earlier.BankAccount:
+		cause = fmt.Sprintf("are of the accounts %.60q and %.60q: %s", earlier.BankAccount,
+			p.BankAccount, hintApart)
+	case alike && p.source != nil && p.BankAccount != earlier.BankAccount:
 		cause = fmt.Sprintf("are of the accounts %.60q and %.60q: choose one with --bank-account",
 			earlier.BankAccount, p.BankAccount)
 	case !alike && p.Shape == Statement && p.from <= earlier.to:

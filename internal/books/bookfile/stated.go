@@ -146,10 +146,9 @@ func (f *File) findBalanceBesideTable() (*loneBalance, error) {
 				b.Date = 0
 			}
 			closing = append(closing, loneBalance{b, false})
-		// Such a balance is late, and may include further rows, unless it has the date of the last
-		// row.
+		// Such a balance is late, and may include further rows, unless the table reaches its date.
 		case namesBookedBalance(r.cells, bookedBalanceWords) && (b.Date == 0 || b.Date >= lastDay):
-			others = append(others, loneBalance{b, b.Date != lastDay})
+			others = append(others, loneBalance{b, !f.listsThrough(b.Date, lastDay)})
 		}
 	}
 	if len(closing) == 1 {
@@ -182,8 +181,8 @@ func (f *File) balanceOfRow(r *row) (StatedBalance, bool) {
 		// The date can end a label, as in "Balance as of 31 Jan 2026:". So words are dropped from
 		// the front until a date is left.
 		for text := strings.TrimSuffix(cell, ":"); text != "" && i != stated.column; {
-			if d, _ := lexDate(text); isWrittenDate(text) {
-				b.Date = cmp.Or(d.readings[f.dates.order], slices.Max(d.readings[:]))
+			if isWrittenDate(text) {
+				b.Date = f.writtenDate(text)
 				break
 			}
 			_, text, _ = strings.Cut(text, " ")

@@ -58,7 +58,8 @@ func (f *File) survey() error {
 		if err != nil {
 			return err
 		}
-		if kind != dataRow && kind != skippedRow && isWrittenDate(r.raw(f.at[roleDate])) {
+		if kind != dataRow && kind != skippedRow && kind != openingRow &&
+			isWrittenDate(r.raw(f.at[roleDate])) {
 			f.note("line %d is not posted: it is a balance or a count", r.line)
 		}
 		if kind == skippedRow {

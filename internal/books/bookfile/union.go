@@ -184,6 +184,9 @@ func (u *union) joinBalances(p *part, flows map[*span]flow) error {
 		case !s.known || s.late:
 			s.opening, s.known, s.derived, s.late = implied, true, o.Derived, o.Late
 			s.through, s.source, s.unproven = o.Through, p, o.Unproven
+			if s.to == 0 {
+				s.opensOn = o.opensOn
+			}
 			if s.to == 0 && o.stated != noRow {
 				s.stated = new(p.base + o.stated)
 			}

@@ -15,13 +15,14 @@ import (
 // the cleared balance, and the difference is called the excess. settleOpening compares the opening
 // balance, settle computes the excess on the last day, and compare describes the result.
 
-const assumedNote = "the opening balance was derived from it, so it confirms nothing: the next " +
-	"statement will"
+const assumedNote = "the opening balance was derived from it, so it confirms nothing without " +
+	"another statement"
 
 // lateNote says why a late balance that differs from the books is not compared.
 func (g *register) lateNote() string {
-	return "the file's balance differs from the books, but is not compared, and gives no opening " +
-		"balance: " + g.balance.Unproven
+	return fmt.Sprintf("the file's balance is %s away from the books, which is no error and gives "+
+		"no opening balance, because %s", bookfile.Money(g.excess.Abs(), g.currency),
+		g.balance.Unproven)
 }
 
 // settleEarlier decides which entries the statements before the file have cleared. A statement that
@@ -372,7 +373,23 @@ func (c *checker) likelyCause(g *register) (journal.Date, string) {
 	case g.book.First >= g.from:
 		text += ", so the opening balance is missing or wrong" + c.openingRemedy(g)
 	default:
-		text += ", so there is a gap: import the missing statement first" + c.openingRemedy(g)
+		text += ", so there is a gap: import the missing statement first" + g.redatingRemedy() +
+			c.openingRemedy(g)
 	}
 	return g.first, text
+}
+
+// redatingRemedy names an imported row shortly before the file whose amount is the whole excess.
+// The bank may have moved it to a later day, so that the file has it again.
+func (g *register) redatingRemedy() string {
+	for _, it := range slices.Backward(g.items) {
+		if it.isStray() && it.Status == imports.Posted && it.Day < g.first &&
+			it.Amount.Equal(g.excess) {
+			reversal := journal.Statement{Verb: journal.Reverse}
+			reversal.Entry.Reverses, reversal.Entry.Date = it.Reference, it.Date
+			return fmt.Sprintf("; or, if the bank has moved %s of %s to a day of this file, run: %s",
+				it.name(), it.Day, reversal.String())
+		}
+	}
+	return ""
 }

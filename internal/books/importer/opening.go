@@ -338,7 +338,7 @@ func (c *checker) openingRemedy(g *register) string {
 		open := c.openStatement(e.Postings[1].Account)
 		text = open.String() + "; " + text
 	}
-	return "; if only the opening balance is missing, run: " + text
+	return "; the account has no opening balance, and if nothing else is missing, run: " + text
 }
 
 // addWithdrawals adds to an undo the withdrawals of its opening entries, which a later import of an

@@ -102,7 +102,9 @@ func TestWhichBalancesGiveAnOpeningBalance(t *testing.T) {
 		ofx     = "<OFX><STMTRS><CURDEF>USD<BANKTRANLIST><DTEND>20250320080000<STMTTRN>" +
 			"<DTPOSTED>20250320<TRNAMT>600<FITID>A</STMTTRN></BANKTRANLIST><LEDGERBAL><BALAMT>550" +
 			"<DTASOF>20250320%s0000</LEDGERBAL></STMTRS></OFX>"
-		qif = "!Type:Bank\nD2025-03-01\nT100\nPOpening Balance\nL[Checking]\n^\n"
+		period = "Period:,01.03.2025 - 28.03.2025\n"
+		both   = "2025-03-01,Opening balance,7\n2025-03-31,Closing balance,607\n"
+		qif    = "!Type:Bank\nD2025-03-01\nT100\nPOpening Balance\nL[Checking]\n^\n"
 	)
 	with := func(text, word string) string { return strings.Replace(text, "%s", word, 1) }
 	for _, c := range [][4]string{
@@ -119,6 +121,13 @@ func TestWhichBalancesGiveAnOpeningBalance(t *testing.T) {
 		{"Balance (USD),2600,2025-03-20\n" + rows, "columns balance=-", "2 added", "600"},
 		{"Balance incl. overdraft (USD),2600,2025-03-20\n" + rows, "", "2 added", "600"},
 		{rows + "Closing balance incl. overdraft,,2600\n", "", "2 added", "600"},
+		{"Balance on 31.03.2025,2600\n" + rows, "", "3 added", "2600"},
+		{"Balance on 28.03.2025,2600\n" + rows, "", "2 added…--balance 2600", "600"},
+		{period + "Balance on 28.03.2025,2600\n" + rows, "", "3 added…on 2025-03-01", "2600"},
+		{period + "Balance on 31.03.2025,2600\n" + rows, "", "2 added…--balance 2600", "600"},
+		{"Opening balance as of 02.03.2025,,7\n" + rows, "", "3 added…on 2025-03-02", "607"},
+		{rows + both, "", "3 added…on 2025-03-01", "607"},
+		{strings.Replace(rows, "\n", "\n"+both, 1), "", "3 added…on 2025-03-01", "607"},
 		{with(ofx, "08"), "", "2 added", "550"},
 		{with(ofx, "19"), "", "1 added…--balance 550 --on 2025-03-20 --post-opening", "600"},
 		{with(ofx, "19"), "balance 550; on 2025-03-20; post-opening", "2 added", "550"},
@@ -138,6 +147,24 @@ func TestARepeatedStatementIsHarmlessAfterALaterRowOfItsDay(t *testing.T) {
 	b.want(statement, ofBank, "1 added")
 	b.want(":20:R\n:25:22\n:34F:USD0,\n:61:250302C17,NTRFNONREF\n", ofBank, "1 added")
 	b.want(statement, ofBank, "0 added, 1 known")
+}
+
+func TestATableOfAnotherBankAccountIsRefused(t *testing.T) {
+	const column = "Auftragskonto,Date,Amount\nDE02120300000000202051,2025-03-12,-5\n"
+	b := newShop(t)
+	b.want("Account,DE89 3704 0044 0532 0130 00\n"+early, ofBank, "3 added")
+	b.want("Account,DE02120300000000202051\n"+middle, ofBank, "check --account")
+	b.want(column, ofBank, "check --account")
+	b.want(column, ofBank+"; bank-account DE02120300000000202051", "1 added")
+}
+
+func TestARowThatTheBankHasMovedIsReversedFirst(t *testing.T) {
+	b, moved := newShop(t), march("06,Rent,-400,600;09,Tea,-5,595")
+	b.want(early, ofBank, "3 added")
+	b.runRemedy(moved, ofBank)
+	b.want(moved, ofBank, "2 added…books agree")
+	b.wantOn("05", "1000")
+	b.wantOn("31", "595")
 }
 
 func TestStrictCannotBeSwitchedOff(t *testing.T) {

@@ -33,7 +33,7 @@ func (e *evidence) claim() string {
 	if len(e.entries) == 1 && e.register != nil {
 		it := e.entries[0]
 		text += fmt.Sprintf(": %s on %s", bookfile.Money(it.Amount, e.register.currency), it.Day)
-		if it.Memo != "" && e.reason.certainty.isReported() {
+		if it.Memo != "" && (e.reason.certainty.isReported() || e.reason == otherDownload) {
 			text += fmt.Sprintf(" %.40q", it.Memo)
 		}
 	}
