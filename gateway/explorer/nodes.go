@@ -85,7 +85,7 @@ func (v *visit) epochs() (Table, *juno.EpochConfig, error) {
 // administrators of an epoch.
 func memberTable(c *juno.EpochConfig) Table {
 	t := Table{
-		Caption: "Members",
+		Caption: "Members", Stack: true,
 		Columns: []Heading{{"Node", ""}, {"Role", ""}, {"Address", ""}, {"Key", classHash}},
 	}
 	add := func(all []juno.Member, role string) {

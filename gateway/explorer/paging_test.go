@@ -75,6 +75,7 @@ func TestListsOfTheLog(t *testing.T) {
 			posting("2025-01-01", "x", "y", "1 "+code(i))
 	}))
 	r.checkPages("/account?name=x", `\by 1 1 Q[A-Z]{2}`, 50, 50, 1)
+	r.checkPages("/open-items?account=bank", memo, 100, 1)
 	r.checkPages("/journal?account=bank&rows=1000", memo, 101)
 	r.reads("/tree?format=print", "n000…n100")
 }
@@ -136,4 +137,13 @@ func TestPrintLimit(t *testing.T) {
 			t.Errorf("the file of %s lacks the last account", path)
 		}
 	}
+}
+
+// TestHistoryOfAPayment has one event more than a page.
+func TestHistoryOfAPayment(t *testing.T) {
+	testenv.Slow(t)
+	r := serveCommands(t, gateway.Options{}, `Group { Open "a" floor none; Open "b" }`,
+		`Post ref "h" pending debit "a" 1001 USD, credit "b" 1001 USD`,
+		group(200, func(i int) string { return fmt.Sprintf(`Adjust "h" amount %d USD`, 1002+i) }))
+	r.checkPages("/entries/4?", `(placed|adjusted) h 1,\d{3}`, 200, 1)
 }

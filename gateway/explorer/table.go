@@ -148,6 +148,7 @@ var presentations = map[string]presentation{
 	"valid_from_index": {heading: "Valid from", class: classNumber, href: toEntry},
 	"valid_to_index":   {heading: "Valid to", class: classNumber},
 	"kind":             {heading: "Kind", class: classWide},
+	"item":             {heading: "Item", class: classMemo},
 	"before":           {heading: "Before", class: classMemo},
 	"after":            {heading: "After", class: classMemo},
 	"transfer_id":      {},
