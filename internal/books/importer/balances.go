@@ -161,13 +161,15 @@ func (c *checker) settle(g *register, matches []*evidence) {
 
 // isContinuedBy reports whether the last rows of other downloads within the file's days add up to
 // amount, and follow the file's closing balance. That holds for the rows of a statement that the
-// books agree with, provided that the import keeps that agreement. If the import only repeats an
-// earlier one, it also holds for the rows that later imports have added to the last day.
+// books agree with, provided that the import keeps that agreement. If the import only repeats
+// such a statement, it also holds for the rows that later imports have added to the last day.
 func (c *checker) isContinuedBy(g *register, amount juno.Amount) bool {
 	if c.changeOf(g).Sign() != 0 {
 		return false
 	}
-	repeats := g.missing == 0 && c.options.purpose != reconciling
+	hasRows := func(s imports.Statement) bool { return s.Index == g.knownBy }
+	repeats := g.missing == 0 && c.options.purpose != reconciling &&
+		slices.ContainsFunc(g.agreed, hasRows)
 	for _, it := range slices.Backward(g.items) {
 		if amount.Sign() == 0 || !it.isStray() || it.Day > g.through {
 			continue
@@ -387,7 +389,7 @@ func (g *register) redatingRemedy() string {
 			it.Amount.Equal(g.excess) {
 			reversal := journal.Statement{Verb: journal.Reverse}
 			reversal.Entry.Reverses, reversal.Entry.Date = it.Reference, it.Date
-			return fmt.Sprintf("; or, if the bank has moved %s of %s to a day of this file, run: %s",
+			return fmt.Sprintf("; or, if the bank has moved %s of %s into this file, run: %s",
 				it.name(), it.Day, reversal.String())
 		}
 	}

@@ -147,6 +147,12 @@ func TestARepeatedStatementIsHarmlessAfterALaterRowOfItsDay(t *testing.T) {
 	b.want(statement, ofBank, "1 added")
 	b.want(":20:R\n:25:22\n:34F:USD0,\n:61:250302C17,NTRFNONREF\n", ofBank, "1 added")
 	b.want(statement, ofBank, "0 added, 1 known")
+
+	// A statement that comes after both reports shows that one of them is wrong.
+	b = newShop(t)
+	b.want(":20:R\n:25:22\n:34F:USD0,\n:61:250302C20,NTRFNONREF\n:86:Dues\n", ofBank, "1 added")
+	b.want(":20:R\n:25:22\n:34F:USD0,\n:61:250302C17,NTRFNONREF\n", ofBank, "1 added")
+	b.want(statement, ofBank, "17.00 USD more")
 }
 
 func TestATableOfAnotherBankAccountIsRefused(t *testing.T) {

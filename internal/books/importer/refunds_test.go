@@ -95,7 +95,8 @@ func TestWrongRefundsWriteNothing(t *testing.T) {
 		rows := append([]string{"new,ann,shop,5,"}, strings.Fields(c.rows)...)
 		b.want(paymentList(rows...), withRefunds, c.want)
 	}
-	b.want(strings.ToUpper(paymentList("p5,ann,shop,5,", "r5,shop,ann,1,p5")), withRefunds,
+	b.want(strings.Replace(paymentList("p5,ann,shop,5,", "r5,shop,ann,1,p5"), "_", " ", 1),
+		withRefunds,
 		"line 3, column 5…E-NOENTRY…a column payment_id, spelled exactly so")
 }
 
