@@ -186,9 +186,9 @@ func parseIndex(arg string) (uint64, error) {
 	return n, nil
 }
 
-// tx runs \tx, which shows an entry, its command, its transfers and its changes to accounts. The
-// formats for people leave out a part without rows. Programs get every part, since they identify
-// the parts by counting.
+// tx runs \tx, which shows an entry, its command, its transfers, its changes to accounts, and
+// who has placed the pending entries that it captures. The formats for people leave out a part
+// without rows. Programs get every part, since they identify the parts by counting.
 func (s *session) tx(ctx context.Context, args []string) error {
 	n, err := s.namedEntry(ctx, args[0])
 	if err != nil {
@@ -203,6 +203,10 @@ func (s *session) tx(ctx context.Context, args []string) error {
 		}
 	}
 	caller, err := s.callerColumn(ctx, "commands.log_index")
+	if err != nil {
+		return err
+	}
+	placer, err := s.callerColumn(ctx, "p.log_index")
 	if err != nil {
 		return err
 	}
@@ -221,6 +225,9 @@ func (s *session) tx(ctx context.Context, args []string) error {
 		{"transfers", "SELECT op, source, target, currency, amount, memo FROM transfers " +
 			"WHERE log_index = ? ORDER BY op", s.format},
 		{"accounts", changesText, s.format},
+		{"captured", "SELECT p.reference, p.actor, p.log_index AS placed_index, " + placer +
+			" AS caller FROM journal j CROSS JOIN pending_entries p WHERE j.log_index = ? " +
+			"AND p.reference = j.captures_reference AND p.actor = j.captures_actor", s.format},
 	} {
 		q := juno.Query{Text: part.text, Args: juno.Args(juno.IndexValue(juno.Index(n)))}
 		if err := s.part(ctx, part.title, q, part.format); err != nil {

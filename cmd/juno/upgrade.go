@@ -88,6 +88,7 @@ func upgradeDirectory(
 		return err
 	}
 	fmt.Fprintf(c.Out, "upgraded to rules version %d, entry %d\n", change.Rules, index)
+	warnOfStopped(ctx, c, ledger)
 	return nil
 }
 
@@ -187,6 +188,7 @@ func upgradeCluster(
 	}
 	fmt.Fprintf(c.Out, "upgraded to rules version %d; confirmed by %d of %d voters\n", change.Rules,
 		said, len(k.Members().Voters))
+	warnOfStopped(ctx, c, k)
 	return nil
 }
 
@@ -204,4 +206,18 @@ func upgradeObstacle(n *client.NodeStatus, rules int) error {
 			n.Node.ID)
 	}
 	return nil
+}
+
+// warnOfStopped warns of the scheduled payments that an upgrade has stopped, because their keys had
+// been revoked or replaced. The upgrade has succeeded, so a failure is only a warning too.
+func warnOfStopped(ctx context.Context, c cli.Console, ledger backend.Queried) {
+	const from = " FROM pending_entries WHERE state = 'pending' AND error_code = 'E-KEY'"
+	row, err := oneRow(ctx, ledger, juno.Query{Text: "SELECT count(*)" + from}, 1)
+	if err != nil {
+		fmt.Fprintf(c.Err, "warning: the stopped scheduled payments cannot be counted: %v\n", err)
+	} else if row != nil && row[0].Integer > 0 {
+		fmt.Fprintf(c.Err, "warning: scheduled payments that will expire unpaid, because their "+
+			"keys were revoked or replaced: %d\n  to list them: SELECT *%s\n  void them, and "+
+			"schedule the wanted ones again under new references\n", row[0].Integer, from)
+	}
 }

@@ -70,7 +70,7 @@ func pendingEntriesTable() *tableInfo {
 			func(o *result, r *row) { o.time(r.Time) }),
 		f("ended_index", kindIndex, pushNone, "log entry that made its state final",
 			func(o *result, r *row) { o.index(r.Ended) }),
-		f("error_code", kindText, pushNone, "why a scheduled payment expired",
+		f("error_code", kindText, pushNone, "why a scheduled payment expired, or will expire",
 			func(o *result, r *row) { o.text(string(r.Code)) }),
 		f("source", kindText, pushParty, "account to debit; NULL: it has several debits",
 			func(o *result, r *row) { debit, _ := r.Payment(); o.text(debit.Account) }),

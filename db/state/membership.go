@@ -25,7 +25,9 @@ func (r *run) keyOp() (juno.Result, error) {
 	if refusal != nil {
 		return refusal.Result(), nil
 	}
-	return r.settleName(&o)
+	result, err := r.settleName(&o)
+	result.Value = cmp.Or(result.Value, r.revocationWarning(&o))
+	return result, err
 }
 
 // changeKeys makes the same change to the elements that juno.KeyOp.Apply makes to a keyring.

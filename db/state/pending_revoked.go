@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"juno"
+	"juno/internal/command/journal"
 )
 
 // A scheduled payment needs no signature at its deadline, so a thief could schedule payments that
@@ -78,23 +79,45 @@ func (r *run) noteSigners(p *pendingEntry) {
 	}
 }
 
-// checkUnrevoked refuses a scheduled payment if the key of a client that has signed it was revoked
-// or replaced afterwards.
+// checkUnrevoked refuses a scheduled payment that IsStopped.
 func (r *run) checkUnrevoked(p *pendingEntry) error {
-	if !p.Scheduled || !r.progress.follows(juno.RulesShares) {
+	if !r.progress.follows(juno.RulesShares) {
 		return nil
 	}
-	for _, client := range append([]string{p.name.Client}, p.Signers...) {
-		value, err := r.claim(claimRevoked, client)
-		if err != nil {
-			return err
-		}
-		// A client without a revocation has the empty value, which is read as 0.
-		at, _ := strconv.ParseUint(value, 10, 64)
-		if juno.Index(at) > max(p.Index, p.Signed) {
-			return refuse(juno.CodeKey, "%q was scheduled with a key that has been revoked or "+
-				"replaced since: void it, and schedule the payment again", p.name.Reference)
+	if stopped, err := IsStopped(r.view, p.name.Client, &p.Pending); !stopped || err != nil {
+		return err
+	}
+	return refuse(juno.CodeKey, "%q was scheduled with a key that has been revoked or replaced "+
+		"since: void it, and schedule the payment again under a new reference", p.name.Reference)
+}
+
+// IsStopped reports whether a pending entry of a client is a scheduled payment, and the key of a
+// client that has signed it was revoked or replaced afterwards. The ledger must have
+// juno.RulesShares.
+func IsStopped(view View, client string, p *journal.Pending) (bool, error) {
+	if !p.Scheduled {
+		return false, nil
+	}
+	for _, signer := range append([]string{client}, p.Signers...) {
+		value, err := view.Get(appendClaimKey(nil, claimRevoked, signer))
+		// A client without a revocation has no value, which is read as 0.
+		at, _ := strconv.ParseUint(string(value), 10, 64)
+		if err != nil || juno.Index(at) > max(p.Index, p.Signed) {
+			return err == nil, err
 		}
 	}
-	return nil
+	return false, nil
+}
+
+// revocationWarning returns the value of a change of keys that may have stopped payments, and
+// otherwise "". Finding those payments would mean reading all pending entries, so it only checks
+// that some entry has a deadline.
+func (r *run) revocationWarning(o *juno.KeyOp) string {
+	_, due := r.progress.Due()
+	ends := o.Action == juno.KeyRevoke || o.Action == juno.KeyReplace
+	if !due || !ends || !r.progress.follows(juno.RulesShares) {
+		return ""
+	}
+	return "any payment that " + o.Subject + " has scheduled will expire unpaid; to list them: " +
+		"SELECT * FROM pending_entries WHERE state = 'pending' AND error_code = 'E-KEY'"
 }

@@ -105,7 +105,7 @@ func (l *ledger) keyStep(step string) {
 	}
 	o.Request = l.command(sender, "").Request
 	o.Sign(sender, fresh, l.genesis.ID())
-	if r := l.apply(juno.EntryKeyOp, o.Payload()); r != accepted {
+	if r := l.apply(juno.EntryKeyOp, o.Payload()); r.Status != juno.StatusOK {
 		l.t.Fatalf("%s: %+v", step, r)
 	}
 }

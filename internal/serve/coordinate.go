@@ -38,7 +38,7 @@ func (b *book) httpSigner() postgres.Signer {
 	if b.signer == nil {
 		return nil
 	}
-	return admittedSigner{b.signer, b.keyCheck, &b.coordinator}
+	return admittedSigner{b.signer, signerCheck{b}, &b.coordinator}
 }
 
 // admittedSigner waits for serializable commits before it writes.

@@ -2,6 +2,7 @@ package serve
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"juno"
@@ -23,6 +24,27 @@ var errRulesLackCallers = &juno.RefusalError{Code: juno.CodeLanguage, Message: f
 	"the gateway has --record-callers, which needs rules version %d: an administrator runs juno "+
 		"upgrade", juno.RulesShares)}
 
+// checkRecords returns errRulesLackCallers if the ledger cannot record callers.
+func (b *book) checkRecords(ctx context.Context) error {
+	has, err := b.coordinator.Rules.HasCallers(ctx, backend.Guard(b.backend).Query, 0)
+	if err == nil && !has {
+		return errRulesLackCallers
+	}
+	return err
+}
+
+// signerCheck is the check of a book's signer that /readyz makes.
+type signerCheck struct{ *book }
+
+// CheckKey implements optional.KeyChecker. It also fails if every write is refused because its
+// caller cannot be recorded. Other checks report a ledger that cannot be read.
+func (c signerCheck) CheckKey(ctx context.Context) error {
+	if c.options.RecordCallers && errors.Is(c.checkRecords(ctx), errRulesLackCallers) {
+		return errRulesLackCallers
+	}
+	return c.keyCheck.CheckKey(ctx)
+}
+
 // nameCaller returns the texts to sign for the caller of a context. With --record-callers each of
 // them names the caller's token. A *juno.RefusalError means that none may be signed.
 func (b *book) nameCaller(ctx context.Context, texts []string) ([]string, error) {
@@ -34,12 +56,8 @@ func (b *book) nameCaller(ctx context.Context, texts []string) ([]string, error)
 	if !b.options.RecordCallers {
 		return texts, nil
 	}
-	has, err := b.coordinator.Rules.HasCallers(ctx, backend.Guard(b.backend).Query, 0)
-	if err != nil {
+	if err := b.checkRecords(ctx); err != nil {
 		return nil, err
-	}
-	if !has {
-		return nil, errRulesLackCallers
 	}
 	name := caller.From(ctx).Token
 	if err := juno.CheckName(name); err != nil {

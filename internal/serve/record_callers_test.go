@@ -134,6 +134,9 @@ func TestRecordingNeedsTheRules(t *testing.T) {
 	defer w.Close()
 	w.wantHTTP("ann", `Open "a"`, http.StatusUnprocessableEntity)
 	w.wantSQL(w.session("ann"), `CALL Open "a"`, "0A000")
+	if got := w.request("ann", "/readyz", nil).StatusCode; got != http.StatusServiceUnavailable {
+		t.Errorf("/readyz has the status %d", got)
+	}
 	alice, err := w.ledger.Client("alice")
 	w.must(err)
 	_, err = alice.SubmitEach(t.Context(), []string{`Open by "ben" "a"`}, juno.Single, nil)

@@ -10,6 +10,7 @@ import (
 	"juno/db/internal/books"
 	"juno/db/internal/store"
 	"juno/db/sql"
+	"juno/db/state"
 	"juno/internal/command/effects"
 	"juno/internal/command/journal"
 )
@@ -40,6 +41,15 @@ func (v *View) PendingEntries(scan books.PendingScan) (sql.Cursor[books.Pending]
 		}
 		row = books.Pending{Pending: p, Rules: rules}
 		row.Reference, row.Actor, _ = strings.Cut(name, "\x00")
+		// A stopped payment shows the code with which it will expire, so that its owner can act
+		// before the deadline.
+		if p.State == journal.StatePending && rules >= juno.RulesShares {
+			if stopped, err := state.IsStopped(v.l.store.StateAt(v.at), row.Actor, &p); err != nil {
+				return nil, err
+			} else if stopped {
+				row.Code = juno.CodeKey
+			}
+		}
 		if !scan.NoTags {
 			row.Tags, _, err = v.tagsOf(row.Reference, row.Actor, p.Tags)
 		}

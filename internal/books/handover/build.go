@@ -110,7 +110,7 @@ func (b *builder) build() (*Report, error) {
 			b.links, b.cosigners, b.pending, b.prices)
 	}
 	if b.report.Version > callerlessVersion {
-		parts = append(parts, b.callers)
+		parts = append(parts, b.callers, b.captures)
 	}
 	for _, part := range append(parts, b.describe) {
 		if err := part(); err != nil {

@@ -1,5 +1,7 @@
 package handover
 
+import "juno"
+
 // Version 3 of the format adds the callers.
 
 var (
@@ -12,6 +14,30 @@ var (
 		"callers.csv", "the caller of every command that names one, also outside the period",
 		[]column{indexColumn, actorColumn, {"caller", "text", "name for which the actor signed"}},
 	}
+	// capturesStatement links a capture to the command that has authorized it. A scheduled payment
+	// has no command of its own, and so no other caller.
+	capturesStatement = statement{
+		text: "SELECT log_index, entry, (SELECT p.log_index FROM pending_entries p " +
+			"WHERE p.reference = j.captures_reference AND p.actor = j.captures_actor) AS placed " +
+			"FROM journal j WHERE " + inPage + inPeriod + " AND captures_reference IS NOT NULL " +
+			"ORDER BY log_index, entry LIMIT :rows",
+		columns: 3, ofLog: true,
+	}
+	capturesFile = file{
+		"captures.csv", "where the pending entry of each capture in entry_links.csv was placed",
+		[]column{
+			indexColumn,
+			entryColumn,
+			{"placed_index", "integer", "log index of the command that placed the pending entry"},
+		},
+	}
 )
 
 func (b *builder) callers() error { return b.copyRows(&callersFile, callersStatement) }
+
+func (b *builder) captures() error {
+	return b.table(&capturesFile, func(t *table) error {
+		return b.eachListed(capturesFile.name, capturesStatement,
+			func(row []juno.Value) error { return t.add(row...) })
+	})
+}

@@ -163,7 +163,7 @@ func (r *Report) files() []*file {
 	}
 	all := slices.Concat(csvFiles, detailFiles)
 	if r.Version > callerlessVersion {
-		all = append(all, &callersFile)
+		all = append(all, &callersFile, &capturesFile)
 	}
 	if r.Currency != "" {
 		all = append(all, convertedFiles...)

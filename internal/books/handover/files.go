@@ -13,8 +13,8 @@ import (
 const (
 	// Version is the newest version of the format.
 	Version = 3
-	// callerlessVersion lacks only callers.csv. It is for ledgers whose rules have no callers,
-	// because their nodes may not know that table.
+	// callerlessVersion lacks only the files of callers.go. It is for ledgers whose rules have no
+	// callers, because their nodes may not know that table.
 	callerlessVersion = 2
 
 	manifestName = "juno-audit.json"

@@ -261,8 +261,9 @@ func TestFormatIsFixed(t *testing.T) {
 	if got, want := fmt.Sprintf("%.8x", sum), "bf65e577a1527159"; got != want {
 		t.Errorf("%s has the hash %s, want %s", formatName(2), got, want)
 	}
-	sum = sha256.Sum256(fmt.Append(nil, callersStatement, callersFile))
-	if got, want := fmt.Sprintf("%.8x", sum), "f0f8a8984476d1f6"; got != want {
+	sum = sha256.Sum256(fmt.Append(nil, callersStatement, callersFile, capturesStatement,
+		capturesFile))
+	if got, want := fmt.Sprintf("%.8x", sum), "10371255cee091f4"; got != want {
 		t.Errorf("%s has the hash %s, want %s", formatName(3), got, want)
 	}
 	var b strings.Builder
