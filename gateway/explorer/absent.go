@@ -101,7 +101,7 @@ func (v *visit) limited() (bool, error) {
 
 // limitedNote is on every page and in every file of a limited reader.
 const limitedNote = "Your access is limited. Other accounts, and the commands of other clients, " +
-	"are hidden from you."
+	"are hidden from you. Totals cover only your accounts."
 
 // LimitedNote returns limitedNote.
 func (*visit) LimitedNote() string { return limitedNote }

@@ -114,8 +114,26 @@ func (r *report) file(v *visit, title string) (string, []filePart) {
 	if r.Export == nil {
 		return "", nil
 	}
-	return r.Export.Name, append(r.parts, v.about(title, r))
+	// The name tells the files of several accounts, periods and points in time apart.
+	const accountBytesMax = 60
+	name := r.Export.Name
+	if account := r.filter[paramAccount]; account != "" {
+		account = account[:min(len(account), accountBytesMax)]
+		name += "-" + notInFileName.ReplaceAllString(account, "-")
+	}
+	for _, date := range []string{paramFrom, paramTo} {
+		if r.filter[date] != "" {
+			name += "-" + date + "-" + r.filter[date]
+		}
+	}
+	if v.At < v.Newest.Index {
+		name += "-at-" + indexText(v.At)
+	}
+	return name, append(r.parts, v.about(title, r))
 }
+
+// notInFileName matches what a header or a file system might not take.
+var notInFileName = regexp.MustCompile(`[^A-Za-z0-9]+`)
 
 // offer sets the page's downloads. The exact ones have the rows of a statement, and the files for
 // spreadsheets have all rows of the tables.

@@ -108,7 +108,7 @@ func (v *visit) bookkeeping() (*bookkeeping, error) {
 		{
 			bookFigure{
 				Name: "Suspense", Href: v.Link("/journal", paramAccount, journal.Suspense),
-				Note: "debits less credits that still need an account",
+				Note: "still to be assigned to accounts, as debits less credits",
 			},
 			suspenseSQL,
 			[]juno.Value{juno.TextValue(lastDate)},
@@ -126,7 +126,8 @@ func (v *visit) bookkeeping() (*bookkeeping, error) {
 		if f.text == resultSQL && len(f.Lines) > 1 && err == nil {
 			err = v.convertResult(&f.bookFigure, year, today)
 		}
-		if err == nil {
+		// A limited reader's zero may only mean that the accounts are hidden.
+		if err == nil && (f.Href != "" || !v.Limited) {
 			b.Figures = append(b.Figures, f.bookFigure)
 		} else if unlessRefused(err) != nil {
 			return nil, err
@@ -153,7 +154,7 @@ func (v *visit) convertResult(f *bookFigure, from, to string) error {
 		f.Note += ", not converted" // the linked page says why
 		return unlessRefused(err)
 	}
-	f.Lines, f.Note = converted.Lines, f.Note+", converted"
+	f.Lines, f.Note = converted.Lines, f.Note+", converted from several currencies"
 	return nil
 }
 

@@ -31,6 +31,8 @@ type layout struct {
 	// year is the first day of the financial year, or empty. In a report by period, the other years
 	// begin on the same day of the same month.
 	year string
+	// since is the day from which income and expenses count if the report has no first date.
+	since string
 }
 
 // yearOf returns the first day of the financial year in which a column ends, or "" if the report

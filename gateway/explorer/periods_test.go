@@ -54,7 +54,7 @@ func TestReportsByPeriod(t *testing.T) {
 		t.Errorf("the chart has the closing entry: %s", chart)
 	}
 	r.reads("/trial-balance?from=2025-03-01&to=2025-03-31&account=assets:bank+2",
-		"Opening Debits Credits Closing Accounts 1,190.00 412.50 777.50")
+		"Opening Debits Credits Closing Total 1,190.00 412.50 777.50")
 	r.reads("/income-statement?by=month&from=2023-01-01&to=2025-12-31", "2023-01 2023-02")
 	r.reads("/income-statement?by=month&from=2022-12-31&to=2025-12-31", "more than 36 months")
 	if status, _, _ := r.get("/balance-sheet?by=week"); status != http.StatusBadRequest {

@@ -180,15 +180,16 @@ func (r *treeReport) layout(v *visit, f filter, closedThrough string) (layout, e
 		f[paramTo] = cmp.Or(f[paramTo], max(v.today(), f[paramFrom]))
 	}
 	l := layout{headings: r.columns}
-	for range r.columns {
-		l.spans = append(l.spans, span{f[paramFrom], f[paramTo]})
-	}
 	var err error
 	switch r.name {
 	case "balance-sheet":
 		f[paramYear] = cmp.Or(f[paramYear], yearStart(cmp.Or(f[paramTo], v.today())))
 	case "trial-balance":
 		err = f.chooseTrialYear(closedThrough)
+		l.since = f[paramYear]
+	}
+	for range r.columns {
+		l.spans = append(l.spans, span{cmp.Or(f[paramFrom], l.since), f[paramTo]})
 	}
 	l.year = f[paramYear]
 	return l, err
@@ -261,6 +262,9 @@ func (r *treeReport) subtitle(f filter, closedThrough string) string {
 	}
 	if closedThrough != "" {
 		text += "; books closed through " + closedThrough
+	}
+	if r.name == "balance-sheet" && f[paramBy] == "" && f[paramYear] != "" {
+		text += "; current year since " + f[paramYear]
 	}
 	return text
 }

@@ -183,12 +183,30 @@ func TestFilters(t *testing.T) {
 func TestReportDownloads(t *testing.T) {
 	r := serveBooks(t)
 	for i, c := range []struct{ path, file, want string }{
-		{"/tree?account=income&currency=JPY", "accounts", `income:sales,account,JPY,250000`},
-		{"/trial-balance?account=liabilities", "trial-balance", `vat,account,USD,,190.00`},
-		{"/balance-sheet?account=liabilities:vat", "balance-sheet", `vat,account,USD,190.00`},
-		{"/income-statement?to=2025-02-28", "income-statement", `income,Total,total,USD,1000.00`},
-		{"/journal?reference=rent", "journal-4-escaped", `'=Rent 100%,,expenses:rent,900.00,,USD`},
-		{"/statement?account=liabilities", "statement", `vat,assets:bank 2,,190.00,190.00,USD`},
+		{
+			"/tree?account=income&currency=JPY", "accounts-income-at-8",
+			`income:sales,account,JPY,250000`,
+		},
+		{
+			"/trial-balance?account=liabilities", "trial-balance-liabilities-at-9",
+			`vat,account,USD,,190.00`,
+		},
+		{
+			"/balance-sheet?account=liabilities:vat", "balance-sheet-liabilities-vat-at-10",
+			`vat,account,USD,190.00`,
+		},
+		{
+			"/income-statement?to=2025-02-28", "income-statement-to-2025-02-28-at-11",
+			`income,Total,total,USD,1000.00`,
+		},
+		{
+			"/journal?reference=rent", "journal-at-12-4-escaped",
+			`'=Rent 100%,,expenses:rent,900.00,,USD`,
+		},
+		{
+			"/statement?account=liabilities", "statement-liabilities-at-13",
+			`vat,assets:bank 2,,190.00,190.00,USD`,
+		},
 		{"/sql?sql=SELECT+count(*)+FROM+log", "answer", "\n14\n"},
 	} {
 		_, page, _ := r.get(c.path)

@@ -155,7 +155,7 @@ func (p *treePage) show(v *visit, t *treeTable) error {
 		}
 		section, result := shownTree{row.Section, columns, rows, row}, rows == nil
 		// Only in the table of its own section is the word Total enough.
-		if result || wide {
+		if (result || wide) && row.Section != sections[0][1] {
 			row.Text = row.Section
 		}
 		if result {

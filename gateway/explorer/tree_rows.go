@@ -107,7 +107,7 @@ func (w *treeWriter) below(n *node, depth int) {
 			row.Role = roleSubtotal
 		}
 		if w.linked() {
-			row.Href = w.dated("/statement", paramAccount, child.name)
+			row.Href = w.dated("/statement", paramAccount, child.name, paramFrom, w.layout.since)
 		}
 		w.add(row, child.total, func(s span) string {
 			return w.during(s, "/statement", paramAccount, child.name)
@@ -195,13 +195,14 @@ func (w *treeWriter) add(row treeRow, amounts sums, link func(span) string) {
 	}
 }
 
-// line formats the amounts in one currency. If there are several columns, a zero is left empty.
+// line formats the amounts in one currency. A zero is left empty, unless it is the only amount of
+// a report without periods.
 func (w *treeWriter) line(s sum, link func(span) string) (_ treeLine, filled bool) {
 	scale, err := w.scale(s.currency)
 	w.err = cmp.Or(w.err, err)
 	cells := make([]amountCell, len(s.amounts))
 	for i, amount := range s.amounts {
-		if len(cells) > 1 && amount.Sign() == 0 {
+		if (len(cells) > 1 || w.layout.periods != nil) && amount.Sign() == 0 {
 			continue
 		}
 		number := padded(amount.String(), scale)

@@ -109,6 +109,7 @@ func TestHiddenMissingAndEmpty(t *testing.T) {
 		"/keys?client=bank":      {"The client bank is hidden from you"},
 		"/contracts":             {"You see no contracts here", "!Nobody"},
 		"/contract?name=tip":     {"The contract tip is hidden from you"},
+		"/":                      {"Totals cover only your accounts", "!Suspense"},
 		"/imports":               {"You see no imports here"},
 		"/journal?reference=top": {"You see no journal entries here"},
 		"/entries":               {"hidden from you"},
@@ -202,6 +203,16 @@ func TestLinksOfTotals(t *testing.T) {
 		r.link(income+"&convert=usd", "Balance sheet"):    {"converted to USD"},
 		"/statement?account=bank&from=2025-02-02":         {"Net change", "8,489.00 8,500.00"},
 	})
+}
+
+func TestYearOfAReport(t *testing.T) {
+	r := serveCommands(t, gateway.Options{}, opening("asset/bank", "expense/rent"),
+		posting("2024-02-01", "rent", "bank", "900 USD"), "CloseBooks 2024-12-31",
+		posting("2025-02-01", "rent", "bank", "1850 USD"))
+	for _, link := range []string{"rent", "1,850.00"} {
+		r.reads(r.link("/trial-balance", link), "rent From 2025-01-01…2,750.00 1,850.00")
+	}
+	r.reads("/balance-sheet", "current year since 2026-01-01")
 }
 
 func TestMomentOfAShownTime(t *testing.T) {

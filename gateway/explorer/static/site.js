@@ -211,6 +211,7 @@ async function save(control, name, address, options) {
 	status.textContent = "Preparing the file …";
 	try {
 		const answer = await fetch(address, options);
+		if (answer.status === 401) throw new Error("you are signed out. Reload the page to sign in.");
 		if (!answer.ok) {
 			const {title, hint} = await answer.json().catch(() => ({title: `status ${answer.status}`}));
 			throw new Error(hint ? `${title} (${hint})` : title);
