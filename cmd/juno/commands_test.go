@@ -19,6 +19,7 @@ import (
 // The references of the command language and of SQL.
 var (
 	commandsPage = filepath.Join("..", "..", "docs", "reference", "COMMANDS.md")
+	hopperPage   = filepath.Join("..", "..", "docs", "reference", "HOPPER.md")
 	sqlPage      = filepath.Join("..", "..", "docs", "reference", "SQL.md")
 )
 
@@ -112,7 +113,7 @@ func TestPagesHaveEveryCode(t *testing.T) {
 		sources []string
 	}{
 		{commandsPage, []string{"../../result.go", "../../db/state/refusal.go"}},
-		{"../../docs/reference/HOPPER.md", []string{"../../db/hopper/error.go"}},
+		{hopperPage, []string{"../../db/hopper/error.go"}},
 	} {
 		page, err := os.ReadFile(row.page)
 		if err != nil {
