@@ -155,7 +155,8 @@ func (c *Comparison) relate(ctx context.Context) {
 		return
 	}
 	// A ledger that has dropped the entry cannot tell, which only the search needs to know.
-	if c.unrelated = checkPosition(ctx, c.later.ledger, c.Earlier); isUnproven(c.unrelated) {
+	_, c.unrelated = checkPosition(ctx, c.later.ledger, c.Earlier)
+	if isUnproven(c.unrelated) {
 		c.note("the other copy is not an earlier state of this ledger: %v", c.unrelated)
 	}
 }
@@ -223,8 +224,8 @@ func (m *matcher) clone(change string, row []juno.Value) []juno.Value {
 	return appendCopies(append(make([]juno.Value, 0, 1+len(row)), juno.TextValue(change)), row)
 }
 
-// changes returns the rows without a partner. They are sorted by the columns before the first
-// figure, so that the old balance of an account stands right above its new one.
+// changes returns the rows without a partner. They are sorted by their keys, so that the old
+// balance of an account stands right above its new one.
 func (m *matcher) changes(columns []juno.Column) *juno.FixedRows {
 	change := juno.Column{Name: "change", Kind: juno.Text}
 	t := &juno.FixedRows{Shape: append([]juno.Column{change}, columns...)}
@@ -235,8 +236,9 @@ func (m *matcher) changes(columns []juno.Column) *juno.FixedRows {
 		}
 	}
 	t.Cells = append(t.Cells, m.added...)
+	// The key is the fewest leading columns that tell the rows of one side apart, without a figure.
 	end := 1
-	for end < len(t.Shape) && !isFigure(t, end) {
+	for end < len(t.Shape) && !isFigure(t, end) && (end == 1 || repeats(t.Cells, end)) {
 		end++
 	}
 	slices.SortStableFunc(t.Cells, func(a, b []juno.Value) int {
@@ -245,6 +247,21 @@ func (m *matcher) changes(columns []juno.Column) *juno.FixedRows {
 		})
 	})
 	return t
+}
+
+// repeats reports whether two rows have the same change and the same cells before the column end.
+func repeats(rows [][]juno.Value, end int) bool {
+	seen := map[digest]bool{}
+	var buffer []byte
+	for _, row := range rows {
+		var d digest
+		d, buffer = digestOf(row[:end], buffer)
+		if seen[d] {
+			return true
+		}
+		seen[d] = true
+	}
+	return false
 }
 
 // isFigure reports whether a column has numbers other than log indexes.

@@ -15,6 +15,7 @@ import (
 
 	"juno"
 	"juno/embedded/scratch"
+	"juno/internal/access/scope"
 	"juno/internal/query/diff"
 	"juno/internal/test/testenv"
 )
@@ -367,6 +368,33 @@ func TestTimeIsNoCause(t *testing.T) {
 	c = must(b.compare("SELECT committed_at::date FROM transfers", b.points[1], 0))
 	if hasNote(c, "time alone") {
 		t.Errorf("a cast has the notes %v", c.Notes)
+	}
+}
+
+// TestOldRowComesFirst has a text that changes before the first figure, in both directions.
+func TestOldRowComesFirst(t *testing.T) {
+	b := newBooks(t, accounts)
+	b.submit(juno.Single, `SetAccount "a1" status frozen`)
+	b.submit(juno.Batch, `SetAccount "a1" status open`, `SetAccount "a2" status frozen`)
+	got := texts(must(b.compare("SELECT name, status, balance FROM accounts", b.points[1], 0)).Rows)
+	want := []string{"-|a1|frozen|0", "+|a1|open|0", "-|a2|open|0", "+|a2|frozen|0"}
+	if !slices.Equal(got, want) {
+		t.Errorf("%q, want %q", got, want)
+	}
+}
+
+// TestLimitedReader requires that a genuine receipt of other accounts is not called unverified.
+func TestLimitedReader(t *testing.T) {
+	b := newBooks(t, accounts)
+	own := b.receipt(`SET STATEMENT scope = '"a1"' FOR SELECT name FROM accounts`)
+	all := b.receipt("SELECT name FROM accounts")
+	ctx := scope.With(t.Context(), must(scope.Decode(`"a1"`)))
+	if _, err := diff.OfReceipt(ctx, b, bytes.NewReader(own), 0); err != nil {
+		t.Errorf("its own receipt: %v", err)
+	}
+	_, err := diff.OfReceipt(ctx, b, bytes.NewReader(all), 0)
+	if errors.Is(err, diff.ErrUnproven) || !says(err, "your access is limited") {
+		t.Errorf("the receipt of all accounts: %v", err)
 	}
 }
 

@@ -40,6 +40,15 @@ type digest [2]uint64
 // seeds are random, so that the author of an entry cannot choose rows with equal digests.
 var seeds = [2]maphash.Seed{maphash.MakeSeed(), maphash.MakeSeed()}
 
+// digestOf returns the digest of some cells, and the buffer for the next call.
+func digestOf(cells []juno.Value, buffer []byte) (digest, []byte) {
+	buffer = buffer[:0]
+	for i := range cells {
+		buffer = ties.AppendValue(buffer, cells[i])
+	}
+	return digest{maphash.Bytes(seeds[0], buffer), maphash.Bytes(seeds[1], buffer)}, buffer
+}
+
 // reader gets one result at any entry of a ledger.
 type reader struct {
 	ledger Ledger
@@ -98,18 +107,17 @@ func (r *result) add(
 	}
 	defer rows.Close()
 	r.columns = slices.Clone(rows.Columns())
-	var encoded []byte
+	var buffer []byte
 	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
-		encoded = encoded[:0]
 		for i := range row {
-			encoded = ties.AppendValue(encoded, row[i])
 			r.bytes += len(row[i].Text) + len(row[i].Blob)
 		}
 		r.cells += len(row)
 		if r.cells > juno.QueryReceiptCellsMax || r.bytes > juno.ReceiptBytesMax {
 			return errTooLarge
 		}
-		d := digest{maphash.Bytes(seeds[0], encoded), maphash.Bytes(seeds[1], encoded)}
+		var d digest
+		d, buffer = digestOf(row, buffer)
 		r.digest = digest{r.digest[0] + d[0], r.digest[1] + d[1]}
 		if use == nil {
 			continue

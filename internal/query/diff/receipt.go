@@ -22,6 +22,14 @@ var ErrUnproven = errors.New("NOT verified")
 var ErrEntryReceipt = errors.New("this is the receipt of an entry, which cannot change; only the " +
 	"receipt of a query has rows to compare")
 
+// errLimited is no verdict on the receipt, whose rows may be right for a reader who sees more.
+var errLimited = &juno.QueryError{
+	Message: "your access is limited to some accounts, so the ledger cannot recheck these rows " +
+		"for you",
+	Hint:   "ask whoever gave you the receipt, or make one of your own accounts",
+	Offset: -1, Code: "42501",
+}
+
 // parsedCopies is the memory of a parsed and verified receipt for each byte of its text, if its
 // cells are as short as they can be.
 const parsedCopies = 48
@@ -51,7 +59,8 @@ func OfReceipt(
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrUnproven, err)
 	}
-	if err := checkPosition(ctx, ledger, r.Head()); isUnproven(err) {
+	limited, err := checkPosition(ctx, ledger, r.Head())
+	if isUnproven(err) {
 		return nil, fmt.Errorf("%w: %w", ErrUnproven, err)
 	} else if err != nil {
 		return nil, err
@@ -60,7 +69,9 @@ func OfReceipt(
 	if err != nil {
 		return nil, err
 	}
-	if err := checkRows(ctx, ledger, q, r); err != nil {
+	if err := checkRows(ctx, ledger, q, r); limited && errors.Is(err, ErrUnproven) {
+		return nil, errLimited
+	} else if err != nil {
 		return nil, err
 	}
 	// The earlier side is read from the ledger, too. Among tied rows, a LIMIT may have kept others
@@ -90,8 +101,8 @@ func checkRows(ctx context.Context, ledger Ledger, q juno.Query, r *juno.QueryRe
 	case err != nil:
 		return err
 	case verdict == ties.Different:
-		return fmt.Errorf("%w: the ledger has its entry %d, and does not give this reader the "+
-			"same rows there", ErrUnproven, r.Index)
+		return fmt.Errorf("%w: the ledger has its entry %d, and does not give the same "+
+			"rows there", ErrUnproven, r.Index)
 	}
 	return nil
 }
@@ -101,26 +112,26 @@ func isUnproven(err error) bool {
 	return errors.Is(err, known.ErrContradicted) || errors.Is(err, known.ErrUndecided)
 }
 
-// checkPosition returns an error unless the ledger has an entry, and so the history up to it.
-func checkPosition(ctx context.Context, ledger Ledger, want juno.Head) error {
+// checkPosition returns an error unless the ledger has an entry, and so the history up to it. A
+// limited reader is not shown the chain hash, so only the index and the time are compared then.
+func checkPosition(ctx context.Context, ledger Ledger, want juno.Head) (limited bool, _ error) {
 	last, err := Newest(ctx, ledger)
 	if err != nil {
-		return err
+		return false, err
 	}
 	if want.Index > last {
-		return fmt.Errorf("%w whether its entry %d continues the ledger, which ends with entry "+
-			"%d: the ledger is an older copy, or another one", known.ErrUndecided, want.Index, last)
+		return false, fmt.Errorf("%w whether its entry %d continues the ledger, which ends with "+
+			"entry %d; use a newer copy of its ledger", known.ErrUndecided, want.Index, last)
 	}
 	t, err := collect(ctx, ledger, juno.Query{Text: "SELECT 1", At: want.Index})
 	if err != nil {
-		return err
+		return false, err
 	}
-	// A limited reader is not shown the chain hash, so only the index and the time are compared.
-	if t.At.Hash == (juno.Hash{}) {
+	if limited = t.At.Hash == (juno.Hash{}); limited {
 		t.At.Hash = want.Hash
 	}
 	if t.At != want {
-		return fmt.Errorf("%w: the ledger has another entry %d", known.ErrContradicted, want.Index)
+		err = fmt.Errorf("%w: the ledger has another entry %d", known.ErrContradicted, want.Index)
 	}
-	return nil
+	return limited, err
 }
