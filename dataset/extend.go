@@ -50,7 +50,9 @@ func (g grouping) rangeOf(index int64) int64 {
 
 // appendOnly reports whether later entries are known to leave the rows of a file unchanged. That is
 // true of the default log tables.
-func (f *File) appendOnly() bool { return f.From > 0 && slices.Contains(Tables, f.Table) }
+func (f *File) appendOnly() bool {
+	return f.From > 0 && (f.Table == callersTable || slices.Contains(Tables, f.Table))
+}
 
 // groupingOf returns the grouping of a file. It is 0 for a file that is never extended: a full one,
 // or one that is not append-only. The file is full if f.To is the first entry of the next file.

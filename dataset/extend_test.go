@@ -72,7 +72,9 @@ func TestUpdatesQueryOnlyNewEntriesAndGiveTheSameBytes(t *testing.T) {
 	}{{300, `memo "m"`}, {2, ""}, {250, "pending"}, {2, "pending"}, {250, ""}, {300, ""}, {2, ""}} {
 		b.post(step.n, step.clause)
 		got, used := b.metered(to, entries)
-		if want := int64(got.Head.Index-head) * int64(len(Tables)); used.entries.Load() != want {
+		const optional = 1 // the table callers
+		tables := int64(len(Tables) + optional)
+		if want := int64(got.Head.Index-head) * tables; used.entries.Load() != want {
 			t.Errorf("after entry %d, %d were queried; want %d", head, used.entries.Load(), want)
 		}
 		head = got.Head.Index

@@ -38,14 +38,21 @@ changes of accounts are not in account_changes.csv.
 // errPartial means that the entries before Report.First matter to the period.
 var errPartial = errors.New("the period needs the early entries")
 
-// firstHeld returns the index of the first entry that a ledger holds. It ignores any failure other
-// than missing entries, because the next query reports it.
-func firstHeld(ctx context.Context, ledger Ledger) juno.Index {
-	_, err := ledger.QueryReceipt(ctx, juno.Query{Text: "SELECT 1 FROM log WHERE log_index = 1"})
+// survey returns the index of the first entry that a ledger holds, and the newest version of the
+// format that its rules allow. One query tells both if the ledger has its whole log.
+func survey(ctx context.Context, ledger Ledger) (first juno.Index, version int, _ error) {
+	const rules = "SELECT (SELECT CAST(value AS INTEGER) FROM settings " +
+		"WHERE name = 'rules_version')"
+	first = 1
+	r, err := ledger.QueryReceipt(ctx, juno.Query{Text: rules + " FROM log WHERE log_index = 1"})
 	if gap, _ := query.AsMissingHistory(err); gap.Kind == query.MissingEntries {
-		return gap.Last + 1
+		first = gap.Last + 1
+		r, err = ledger.QueryReceipt(ctx, juno.Query{Text: rules})
 	}
-	return 1
+	if err != nil || len(r.Rows) == 0 || r.Rows[0][0].Integer < juno.RulesShares {
+		return first, callerlessVersion, err
+	}
+	return first, Version, nil
 }
 
 // explainLack adds advice to err if its cause is that the ledger does not hold the early entries.

@@ -27,6 +27,7 @@ func (b *builder) prefetch() error {
 	}
 	if r.Version > callerlessVersion {
 		start(callersStatement)
+		start(capturesStatement, r.args()...)
 	}
 	return nil
 }

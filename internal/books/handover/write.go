@@ -47,9 +47,8 @@ func Write(ctx context.Context, ledger Ledger, path string, o Options) (*Report,
 		}
 		claim.After = o.After.Proof.Head.Pos
 	}
-	claim.First = firstHeld(ctx, ledger)
 	var err error
-	if claim.Version, err = newestVersion(ctx, ledger); err != nil {
+	if claim.First, claim.Version, err = survey(ctx, ledger); err != nil {
 		return nil, explainLack(err, claim.First)
 	}
 	report, err := write(ctx, ledger, path, claim, &o)
@@ -64,18 +63,6 @@ func Write(ctx context.Context, ledger Ledger, path string, o Options) (*Report,
 	}
 	report.reviewWritten(ctx, ledger, &o)
 	return report, nil
-}
-
-// newestVersion returns the newest version of the format that the rules of a ledger allow.
-func newestVersion(ctx context.Context, ledger Ledger) (int, error) {
-	r, err := ledger.QueryReceipt(ctx, juno.Query{
-		Text: "SELECT 1 FROM settings WHERE name = 'rules_version' AND value::int >= ?",
-		Args: juno.Args(juno.IntegerValue(juno.RulesShares)),
-	})
-	if err != nil || len(r.Rows) == 0 {
-		return callerlessVersion, err
-	}
-	return Version, nil
 }
 
 // write makes the package that claim describes in a temporary folder, and renames that to path.
