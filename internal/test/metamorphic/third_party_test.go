@@ -193,7 +193,7 @@ func (w *world) continueBooks() {
 	w.do("bob", `Assert "bob:bank" 1988 USD on 2024-04-05 cleared`,
 		`Capture "d" of "ann" ref "d"`, `Capture "e" of "ann"`, `Post ref "own"`+inApril+asClose+
 			` debit "bob:sales" 5 USD, credit "bob:rent" 1 USD, credit "ann:capital" 4 USD`)
-	w.importRows("bob", "bob:rent", aprilRows)
+	w.importRows("bob", "bob:rent", aprilRows, "--match", "all")
 }
 
 // observeBooks reads them as an operator, and within bob's scope.
@@ -205,9 +205,9 @@ func (w *world) observeBooks() observation {
 	return w.observe(w.nodes[0], w.catchUp(), queries)
 }
 
-func (w *world) importRows(client, counter, rows string) string {
-	return string(must(w.importFile(client, ".csv", "date,description,amount\n"+rows,
-		"--account", "bob:bank", "--currency", "USD", "--counter-account", counter)))
+func (w *world) importRows(client, counter, rows string, flags ...string) string {
+	flags = append(flags, "--account", "bob:bank", "--currency", "USD", "--counter-account", counter)
+	return string(must(w.importFile(client, ".csv", "date,description,amount\n"+rows, flags...)))
 }
 
 func (w *world) importFile(client, extension, text string, flags ...string) ([]byte, error) {
