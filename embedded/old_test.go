@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/testenv"
 	"juno/verify/files"
 )
 
@@ -52,6 +53,7 @@ func unpack(t *testing.T, archive, to string) {
 // TestDirectoryFromBeforeThereWereClusters opens a ledger of one voter that an earlier version
 // made: 17 entries, a snapshot at 13, two clients.
 func TestDirectoryFromBeforeThereWereClusters(t *testing.T) {
+	testenv.TrustClock(t)
 	dir := t.TempDir()
 	unpack(t, filepath.Join("testdata", "single-voter.tar.gz"), dir)
 	path := filepath.Join(dir, "books")

@@ -31,6 +31,7 @@ type releasedBooks struct {
 
 func newReleasedBooks(t *testing.T) releasedBooks {
 	t.Helper()
+	testenv.TrustClock(t)
 	dir := t.TempDir()
 	out, err := exec.Command("tar", "-xzf",
 		"../../internal/test/compat/testdata/ddd072e/single.tar.gz",

@@ -5,6 +5,8 @@ import (
 	_ "embed"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -34,6 +36,11 @@ func createBooks(ctx context.Context, path, lines string) (err error) {
 		Clients: []string{"cora", "ben", "sam"}, Created: juno.Millis(created),
 	})
 	if err != nil {
+		return err
+	}
+	// The entries are old on purpose, so a later write is no leap of the clock.
+	settings := []byte("clock_trusted_until = 9999-01-01\n")
+	if err := os.WriteFile(filepath.Join(path, "juno.conf"), settings, 0o600); err != nil {
 		return err
 	}
 	var clock atomic.Int64

@@ -13,6 +13,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/embedded"
+	"juno/internal/test/testenv"
 	"juno/shell"
 	"juno/verify"
 	"juno/wal"
@@ -28,6 +29,7 @@ func mustSucceed(t *testing.T, err error) {
 // overdueLedger returns a stopped ledger and a backup that was taken while it ran. All 100 of the
 // account a are reserved until a time long ago: 60 for a scheduled payment, and 40 in a hold.
 func overdueLedger(t *testing.T, more ...string) (path, backup string) {
+	testenv.TrustClock(t)
 	path, backup = filepath.Join(t.TempDir(), "books"), filepath.Join(t.TempDir(), "monday")
 	_, err := datadir.Create(path, datadir.Options{Clients: []string{"ann"}, Created: 1})
 	mustSucceed(t, err)
