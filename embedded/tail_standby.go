@@ -36,6 +36,9 @@ const (
 type Standby struct {
 	// SignAs is the client whose key the directory needs as the primary, or "".
 	SignAs string
+	// CheckKeys, unless nil, can refuse a promotion once the directory has every entry. It gets the
+	// directory from which the standby takes its keys.
+	CheckKeys func(from string) error
 
 	l        *Ledger
 	follower *tail.Follower
@@ -113,7 +116,9 @@ func (s *Standby) note(began time.Time, failure, problem error) {
 		s.current = began
 	}
 	s.mu.Unlock()
-	if text != "" && text != before && (failure == nil || before == "") {
+	// A primary that waits for its archive is no standby, and its start has named the failure.
+	isNew := text != "" && text != before && (failure == nil || before == "")
+	if isNew && copymark.IsSet(s.l.fsys, s.l.dir.Path) {
 		s.l.warn("this standby cannot take over: " + text)
 	}
 }
@@ -246,13 +251,22 @@ func (s *Standby) Promote(ctx context.Context) error {
 	tried := slices.Clone(s.follower.State.Sessions)
 	// The check precedes the race with a busy primary, which it would make the standby lose.
 	err := s.checkHidden(ctx)
+	var refusal error
 	if archivefile.MayBeAltered(err) {
 		return err
 	} else if err == nil {
-		_, err = s.follower.Insist(ctx,
-			func() error { return cmp.Or(s.prepareClaim(), s.checkSigner()) })
+		_, err = s.follower.Insist(ctx, func() error {
+			err := cmp.Or(s.prepareClaim(), s.checkSigner())
+			// Without the voter's key, the claim fails with a remedy of its own.
+			if err == nil && s.CheckKeys != nil && s.l.signs() {
+				refusal = s.CheckKeys(s.l.keysFolder())
+			}
+			return cmp.Or(err, refusal)
+		})
 	}
 	switch {
+	case refusal != nil:
+		return refusal
 	case err == nil:
 		return s.l.guard.Settle()
 	case lacksPrimary(err):
@@ -263,8 +277,8 @@ func (s *Standby) Promote(ctx context.Context) error {
 		return fmt.Errorf("%w: the old primary may have been stopped: %w; repeat the command",
 			juno.ErrUnknown, err)
 	case errors.Is(err, errNoSigner):
-		return fmt.Errorf("%w. If that key is lost, stop the gateway of %s, and repeat the command",
-			err, s.l.dir.Path)
+		return fmt.Errorf("%w. If that key is lost, stop the gateway of %s, and repeat the "+
+			"command with --accept-unusable-keys", err, s.l.dir.Path)
 	}
 	return s.l.unavailable(err)
 }

@@ -108,7 +108,7 @@ func warnOutdated(c cli.Console, path string) {
 
 // warnOfKeys warns of each key file of a directory that cannot sign, and returns the problems.
 func warnOfKeys(ctx context.Context, c cli.Console, dir *datadir.Directory) inventory.Problems {
-	problems := inventory.Compare(ctx, dir, dir, 0)
+	problems := inventory.Compare(ctx, dir, dir)
 	for _, p := range problems {
 		warnTo(c)(p.Text)
 	}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/minio/minio-go/v7"
 	"github.com/minio/minio-go/v7/pkg/credentials"
+	"github.com/minio/minio-go/v7/pkg/lifecycle"
 
 	"juno/internal/test/awstest"
 )
@@ -112,10 +113,26 @@ func TestBucketWithVersions(t *testing.T) {
 	t.Cleanup(stop)
 	for name, test := range map[string]func(*lockedBucket){
 		"parts": testAlteredParts, "tail": testHiddenTail, "unlisted": testUnlistedVersions,
-		"trimmed": testTrimmedTail, "tokens": testHiddenRevocation,
+		"trimmed": testTrimmedTail, "tokens": testHiddenRevocation, "expiring": testExpiringTail,
 	} {
 		t.Run(name, func(t *testing.T) { test(newLockedBucket(t, server, name)) })
 	}
+}
+
+func testExpiringTail(b *lockedBucket) {
+	expire := func(prefix string) {
+		b.must(b.client.SetBucketLifecycle(b.t.Context(), b.name, &lifecycle.Configuration{
+			Rules: []lifecycle.Rule{{
+				ID: "cleanup", Status: "Enabled", RuleFilter: lifecycle.Filter{Prefix: prefix},
+				Expiration: lifecycle.Expiration{Days: 30},
+			}},
+		}))
+	}
+	expire("books/")
+	b.fails(1, `lifecycle rule "cleanup" would delete`, "gateway", "east", "--listen=127.0.0.1:0",
+		"--archive", b.address())
+	expire("logs/")
+	b.serve("gateway", "east", "--archive", b.address()).mustPay(b.t, "a")
 }
 
 func testAlteredParts(b *lockedBucket) {

@@ -37,10 +37,12 @@ func setupMode(halted bool) func(*flag.FlagSet) cli.Action {
 		number := set.Uint64("number", 0, "sequence `number` of the change, above all earlier "+
 			"ones (default: Unix time in ms)")
 		s, hold, release, accept, yes := signingFlags(set), false, false, false, new(bool)
+		acceptKeys := false
 		if !halted {
 			set.BoolVar(&hold, "hold-deadlines", false, holdUsage)
 			set.BoolVar(&release, "release-deadlines", false,
 				"end the hold even if juno resume has begun it for a takeover")
+			set.BoolVar(&acceptKeys, "accept-unusable-keys", false, unusableKeysUsage)
 			set.BoolVar(&accept, "accept-loss", false,
 				"make a copy the primary, although it may lack entries and stops nobody")
 			yes = yesFlag(set)
@@ -58,7 +60,8 @@ func setupMode(halted bool) func(*flag.FlagSet) cli.Action {
 			// juno resume on a single-node ledger does not use the network, unless it is given the
 			// clients' directory. --sign-only resumes nothing.
 			if !halted && *s.signOnly == "" && isEmbedded(party) {
-				return (&resumption{c, party, s, change, release, accept, *yes}).run(ctx)
+				r := &resumption{c, party, s, change, release, accept, acceptKeys, *yes}
+				return r.run(ctx)
 			}
 			if party.Members().AdminThreshold == 0 {
 				return fmt.Errorf("%s has no administrators who could halt it: stop the "+

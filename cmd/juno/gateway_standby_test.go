@@ -189,9 +189,12 @@ func TestStandbyTakesRotatedKeys(t *testing.T) {
 
 	// If the key is lost with the primary, a standby without its gateway can still be promoted.
 	s.run("key", "rotate", "stopped", "--as", "bank")
-	s.fails(1, "stop the gateway of east, and repeat", "promote", "east")
+	// A promotion that meets the gateway while it changes its role would open the directory itself.
+	s.awaitMessage(east, "east is a standby")
+	s.fails(1, "stop the gateway of east, and repeat.* --accept-unusable-keys", "promote", "east")
 	s.must(east.Stop())
-	s.run("promote", "east")
+	s.fails(1, "bank cannot sign", "promote", "east")
+	s.run("promote", "east", "--accept-unusable-keys")
 }
 
 // TestLossyPromotionTakesRotatedKeys catches up with a rotation from an archive without a tail.

@@ -47,6 +47,9 @@ DIR continues. Give its next gateway a new, empty --archive.
 Lost entries may have voided a scheduled payment. So --accept-loss holds deadlines if any entry is
 pending. Send the lost commands again, and then end the hold with juno resume.
 
+The command also refuses if DIR has a key that cannot sign, such as one from before a rotation.
+--accept-unusable-keys promotes it all the same.
+
 Exit code 4 means that the old primary may have been stopped, and DIR has not taken over: repeat the
 command. A promotion does not end a halt. See docs/operate/FAILOVER.md.
 `,
@@ -62,10 +65,10 @@ const lockGrace = time.Second
 
 // promotion is one run of juno promote.
 type promotion struct {
-	c                     cli.Console
-	party                 *cosign.Party
-	path                  string
-	acceptLoss, hold, yes bool
+	c                                 cli.Console
+	party                             *cosign.Party
+	path                              string
+	acceptLoss, acceptKeys, hold, yes bool
 }
 
 func setupPromote(set *flag.FlagSet) cli.Action {
@@ -73,6 +76,7 @@ func setupPromote(set *flag.FlagSet) cli.Action {
 		"the `directory` or s3://BUCKET/PREFIX of the archive, if DIR has no setting archive")
 	hold := set.Bool("hold-deadlines", false, holdUsage)
 	accept := set.Bool("accept-loss", false, "promote even if entries may be lost, and stop nobody")
+	acceptKeys := set.Bool("accept-unusable-keys", false, unusableKeysUsage)
 	yes := yesFlag(set)
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
 		if err := refuseEmpty(set, "archive"); err != nil {
@@ -81,7 +85,10 @@ func setupPromote(set *flag.FlagSet) cli.Action {
 		if !archiver.FitsSetting(*address) {
 			return cli.Usagef("--archive begins or ends with a blank, or has a line break")
 		}
-		p := &promotion{c: c, path: words[0], acceptLoss: *accept, hold: *hold, yes: *yes}
+		p := &promotion{
+			c: c, path: words[0], acceptLoss: *accept, acceptKeys: *acceptKeys, hold: *hold,
+			yes: *yes,
+		}
 		if p.party, err = cosign.Open(p.path, nil); err != nil {
 			return err
 		}
@@ -194,7 +201,7 @@ func (p *promotion) askStandby(ctx context.Context) error {
 		return fmt.Errorf("a gateway runs in %s: stop it before --accept-loss or --hold-deadlines",
 			p.path)
 	}
-	return backend.PromoteRunning(ctx, p.path)
+	return backend.PromoteRunning(ctx, p.path, p.acceptKeys)
 }
 
 // concludeRunning ends the promotion of a directory whose node runs, and has the entry last.

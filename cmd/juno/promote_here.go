@@ -12,6 +12,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/keys/cosign"
+	"juno/internal/keys/inventory"
 	"juno/internal/recovery/repair"
 	"juno/internal/recovery/salvage"
 	"juno/internal/serve/archiver"
@@ -89,7 +90,9 @@ func (p *promotion) takeRole(ctx context.Context, l *embedded.Ledger) (plan star
 	}
 	holds := p.hold || copymark.Read(vfs.OS{}, p.path).HoldDeadlines
 	standby, refusal := p.claim(ctx, l)
-	if refusal != nil && (!p.acceptLoss || ctx.Err() != nil) {
+	// --accept-loss must not make a directory leave a working archive for the sake of a key.
+	unusable := errors.Is(refusal, inventory.ErrUnusable)
+	if refusal != nil && (!p.acceptLoss || ctx.Err() != nil || unusable) {
 		return plan, refusal
 	}
 	if refusal != nil && standby != nil {
@@ -99,7 +102,15 @@ func (p *promotion) takeRole(ctx context.Context, l *embedded.Ledger) (plan star
 			warnTo(p.c)(fmt.Sprintf("the newest entries of the archive may be missing: %v", err))
 		}
 	}
-	warnOfKeys(ctx, p.c, l.Directory())
+	if refusal != nil {
+		if err := l.Internal().CheckVoterKey(); err != nil {
+			return plan, err
+		}
+	}
+	// A claim has checked the keys already, and cannot be undone.
+	if err := checkTakeoverKeys(p.c, l, p.acceptKeys || refusal == nil); err != nil {
+		return plan, err
+	}
 	if plan.overdue, err = findOverdue(ctx, p.c, l); err != nil {
 		return plan, err
 	}
@@ -125,7 +136,7 @@ func (p *promotion) claim(ctx context.Context, l *embedded.Ledger) (*embedded.St
 	if err != nil {
 		return nil, err
 	}
-	err = backend.Promote(ctx, standby)
+	err = backend.Promote(ctx, l, standby, p.acceptKeys)
 	// Only files without a tail show that an archive is a backup. An empty location may be the
 	// wrong one, while a primary commits in the right one.
 	if guard := l.Internal().Guard(); errors.Is(err, tail.ErrNone) && !guard.Last().HasFiles() {
@@ -139,9 +150,6 @@ func (p *promotion) claim(ctx context.Context, l *embedded.Ledger) (*embedded.St
 // with an archive that is only a backup, and whose entries it continues.
 func (p *promotion) leaveArchive(ctx context.Context, l *embedded.Ledger) error {
 	dir, guard := l.Directory(), l.Internal().Guard()
-	if err := l.Internal().CheckVoterKey(); err != nil {
-		return err
-	}
 	state := tail.ReadState(vfs.OS{}, p.path)
 	stays := guard.Check(ctx).Continues() && guard.IsOnlyBackup(ctx)
 	if os.Getenv("JUNO_ARCHIVE") != "" && !stays {

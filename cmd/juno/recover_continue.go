@@ -53,6 +53,9 @@ func setupContinue(set *flag.FlagSet) cli.Action {
 			return fmt.Errorf("%s was not restored to a point in time: first run juno restore "+
 				"%s COPY --to INDEX|TIME", words[0], shellWord(words[0]))
 		}
+		if *keysPath != "" {
+			from.ConsultKeys(ctx, keys)
+		}
 		o, err := mode.choose(ctx, c, from, all)
 		if err == nil && mode.haltUnknown {
 			err = confirm(c, *yes, "Continue all the same?", "the ledger was not continued")

@@ -90,7 +90,9 @@ If the log of SOURCE is shortened, the earlier history comes from its archive, o
 state/. The restore fails if DIR would lack that history, as it would with --to or --sandbox.
 --accept-loss restores without it, and takes the files of a bucket as they are. It also accepts a
 history with a wrong client signature or checkpoint, and a copy that lacks entries of the log in the
-directory of --keys. A key that cannot sign in a new copy needs --accept-unusable-keys.
+directory of --keys. For a ledger with administrators, it accepts an archive that cannot show
+whether the ledger is halted. A key that cannot sign needs --accept-unusable-keys. An update
+appends its entries before it fails for such a key, and --follow only warns.
 `,
 	Args:  "[SOURCE] DIR",
 	Setup: setupRestore,

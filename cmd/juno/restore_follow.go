@@ -130,7 +130,10 @@ func (f *follower) step(ctx context.Context) error {
 	if f.current.Truncate(day).Equal(began.Truncate(day)) {
 		f.options.KnownEnd = f.last
 	}
-	r, err := restoreOnce(ctx, f.c, f.path, f.options)
+	// A standby must go on following without a valid key, and juno promote refuses it meanwhile.
+	o := f.options
+	o.AcceptUnusableKeys = o.AcceptUnusableKeys || backend.IsCopy(f.path)
+	r, err := restoreOnce(ctx, f.c, f.path, o)
 	// A promotion can come at any moment, so both cases below must have the same answer.
 	switch tookOver := f.hasTakenOver(); {
 	case err == nil:

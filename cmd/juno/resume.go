@@ -75,7 +75,7 @@ type resumption struct {
 	// asked is the change that the command line asks for, without approvals.
 	asked *juno.ModeChange
 	// release is --release-deadlines.
-	release, acceptLoss, yes bool
+	release, acceptLoss, acceptKeys, yes bool
 }
 
 // resumeState is what a resume finds in a directory.
@@ -174,7 +174,10 @@ func (r *resumption) inspect(ctx context.Context) (found resumeState, err error)
 			"promote with --archive. Otherwise stop the old primary for good, and run: juno "+
 			"resume %s --accept-loss", path, shellWord(path))
 	}
-	return found, checkTakeover(ctx, r.c, r.yes, ledger)
+	if err := checkTakeoverKeys(r.c, ledger, r.acceptKeys); err != nil {
+		return found, err
+	}
+	return found, checkTakeover(r.c, r.yes, ledger)
 }
 
 // plan reports whether a mode change is to be logged. For a takeover, it adds a hold to that change

@@ -179,3 +179,35 @@ func TestPrimaryWithoutItsStateAndItsArchive(t *testing.T) {
 	s.run("shell", "books", "-c", `Open "after"`)
 	s.run("status", "books")
 }
+
+// Under log_kept = certified, the state and the archive are two losses, each with its own remedy.
+func TestCertifiedLogWithoutItsStateAndItsArchive(t *testing.T) {
+	testenv.Slow(t)
+	for name, remedy := range map[string]string{"backup": "lost for good: ", "tail": "and run: "} {
+		t.Run(name, func(t *testing.T) {
+			s := newSite(t)
+			s.createShortened("vault")
+			settings := fmt.Appendf(nil, "log_kept = certified\narchive = %s\n", s.path("vault"))
+			s.must(os.WriteFile(s.path("books/juno.conf"), settings, 0o600))
+			if name == "tail" {
+				s.must(s.serve("gateway", "books", "--archive=vault").Stop())
+			}
+			const balances = "SELECT name, balance FROM accounts ORDER BY name"
+			want := s.run("shell", "books", "-c", balances)
+			s.must(errors.Join(os.RemoveAll(s.path("vault")), os.RemoveAll(s.path("books/state"))))
+
+			s.fails(3, "run: juno scrub books --accept-loss", "status", "books")
+			s.follows(s.fails(3, "absent or empty.*", "scrub", "books", "--accept-loss"), remedy)
+			for _, check := range []string{"status", "scrub", "verify"} {
+				s.run(check, "books")
+			}
+			s.fails(1, "there is no state at index 10", "shell", "books", "-c", earlyBalance)
+			s.run("backup", "books", "monday")
+			s.run("restore", "monday", "again")
+			if got := s.run("shell", "again", "-c", balances); got != want {
+				t.Errorf("got the balances %s, want %s", got, want)
+			}
+			s.run("shell", "books", "-c", `Open "after"`)
+		})
+	}
+}

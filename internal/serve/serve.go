@@ -109,14 +109,23 @@ func Start(b backend.Backend, o Options) (*Server, error) {
 			return nil, err
 		}
 	}
-	if err := s.prepare(s.access.tokens, s.access.postgresTLS()); err != nil {
+	unshare, err := s.access.tokens.share(b)
+	if err != nil {
 		return nil, err
 	}
-	if err := s.openPorts(s.drain.guard(s.gateway)); err != nil {
+	if err = s.prepare(s.access.tokens, s.access.postgresTLS()); err == nil {
+		err = s.openPorts(s.drain.guard(s.gateway))
+	}
+	if err != nil {
+		unshare()
 		return nil, err
 	}
 	s.warnOfLimitedKey()
-	s.unwatch = watch(s.access.files, o.Reload, s.options.Log)
+	unwatch := watch(s.access.files, o.Reload, s.options.Log)
+	s.unwatch = sync.OnceFunc(func() {
+		unwatch()
+		unshare()
+	})
 	return s, nil
 }
 

@@ -21,6 +21,7 @@ type tokenFile struct {
 	tokens   *gateway.Tokens
 	expiry   time.Time        // when the next token expires; zero if none will
 	sessions *postgres.Server // nil until attach is called
+	shared   *sharedTokens    // nil until share is called
 
 	// binding has the ledger hashes that the file named when its tokens were put into effect.
 	binding bookroot.Binding
@@ -49,7 +50,7 @@ func (f *tokenFile) setTokens(contents [][]byte) error {
 			return err
 		}
 	}
-	tokens, err := gateway.ReadTokens(bytes.NewReader(contents[0]))
+	tokens, err := gateway.ReadTokens(bytes.NewReader(f.withoutRevoked(contents[0])))
 	if f.options.Postgres != "" {
 		var errVerifiers error
 		tokens, errVerifiers = withValidVerifiers(tokens)
@@ -128,8 +129,9 @@ func (f *tokenFile) attach(sessions *postgres.Server) {
 }
 
 // poll runs after every check of the file. It records for the metrics whether the last reload has
-// failed, and revokes the tokens that have expired.
+// failed, and revokes the tokens that have expired or that another machine has revoked.
 func (f *tokenFile) poll(log *slog.Logger) {
+	f.applyAgain()
 	f.tokens.NoteInvalid(f.failed)
 	if expiry := f.expiry; !expiry.IsZero() && !time.Now().Before(expiry) {
 		f.admit(f.tokens)

@@ -11,7 +11,9 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"slices"
+	"strings"
 
 	"juno"
 	"juno/datadir"
@@ -36,23 +38,43 @@ func (all Problems) Lasting() bool {
 	return slices.ContainsFunc(all, func(p Problem) bool { return p.lasting })
 }
 
-// Compare returns one problem for each key file in the directory keys that cannot sign at the
-// end of the log in the directory ledger. The two may be the same. after is as in [Read].
-// Without a readable log, or for a holder without a valid key, Compare finds only damaged and
-// missing files.
-func Compare(
-	ctx context.Context, keys, ledger *datadir.Directory, after juno.Index,
-) (problems Problems) {
-	clients, _ := keys.ClientNames() // an auditor may not be allowed to list them
-	admins, _ := keys.AdminNames()
-	isNode := exists(keys.NodeKeyPath()) || keys.LogBegun()
-	if !isNode && len(clients)+len(admins) == 0 {
+// ErrUnusable is wrapped by the error of Problems.Refusal.
+var ErrUnusable = errors.New("a key cannot sign")
+
+// Refusal returns an error that names the problems, if one of them is lasting. keys is the
+// directory from which the ledger takes its keys.
+func (all Problems) Refusal(keys string) error {
+	if !all.Lasting() {
 		return nil
 	}
-	valid, err := Read(ctx, ledger, after)
+	var texts []string
+	for _, p := range all {
+		texts = append(texts, p.Text)
+	}
+	return fmt.Errorf("%w. Copy the valid keys to %s, and repeat the command. To go on without "+
+		"them, add --accept-unusable-keys\n%s", ErrUnusable, filepath.Join(keys, "keys"),
+		strings.Join(texts, "\n"))
+}
+
+// Compare returns one problem for each key file in the directory keys that cannot sign at the
+// end of the log in the directory ledger. The two may be the same. Without a readable log, or for a
+// holder without a valid key, Compare finds only damaged and missing files.
+func Compare(ctx context.Context, keys, ledger *datadir.Directory) Problems {
+	if !keys.HasKeys() && !keys.LogBegun() {
+		return nil
+	}
+	valid, err := Read(ctx, ledger)
 	if err != nil {
 		valid = &Valid{Members: &juno.EpochConfig{}}
 	}
+	return valid.Compare(keys, ledger)
+}
+
+// Compare is the function Compare for a caller that knows the valid keys of the directory ledger.
+func (v *Valid) Compare(keys, ledger *datadir.Directory) (problems Problems) {
+	clients, _ := keys.ClientNames() // an auditor may not be allowed to list them
+	admins, _ := keys.AdminNames()
+	isNode := exists(keys.NodeKeyPath()) || keys.LogBegun()
 	check := func(role juno.Role, name string, want juno.PublicKey) {
 		err := checkFile(keys, role, name, want)
 		if err == nil {
@@ -65,14 +87,14 @@ func Compare(
 	// A node that a recovery has retired must not sign again, so its key is not missed.
 	if isNode && !exists(keys.NodeKeyPath()+recovery.RetiredSuffix) {
 		id, _ := keys.NodeID() // an unknown node is compared with nothing
-		member, _, _ := valid.Members.Member(id)
+		member, _, _ := v.Members.Member(id)
 		check(juno.RoleNode, "the node", member.Public)
 	}
 	for _, name := range clients {
-		check(juno.RoleClient, name, valid.Clients[name].Public)
+		check(juno.RoleClient, name, v.Clients[name].Public)
 	}
 	adminKeys := map[string]juno.PublicKey{}
-	for _, a := range valid.Members.Admins {
+	for _, a := range v.Members.Admins {
 		adminKeys[a.Name] = a.Public
 	}
 	for _, name := range admins {

@@ -21,28 +21,36 @@ type Valid struct {
 	Members *juno.EpochConfig
 }
 
-// Read follows the changes of keys in the log of a directory, without executing or verifying
-// it. If after is not 0, it reads only the entries after that index. It then knows only the
-// clients that those entries name, and Members is empty unless one of them changes the
-// membership.
-func Read(ctx context.Context, dir *datadir.Directory, after juno.Index) (*Valid, error) {
+// Of returns the valid keys of a state.
+func Of(prefix *state.Prefix) *Valid {
+	v := &Valid{Clients: map[string]juno.ClientKey{}, Members: prefix.Config()}
+	for _, r := range prefix.Keyring().Records() {
+		v.addIfValid(r)
+	}
+	return v
+}
+
+func (v *Valid) addIfValid(r juno.KeyRecord) {
+	if r.Until == 0 {
+		v.Clients[r.Subject] = juno.ClientKey{Name: r.Subject, Role: r.Role, Public: r.Public}
+	}
+}
+
+// Read follows the changes of keys in the log of a directory, without executing or verifying it.
+func Read(ctx context.Context, dir *datadir.Directory) (*Valid, error) {
 	log, err := walport.OpenUnverified(vfs.OS{}, dir.LogPath(), dir.Genesis)
 	if err != nil {
 		return nil, err
 	}
 	defer log.Close()
 	v := &Valid{Clients: map[string]juno.ClientKey{}, Members: &dir.Genesis.Config}
-	switch start := log.Start().Index; {
-	case after > 0:
-		v.Members = &juno.EpochConfig{}
-	// The log has all entries, so the clients of the genesis are the starting point. A shortened
+	// If the log has all entries, the clients of the genesis are the starting point. A shortened
 	// log needs the keys of a snapshot instead.
-	case start == 0:
+	var after juno.Index
+	if log.Start().Index == 0 {
 		v.replaceClients(dir.Genesis.Clients)
-	default:
-		if after, err = v.readSnapshot(ctx, dir, log); err != nil {
-			return nil, err
-		}
+	} else if after, err = v.readSnapshot(ctx, dir, log); err != nil {
+		return nil, err
 	}
 	for e, err := range log.Entries(after+1, log.LastIndex()+1) {
 		if err == nil {
@@ -115,11 +123,8 @@ func (v *Valid) readElements(s *snapshot.Snapshot) error {
 			v.Members, err = state.ParseConfig(e.Value)
 		case state.Kind(e.Key[0]) == state.KindKey:
 			var r juno.KeyRecord
-			if r, err = state.ParseKeyRecord(e.Value); r.Until == 0 {
-				v.Clients[r.Subject] = juno.ClientKey{
-					Name: r.Subject, Role: r.Role, Public: r.Public,
-				}
-			}
+			r, err = state.ParseKeyRecord(e.Value)
+			v.addIfValid(r)
 		}
 		if err != nil {
 			return err

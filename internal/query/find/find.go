@@ -39,7 +39,9 @@ func Entry(ctx context.Context, query Query, name string) (juno.Index, error) {
 	case err != nil:
 		return 0, err
 	case len(all) == 0:
-		return 0, fmt.Errorf("no entry has the reference or payment id %.100q", name)
+		return 0, fmt.Errorf("no entry has the reference or payment id %.100q. A refused command "+
+			"has neither, so name it by its index: SELECT log_index, body FROM commands WHERE "+
+			"status = 'refused'", name)
 	case len(all) > 1:
 		return 0, fmt.Errorf("%.100q is the reference or payment id of %s; name one by its index",
 			name, describe(all))

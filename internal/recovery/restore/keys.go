@@ -1,26 +1,38 @@
 package restore
 
 import (
-	"context"
 	"errors"
 	"fmt"
 
 	"juno/datadir"
+	"juno/embedded"
 	"juno/internal/keys/inventory"
 	"juno/internal/recovery/successor"
 )
 
-// checkKeys refuses a new copy that was meant to get a key which cannot sign in it.
-func (r *run) checkKeys(ctx context.Context, restored *datadir.Directory) error {
-	from := r.keys
+// checkKeys refuses a new copy that was meant to get a key which cannot sign in it. An existing
+// copy keeps its new entries, so finishKeys reports its problems.
+func (r *run) checkKeys(l *embedded.Ledger) error {
+	prefix, err := l.Internal().Prefix()
+	if err != nil {
+		return err
+	}
+	valid, from := inventory.Of(prefix), r.keys
+	if r.copy != nil {
+		// A copy that was made without keys is only for reading.
+		if r.copy.HasKeys() {
+			r.keyProblems = valid.Compare(r.copy, r.copy)
+		}
+		return nil
+	}
 	// A single node supplies its own keys, unless it has lost its node key.
 	if from == nil && r.result.Voters == 1 {
 		from = r.dir
 	}
-	if from == nil || r.copy != nil {
+	if from == nil {
 		return nil
 	}
-	problems := inventory.Compare(ctx, from, restored, 0)
+	problems := valid.Compare(from, l.Directory())
 	r.lacksNodeKey = r.keys == nil && len(problems) > 0
 	for _, p := range problems {
 		r.Warn(p.Text)
@@ -33,24 +45,26 @@ func (r *run) checkKeys(ctx context.Context, restored *datadir.Directory) error 
 		"the valid keys in --keys. To restore without them, add --accept-unusable-keys")
 }
 
-// finishKeys runs once the directory is complete. It warns of the keys that an update has outdated.
-// If the source has lost its node key, it copies the other keys and the settings.
-func (r *run) finishKeys(ctx context.Context, restored *datadir.Directory) {
-	from := r.keys
-	if r.result.CanWrite {
-		from = r.copy
+// finishKeys runs once the directory is complete. It fails if an updated copy has a key that cannot
+// sign. If the source has lost its node key, it copies the other keys and the settings.
+func (r *run) finishKeys(restored *datadir.Directory) error {
+	keys := r.path
+	if r.keys != nil {
+		keys = r.keys.Path
 	}
-	if r.copy != nil && from != nil {
-		for _, p := range inventory.Compare(ctx, from, restored, r.result.Kept) {
-			r.Warn(p.Text)
-		}
+	if err := r.keyProblems.Refusal(keys); err != nil && !r.AcceptUnusableKeys {
+		return fmt.Errorf("%s has the entries up to %d, but %w", r.path, r.result.Tip.Index, err)
+	}
+	for _, p := range r.keyProblems {
+		r.Warn(p.Text)
 	}
 	if !r.lacksNodeKey {
-		return
+		return nil
 	}
 	_, err := restored.CopyKeys(r.dir)
 	err = errors.Join(err, restored.CopySettings(r.dir), successor.CopyAdminKeys(restored, r.dir))
 	if err != nil {
 		r.Warn(fmt.Sprintf("not all keys and settings were restored: %v", err))
 	}
+	return nil
 }

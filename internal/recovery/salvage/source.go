@@ -222,15 +222,31 @@ func (m *Marks) Halt(ctx context.Context, members *juno.EpochConfig) halt.State 
 	return s
 }
 
-// Consult adds the halts that the archive at an address records. That archive may be lost, so
-// callers treat the error as a warning.
-func (m *Marks) Consult(ctx context.Context, address string, ledger juno.ClusterID) error {
-	a, err := halt.OpenArchive(ctx, address, ledger)
+// Consult adds the halts that the archive at an address records. It fails if that archive cannot be
+// read, or has no file of the ledger, like a folder that is not mounted. The address may be empty.
+func (m *Marks) Consult(ctx context.Context, address string, g *juno.Genesis) error {
+	a, err := halt.OpenArchive(ctx, address, g.ID())
 	m.archives = append(m.archives, a)
+	if err == nil && address != "" && len(a.Markers) == 0 {
+		err = requireFile(ctx, a.Store, g)
+	}
 	if err != nil {
-		return fmt.Errorf("the archive cannot show whether the ledger is halted: %w", err)
+		return fmt.Errorf("the archive %s cannot show whether the ledger is halted: %w",
+			NameOf(address), err)
 	}
 	return nil
+}
+
+// requireFile fails unless an archive has a file of a ledger or of one of its predecessors.
+func requireFile(ctx context.Context, at objects.Store, g *juno.Genesis) error {
+	for ; g != nil; g = g.Predecessor() {
+		l, err := archivefile.ListWhile(ctx, at, g.ID(), 0,
+			func(*archivefile.Listing, archivefile.Part) bool { return false })
+		if err != nil || l.Cut || len(l.Parts) > 0 {
+			return err
+		}
+	}
+	return errors.New("it has no file of this ledger")
 }
 
 // MarksOf combines the marks of some sources. Call it after reading the entries: an archiver

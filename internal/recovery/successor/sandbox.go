@@ -37,7 +37,7 @@ func Sandbox(
 	if err != nil {
 		return info, err
 	}
-	valid, err := inventory.Read(ctx, original, 0)
+	valid, err := inventory.Read(ctx, original)
 	if err != nil {
 		return info, err
 	}

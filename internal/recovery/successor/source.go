@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/datadir"
 	"juno/internal/recovery"
 	"juno/internal/recovery/salvage"
 	"juno/internal/storage/archivefile"
@@ -79,10 +80,19 @@ func openSource(
 		if damage != nil {
 			warn(fmt.Sprintf("%v, so a halt or a chosen point in time may be missed", damage))
 		}
-		s.haltErr = cmp.Or(damage, marks.Consult(ctx, s.Archive, g.ID()))
+		s.haltErr = cmp.Or(damage, marks.Consult(ctx, s.Archive, g))
 	}
 	s.halt = marks.Halt(ctx, s.Members)
 	return s, err
+}
+
+// ConsultKeys adds the halts in the archive of the directory that supplies the keys and settings.
+func (s *Source) ConsultKeys(ctx context.Context, keys *datadir.Directory) {
+	settings, _ := keys.Settings(os.LookupEnv) // the new ledger reports bad ones
+	address := lineage.HistoryArchive(vfs.OS{}, keys.Path, settings.Archive, keys.Genesis)
+	var marks salvage.Marks
+	s.haltErr = cmp.Or(s.haltErr, marks.Consult(ctx, address, keys.Genesis))
+	s.halt = s.halt.Or(marks.Halt(ctx, s.Members))
 }
 
 // Archived returns the last entry of s.Archive, according to the names of its files. It lists all

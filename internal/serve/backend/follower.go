@@ -10,6 +10,7 @@ import (
 	"juno"
 	"juno/embedded"
 	"juno/internal/command/outcome"
+	"juno/internal/keys/inventory"
 	"juno/internal/storage/tail"
 	"juno/internal/storage/takeover"
 	"juno/objects"
@@ -47,8 +48,8 @@ type follower struct {
 	// promoteAfter is the silence of the primary after which the standby takes over; 0: never.
 	promoteAfter time.Duration
 	silence      tail.Silence
-	// requests has the replies of the waiting calls of juno promote.
-	requests chan func(error)
+	// requests has the waiting calls of juno promote.
+	requests chan promotionRequest
 }
 
 // OpenFollower opens a directory as a standby that follows the tail of its archive. It takes over
@@ -63,7 +64,7 @@ func OpenFollower(
 	}
 	s := &Standby{options: o, dir: ledger.Directory(), follows: true, failed: make(chan struct{})}
 	f := &follower{
-		Standby: s, log: log, promoteAfter: promoteAfter, requests: make(chan func(error)),
+		Standby: s, log: log, promoteAfter: promoteAfter, requests: make(chan promotionRequest),
 	}
 	if f.standby, err = ledger.Internal().Standby(); err == nil {
 		f.standby.SignAs = o.SignAs
@@ -105,9 +106,9 @@ func (f *follower) run(ctx context.Context) bool {
 		case <-ctx.Done():
 			return false
 		case <-time.After(f.silence.Poll):
-		case reply := <-f.requests:
-			err := Promote(ctx, f.standby)
-			reply(err)
+		case request := <-f.requests:
+			err := Promote(ctx, f.current.Load().Ledger, f.standby, request.acceptKeys)
+			request.reply(err)
 			if err == nil {
 				f.log.Info("promoted by juno promote", "event", "promoted")
 				return true
@@ -141,8 +142,25 @@ func (f *follower) poll(ctx context.Context) bool {
 	return true
 }
 
-// Promote is embedded.Standby.Promote with a limit of time.
-func Promote(ctx context.Context, s *embedded.Standby) error {
+// KeyProblems returns the key files of a ledger's directory that cannot sign at its head.
+func KeyProblems(l *embedded.Ledger) (inventory.Problems, error) {
+	prefix, err := l.Internal().Prefix()
+	if err != nil {
+		return nil, err
+	}
+	return inventory.Of(prefix).Compare(l.Directory(), l.Directory()), nil
+}
+
+// Promote is embedded.Standby.Promote of a ledger's standby, with a limit of time. Unless
+// acceptKeys is set, it refuses a directory with a key that cannot sign.
+func Promote(ctx context.Context, l *embedded.Ledger, s *embedded.Standby, acceptKeys bool) error {
+	s.CheckKeys = nil
+	if !acceptKeys {
+		s.CheckKeys = func(from string) error {
+			problems, err := KeyProblems(l)
+			return errors.Join(err, problems.Refusal(from))
+		}
+	}
 	ctx, cancel := context.WithTimeout(ctx, promoteWithin)
 	defer cancel()
 	return s.Promote(ctx)

@@ -24,21 +24,34 @@ const (
 
 const standbyFolder = "standby"
 
+// promoteAcceptingKeys is the frame of juno promote --accept-unusable-keys.
+const promoteAcceptingKeys = "promote --accept-unusable-keys"
+
+// promotionRequest is one waiting call of juno promote.
+type promotionRequest struct {
+	acceptKeys bool
+	reply      func(error)
+}
+
 // ErrNoStandby means that no gateway follows an archive in a directory.
 var ErrNoStandby = errors.New("no standby runs in the directory")
 
 // listenForPromotion passes the requests for a promotion to a channel, until ctx ends. The caller
 // then calls stop.
 func listenForPromotion(
-	ctx context.Context, path string, requests chan<- func(error),
+	ctx context.Context, path string, requests chan<- promotionRequest,
 ) (stop func(), _ error) {
 	folder := filepath.Join(path, standbyFolder)
 	if err := os.MkdirAll(folder, 0o700); err != nil {
 		return nil, err
 	}
-	unlisten, err := socket.Listen(folder, func(_ juno.PublicKey, _ []byte, reply func([]byte)) {
+	unlisten, err := socket.Listen(folder, func(_ juno.PublicKey, got []byte, reply func([]byte)) {
+		request := promotionRequest{
+			acceptKeys: string(got) == promoteAcceptingKeys,
+			reply:      func(err error) { reply(encodePromotion(err)) },
+		}
 		select {
-		case requests <- func(err error) { reply(encodePromotion(err)) }:
+		case requests <- request:
 		case <-ctx.Done():
 		}
 	})
@@ -69,7 +82,7 @@ func HasStandby(path string) bool {
 
 // PromoteRunning asks the standby that runs in a directory to take over. It returns ErrNoStandby if
 // there is none, or if it has ended without a reply, as it does when it becomes the primary.
-func PromoteRunning(ctx context.Context, path string) error {
+func PromoteRunning(ctx context.Context, path string, acceptKeys bool) error {
 	replies := make(chan []byte, 1)
 	conn, err := socket.Dial(filepath.Join(path, standbyFolder), juno.PublicKey{},
 		func(frame []byte) { replies <- frame })
@@ -77,7 +90,11 @@ func PromoteRunning(ctx context.Context, path string) error {
 		return ErrNoStandby
 	}
 	defer conn.Close()
-	conn.Send([]byte("promote"))
+	request := "promote"
+	if acceptKeys {
+		request = promoteAcceptingKeys
+	}
+	conn.Send([]byte(request))
 	select {
 	case <-ctx.Done():
 		return fmt.Errorf("%w: the standby goes on with the promotion", juno.ErrUnknown)

@@ -208,11 +208,22 @@ func (t Tail) Entries(ctx context.Context, after juno.Index) iter.Seq2[*Object, 
 }
 
 // Try creates the folder of the tail, and returns objects.ErrUnconditional if the store is unfit.
+// It also refuses a bucket that would delete the tail's objects, which would stop the primary.
 func (t Tail) Try(ctx context.Context) error {
 	if err := t.Folder.Make(); err != nil {
 		return err
 	}
-	return t.probe(ctx)
+	if err := t.probe(ctx); err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(ctx, answerWithin)
+	defer cancel()
+	if rule, expires := objects.ExpiryRule(ctx, t.Folder, probeName); expires {
+		return fmt.Errorf("the bucket's lifecycle rule %q would delete the objects in %s, and "+
+			"writes would then stop. Remove that rule, or limit it to other prefixes", rule,
+			t.Folder)
+	}
+	return nil
 }
 
 // probe returns objects.ErrUnconditional unless the store refuses the second creation of a name.

@@ -85,7 +85,7 @@ func (g *Guard) search(ctx context.Context, address string, d depth) *search {
 		ledger: g.Ledger, dir: g.Dir, archive: redact.Location(address), alone: g.Alone(),
 		copied: copymark.IsSet(g.FS, g.Dir), own: lineage.Read(g.FS, g.Dir),
 		bound: IsBound(g.FS, g.Dir), location: location(address),
-		configured: g.isConfigured(address), depth: d,
+		configured: g.isConfigured(address), depth: d, seen: g.known().Seen,
 	}
 	s := &search{Comparison: c, guard: g}
 	if d == quick {

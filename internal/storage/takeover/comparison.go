@@ -61,6 +61,8 @@ type Comparison struct {
 	location string
 	// configured says that the "archive" setting names this archive.
 	configured bool
+	// seen says that the directory has seen its archive with files.
+	seen bool
 	// listed says that the archive has answered, although it may be empty.
 	listed bool
 	// timeline is the winning timeline, and markers has the names that its listing shows. Both are
@@ -165,10 +167,13 @@ func (c *Comparison) Describe() string {
 		return fmt.Sprintf("%s ends with entry %d, and its archive %s has entries up to %d",
 			c.dir, c.Tip, c.archive, c.Claimed)
 	case c.Err != nil && c.Tip > 0:
+		question := "That is normal before the first archive round. Otherwise, is"
+		if c.seen {
+			question = "Is"
+		}
 		return fmt.Sprintf("the archive cannot show whether %s is the newest copy of the ledger, "+
-			"so a promotion of another copy cannot be seen. That is normal before the first "+
-			"archive round. Otherwise, is the archive mounted and reachable? The cause: %v",
-			c.dir, c.Err)
+			"so a promotion of another copy cannot be seen. %s the archive mounted and reachable? "+
+			"The cause: %v", c.dir, question, c.Err)
 	}
 	return ""
 }
