@@ -41,6 +41,7 @@ func (m *manager) routes() []route {
 	return []route{
 		{pattern: "GET /-/books", serve: m.logged(m.list)},
 		{pattern: "PUT " + book, serve: m.logged(m.create)},
+		{pattern: "GET " + book + "/tokens", serve: m.logged(m.listTokens)},
 		{pattern: "PUT " + token, serve: m.logged(m.putToken)},
 		{pattern: "DELETE " + token, serve: m.logged(m.revokeToken)},
 		{pattern: "/-/", serve: m.logged(refuseManagingRoute)},
@@ -113,8 +114,8 @@ func managingProblem(err error) *problem {
 func refuseManagingRoute(*managingCall) (any, error) {
 	return nil, &problem{
 		Status: http.StatusNotFound, Title: "There is no such route",
-		Hint: "The routes are GET /-/books, PUT /-/books/BOOK, and PUT or DELETE " +
-			"/-/books/BOOK/tokens/NAME. Only a shell closes or deletes a book.",
+		Hint: "The routes are GET /-/books, PUT /-/books/BOOK, GET /-/books/BOOK/tokens, and " +
+			"PUT or DELETE /-/books/BOOK/tokens/NAME. Only a shell closes or deletes a book.",
 	}
 }
 
@@ -132,6 +133,36 @@ func (m *manager) create(c *managingCall) (any, error) {
 	}
 	ledger, err := m.books.Create(c.Context(), c.book)
 	return map[string]string{"book": c.book, "ledger": ledger.String()}, err
+}
+
+func (m *manager) listTokens(c *managingCall) (any, error) {
+	if err := c.read(&struct{}{}); err != nil {
+		return nil, err
+	}
+	all, err := m.books.Tokens(c.Context(), c.book)
+	return map[string]any{"tokens": all}, err
+}
+
+// Describe returns the names and rights of the tokens, in the order of their names. It includes
+// those that have expired.
+func (t *Tokens) Describe() []manage.Token {
+	all := []manage.Token{}
+	for _, one := range t.current() {
+		described := manage.Token{
+			Name: one.name, Role: "read", Accounts: one.accounts.Prefixes(),
+			Client: one.accounts.Client(), Monitor: one.monitor, Manage: one.manager,
+		}
+		if one.role == RoleSubmit {
+			described.Role = "submit"
+		}
+		if !one.until.IsZero() {
+			described.Until = one.until.UTC().Format(time.RFC3339Nano)
+		}
+		all = append(all, described)
+	}
+	slices.SortStableFunc(all,
+		func(a, b manage.Token) int { return strings.Compare(a.Name, b.Name) })
+	return all
 }
 
 func (m *manager) putToken(c *managingCall) (any, error) {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"log/slog"
 	"net/http"
+	"slices"
 	"sync"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -48,7 +49,17 @@ func NewOverview(
 			return err
 		}
 		reasons := []string{}
-		if want.writes && onlyCopies(r.Context(), books()) {
+		open := slices.DeleteFunc(books(), func(b *Gateway) bool { return b.ledger == nil })
+		isPrimary := func(b *Gateway) bool {
+			return !health.Of(b.ledger).Copy && !b.isReplacedBook(r.Context())
+		}
+		if len(open) == 0 {
+			ctx, cancel := context.WithTimeout(r.Context(), reportWithin)
+			defer cancel()
+			if err := managed.CheckRoot(ctx); err != nil {
+				reasons = append(reasons, err.Error())
+			}
+		} else if want.writes && !slices.ContainsFunc(open, isPrimary) {
 			reasons = append(reasons, "every open book is a copy, and accepts no writes")
 		}
 		return answerReadiness(w, reasons)
@@ -62,26 +73,13 @@ func NewOverview(
 	// The last two fields of a route are refuse and linked. The last route serves the paths that
 	// name no book, and sends a browser its error as a page of the web UI.
 	g.serveWithoutLedger(append(managing.routes(), []route{
+		{"GET /-/openapi.json", RoleNone, openAPI, nil, false},
 		{"GET /livez", RoleNone, g.live, nil, false},
 		{"GET /readyz", RoleNone, ready, nil, false},
 		{"GET /metrics", RoleRead, metrics, nil, true},
 		{"/", RoleNone, noBook, g.pageRefusal(new(explorer.Explorer)), true},
 	}...))
 	return g
-}
-
-// onlyCopies reports whether a book is open, and all open books are copies, as on a standby.
-func onlyCopies(ctx context.Context, books []*Gateway) (found bool) {
-	for _, b := range books {
-		if b.ledger == nil {
-			continue
-		}
-		if !health.Of(b.ledger).Copy && !b.isReplacedBook(ctx) {
-			return false
-		}
-		found = true
-	}
-	return found
 }
 
 // gatherBooks starts to read the metrics of all open books in parallel, since each may take

@@ -416,6 +416,12 @@ func TestDocument(t *testing.T) {
 		}
 		delete(described, r.pattern)
 	}
+	for _, r := range new(manager).routes() {
+		if !described[r.pattern] && r.pattern != "/-/" {
+			t.Errorf("%s is not in the document", r.pattern)
+		}
+		delete(described, r.pattern)
+	}
 	for pattern := range described {
 		t.Errorf("%s is in the document only", pattern)
 	}

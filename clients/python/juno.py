@@ -6477,6 +6477,11 @@ class Books:
         """Returns all books, with the fields of juno status --books."""
         return cast(Sequence[dict[str, Any]], self._manage("GET", "")["books"])
 
+    def tokens(self, book: str) -> Sequence[dict[str, Any]]:
+        """Returns a book's tokens, with name, role, and the options that each has."""
+        found = self._manage("GET", f"/{path_segment(book)}/tokens")
+        return cast(Sequence[dict[str, Any]], found["tokens"])
+
     def put_token(
         self,
         book: str,

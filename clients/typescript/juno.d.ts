@@ -401,6 +401,15 @@ export interface TokenOptions {
 	client?: string;
 	until?: string | Date;
 }
+/** A token of a book, with the options that it has. Its secret is not stored. */
+export interface BookToken {
+	name: string;
+	role: "read" | "submit";
+	accounts?: string[];
+	client?: string;
+	until?: string;
+	monitor?: boolean;
+}
 /** The books of a gateway, or of a primary and its standby, for a token of juno token --manage.
  *
  * Every call is idempotent, and is repeated while no gateway can answer it. After Unavailable it
@@ -416,6 +425,8 @@ export declare class Books {
 	create(book: string): Promise<Hex>;
 	/** Returns all books. */
 	list(): Promise<BookStatus[]>;
+	/** Returns the tokens of a book. */
+	tokens(book: string): Promise<BookToken[]>;
 	/** Gives a book a token in place of any other of that name, and returns its secret. */
 	putToken(book: string, name: string, role: "read" | "submit", options?: TokenOptions): Promise<string>;
 	/** Revokes a token. It throws a Problem with status 404 if the book has none of that name. */

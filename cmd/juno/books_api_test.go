@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/johannesboyne/gofakes3"
@@ -119,6 +120,10 @@ func TestNewBookSurvivesItsMachine(t *testing.T) {
 	}))
 
 	s.must(os.WriteFile(s.path("wrong.key"), []byte(strings.ToUpper(testMasterKey)), 0o600))
+	said, _ := s.command("restore", "--books", "vault", "keyed").CombinedOutput()
+	if strings.Contains(string(said), "warning") {
+		t.Errorf("a restore without the key blames the books: %s", said)
+	}
 	s.fails(1, "add --master-key FILE", "restore", "--books", "vault", "keyed")
 	s.fails(1, "another master key", "restore", "--books", "vault", "keyed", "--master-key",
 		"wrong.key")
@@ -225,6 +230,48 @@ func TestStandbyFollowsNewBooksAndTokens(t *testing.T) {
 	s.awaitStatus(east.as("acme", "late"), "/readyz", http.StatusOK)
 	s.issue(east, "young", "fresh")
 	s.wantRefused(east.as("young", "web"))
+}
+
+// TestGatewayWithoutBooksIsNoPrimary starts gateways beside the archive of a primary: on an empty
+// root, on books that were not promoted, and as a standby that cannot fetch them.
+func TestGatewayWithoutBooksIsNoPrimary(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	s.manage(s.serveManaged("tenants"), http.StatusOK, "PUT acme", "")
+	s.run("restore", "--books", "vault", "copies", "--master-key", "saved.key")
+	s.must(os.MkdirAll(s.path("standby"), 0o700))
+	s.must(os.WriteFile(s.path("standby/.restoring"), nil, 0o600))
+	for remedy, p := range map[string]served{
+		"juno restore --books": s.serveManaged("empty"),
+		"juno promote --books": s.serveManaged("copies"),
+		"is a standby":         s.serveManaged("standby", "--standby"),
+	} {
+		s.manage(p, http.StatusServiceUnavailable, "PUT other", "")
+		status, text := p.call(http.MethodGet, "/readyz", "")
+		if status != http.StatusServiceUnavailable || !strings.Contains(text, remedy) {
+			t.Errorf("/readyz has status %d, want 503 with %q: %s", status, remedy, text)
+		}
+		s.must(p.Stop())
+	}
+	s.run("restore", "--books", "vault", "empty")
+	s.run("promote", "--books", "empty")
+	s.manage(s.serveManaged("empty"), http.StatusOK, "PUT other", "")
+}
+
+func TestOnlyOneOfTwoNewGatewaysCreatesBooks(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	pair := []served{s.serveManaged("east", "--standby"), s.serveManaged("west", "--standby")}
+	var statuses [2]int
+	var calls sync.WaitGroup
+	for i, p := range pair {
+		path := fmt.Sprint("/-/books/b", i)
+		calls.Go(func() { statuses[i], _ = p.call(http.MethodPut, path, "") })
+	}
+	calls.Wait()
+	if slices.Sort(statuses[:]); statuses != [2]int{http.StatusOK, http.StatusServiceUnavailable} {
+		t.Errorf("the statuses are %v", statuses)
+	}
 }
 
 // A revocation must not wait for an archive that is down, nor claim to be safe there.

@@ -100,8 +100,11 @@ func (r *booksRestore) run(
 		o.Sources = slices.Concat([]string{b.Path}, archives)
 		return restoreBook(ctx, named, b, root, names, o, r.oldTokens)
 	})
-	left, unlisted := warnOfUnrestored(ctx, c, root, archives, books)
-	unfound = cmp.Or(unfound, unlisted)
+	// The ledgers of the books that could not be looked for would all be reported as further ones.
+	left := false
+	if unfound == nil {
+		left, unfound = warnOfUnrestored(ctx, c, root, archives, books)
+	}
 	if err != nil {
 		if unfound != nil {
 			warnTo(c)(unfound.Error())
@@ -212,7 +215,10 @@ func checkRestoreRoot(source, root string) error {
 	if errFrom == nil && errTo == nil && os.SameFile(from, to) {
 		return cli.Usagef("%s is the backup itself: name another directory", root)
 	}
-	return bookroot.Check(root)
+	if err := bookroot.Check(root); err != nil {
+		return err
+	}
+	return bookroot.Mark(root)
 }
 
 // restoreBook restores one book, or updates it if the root has it already.

@@ -16,12 +16,12 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/gateway"
 	"juno/internal/access/manage"
 	"juno/internal/command/typed"
 	"juno/internal/serve/backend"
 	"juno/internal/serve/bookarchive"
 	"juno/internal/serve/bookroot"
-	"juno/internal/storage/tail"
 	"juno/objects"
 	"juno/postgres"
 	"juno/vfs"
@@ -45,29 +45,33 @@ var _ manage.Books = (*bookSet)(nil)
 func (s *bookSet) Create(ctx context.Context, name string) (none juno.ClusterID, _ error) {
 	ctx, cancel := context.WithTimeout(ctx, manageWithin)
 	defer cancel()
-	if err := s.createUnlessPresent(ctx, name); err != nil {
+	path := filepath.Join(s.root, name)
+	if !bookroot.IsName(name) || exists(path) {
+		return s.confirm(ctx, name)
+	}
+	if err := s.create(ctx, name, path); err != nil {
 		return none, err
 	}
-	b, err := s.hold(ctx, name)
+	ledger, err := s.confirm(ctx, name)
 	if failure, ok := errors.AsType[*manage.Error](err); ok && failure.Kind == manage.Unavailable {
 		return none, manage.Errorf(manage.Unknown, "the book exists, but: %v", err)
-	} else if err != nil {
+	}
+	return ledger, err
+}
+
+// confirm returns the hash of a book's ledger, once the book is open and in its archive. An earlier
+// call may have ended before that.
+func (s *bookSet) confirm(ctx context.Context, name string) (none juno.ClusterID, _ error) {
+	b, err := s.hold(ctx, name)
+	if err != nil {
 		return none, err
 	}
 	defer b.release()
-	// An earlier call may have ended before the archive had the book.
 	return b.dir.Genesis.ID(), b.archive(ctx)
 }
 
-// createUnlessPresent makes the directory of a book, if the root has nothing of that name.
-func (s *bookSet) createUnlessPresent(ctx context.Context, name string) error {
-	if !bookroot.IsName(name) {
-		return manage.Errorf(manage.Invalid, "%.80q: %v", name, bookroot.ErrName)
-	}
-	path := filepath.Join(s.root, name)
-	if exists(path) {
-		return nil
-	}
+// create makes the directory of a book, unless a concurrent call has done so.
+func (s *bookSet) create(ctx context.Context, name, path string) error {
 	key, err := s.checkCreation(ctx, name)
 	if err != nil {
 		return err
@@ -127,7 +131,15 @@ func (s *bookSet) checkCreation(ctx context.Context, name string) (bookarchive.M
 	if err != nil || store == nil {
 		return key, err
 	}
-	return key, archiveError(bookarchive.CheckFree(ctx, store, name), manage.Unavailable)
+	// Two gateways without books cannot tell from those which of them is the primary.
+	if s.options.Archive.Follows() != "" && len(s.openBooks()) == 0 {
+		err = bookarchive.ClaimFirst(ctx, store, s.root)
+	}
+	if errors.Is(err, bookarchive.ErrNotFirst) {
+		return nil, manage.Errorf(manage.Unavailable, "%v", err)
+	}
+	err = cmp.Or(err, bookarchive.CheckFree(ctx, store, name))
+	return key, archiveError(err, manage.Unavailable)
 }
 
 // checkNotServed fails for a name that the root has served, and whose directory is gone.
@@ -174,42 +186,6 @@ func archiveError(err error, otherwise manage.Kind) error {
 	return manage.Errorf(otherwise, "the archive has failed: %v", err)
 }
 
-// checkPrimary fails if the gateway has open books, and is the primary of none. A new book would
-// otherwise be served by the standby, apart from all others.
-func (s *bookSet) checkPrimary(ctx context.Context) (err error) {
-	for name, b := range *s.served.Load() {
-		if b.backend == nil {
-			continue
-		}
-		if err = b.checkPrimary(ctx); err == nil {
-			return nil
-		}
-		err = manage.Errorf(manage.Unavailable, "this gateway is the primary of no book; %s: %v",
-			name, err)
-	}
-	return err
-}
-
-var errStandby = errors.New("the book is a standby or a copy here; call its primary")
-
-// checkPrimary asks the archive whether the open book is still the primary. It does not rely on the
-// lease of reads, because a new primary takes the tokens from the archive without a pause.
-func (b *book) checkPrimary(ctx context.Context) error {
-	if backend.IsCopy(b.size.disk.Directory().Path) {
-		return errStandby
-	}
-	// A backend of another type waits for its archive, or has taken over without one.
-	node, runs := b.backend.(*backend.Local)
-	if !runs {
-		return b.backend.Verdict().Writes
-	}
-	err := node.Internal().Guard().CheckTail(ctx)
-	if errors.Is(err, tail.ErrTaken) {
-		return errStandby
-	}
-	return err
-}
-
 // heldBook is an open book during a managing call. Its ledger is not closed before release, unless
 // the call outlasts a drain.
 type heldBook struct {
@@ -219,7 +195,7 @@ type heldBook struct {
 	store  objects.Store // nil without an archive
 }
 
-// hold returns an open book. It makes an attempt to open one that is unavailable.
+// hold returns an open book that is no copy. It makes an attempt to open one that is unavailable.
 func (s *bookSet) hold(ctx context.Context, name string) (*heldBook, error) {
 	path := filepath.Join(s.root, name)
 	switch {
@@ -243,7 +219,10 @@ func (s *bookSet) hold(ctx context.Context, name string) (*heldBook, error) {
 				"gateway's log says why", name)
 		}
 	}
-	h.dir = h.size.disk.Directory()
+	if h.dir = h.size.disk.Directory(); backend.IsCopy(h.dir.Path) {
+		return nil, manage.Errorf(manage.Unavailable, "this gateway is not the book's primary: %v",
+			errStandby)
+	}
 	var err error
 	if h.store, err = s.options.Archive.StoreOf(h.dir); err != nil {
 		return nil, archiveError(err, manage.Unavailable)
@@ -286,7 +265,7 @@ func (h *heldBook) archive(ctx context.Context) error {
 // editTokens changes the book's token file, and puts the result into effect and into the archive.
 // The archive comes last, so that its outage does not delay a revocation.
 func (h *heldBook) editTokens(ctx context.Context, edit func([]byte) ([]byte, error)) error {
-	err := bookroot.EditTokens(h.dir.Path, func(tokens []byte) ([]byte, error) {
+	err := bookroot.ReplaceToken(h.dir.Path, func(tokens []byte) ([]byte, error) {
 		if err := bookroot.ReadBinding(tokens).Check(h.dir.Genesis, h.options.Tokens); err != nil {
 			return nil, manage.Errorf(manage.Conflict, "%v", err)
 		}
@@ -304,6 +283,24 @@ func (h *heldBook) editTokens(ctx context.Context, edit func([]byte) ([]byte, er
 	return nil
 }
 
+// Tokens implements manage.Books.
+func (s *bookSet) Tokens(ctx context.Context, name string) ([]manage.Token, error) {
+	ctx, cancel := context.WithTimeout(ctx, manageWithin)
+	defer cancel()
+	h, err := s.hold(ctx, name)
+	if err != nil {
+		return nil, err
+	}
+	defer h.release()
+	text, err := bookroot.ReadTokens(h.dir.Path)
+	if err != nil {
+		return nil, manage.Errorf(manage.Unavailable, "%v", err)
+	}
+	text, _ = bookroot.WithoutRevoked(h.dir.Path, text)
+	tokens, _ := gateway.ReadTokens(bytes.NewReader(text)) // an invalid line admits nobody
+	return tokens.Describe(), nil
+}
+
 // PutToken implements manage.Books.
 func (s *bookSet) PutToken(ctx context.Context, name string, t manage.Token, secret string) error {
 	ctx, cancel := context.WithTimeout(ctx, manageWithin)
@@ -318,7 +315,7 @@ func (s *bookSet) PutToken(ctx context.Context, name string, t manage.Token, sec
 	}
 	defer h.release()
 	if err := h.checkPrimary(ctx); err != nil {
-		return manage.Errorf(manage.Unavailable, "%v", err)
+		return manage.Errorf(manage.Unavailable, "this gateway is not the book's primary: %v", err)
 	}
 	if _, err := s.masterKey(ctx, h.store); err != nil {
 		return err
@@ -370,9 +367,6 @@ func (s *bookSet) RevokeToken(ctx context.Context, name, token string) error {
 		return err
 	}
 	defer h.release()
-	if backend.IsCopy(h.dir.Path) {
-		return manage.Errorf(manage.Unavailable, "%v", errStandby)
-	}
 	// The exchange with the archive may add a line that an earlier primary has stored late, so the
 	// edit is repeated until it finds nothing.
 	found := false

@@ -239,7 +239,8 @@ func TestLimitedTokensCannotTellTwoLedgersApart(t *testing.T) {
 	a.must(json.NewDecoder(w.Body).Decode(&document))
 	patterns := explorer.Patterns()
 	for path, methods := range document.Paths {
-		if methods["get"] != nil {
+		// The managing routes belong to no ledger.
+		if methods["get"] != nil && !strings.HasPrefix(path, "/-/") {
 			patterns = append(patterns, path)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"fmt"
 	"log/slog"
+	"strings"
 	"time"
 
 	"juno"
@@ -23,6 +24,8 @@ type tokenFile struct {
 	sessions *postgres.Server // nil until attach is called
 	shared   *sharedTokens    // nil until share is called
 
+	// book is the directory of the file, if that is a book.
+	book string
 	// binding has the ledger hashes that the file named when its tokens were put into effect.
 	binding bookroot.Binding
 	// ledger is the genesis that was passed to bind. While it is nil, no binding is checked.
@@ -63,6 +66,22 @@ func (f *tokenFile) setTokens(contents [][]byte) error {
 		return fmt.Errorf("%s: %w", f.paths[0], err)
 	}
 	return nil
+}
+
+// withoutRevoked leaves out the lines that a managing call has revoked, and that an editor has
+// written back. It corrects the file too, which may be handed over or copied to a standby.
+func (f *tokenFile) withoutRevoked(tokens []byte) []byte {
+	if f.book == "" {
+		return tokens
+	}
+	tokens, names := bookroot.WithoutRevoked(f.book, tokens)
+	if names != nil {
+		fmt.Fprintf(f.options.Err, "warning: an older version of %s was written back. These "+
+			"tokens stay revoked: %s\n", f.paths[0], juno.Clean(strings.Join(names, ", ")))
+		// After a failure, the lines are left out again at each reload.
+		_ = bookroot.EditTokens(f.book, func(valid []byte) ([]byte, error) { return valid, nil })
+	}
+	return tokens
 }
 
 func (f *tokenFile) admitNobody() { f.admit(&gateway.Tokens{}) }

@@ -28,6 +28,16 @@ export interface TokenOptions {
   until?: string | Date;
 }
 
+/** A token of a book, with the options that it has. Its secret is not stored. */
+export interface BookToken {
+  name: string;
+  role: "read" | "submit";
+  accounts?: string[];
+  client?: string;
+  until?: string;
+  monitor?: boolean;
+}
+
 const TOKEN_OPTIONS = ["secret", "accounts", "client", "until"];
 /** An attempt ends after this many milliseconds. A gateway answers within 15 seconds. */
 const ATTEMPT_MAX = 20_000;
@@ -53,6 +63,11 @@ export class Books {
   /** Returns all books. */
   async list(): Promise<BookStatus[]> {
     return ((await this.manage("GET", "")) as { books: BookStatus[] }).books;
+  }
+
+  /** Returns the tokens of a book. */
+  async tokens(book: string): Promise<BookToken[]> {
+    return ((await this.manage("GET", `/${segment(book)}/tokens`)) as { tokens: BookToken[] }).tokens;
   }
 
   /** Gives a book a token in place of any other of that name, and returns its secret. */

@@ -6,7 +6,7 @@
 // before it.
 
 export { Batch } from "./batches.ts";
-export { Books, type BookStatus, type TokenOptions } from "./books.ts";
+export { Books, type BookStatus, type BookToken, type TokenOptions } from "./books.ts";
 export { Newer, Refused, visible, whole, type Hex } from "./bytes.ts";
 export type { Argument, Call } from "./calls.ts";
 export type { Deal, DealOptions, DealReport, Party } from "./deals.ts";

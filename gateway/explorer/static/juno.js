@@ -20,8 +20,8 @@ a(Ms,"asciiToBase16");function Je(t){if(typeof t!="string")throw new TypeError("
 o.message):o}let e=t.length,n=e/2;if(e%2)throw new RangeError("hex string expected, got unpadded hex\
  of length "+e);let r=new Uint8Array(n);for(let o=0,s=0;o<n;o++,s+=2){let i=Ms(t.charCodeAt(s)),c=Ms(
 t.charCodeAt(s+1));if(i===void 0||c===void 0){let u=t[s]+t[s+1];throw new RangeError('hex string exp\
-ected, got non-hex character "'+u+'" at index '+s)}r[o]=i*16+c}return r}a(Je,"hexToBytes");function k(...t){let e=0;for(let r=0;r<t.length;r++){let o=t[r];Ne(o),e+=o.length}let n=new Uint8Array(
-e);for(let r=0,o=0;r<t.length;r++){let s=t[r];n.set(s,o),o+=s.length}return n}a(k,"concatBytes");function ro(t,e,n,r=!1){let o=Uint8Array.prototype,s=Object.getPrototypeOf,i=ArrayBuffer.isView,c=Object.
+ected, got non-hex character "'+u+'" at index '+s)}r[o]=i*16+c}return r}a(Je,"hexToBytes");function R(...t){let e=0;for(let r=0;r<t.length;r++){let o=t[r];Ne(o),e+=o.length}let n=new Uint8Array(
+e);for(let r=0,o=0;r<t.length;r++){let s=t[r];n.set(s,o),o+=s.length}return n}a(R,"concatBytes");function ro(t,e,n,r=!1){let o=Uint8Array.prototype,s=Object.getPrototypeOf,i=ArrayBuffer.isView,c=Object.
 prototype.hasOwnProperty,u=Object.getOwnPropertyDescriptor(s(o),Symbol.toStringTag).get;return Object.
 freeze(Object.assign(a((f,l)=>r&&l!==void 0||!i(f)||s(f)!==o||u.call(f)!=="Uint8Array"||c.call(f,"le\
 ngth")||c.call(f,"buffer")||c.call(f,"byteOffset")||c.call(f,"byteLength")||f.length>e?t(f,l):n(f,f.
@@ -31,7 +31,7 @@ t)}a(Nc,"_initHasher");function oo(t,e){return Nc(a((r,o)=>{let s=t(o);try{retur
 throw s.destroy(),i}},"hashC"),t,e)}a(oo,"_createHasher");function Ls(t=32){qe(t,"bytesLength");let e=typeof globalThis=="object"?globalThis.crypto:null;if(typeof e?.
 getRandomValues!="function")throw new Error("crypto.getRandomValues must be defined");if(t>65536)throw new RangeError(
 `"bytesLength" expected <= 65536, got ${t}`);return e.getRandomValues(new Uint8Array(t))}a(Ls,"rando\
-mBytes");var so=a(t=>({oid:Uint8Array.from([6,9,96,134,72,1,101,3,4,2,t])}),"oidNist");var Gt=class{static{a(this,"HashMD")}blockLen;outputLen;canXOF=!1;padOffset;isLE;buffer;view;finished=!1;length=0;pos=0;destroyed=!1;constructor(e,n,r,o){
+mBytes");var so=a(t=>({oid:Uint8Array.from([6,9,96,134,72,1,101,3,4,2,t])}),"oidNist");var Wt=class{static{a(this,"HashMD")}blockLen;outputLen;canXOF=!1;padOffset;isLE;buffer;view;finished=!1;length=0;pos=0;destroyed=!1;constructor(e,n,r,o){
 qe(e,"blockLen"),qe(n,"outputLen"),qe(r,"padOffset"),Hs(o,"isLE"),this.blockLen=e,this.outputLen=n,this.
 padOffset=r,this.isLE=o,this.buffer=new Uint8Array(e),this.view=no(this.buffer)}update(e){to(this),Ne(
 e);let{view:n,buffer:r,blockLen:o}=this,s=e.length,i=!1;for(let c=0;c<s;){let u=Math.min(o-this.pos,
@@ -67,7 +67,7 @@ c<56;if(p&&(o[15]=e*8),Ks(s,o),p)break}let i=new Uint8Array(r);for(let c=0;c<r;c
 return i}a(Cc,"sha256OneShotCore");function Uc(t,e,n,r){let o=!uo,s=o?jn:new Int32Array(16),i=o?Ic:new Int32Array(
 8);o&&(uo=!0);try{return Cc(t,e,n,r,s,i)}finally{for(let c=0;c<16;c++)s[c]=0;for(let c=0;c<8;c++)i[c]=
 0;o&&(uo=!1)}}a(Uc,"sha256HashOneShot");function Mc(t,e){let n=t.outputLen;return ro(t,119,(r,o)=>Uc(
-r,o,e,n))}a(Mc,"sha256Wrap");var ho=class extends Gt{static{a(this,"SHA2_32B")}S;constructor(e,n){super(
+r,o,e,n))}a(Mc,"sha256Wrap");var ho=class extends Wt{static{a(this,"SHA2_32B")}S;constructor(e,n){super(
 64,e,8,!1);let r=new Int32Array(8);r.set(n),this.S=r}get(){return this.S}_cloneInto(e){return(e||=new this.
 constructor).S.set(this.S),this._cloneIntoMeta(e)}process(e,n){for(let r=0;r<16;r++,n+=4)jn[r]=e.getInt32(
 n,!1);Ks(this.S,jn)}roundClean(){for(let e=0;e<16;e++)jn[e]=0}destroy(){this.destroyed=!0,this.buffer.
@@ -84,7 +84,7 @@ e[v+9&15]+e[v]+oe+le+(ye/2**32|0),n[v]=ye}let b=l>>>14^p<<18^l>>>18^p<<14^l<<23^
 l<<14^p>>>18^l>>>9^p<<23,$=(w>>>0)+Fs[2*E+1]+n[v]+((x^p&(y^x))>>>0)+(I>>>0),L=T+Fs[2*E]+e[v]+(m^l&(g^
 m))+b,U=r>>>28^o<<4^r<<30^o>>>2^r<<25^o>>>7,N=r<<4^o>>>28^r>>>2^o<<30^r>>>7^o<<25,G=r&s^c&(r^s),F=o&
 i^u&(o^i);T=m,w=x,m=g,x=y,g=l,y=p;let C=(f>>>0)+$;l=d+L+(C/2**32|0)|0,p=C|0,d=c,f=u,c=s,u=i,s=r,i=o;
-let R=$+(N>>>0)+(F>>>0);r=L+U+G+(R/2**32|0)|0,o=R|0}let O=(t[1]>>>0)+(o>>>0);t[0]+=r+(O/2**32|0),t[1]=
+let k=$+(N>>>0)+(F>>>0);r=L+U+G+(k/2**32|0)|0,o=k|0}let O=(t[1]>>>0)+(o>>>0);t[0]+=r+(O/2**32|0),t[1]=
 O,O=(t[3]>>>0)+(i>>>0),t[2]+=s+(O/2**32|0),t[3]=O,O=(t[5]>>>0)+(u>>>0),t[4]+=c+(O/2**32|0),t[5]=O,O=
 (t[7]>>>0)+(f>>>0),t[6]+=d+(O/2**32|0),t[7]=O,O=(t[9]>>>0)+(p>>>0),t[8]+=l+(O/2**32|0),t[9]=O,O=(t[11]>>>
 0)+(y>>>0),t[10]+=g+(O/2**32|0),t[11]=O,O=(t[13]>>>0)+(x>>>0),t[12]+=m+(O/2**32|0),t[13]=O,O=(t[15]>>>
@@ -95,15 +95,15 @@ a(Gs,"sha512PaddedWord");function jc(t,e,n,r,o,s,i){o.set(n);let c=e<112?128:256
 r);for(let d=0;d<r;d+=4)Ws(u,d,o[d>>>2]);return u}a(jc,"sha512OneShotCore");function Dc(t,e,n,r){let o=!fo,
 s=o?Hc:new Int32Array(16),i=o?Dn:new Uint32Array(16),c=o?Ln:new Uint32Array(16);o&&(fo=!0);try{return jc(
 t,e,n,r,s,i,c)}finally{Hn(s,i,c),o&&(fo=!1)}}a(Dc,"sha512HashOneShot");function Lc(t,e){let n=t.outputLen;
-return ro(t,239,(r,o)=>Dc(r,o,e,n))}a(Lc,"sha512Wrap");var po=class extends Gt{static{a(this,"SHA2_6\
+return ro(t,239,(r,o)=>Dc(r,o,e,n))}a(Lc,"sha512Wrap");var po=class extends Wt{static{a(this,"SHA2_6\
 4B")}S;constructor(e,n){super(128,e,16,!1),this.S=new Int32Array(n)}get(){return this.S}_cloneInto(e){
 return(e||=new this.constructor).S.set(this.S),this._cloneIntoMeta(e)}process(e,n){for(let r=0;r<16;r++,
 n+=8)Dn[r]=e.getUint32(n),Ln[r]=e.getUint32(n+4);zs(this.S,Dn,Ln)}roundClean(){Hn(Dn,Ln)}destroy(){this.
 destroyed=!0,Hn(this.buffer,this.S)}},go=class extends po{static{a(this,"_SHA512")}constructor(){super(
-64,co)}};var Wt=Mc(oo(()=>new lo,so(1)),ao);var mo=Lc(oo(()=>new go,so(3)),co);var Y=class extends Error{static{a(this,"Refused")}constructor(e,n){super(e&&Ie(e),n)}},Fe=class extends Y{static{
-a(this,"Newer")}constructor(e){super(`${e} is newer than this program: upgrade it`)}};function Rt(t,e,n){
+64,co)}};var Kt=Mc(oo(()=>new lo,so(1)),ao);var mo=Lc(oo(()=>new go,so(3)),co);var Y=class extends Error{static{a(this,"Refused")}constructor(e,n){super(e&&Ie(e),n)}},Fe=class extends Y{static{
+a(this,"Newer")}constructor(e){super(`${e} is newer than this program: upgrade it`)}};function kt(t,e,n){
 let r=typeof t=="string"&&new RegExp(`^${e} ([1-9]\\d{0,8})$`).exec(t);if(r&&Number(r[1])>n)throw new Fe(
-`the format "${t}"`)}a(Rt,"refuseNewerFormat");var qc=" -~\xA3\xA5\xA7\xB0\u20AC\xC0-\xD6\xD8-\xF6\xF8-\u0130\u0134-\u0137\u0139-\u013E\u0141-\u0148\u014A-\u017E\u0218-\u021B\u3041-\u3096\u30A1-\u30FA\u4E00-\u9FFF\uAC00-\uD7A3",
+`the format "${t}"`)}a(kt,"refuseNewerFormat");var qc=" -~\xA3\xA5\xA7\xB0\u20AC\xC0-\xD6\xD8-\xF6\xF8-\u0130\u0134-\u0137\u0139-\u013E\u0141-\u0148\u014A-\u017E\u0218-\u021B\u3041-\u3096\u30A1-\u30FA\u4E00-\u9FFF\uAC00-\uD7A3",
 Vs="\u0386\u0388-\u038A\u038C\u038E-\u03A1\u03A3-\u03CE\u0400-\u045F\u0490\u0491",Fc=/[ΔΘΛΞΣΨΩάέήίδζθλξπςφψωόύώБГДЖИЙЛПФЦЧШЩЪЫЭЮЯбвджзийлмнтфцчшщъыэюя]/,
 Gc=new RegExp(`[A-Za-z${Vs}]+|[^${qc}]`,"g"),Wc=new RegExp(`^[${Vs}]+$`);function Ie(t){let e=a(n=>"\
 \\u"+n.charCodeAt(0).toString(16).padStart(4,"0"),"escape");return t.replace(Gc,n=>Wc.test(n)&&Fc.test(
@@ -112,9 +112,9 @@ let n=typeof t=="string"&&t.length%2===0&&/^[0-9a-f]*$/.test(t);return h(n&&(e??
 "bad hexadecimal digits"),Je(t)}a(_,"unhex");var P=a(t=>new TextEncoder().encode(t),"utf8"),Kc=new TextDecoder(
 "utf-8",{fatal:!0,ignoreBOM:!0});function yo(t){try{return Kc.decode(t)}catch{throw new Y("a text th\
 at is not UTF-8")}}a(yo,"fromUTF8");function j(t,...e){let n=e.map(r=>typeof r=="string"?Je(r):r);return M(
-Wt(k(P(t),...n)))}a(j,"hash");function K(t,e){return Je(BigInt(t).toString(16).padStart(2*e,"0"))}a(
+Kt(R(P(t),...n)))}a(j,"hash");function K(t,e){return Je(BigInt(t).toString(16).padStart(2*e,"0"))}a(
 K,"fixed");function z(t){let e=[],n=BigInt(t);for(;n>=128n;n>>=7n)e.push(Number(n&127n)|128);return Uint8Array.
-from([...e,Number(n)])}a(z,"uvarint");var ae=a(t=>k(z(t.length),t),"sized"),ge=2n**64n-1n,Kt=2n**63n-
+from([...e,Number(n)])}a(z,"uvarint");var ae=a(t=>R(z(t.length),t),"sized"),ge=2n**64n-1n,zt=2n**63n-
 1n,pe=a((t,e)=>t.index===e.index&&t.hash===e.hash,"same"),Qe=class{constructor(e){this.data=e}data;static{
 a(this,"Reader")}at=0;bytes(e){return h(e<=this.data.length-this.at,`${e} bytes wanted at ${this.at}\
 , fewer are left`),this.at+=e,this.data.subarray(this.at-e,this.at)}hex(e){return M(this.bytes(e))}u64(e=ge){
@@ -130,30 +130,30 @@ let e=this.line();return h(e,"an empty name"),e}position(){return{index:this.u64
 let r=[];for(let o=this.uvarint(BigInt(e));o>0n;o--)r.push(n(this));return r}since(e){return this.data.
 subarray(e,this.at)}};function S(t,e){let n=new Qe(t),r=e(n);return h(n.at===t.length,`${t.length-n.
 at} bytes left over`),r}a(S,"whole");function qn(t){let e=t.map(n=>M(P(n)));return e.every((n,r)=>r===
-0||e[r-1]<n)}a(qn,"ascend");var zc=/^(-?\d+)(?:\.(\d+)|%(0*[1-9]\d*))?$/;var zt={debit:"all",credit:"rest"},Ys=a((t,e)=>e?Ys(e,t%e):t,"gcd");function Re(t){if(typeof t!="str\
+0||e[r-1]<n)}a(qn,"ascend");var zc=/^(-?\d+)(?:\.(\d+)|%(0*[1-9]\d*))?$/;var Vt={debit:"all",credit:"rest"},Ys=a((t,e)=>e?Ys(e,t%e):t,"gcd");function ke(t){if(typeof t!="str\
 ing"&&typeof t!="bigint")throw new TypeError(`an amount is a string or a bigint, not the ${typeof t}\
  ${t}`);let e=String(t),n=e.length<=1e3&&zc.exec(e);if(!n)throw new RangeError(`"${e.slice(0,80)}" i\
 s not an amount such as 12.50 or 1%3`);let[,r="",o="",s]=n,i=BigInt(r.replace("-","")+o),c=s?BigInt(
 s):10n**BigInt(o.length),[u,d]=[i&&e[0]==="-"?"-":"",Ys(i,c)];[i,c]=[i/d,c/d];for(let f=0,l=1n;1n<<BigInt(
 f)<=c;f++,l*=10n){if(l%c)continue;let p=String(i*l/c).padStart(f+1,"0");return u+(f?`${p.slice(0,-f)}\
-.${p.slice(-f)}`:p)}return`${u}${i}%${c}`}a(Re,"amountText");var Vc=/^(\d{4}-\d\d-\d\d)[T ]((?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d)(?:\.(\d{1,9}))?(?:Z|([+-](?:[01]\d|2[0-3]))(?::?([0-5]\d))?)$/;var wo={day:86400,hour:3600,minute:60,second:1};function Yc(t){let[,e,n,r="",o="+00",s="00"]=Vc.exec(
+.${p.slice(-f)}`:p)}return`${u}${i}%${c}`}a(ke,"amountText");var Vc=/^(\d{4}-\d\d-\d\d)[T ]((?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d)(?:\.(\d{1,9}))?(?:Z|([+-](?:[01]\d|2[0-3]))(?::?([0-5]\d))?)$/;var wo={day:86400,hour:3600,minute:60,second:1};function Yc(t){let[,e,n,r="",o="+00",s="00"]=Vc.exec(
 t)??[];if(!e||!new Date(e).toJSON()?.startsWith(e))throw new RangeError(`"${t.slice(0,80)}" is no ti\
 me with its zone: want 2027-01-08T12:00:00Z`);let i=Number(r.padEnd(9,"0"));return Date.parse(`${e}T${n}${o}\
-:${s}`)+Math.ceil(i/1e6)}a(Yc,"parseTime");function kt(t){if(typeof t!="string"&&!(t instanceof Date))
+:${s}`)+Math.ceil(i/1e6)}a(Yc,"parseTime");function Rt(t){if(typeof t!="string"&&!(t instanceof Date))
 throw new TypeError(`a deadline is a Date or a string, not ${t}`);let e=typeof t=="string"?Yc(t):t.getTime();
 if(e>0&&e<=0xe677d21fdbff)return new Date(e).toISOString().replace(/\.?0*Z/,"Z");throw new RangeError(
-`${t} is not in the years 1970 to 9999`)}a(kt,"untilText");function Fn(t){let e=typeof t=="string"&&
+`${t} is not in the years 1970 to 9999`)}a(Rt,"untilText");function Fn(t){let e=typeof t=="string"&&
 /^(\d+) +(day|hour|minute|second)s?$/.exec(t);if(!e)throw new RangeError(`"${String(t).slice(0,80)}"\
  is not a duration such as "7 days"`);let n=Number(e[1])*wo[e[2]];if(n===0||n>36500*wo.day)throw new RangeError(
 `${t}: want a duration from 1 second to 36500 days`);let[r,o]=Object.entries(wo).find(([,s])=>n%s===
 0);return`${n/o} ${r}s`}a(Fn,"durationText");var ct="##CODE",Zc=/^(Create(Account|Currency)|AdjustAccount|ObserveAccounts?|CommandInputQuery|EnableContracts)([ \t\r\n]|$)/,
 bo=/^(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag|Price|Assert)([ \t\r\n"{]|$)/,
-Xc=/"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)/gs;function ke(t){let e=t.replace(/^[ \t\r\n]+/,""),
+Xc=/"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)/gs;function Re(t){let e=t.replace(/^[ \t\r\n]+/,""),
 n=e.includes(ct);if(bo.test(e)&&(!n||Zs(e,!1)))return 3;if(n&&/^[(;]/.test(e)&&Zs(e,!0))return 2;if(Zc.
 test(e))return 0;let r=[...e.matchAll(Xc)].some(o=>o[1]);return e.startsWith("transfer(")||n||r?1:2}
-a(ke,"languageOf");var Jc=/^[ \t\r\n]*(?:(;|\((?![A-Z0-9]))|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag|Price|Assert)(?:["{]|[ \t\r\n]+(?:force[ \t\r\n]+)?(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect|pending)[ \t\r\n"{(])))/,
+a(Re,"languageOf");var Jc=/^[ \t\r\n]*(?:(;|\((?![A-Z0-9]))|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag|Price|Assert)(?:["{]|[ \t\r\n]+(?:force[ \t\r\n]+)?(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect|pending)[ \t\r\n"{(])))/,
 Qc=/^[ \t\r\n]*(?:transfer\((?:"(?:[^"\\]|\\.)*"|[^"()])*\)[ \t\r\n]*$|AdjustAccount[ \t\r\n]+(?:"(?:[^"\\]|\\.)*"|[^" \t\r\n]+[ \t\r\n])[^"]*$|(?:;[^\n]*\n[ \t\r\n]*)*(\())/s;
-function Gn(t){let e=ke(t),[n,r]=[t.indexOf(ct),t.lastIndexOf(ct)];if(n<0)return e;let o=/^(\ntransfer\(|transfer\(.*\n\)$)/s.
+function Gn(t){let e=Re(t),[n,r]=[t.indexOf(ct),t.lastIndexOf(ct)];if(n<0)return e;let o=/^(\ntransfer\(|transfer\(.*\n\)$)/s.
 test(t.slice(n+ct.length));if(e===1&&!o&&eu(t.slice(0,n))||(e!==1||r>n)&&tu(t.slice(r+ct.length)))throw new TypeError(
 `the text has two readings: ${ct} may end a memo, or be part of a comment or a string; write such a \
 memo with post()`);return e}a(Gn,"onlyLanguageOf");function eu(t){let e=Jc.exec(t);if(!e)return!1;let{
@@ -167,46 +167,46 @@ penAtEnd");function Zs(t,e){let[n,r,o]=[0,!1,!1];for(let s=0;s<t.length;s++){let
 `;else if(r&&i==="\\")s++;else if(i==='"')r=!r;else{if(r)continue;if(i===";")o=e||n>0;else if(i==="(")
 n++;else if(i===")")n--;else if(i==="\\"||t.startsWith(ct,s))return!1}}return!r&&n===0}a(Zs,"marksAr\
 eText");function Xs(t){let[e=""]=t.replace(/"(?:[^"\\]|\\.)*"/gs,'""').split("(",1),n=/[ \t\r\n"](all|prorata|by)\b/.
-exec(e);return n&&ke(t)===3?n[1]:void 0}a(Xs,"newestWord");var vo=/^([ \t\r\n]*[A-Za-z]+)[ \t\r\n]+by[ \t\r\n]*("(?:[^"\\]|\\.)*")(.*)$/s,
+exec(e);return n&&Re(t)===3?n[1]:void 0}a(Xs,"newestWord");var vo=/^([ \t\r\n]*[A-Za-z]+)[ \t\r\n]+by[ \t\r\n]*("(?:[^"\\]|\\.)*")(.*)$/s,
 nu=/^[ \t\r\n]*(Group( +expect +"([^"\\]|\\.)*" +[0-9A-Z]+ +version +[0-9]+)* +\{ +)?(Post|Group|(Reverse( +id)?|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2}( +cleared)? +on +[0-9-]+( +cleared)?)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/,
-St=a(t=>nu.test(t.replace(vo,"$1$3"))&&ke(t)===3,"isIdempotent");var q=class extends Error{static{a(this,"Problem")}status=0;details={};retryAfter=0},$t=class extends q{constructor(n){
+St=a(t=>nu.test(t.replace(vo,"$1$3"))&&Re(t)===3,"isIdempotent");var q=class extends Error{static{a(this,"Problem")}status=0;details={};retryAfter=0},$t=class extends q{constructor(n){
 super(`${n.code} ${n.message??n.title??""}`);this.details=n;this.code=String(n.code)}details;static{
 a(this,"Declined")}status=422;code},te=class extends q{static{a(this,"Unavailable")}},Ce=class extends q{static{
-a(this,"NumberUsed")}status=409},Se=class extends q{static{a(this,"NumberTooOld")}status=409},Vt=class extends q{static{
+a(this,"NumberUsed")}status=409},Se=class extends q{static{a(this,"NumberTooOld")}status=409},Yt=class extends q{static{
 a(this,"PendingReference")}status=409},Ge=class extends Error{constructor(n,r,o){let i=`call again w\
 ith the same reference, or if it has none, ${o?`repeat the call with the idempotency key ${JSON.stringify(
 o)}`:"submit the same payload again"}`;super(`the command may be in the ledger: ${i}`,{cause:r});this.
 payload=n;this.idempotencyKey=o}payload;idempotencyKey;static{a(this,"Unknown")}};function Js(t,e){let n=[
 408,429].includes(t)||t>=500?te:q,r=new n(`${t}: ${e}`);r.status=t;try{r.details={...JSON.parse(e)}}catch{}
 return r}a(Js,"problemOf");var Wn=a(t=>t instanceof q&&t.status===422&&"index"in t.details,"isLogged\
-Refusal");function Yt(t,e,n){return Object.assign(new q(`${t}: ${n}`),{status:t,details:{title:n,code:e}})}
-a(Yt,"codedProblem");function Ee(t){return t instanceof DOMException&&t.name==="TimeoutError"||t instanceof
-TypeError||t instanceof te}a(Ee,"isLost");var Qs=3,ei=4,_t=5,ut=6,Zt=7,ru=Zt;async function ti(t){let e="SELECT value FROM settings WHERE name\
+Refusal");function Zt(t,e,n){return Object.assign(new q(`${t}: ${n}`),{status:t,details:{title:n,code:e}})}
+a(Zt,"codedProblem");function Ee(t){return t instanceof DOMException&&t.name==="TimeoutError"||t instanceof
+TypeError||t instanceof te}a(Ee,"isLost");var Qs=3,ei=4,_t=5,ut=6,Xt=7,ru=Xt;async function ti(t){let e="SELECT value FROM settings WHERE name\
  = 'rules_version'";try{let[n]=(await t.run(e,[])).rows;return n&&Number(n[0])}catch{return}}a(ti,"r\
 ulesOf");async function ni(t,e){let n=await ti(t);if(n&&n>ru)throw new Fe(`entry ${e} cannot be chec\
 ked: rules version ${n}`)}a(ni,"refuseNewerRules");async function ri(t,e,n){let r=await ti(t);if(r===
-void 0||r>=n)return r!==void 0;throw Yt(422,"E-LANG",`${e} needs rules version ${n}: run juno upgrad\
+void 0||r>=n)return r!==void 0;throw Zt(422,"E-LANG",`${e} needs rules version ${n}: run juno upgrad\
 e`)}a(ri,"requireRules");var We="[A-Z][A-Z0-9]{0,31}",zn="asset|liability|equity|income|expense",Vn="open|blocked|frozen|clos\
 ed",ou={'"':'\\"',"\\":"\\\\","\n":"\\n"};function W(t){if(typeof t!="string")throw new TypeError(`w\
 ant a string, not ${t}`);if(/\p{Surrogate}/u.test(t))throw new RangeError("a text has an unpaired su\
 rrogate");if(t.includes("\0"))throw new RangeError("a text contains a zero byte");let e=a(n=>ou[n]??
 `\\u{${n.charCodeAt(0).toString(16)}}`,"escape");return`"${t.replace(/["\\]|[^ -\uffff]|#(?=#CODE)/g,
-e)}"`}a(W,"quote");var Oo=a(t=>t.startsWith("Group")&&ke(t)===3,"isGroup"),Ao=a(t=>ke(t)===3?t:`Do ${W(
+e)}"`}a(W,"quote");var Oo=a(t=>t.startsWith("Group")&&Re(t)===3,"isGroup"),Ao=a(t=>Re(t)===3?t:`Do ${W(
 t)}`,"asStatement");function To(t,e){return Oo(e)?t+e.slice(5):`${t} { ${Ao(e)} }`}a(To,"inGroup");var Yn=a(
 (t,e)=>To(`Group key ${W(e)}`,t),"withKey");function se(t,e){if(Object.prototype.toString.call(t)!==
 "[object Object]")throw new TypeError(`want an object of options, not ${t}`);for(let n of Object.keys(
 t))if(!e.includes(n))throw new TypeError(`there is no option ${n}`)}a(se,"checkNames");var dt=a((t,e)=>se(
-t,[...e,"idempotencyKey"]),"checkOptions");function Xt(t,e){let n=t.idempotencyKey,r="an idempotency\
+t,[...e,"idempotencyKey"]),"checkOptions");function Jt(t,e){let n=t.idempotencyKey,r="an idempotency\
  key: 1 to 200 visible ASCII characters";if(n!==void 0)return ce(n,"[!-~]{1,200}",r);let o=e.find(i=>i.
 paysAgain&&(i.unset||"idempotencyKey"in t));if(!o)return;let s=o.unset??"idempotencyKey";throw new TypeError(
-`${s} has no value, so a retry would pay again: set it, or leave it out`)}a(Xt,"keyOf");function $e(t,e,n){
+`${s} has no value, so a retry would pay again: set it, or leave it out`)}a(Jt,"keyOf");function $e(t,e,n){
 let r=t[e];if(e in t&&r==null)throw new TypeError(`${e} is ${r}: set it, or leave it out ${n}`)}a($e,
 "refuseUnset");var oi=256;function Ue(t,e){let n=W(t);if(t==="")throw new RangeError(`${e} is empty`);
 if(P(t).length>oi)throw new RangeError(`${e} has more than ${oi} bytes`);if(/\p{Cc}/u.test(t))throw new RangeError(
 `${e} has a control character`);return n}a(Ue,"quoteName");function ce(t,e,n){if(typeof t=="string"&&
 new RegExp(`^(${e})$`).test(t))return t;throw new RangeError(`"${String(t).slice(0,80)}" is not ${n}`)}
-a(ce,"bareWord");function Jt(t){if(ce(t,"(?!0000)\\d{4}-\\d\\d-\\d\\d","a date such as 2026-01-31"),
-new Date(t).toJSON()?.startsWith(t))return t;throw new RangeError(`there is no day ${t}`)}a(Jt,"date\
+a(ce,"bareWord");function Qt(t){if(ce(t,"(?!0000)\\d{4}-\\d\\d-\\d\\d","a date such as 2026-01-31"),
+new Date(t).toJSON()?.startsWith(t))return t;throw new RangeError(`there is no day ${t}`)}a(Qt,"date\
 Text");function si(t){if(Object.prototype.toString.call(t)!=="[object Object]")throw new TypeError(`\
 want a plain object, not ${t}`);return Object.entries(t).sort(([e],[n])=>M(P(e))<M(P(n))?-1:1)}a(si,
 "sorted");var Ke=class{static{a(this,"Clauses")}words;body={};needs;rules;constructor(e,n,r){this.words=
@@ -221,46 +221,46 @@ let[o,s]=[typeof n=="object",r.of!==void 0];if(o&&s)throw new TypeError("a payme
  without of");(o||s)&&this.require("Reverse with of or a payment id",_t),typeof n=="object"?(se(n,["\
 paymentId"]),this.name("id","payment_id",n.paymentId)):this.name("",e,n),this.amendment(r)}name(e,n,r){
 this.words.push(`${e} ${Ue(r,n)}`.trimStart()),this.body[n]=r}choice(e,n,r){n!==void 0&&(this.words.
-push(e,ce(n,r,`one of ${r}`)),this.body[e]=n)}money(e,n){let r=Re(e);return this.words.push(r,ce(n,We,
+push(e,ce(n,r,`one of ${r}`)),this.body[e]=n)}money(e,n){let r=ke(e);return this.words.push(r,ce(n,We,
 "a currency such as USD")),r}limit(e,n,r){if(n===void 0||typeof n=="string")return this.choice(e,n,r);
 let o={};for(let[s,i]of si(n))this.words.push(e),o[s]=this.money(i,s),this.body[e]=o}tags(e={}){for(let[
 n,r]of si(e))this.words.push("tag",Ue(n,"the key of a tag"),W(r)),this.body.tags={...e}}header({id:e,
 reference:n,date:r,memo:o,tags:s}){e!==void 0&&this.name("id","id",e),n!==void 0&&this.name("ref","r\
-eference",n),r!==void 0&&this.words.push("date",this.body.date=Jt(r)),o!==void 0&&o!==""&&this.words.
+eference",n),r!==void 0&&this.words.push("date",this.body.date=Qt(r)),o!==void 0&&o!==""&&this.words.
 push("memo",W(this.body.memo=o)),this.tags(s)}postings(e){if(!e.length)throw new RangeError("an entr\
 y has no postings");this.body.postings=e.map(({account:n,side:r,amount:o,currency:s},i)=>{if(i&&this.
 words.push(`${this.words.pop()},`),this.words.push(ce(r,"debit|credit","debit or credit")),this.words.
-push(Ue(n,"account")),o===zt[r])return this.words.push(o,ce(s,We,"a currency such as USD")),this.require(
-"all",Zt),{account:n,[r]:o,currency:s};let c=this.money(o,s);if(c[0]!=="-")return{account:n,[r]:c,currency:s};
+push(Ue(n,"account")),o===Vt[r])return this.words.push(o,ce(s,We,"a currency such as USD")),this.require(
+"all",Xt),{account:n,[r]:o,currency:s};let c=this.money(o,s);if(c[0]!=="-")return{account:n,[r]:c,currency:s};
 throw new RangeError(`${c}: a posting has no sign; swap debit and credit instead`)})}word(e){this.words.
 push(e)}flag(e,n,r=!1){if(typeof r!="boolean")throw new TypeError(`${n} is true or false, not ${r}`);
 r&&(this.words.push(e),this.body[n]=!0)}deadline({until:e,duration:n}){if(e!==void 0&&n!==void 0)throw new RangeError(
-"want until or duration, not both");return e!==void 0&&this.name("until","until",kt(e)),n!==void 0&&
+"want until or duration, not both");return e!==void 0&&this.name("until","until",Rt(e)),n!==void 0&&
 this.words.push("for",this.body.for=Fn(n)),e!==void 0||n!==void 0}amendment(e){e.of!==void 0&&this.name(
 "of","of",e.of),e.index!==void 0&&this.index(e.index),this.header(e)}part({amount:e,currency:n,prorata:r,
 postings:o}){if(e===void 0&&n===void 0){if(r)throw new RangeError("prorata needs the amount to divid\
 e");return o!==void 0&&this.postings(o),o!==void 0}if(e===void 0||n===void 0||o!==void 0)throw new RangeError(
 "want an amount with its currency, or else postings");this.words.push("amount");let s=this.money(e,n);
 if(s[0]==="-")throw new RangeError(`${s}: the amount has no sign`);return Object.assign(this.body,{amount:s,
-currency:n}),this.laterFlag("prorata","prorata",r,Zt),!0}currencies(e){if(e===void 0)return;if(this.
+currency:n}),this.laterFlag("prorata","prorata",r,Xt),!0}currencies(e){if(e===void 0)return;if(this.
 needs="the setting currencies",e==="any")return this.choice("currencies",e,"any");if(!Array.isArray(
 e)||!e.length||new Set(e).size<e.length)throw new RangeError('currencies: want "any", or a list of o\
 ne or more different currencies');let n=e.map(r=>ce(r,We,"a currency such as USD")).sort();this.words.
 push("currencies",n.join(", ")),this.body.currencies=n}settings({kind:e,floor:n,ceiling:r,currencies:o,
 tags:s}){this.choice("kind",e,zn),this.limit("floor",n,"none|0"),this.limit("ceiling",r,"none"),this.
 currencies(o),this.tags(s)}},Zn=["id","reference","date","memo","tags"],ii=["kind","floor","ceiling",
-"currencies","tags"],Ro=["of","reference","memo"],Kn=["amount","currency","postings"],Eo=["until","d\
+"currencies","tags"],ko=["of","reference","memo"],Kn=["amount","currency","postings"],Eo=["until","d\
 uration"];function Xn(t,e){let n=new Ke("Post",e,[...Zn,"force","expect"]);return n.header(e),n.force(
 e.force),n.postings(t),n.payment("/v1/journal",e)}a(Xn,"post");function Jn(t){let e=!St(t);return{text:t,
 method:"POST",path:"/v1/commands",body:{text:t},paysAgain:e,...Qn(t)}}a(Jn,"command");function Qn(t){
-let e=Xs(t);return e?{needs:e,rules:Zt}:{}}a(Qn,"needsOf");function ai(t,e){let n=new Ke("Reverse",e,
+let e=Xs(t);return e?{needs:e,rules:Xt}:{}}a(Qn,"needsOf");function ai(t,e){let n=new Ke("Reverse",e,
 [...Zn,"of","index","force","expect"]);return n.reversal("reverses",t,e),n.force(e.force,ut),n.write(
 "POST","/v1/journal/reversals")}a(ai,"reverse");function er(t,e,n,r){let o=new Ke(t,n,r);return o.name(
 "","entry",e),o.needs=t,o}a(er,"about");function ci(t,e){let n=[...Zn,...Kn,"prorata","of","index","\
 force","expect"],r=new Ke("Reverse",e,n);if(r.needs="reversing a part of an entry",r.reversal("entry",
 t,e),!r.part(e))throw new RangeError("a refund has an amount or postings; reverse takes back all");return r.
 force(e.force,ut),r.payment("/v1/journal/refunds",e)}a(ci,"refund");function ui(t,e,n,r){let o=er("T\
-ag",t,r,Ro);return o.name("","key",e),o.word(W(o.body.value=n)),o.amendment(r),o.write("POST","/v1/j\
+ag",t,r,ko);return o.name("","key",e),o.word(W(o.body.value=n)),o.amendment(r),o.write("POST","/v1/j\
 ournal/tags")}a(ui,"tag");function di(t,e){if(e?.reference===void 0)throw new RangeError("a pending \
 entry needs a reference");let n=["reference","memo","tags",...Eo,"holder","scheduled","expect"],r=new Ke(
 "Post",e,n);if(r.needs="a pending entry",r.header(e),r.word("pending"),!r.deadline(e)){if(e.scheduled)
@@ -273,9 +273,9 @@ r.amendment(e);let o=!r.part(e),s=Kn.find(c=>c in e);if(o&&s)throw new TypeError
 ined && { amount, currency }) }`);if(o&&e.keep)throw new RangeError("keep needs an amount or posting\
 s: without them nothing is left");r.flag("keep","keep",e.keep),r.force(e.force);let i="/v1/pending/c\
 aptures";return e.keep||e.force?r.payment(i,e):r.write("POST",i)}a(fi,"capture");function hi(t,e){let n=[
-...Ro,...Kn,"prorata",...Eo,"expect"],r=er("Adjust",t,e,n);r.amendment(e);let o=r.part(e);if(!r.deadline(
+...ko,...Kn,"prorata",...Eo,"expect"],r=er("Adjust",t,e,n);r.amendment(e);let o=r.part(e);if(!r.deadline(
 e)&&!o)throw new RangeError("adjust needs an amount, postings or a deadline");return r.write("POST",
-"/v1/pending/adjustments")}a(hi,"adjust");function li(t,e){let n=er("Void",t,e,[...Ro,"index","expec\
+"/v1/pending/adjustments")}a(hi,"adjust");function li(t,e){let n=er("Void",t,e,[...ko,"index","expec\
 t"]);return n.amendment(e),n.write("POST","/v1/pending/voids")}a(li,"voidEntry");function pi(t,e){let n=new Ke(
 "Open",e,[...ii,"owner","ifNotExists"]);return n.name("","name",t),e.owner!==void 0&&n.name("owner",
 "owner",e.owner),$e(e,"ceiling","for an account without one"),$e(e,"currencies","for an account that\
@@ -286,22 +286,22 @@ locked"),r.settings(e),!Object.keys(r.body).length)throw new RangeError("no sett
 write("PATCH",`/v1/accounts/${encodeURIComponent(t)}`);return t!=="."&&t!==".."?o:{...o,method:"POST",
 path:"/v1/commands",body:{text:o.text}}}a(gi,"setAccount");var su=/"(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|[^\s"'(){},;?][^\s"'(){},;]*|\S/s,iu=/"(?:[^"\\]|\\.)*"|;[^\n]*|[()]/gs,
 au=["id","ref","date","memo","kind","owner","status","of","holder","until"],cu={"\n":"\\n","#":"\\u{2\
-3}"},ko=a(t=>t==="?"||t.length>1&&t[0]==="'","isValue"),So=class{constructor(e,n){this.rest=e;this.args=
+3}"},Ro=a(t=>t==="?"||t.length>1&&t[0]==="'","isValue"),So=class{constructor(e,n){this.rest=e;this.args=
 n}rest;args;static{a(this,"Template")}unset;peek(){return su.exec(this.rest)?.[0]??""}take(){let e=this.
 peek();return this.rest=this.rest.trimStart().slice(e.length),e}value(e){if(e!=="?")return e.slice(1,
 -1).replaceAll("''","'");if(!this.args.length)throw new RangeError("there are more parameters than a\
-rguments");return this.args.shift()}journal(){let e=[],n=[];for(let o=this.take();o;o=this.take()){if(ko(
+rguments");return this.args.shift()}journal(){let e=[],n=[];for(let o=this.take();o;o=this.take()){if(Ro(
 o)){let s=this.value(o),i=au.includes(e.at(-1))&&e.at(-2)!=="Reverse";if(s===null&&i){let c=e.pop();
 if(n.pop(),c==="until"&&e.includes("pending"))throw new TypeError("until is null: set it, or leave i\
 t out for no deadline");(c==="id"||c==="ref")&&(this.unset=c);continue}e.push(uu(n.slice(-4).join(" "),
 s))}else if(/^(".*"|[{},;]|[A-Za-z0-9.%-]+)$/s.test(o))e.push(o==="run"?`run ${this.program()}`:o);else
-throw new RangeError(`syntax error near ${o.slice(0,80)}; a parameter is ?`);n.push(ko(o)||o[0]==='"'?
+throw new RangeError(`syntax error near ${o.slice(0,80)}; a parameter is ?`);n.push(Ro(o)||o[0]==='"'?
 "?":o)}let r=a((o,s)=>["id","ref","key"].includes(o)&&e[s-1]!=="Reverse","identifies");return e.some(
 r)&&(this.unset=void 0),e.reduce((o,s)=>o+(",;".includes(s)?"":" ")+s)}program(){if(this.peek()!=="("){
 let r=this.argument();if(r[0]!=="(")throw new RangeError("want a call such as module.function!(?, 12\
 .50)");return r}let e=this.rest.trimStart(),n=0;for(let{0:r,index:o}of e.matchAll(iu))if(n+=+(r==="(")-
 +(r===")"),!n)return this.rest=e.slice(o+1),e.slice(0,o+1);throw new RangeError("a parenthesis is no\
-t closed")}argument(){let e=this.take();if(ko(e))return du(this.value(e));if(/^-?\d/.test(e))return Re(
+t closed")}argument(){let e=this.take();if(Ro(e))return du(this.value(e));if(/^-?\d/.test(e))return ke(
 e);if(ce(e,"[A-Za-z_][\\w.!?>-]*","a function, a number, a 'text' or a parameter ?"),this.peek()!=="\
 (")return/^(null|true|false)$/i.test(e)?e.toLowerCase().replace("null","none"):e;this.take();let n=[
 e];for(;this.peek()!==")";){if(n.length>1&&this.take()!==",")throw new RangeError(`want a comma or )\
@@ -310,9 +310,9 @@ let n=new So(t,[...e]),r=bo.test(n.peek())?n.journal():n.program();if(n.peek())t
 `syntax error near ${n.peek().slice(0,80)}`);if(n.args.length)throw new RangeError("there are more a\
 rguments than parameters; none is inside (\u2026) or quotes");return{...Jn(r),unset:n.unset}}a(yi,"b\
 indCommand");function $o(t){if(Number.isSafeInteger(t))return String(t);let e=typeof t=="object"&&t&&
-"type"in t&&t.type==="amount";return Re(e?t.value:t)}a($o,"numberText");function uu(t,e){let n=a(o=>new RegExp(
-`(^| )(${o.source})$`).test(t),"follows"),r=e;return n(/date|CloseBooks|Price|on/)?Jt(r):n(/until/)?
-W(kt(r)):n(/kind/)?ce(r,zn,`one of ${zn}`):n(/status/)?ce(r,Vn,`one of ${Vn}`):n(/floor|ceiling|batch|SetQuota \?/)&&
+"type"in t&&t.type==="amount";return ke(e?t.value:t)}a($o,"numberText");function uu(t,e){let n=a(o=>new RegExp(
+`(^| )(${o.source})$`).test(t),"follows"),r=e;return n(/date|CloseBooks|Price|on/)?Qt(r):n(/until/)?
+W(Rt(r)):n(/kind/)?ce(r,zn,`one of ${zn}`):n(/status/)?ce(r,Vn,`one of ${Vn}`):n(/floor|ceiling|batch|SetQuota \?/)&&
 e==="none"?e:n(/Price [^ ]+ [^ ]+|Assert \?/)?$o(e):n(/Price [^ ]+( [^ ]+ [^ ]+)?|Assert \? [^ ]+/)?
 ce(r,We,"a currency such as USD"):n(/floor|ceiling|batch|version|since|index|amount|for|(SetQuota|debit|credit) \?/)?
 $o(e):n(/(floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,/)?ce(r,We,"a curre\
@@ -325,7 +325,7 @@ se(t,["account","currency","version",...wi.map(([s])=>s)]);let n=Ue(t.account,"a
 We,"a currency such as USD"),o={json:{account:t.account,currency:r},precondition:"",forms:[]};if("ve\
 rsion"in t){if(!Number.isSafeInteger(t.version)||t.version<0)throw new RangeError(`version is a whol\
 e number from 0, not ${t.version}`);o.json.version=t.version,o.precondition=` expect ${n} ${r} versi\
-on ${t.version}`}for(let[s,i,c,u,d]of wi){if(!(s in t))continue;let f=Re(t[s]),l=`${e}.${i}: ${t.account}\
+on ${t.version}`}for(let[s,i,c,u,d]of wi){if(!(s in t))continue;let f=ke(t[s]),l=`${e}.${i}: ${t.account}\
  would have ${u} ${f} ${r}${d}`;o.json[i]=f,o.forms.push(`(require (${c} ${n} "${r}") ${f}) ${W(l)})`)}
 if(o.precondition||o.forms.length)return o;throw new RangeError("want version, balanceMin, balanceMa\
 x or availableMin")}a(fu,"check");function hu(t){let e=j("juno1/key-state",ae(P(`id	${t}`)),ae(P("fa\
@@ -352,12 +352,12 @@ message}`),n}}a(gu,"entryWrite");var nr=class{static{a(this,"WriteList")}all=[];
 size+P(e.text).length;if(this.all.length===xi||n>lu)throw new RangeError(`a batch holds at most ${xi}\
  entries, 15 MiB of text`);this.all.push(e),this.size=n}},rr=class extends ft{static{a(this,"Batch")}list=new nr;get length(){
 return this.list.all.length}write(e,n){let r=n();if("idempotencyKey"in e)throw new TypeError("only t\
-he batch has an idempotencyKey");this.list.add(r)}};function Qt(t){if(!(t instanceof rr))throw new TypeError(
-"want a Batch");return[...t.list.all]}a(Qt,"writesOf");function bi(t){let e=new nr;for(let[n,r]of t.
+he batch has an idempotencyKey");this.list.add(r)}};function en(t){if(!(t instanceof rr))throw new TypeError(
+"want a Batch");return[...t.list.all]}a(en,"writesOf");function bi(t){let e=new nr;for(let[n,r]of t.
 entries())e.add(gu(r,n));return e.all}a(bi,"entryWrites");var vi=a(t=>t.map(e=>Ao(e.text)).join("; "),
 "statements"),or=a(t=>!t.some(e=>Oo(e.text))&&P(vi(t)).length<=pu,"fitsGroup"),Bo=a(t=>({entries:t.map(
-e=>e.path==="/v1/journal"?e.body:{type:"command",text:e.text})}),"batchBody");function en(t){return{
-text:`Group { ${vi(t)} }`,method:"POST",path:"/v1/batches",body:Bo(t)}}a(en,"batchWrite");function Ei(t,e){
+e=>e.path==="/v1/journal"?e.body:{type:"command",text:e.text})}),"batchBody");function tn(t){return{
+text:`Group { ${vi(t)} }`,method:"POST",path:"/v1/batches",body:Bo(t)}}a(tn,"batchWrite");function Ei(t,e){
 let{status:n,message:r=""}=t,[o="",s=1]=/^statement (\d+) of the group: /.exec(r)??[];if(n!=="refuse\
 d"||!o&&e>1)return t;let i=Number(s)-1;return{...t,entry:i,message:`entries[${i}]: ${r.slice(o.length)}`}}
 a(Ei,"nameRefusedEntry");var Po=class{static{a(this,"Health")}answeredAt=-1/0;probedAt=-1/0;downAt=-1/0;unfitAt=-1/0;cancellations=0;countedAt=-1/0;answered(){
@@ -385,7 +385,7 @@ void 0,d=this.signal&&wu(this.signal).add(i);this.signal?.aborted&&i();try{retur
 [s,e])}catch(f){throw r?.(),f}finally{clearTimeout(u),d?.delete(i)}}async pause(e){let n,r=new Promise(
 o=>n=setTimeout(o,e));await this.wait(r,1/0,()=>clearTimeout(n))}async backOff(e,n,r){let{left:o}=this,
 s=o===1/0;if(n>=(r??(s?mu:1/0)))return!1;let i=Math.max(50*2**Math.min(n,5),Pt(e));if(i>(s?No:o))return!1;
-let c=Math.min(i/4,(o-i)/2)*Math.random();return this.pause(i+c).then(()=>!0,()=>!1)}};var sr=500,Ri=2e3,xu=45e3,bu=3,Si=6e4,tn=class{constructor(e,n,r){this.url=e;this.patience=r.started().
+let c=Math.min(i/4,(o-i)/2)*Math.random();return this.pause(i+c).then(()=>!0,()=>!1)}};var sr=500,ki=2e3,xu=45e3,bu=3,Si=6e4,nn=class{constructor(e,n,r){this.url=e;this.patience=r.started().
 left/2;let[o,s]=[n(e,this.controller.signal),r.timeout];this.result=r.wait(o,s??Si,()=>this.controller.
 abort()),this.ended=this.result.then(()=>({attempt:this}),i=>({attempt:this,error:i}))}url;static{a(
 this,"Attempt")}began=performance.now();controller=new AbortController;patience;result;ended},ir=class{constructor(e,n,r){
@@ -395,26 +395,26 @@ let{attempt:r,error:o,repeated:s}=await this.answer(e);if(s&&n&&o instanceof q&&
 addresses:n,limit:r}=this,o=performance.now(),s;for(let i=n.urls.length;i>0;i--){let c;try{({attempt:c}=
 await this.answer(e))}catch(u){if(r.signal?.throwIfAborted(),!s||!Ee(u)||ht(u))throw u;continue}if(n.
 health(c.url).unfitAt<o)return c.result;if(c.url===s?.url)break;s??=c,n.failed(c.url)}return n.current=
-s.url,s.result}async answer(e){let{addresses:n,limit:r}=this;r.check();let o=new tn(n.current,e,r);if(n.
+s.url,s.result}async answer(e){let{addresses:n,limit:r}=this;r.check();let o=new nn(n.current,e,r);if(n.
 urls.length===1)return{attempt:o,error:null,repeated:!1};let s=await this.race(o,e);return n.health(
 s.attempt.url).answered(),s.attempt!==o&&n.failed(o.url),s.repeated&&(n.current=s.attempt.url),s}async race(e,n){
 let{addresses:r,limit:o}=this,s=r.after(e.url).map(u=>({url:u,freeAt:0})),[i,c]=[[e],!1];try{for(;;){
 let u=Math.max(...i.map(m=>this.trust(m.url,m.patience,m.began))),d=s.findIndex(({freeAt:m})=>m<=performance.
-now());!u&&i.includes(e)&&d>=0&&(o.check(),i.push(new tn(s.splice(d,1)[0].url,n,o)),c=!0);let f=Promise.
-race(i.map(m=>m.ended)),l=await ki(f,Math.min(u||1/0,sr));if(!l)continue;let{attempt:p,error:g}=l;if(i=
+now());!u&&i.includes(e)&&d>=0&&(o.check(),i.push(new nn(s.splice(d,1)[0].url,n,o)),c=!0);let f=Promise.
+race(i.map(m=>m.ended)),l=await Ri(f,Math.min(u||1/0,sr));if(!l)continue;let{attempt:p,error:g}=l;if(i=
 i.filter(m=>m!==p),"error"in l&&o.signal?.throwIfAborted(),!Ee(g))return{attempt:p,error:g,repeated:c};
 if(!i.length)throw g;ht(g)||r.failed(p.url);let y=Math.max(Pt(g),sr);s.push({url:p.url,freeAt:performance.
 now()+y})}}catch(u){throw Ee(u)?ht(u)||r.failed(e.url):this.countCancellation(e.url,e.began),u}finally{
 for(let u of i)u.controller.abort()}}async readFeed(e,n){let r=this.limit.wait(n,Si);if(this.addresses.
-urls.length===1)return r;let o=performance.now();do{let s=await ki(r,sr);if(s)return s}while(this.trust(
+urls.length===1)return r;let o=performance.now();do{let s=await Ri(r,sr);if(s)return s}while(this.trust(
 e,xu,o));throw this.addresses.failed(e),new te(`the feed of ${e} is silent`)}trust(e,n,r){let o=performance.
 now()-r;return o>=sr&&this.probe(e),this.addresses.health(e).downAt>r?0:Math.max(n-o,0)}countCancellation(e,n){
 let r=this.addresses.health(e);n>=r.countedAt&&(r.cancellations++,r.countedAt=performance.now()),r.cancellations>=
 bu&&this.addresses.failed(e),this.probe(e)}async probe(e){let[n,r]=[this.addresses.health(e),performance.
-now()];r<n.probedAt+Ri||(n.probedAt=r,await new tn(e,this.isFit,new ze(Ri)).result.catch(s=>s instanceof
+now()];r<n.probedAt+ki||(n.probedAt=r,await new nn(e,this.isFit,new ze(ki)).result.catch(s=>s instanceof
 q&&![502,504].includes(s.status))||n.answeredAt>=r)||(this.addresses.failed(e),n.downAt=performance.
-now())}};function ki(t,e){let n,r=new Promise(o=>{n=setTimeout(()=>o(void 0),e+1)});return Promise.race(
-[t,r]).finally(()=>clearTimeout(n))}a(ki,"within");var It=a(t=>btoa(Array.from(t,e=>String.fromCharCode(e)).join("")),"toBase64"),nn=a(t=>Uint8Array.from(
+now())}};function Ri(t,e){let n,r=new Promise(o=>{n=setTimeout(()=>o(void 0),e+1)});return Promise.race(
+[t,r]).finally(()=>clearTimeout(n))}a(Ri,"within");var It=a(t=>btoa(Array.from(t,e=>String.fromCharCode(e)).join("")),"toBase64"),rn=a(t=>Uint8Array.from(
 atob(t),e=>e.charCodeAt(0)),"fromBase64"),$i=a((t,e)=>t+(t.includes("?")?"&":"?")+e,"withParameter"),
 Nt=class t{constructor(e,n,r,o={}){this.addresses=e;this.token=n;this.limit=r;this.wishes=o}addresses;token;limit;wishes;static{
 a(this,"Gateway")}withLimit(e,n={}){let{balances:r=this.wishes.balances,read:o=this.wishes.read}=n;return new t(
@@ -438,31 +438,32 @@ c}async retryRead(e){let n=this.limit.started();for(let r=0,o=0;;)try{return awa
 n))}catch(s){if(!Ee(s))throw s;let i=n.timeout&&!(s instanceof q&&s.status===500),c=ht(s)?await n.backOff(
 s,++r):++o<this.addresses.urls.length+ +(s instanceof TypeError)||i&&await n.backOff(s,o);if(n.check(),
 !c)throw s}}get(e,n={}){let o=Object.entries(n).filter(([,s])=>s!==void 0).map(([s,i])=>`${s}=${encodeURIComponent(
-i)}`).join("&");return this.read(o?`${e}?${o}`:e)}async run(e,n){return this.read("/v1/query",rn(e,n))}async read(e,n){
+i)}`).join("&");return this.read(o?`${e}?${o}`:e)}async run(e,n){return this.read("/v1/query",on(e,n))}async read(e,n){
 this.wishes.read&&(e=$i(e,`read=${this.wishes.read}`));let r=await this.retryRead(i=>i.ask(e,n)),{warnings:o=[],
 lacks:s}=r;for(let i of o)console.warn(`juno: ${i}`);return s&&console.warn(`juno: the result lacks \
-entries 1 to ${s}, which are not held there`),r}};function rn(t,e){let n=e.map(o=>typeof o=="bigint"?
-vu(o):o),r={...typeof t=="string"?{sql:t}:t,args:n};return delete r.limited,r}a(rn,"questionBody");var vu=a(
+entries 1 to ${s}, which are not held there`),r}};function on(t,e){let n=e.map(o=>typeof o=="bigint"?
+vu(o):o),r={...typeof t=="string"?{sql:t}:t,args:n};return delete r.limited,r}a(on,"questionBody");var vu=a(
 t=>({type:BigInt.asIntN(64,t)===t?"integer":"amount",value:String(t)}),"bigArgument");var _i=["secret","accounts","client","until"],Eu=2e4,Io=class{static{a(this,"Books")}gateway;constructor(e,n){
 se(n,["token","timeout"]),this.gateway=new Nt(new Bt(e),n.token,new ze(n.timeout))}async create(e){return(await this.
-manage("PUT",`/${on(e)}`)).ledger}async list(){return(await this.manage("GET","")).books}async putToken(e,n,r,o={}){
-se(o,_i);for(let c of _i)$e(o,c,"to get the default");let s=o.secret??M(crypto.getRandomValues(new Uint8Array(
-20))),i=`/${on(e)}/tokens/${on(n)}`;return await this.manage("PUT",i,JSON.stringify({...o,role:r,secret:s})),
-s}async revokeToken(e,n){await this.manage("DELETE",`/${on(e)}/tokens/${on(n)}`)}async manage(e,n,r){
-let{addresses:o}=this.gateway,s=this.gateway.limit.started();for(let i=1,c=!1;;i++){let u=o.current,
-d=AbortSignal.timeout(Math.ceil(Math.max(Math.min(s.left,Eu),0)));try{return await(await this.gateway.
-request(u,`/-/books${n}`,{method:e,body:r,signal:d})).json()}catch(f){let l=f instanceof q?f:void 0;
-if(c&&l?.details.reason==="no_such_token")return;if(!Ee(f))throw f;if(o.failed(u),c||=Ou(f),i<o.urls.
-length||await s.backOff(f,i))continue;throw l??new te(`no gateway has answered: ${String(f)}`,{cause:f})}}}};
-function Ou(t){return t instanceof q?t.status!==503:t.cause?.code!=="ECONNREFUSED"}a(Ou,"mayHaveActe\
-d");function on(t){if(typeof t!="string"||["",".",".."].includes(t))throw new TypeError(`${JSON.stringify(
-t)} is not the name of a book or a token`);return encodeURIComponent(t)}a(on,"segment");var Au=ArrayBuffer,Q=Uint8Array,ar=Uint16Array,Tu=Int16Array;var cr=Int32Array,Co=a(function(t,e,n){if(Q.prototype.slice)return Q.prototype.slice.call(t,e,n);(e==
+manage("PUT",`/${Ct(e)}`)).ledger}async list(){return(await this.manage("GET","")).books}async tokens(e){
+return(await this.manage("GET",`/${Ct(e)}/tokens`)).tokens}async putToken(e,n,r,o={}){se(o,_i);for(let c of _i)
+$e(o,c,"to get the default");let s=o.secret??M(crypto.getRandomValues(new Uint8Array(20))),i=`/${Ct(
+e)}/tokens/${Ct(n)}`;return await this.manage("PUT",i,JSON.stringify({...o,role:r,secret:s})),s}async revokeToken(e,n){
+await this.manage("DELETE",`/${Ct(e)}/tokens/${Ct(n)}`)}async manage(e,n,r){let{addresses:o}=this.gateway,
+s=this.gateway.limit.started();for(let i=1,c=!1;;i++){let u=o.current,d=AbortSignal.timeout(Math.ceil(
+Math.max(Math.min(s.left,Eu),0)));try{return await(await this.gateway.request(u,`/-/books${n}`,{method:e,
+body:r,signal:d})).json()}catch(f){let l=f instanceof q?f:void 0;if(c&&l?.details.reason==="no_such_\
+token")return;if(!Ee(f))throw f;if(o.failed(u),c||=Ou(f),i<o.urls.length||await s.backOff(f,i))continue;
+throw l??new te(`no gateway has answered: ${String(f)}`,{cause:f})}}}};function Ou(t){return t instanceof
+q?t.status!==503:t.cause?.code!=="ECONNREFUSED"}a(Ou,"mayHaveActed");function Ct(t){if(typeof t!="st\
+ring"||["",".",".."].includes(t))throw new TypeError(`${JSON.stringify(t)} is not the name of a book\
+ or a token`);return encodeURIComponent(t)}a(Ct,"segment");var Au=ArrayBuffer,Q=Uint8Array,ar=Uint16Array,Tu=Int16Array;var cr=Int32Array,Co=a(function(t,e,n){if(Q.prototype.slice)return Q.prototype.slice.call(t,e,n);(e==
 null||e<0)&&(e=0),(n==null||n>t.length)&&(n=t.length);var r=new Q(n-e);return r.set(t.subarray(e,n)),
 r},"slc"),an=a(function(t,e,n,r){if(Q.prototype.fill)return Q.prototype.fill.call(t,e,n,r);for((n==null||
-n<0)&&(n=0),(r==null||r>t.length)&&(r=t.length);n<r;++n)t[n]=e;return t},"fill"),Ru=a(function(t,e,n,r){
+n<0)&&(n=0),(r==null||r>t.length)&&(r=t.length);n<r;++n)t[n]=e;return t},"fill"),ku=a(function(t,e,n,r){
 if(Q.prototype.copyWithin)return Q.prototype.copyWithin.call(t,e,n,r);for((n==null||n<0)&&(n=0),(r==
-null||r>t.length)&&(r=t.length);n<r;)t[e++]=t[n++]},"cpw");var ku=["invalid zstd data","window size too large (>2046MB)","invalid block type","FSE accuracy too\
- high","match distance too far back","unexpected EOF"],X=a(function(t,e,n){var r=new Error(e||ku[t]);
+null||r>t.length)&&(r=t.length);n<r;)t[e++]=t[n++]},"cpw");var Ru=["invalid zstd data","window size too large (>2046MB)","invalid block type","FSE accuracy too\
+ high","match distance too far back","unexpected EOF"],X=a(function(t,e,n){var r=new Error(e||Ru[t]);
 if(r.code=t,Error.captureStackTrace&&Error.captureStackTrace(r,X),!n)throw r;return r},"err"),Bi=a(function(t,e,n){
 for(var r=0,o=0;r<n;++r)o|=t[e++]<<(r<<3);return o},"rb"),Su=a(function(t,e){return(t[e]|t[e+1]<<8|t[e+
 2]<<16|t[e+3]<<24)>>>0},"b4"),$u=a(function(t,e){var n=t[0]|t[1]<<8|t[2]<<16;if(n==3126568&&t[3]==253){
@@ -477,7 +478,7 @@ var w=lt(i+1),O=r>>3,E=(1<<w+1)-1,v=(t[O]|t[O+1]<<8|t[O+2]<<16)>>(r&7)&E,b=(1<<w
 I?(r+=w,v=$):(r+=w+1,v>b&&(v-=I)),p[++c]=--v,v==-1?(i+=v,x[--f]=c):i-=v,!v)do{var L=r>>3;u=(t[L]|t[L+
 1]<<8)>>(r&7)&3,r+=2,c+=u}while(u==3)}(c>255||i)&&X(0);for(var U=0,N=(s>>1)+(s>>3)+3,G=s-1,F=0;F<=c;++F){
 var C=p[F];if(C<1){g[F]=-C;continue}for(d=0;d<C;++d){x[U]=F;do U=U+N&G;while(U>=f)}}for(U&&X(0),d=0;d<
-s;++d){var R=g[x[d]]++,A=T[d]=o-lt(R);y[d]=(R<<A)-s}return[r+7>>3,{b:o,s:x,n:T,t:y}]},"rfse"),_u=a(function(t,e){
+s;++d){var k=g[x[d]]++,A=T[d]=o-lt(k);y[d]=(k<<A)-s}return[r+7>>3,{b:o,s:x,n:T,t:y}]},"rfse"),_u=a(function(t,e){
 var n=0,r=-1,o=new Q(292),s=t[e],i=o.subarray(0,256),c=o.subarray(256,268),u=new ar(o.buffer,268);if(s<
 128){var d=cn(t,e+1,6),f=d[0],l=d[1];e+=s;var p=f<<3,g=t[e];g||X(0);for(var y=0,m=0,x=l.b,T=x,w=(++e<<
 3)-8+lt(g);w-=x,!(w<p);){var O=w>>3;if(y+=(t[O]|t[O+1]<<8)>>(w&7)&(1<<x)-1,i[++r]=l.s[y],w-=T,w<p)break;
@@ -485,8 +486,8 @@ O=w>>3,m+=(t[O]|t[O+1]<<8)>>(w&7)&(1<<T)-1,i[++r]=l.s[m],x=l.n[y],y=l.t[y],T=l.n
 X(0)}else{for(r=s-127;n<r;n+=2){var E=t[++e];i[n]=E>>4,i[n+1]=E&15}++e}var v=0;for(n=0;n<r;++n){var b=i[n];
 b>11&&X(0),v+=b&&1<<b-1}var I=lt(v)+1,$=1<<I,L=$-v;for(L&L-1&&X(0),i[r++]=lt(L)+1,n=0;n<r;++n){var b=i[n];
 ++c[i[n]=b&&I+1-b]}var U=new Q($<<1),N=U.subarray(0,$),G=U.subarray($);for(u[I]=0,n=I;n>0;--n){var F=u[n];
-an(G,n,F,u[n-1]=F+c[n]*(1<<I-n))}for(u[0]!=$&&X(0),n=0;n<r;++n){var C=i[n];if(C){var R=u[C];an(N,n,R,
-u[C]=R+(1<<I-C))}}return[e,{n:G,b:I,s:N}]},"rhu"),Bu=cn(new Q([81,16,99,140,49,198,24,99,12,33,196,24,
+an(G,n,F,u[n-1]=F+c[n]*(1<<I-n))}for(u[0]!=$&&X(0),n=0;n<r;++n){var C=i[n];if(C){var k=u[C];an(N,n,k,
+u[C]=k+(1<<I-C))}}return[e,{n:G,b:I,s:N}]},"rhu"),Bu=cn(new Q([81,16,99,140,49,198,24,99,12,33,196,24,
 99,102,102,134,70,146,4]),0,6)[1],Pu=cn(new Q([33,20,196,24,99,140,33,132,16,66,8,33,132,16,66,8,33,
 68,68,68,68,68,68,68,68,36,9]),0,6)[1],Nu=cn(new Q([32,132,16,66,102,70,68,68,68,68,36,73,2]),0,5)[1],
 Ni=a(function(t,e){for(var n=t.length,r=new cr(n),o=0;o<n;++o)r[o]=e,e+=1<<t[o];return r},"b2bl"),Uo=new Q(
@@ -508,13 +509,13 @@ w[0]),e.h=T=w[1]}else T||X(0);(y?Uu:sn)(t.subarray(o,o+=g),m.subarray(x),T)}var 
 O=(t[o++]|t[o++]<<8)+32512:O>127&&(O=O-128<<8|t[o++]);var E=t[o++];E&3&&X(0);for(var v=[Pu,Nu,Bu],b=2;b>
 -1;--b){var I=E>>(b<<1)+2&3;if(I==1){var $=new Q([0,0,t[o++]]);v[b]={s:$.subarray(2,3),n:$.subarray(
 0,1),t:new ar($.buffer,0,1),b:0}}else I==2?(r=cn(t,o,9-(b&1)),o=r[0],v[b]=r[1]):I==3&&(e.t||X(0),v[b]=
-e.t[b])}var L=e.t=v,U=L[0],N=L[1],G=L[2],F=t[u-1];F||X(0);var C=(u<<3)-8+lt(F)-G.b,R=C>>3,A=0,B=(t[R]|
-t[R+1]<<8)>>(C&7)&(1<<G.b)-1;R=(C-=N.b)>>3;var H=(t[R]|t[R+1]<<8)>>(C&7)&(1<<N.b)-1;R=(C-=U.b)>>3;var D=(t[R]|
-t[R+1]<<8)>>(C&7)&(1<<U.b)-1;for(++O;--O;){var oe=G.s[B],fe=G.n[B],le=U.s[D],me=U.n[D],ye=N.s[H],Le=N.
-n[H];R=(C-=ye)>>3;var it=1<<ye,we=it+((t[R]|t[R+1]<<8|t[R+2]<<16|t[R+3]<<24)>>>(C&7)&it-1);R=(C-=Mo[le])>>
-3;var Xe=Cu[le]+((t[R]|t[R+1]<<8|t[R+2]<<16)>>(C&7)&(1<<Mo[le])-1);R=(C-=Uo[oe])>>3;var at=Iu[oe]+((t[R]|
-t[R+1]<<8|t[R+2]<<16)>>(C&7)&(1<<Uo[oe])-1);if(R=(C-=fe)>>3,B=G.t[B]+((t[R]|t[R+1]<<8)>>(C&7)&(1<<fe)-
-1),R=(C-=me)>>3,D=U.t[D]+((t[R]|t[R+1]<<8)>>(C&7)&(1<<me)-1),R=(C-=Le)>>3,H=N.t[H]+((t[R]|t[R+1]<<8)>>
+e.t[b])}var L=e.t=v,U=L[0],N=L[1],G=L[2],F=t[u-1];F||X(0);var C=(u<<3)-8+lt(F)-G.b,k=C>>3,A=0,B=(t[k]|
+t[k+1]<<8)>>(C&7)&(1<<G.b)-1;k=(C-=N.b)>>3;var H=(t[k]|t[k+1]<<8)>>(C&7)&(1<<N.b)-1;k=(C-=U.b)>>3;var D=(t[k]|
+t[k+1]<<8)>>(C&7)&(1<<U.b)-1;for(++O;--O;){var oe=G.s[B],fe=G.n[B],le=U.s[D],me=U.n[D],ye=N.s[H],Le=N.
+n[H];k=(C-=ye)>>3;var it=1<<ye,we=it+((t[k]|t[k+1]<<8|t[k+2]<<16|t[k+3]<<24)>>>(C&7)&it-1);k=(C-=Mo[le])>>
+3;var Xe=Cu[le]+((t[k]|t[k+1]<<8|t[k+2]<<16)>>(C&7)&(1<<Mo[le])-1);k=(C-=Uo[oe])>>3;var at=Iu[oe]+((t[k]|
+t[k+1]<<8|t[k+2]<<16)>>(C&7)&(1<<Uo[oe])-1);if(k=(C-=fe)>>3,B=G.t[B]+((t[k]|t[k+1]<<8)>>(C&7)&(1<<fe)-
+1),k=(C-=me)>>3,D=U.t[D]+((t[k]|t[k+1]<<8)>>(C&7)&(1<<me)-1),k=(C-=Le)>>3,H=N.t[H]+((t[k]|t[k+1]<<8)>>
 (C&7)&(1<<Le)-1),we>3)e.o[2]=e.o[1],e.o[1]=e.o[0],e.o[0]=we-=3;else{var Ot=we-(at!=0);Ot?(we=Ot==3?e.
 o[0]-1:e.o[Ot],Ot>1&&(e.o[2]=e.o[1]),e.o[1]=e.o[0],e.o[0]=we):we=e.o[0]}for(var b=0;b<at;++b)m[A+b]=
 m[x+b];A+=at,x+=at;var At=A-we;if(At<0){var Tt=-At,Sc=e.e+At;Tt>Xe&&(Tt=Xe);for(var b=0;b<Tt;++b)m[A+
@@ -528,37 +529,37 @@ X(5)}else if(s<18){this.c.push(e),this.l=s;return}if(this.l&&(this.c.push(e),e=P
 this.l=0),typeof(this.s=$u(e))=="number")return this.push(e,n)}if(typeof this.s!="number"){if(s<(this.
 z||3)){n&&X(5),this.c.push(e),this.l=s;return}if(this.l&&(this.c.push(e),e=Pi(this.c,s),this.c=[],this.
 l=0),!this.z&&s<(this.z=e[this.s.b]&2?4:3+(e[this.s.b]>>3|e[this.s.b+1]<<5|e[this.s.b+2]<<13))){n&&X(
-5),this.c.push(e),this.l=s;return}else this.z=0;for(;;){var i=Mu(e,this.s);if(i)this.ondata(i,!1),Ru(
+5),this.c.push(e),this.l=s;return}else this.z=0;for(;;){var i=Mu(e,this.s);if(i)this.ondata(i,!1),ku(
 this.s.w,0,i.length),this.s.w.set(i,this.s.w.length-i.length);else{n&&X(5);var c=e.subarray(this.s.b);
 this.s.b=0,this.c.push(c),this.l+=c.length;return}if(this.s.l){var u=e.subarray(this.s.b);this.s=this.
 s.c*4,this.push(u,n);return}}}else n&&X(5)},t})();var Tr={};$c(Tr,{CONFIG:()=>Be,TYPES:()=>Ae,chainHash:()=>ee,readAnswer:()=>os,readBatchHead:()=>rt,
 readCertificate:()=>Ve,readChange:()=>xn,readCommand:()=>de,readEntry:()=>je,readGenesis:()=>Pe,readHeader:()=>wt,
-readKeyChange:()=>bn,readMembership:()=>Er,readModeChange:()=>rs,readProof:()=>Or,readResult:()=>Ar});var Ct=5n<<48n,un=a(t=>t>Ct&&t-Ct<253402300800000n,"isDealTag");function dn(t,e,n,r){return k(K(258,
+readKeyChange:()=>bn,readMembership:()=>Er,readModeChange:()=>rs,readProof:()=>Or,readResult:()=>Ar});var Ut=5n<<48n,un=a(t=>t>Ut&&t-Ut<253402300800000n,"isDealTag");function dn(t,e,n,r){return R(K(258,
 2),_(t),z(e),z(n),r)}a(dn,"cosignedBody");function dr(t,e,n=()=>{}){if(!Array.isArray(t))throw new TypeError(`"${e}" expected array, got type=${typeof t}`);
 for(let r=0;r<t.length;r++)n(t[r],`${e}[${r}]`);return t}a(dr,"aarray");var he=a((t,e,n)=>Ne(t,e,n),
-"abytes"),Ut=qe;function et(t,e="object"){if(t===null||typeof t!="object"||Array.isArray(t)||ArrayBuffer.isView(t)||
+"abytes"),Mt=qe;function et(t,e="object"){if(t===null||typeof t!="object"||Array.isArray(t)||ArrayBuffer.isView(t)||
 Object.prototype.toString.call(t)!=="[object Object]")throw new TypeError(e==="object"?"expected val\
 id options object":`"${e}" expected object, got type=${typeof t}`);return t}a(et,"aobject");var Ci=a(
 (t,e)=>Object.prototype.hasOwnProperty.call(t,e),"hasOwn");function Z(t,e){let n=t;if(Ci(n,e))return t[e];
 if(e in n){for(let r=Object.getPrototypeOf(n);r!==null;r=Object.getPrototypeOf(r))if(Ci(r,e)){if(r===
 Object.prototype)return;throw new TypeError(`param "${String(e)}" is invalid: expected own property`)}}}
 a(Z,"_getOwnOption");function pt(t,e){if(typeof t!="function")throw new TypeError(`"${e}" is invalid\
-: expected function, got ${typeof t}`);return t}a(pt,"afunction");var Mi=M,Ho=a((...t)=>k(...t),"con\
+: expected function, got ${typeof t}`);return t}a(pt,"afunction");var Mi=M,Ho=a((...t)=>R(...t),"con\
 catBytes"),Hi=a(t=>Je(t),"hexToBytes"),fn=Un,jo=a(t=>Ls(t),"randomBytes"),ur=BigInt(0),Ui=BigInt(1),
 Hu=a(t=>t?`"${t}" `:"","atitle");function Oe(t,e=""){if(typeof t!="boolean")throw new TypeError(Hu(e)+
 "expected boolean, got type="+typeof t);return t}a(Oe,"abool");function ju(t){if(typeof t=="bigint"){
-if(!tt(t))throw new RangeError("positive bigint expected, got "+t)}else Ut(t);return t}a(ju,"abignum\
+if(!tt(t))throw new RangeError("positive bigint expected, got "+t)}else Mt(t);return t}a(ju,"abignum\
 ber");function hn(t,e=""){if(typeof t!="number"){let n=e&&`"${e}" `;throw new TypeError(n+"expected \
 number, got type="+typeof t)}if(!Number.isSafeInteger(t)){let n=e&&`"${e}" `;throw new RangeError(n+
 "expected safe integer, got "+t)}}a(hn,"asafenumber");function ji(t){if(typeof t!="string")throw new TypeError("hex string expected, got "+typeof t);return t===
-""?ur:BigInt("0x"+t)}a(ji,"hexToNumber");function fr(t){return ji(M(t))}a(fr,"bytesToNumberBE");function Mt(t){
-return ji(M(nt(Ne(t)).reverse()))}a(Mt,"bytesToNumberLE");function Do(t,e){if(qe(e),e===0)throw new Error(
+""?ur:BigInt("0x"+t)}a(ji,"hexToNumber");function fr(t){return ji(M(t))}a(fr,"bytesToNumberBE");function Ht(t){
+return ji(M(nt(Ne(t)).reverse()))}a(Ht,"bytesToNumberLE");function Do(t,e){if(qe(e),e===0)throw new Error(
 "zero output length is invalid");t=ju(t);let n=e*2,r=t.toString(16);if(r.length>n)throw new RangeError(
 "number is too large");return Je(r.padStart(n,"0"))}a(Do,"numberToBytesBE");function Di(t,e){return Do(
 t,e).reverse()}a(Di,"numberToBytesLE");function nt(t){return Uint8Array.from(he(t))}a(nt,"copyBytes");function tt(t){return typeof t=="bigint"&&ur<=t}a(tt,"isPosBig");function Lo(t,e,n){return tt(t)&&tt(
 e)&&tt(n)&&e<=t&&t<n}a(Lo,"inRange");function qo(t,e,n,r){if(!Lo(e,n,r))throw new RangeError("expect\
 ed valid "+t+": "+n+" <= n < "+r+", got "+e)}a(qo,"aInRange");function Fo(t){if(t<ur)throw new Error(
-"expected non-negative bigint, got "+t);return t===ur?0:t.toString(2).length}a(Fo,"bitLen");var Li=a(t=>(Ut(t,"n"),(Ui<<BigInt(t))-Ui),"bitMask");function He(t,e={},n={},r="object"){et(t,r),et(e,"fields"),et(n,"optFields");function o(i,c,u){let d=r===
+"expected non-negative bigint, got "+t);return t===ur?0:t.toString(2).length}a(Fo,"bitLen");var Li=a(t=>(Mt(t,"n"),(Ui<<BigInt(t))-Ui),"bitMask");function He(t,e={},n={},r="object"){et(t,r),et(e,"fields"),et(n,"optFields");function o(i,c,u){let d=r===
 "object"?`param "${String(i)}"`:`"${r}.${String(i)}"`,f;if(!u&&c==="function")f=t[i];else try{f=Z(t,
 i)}catch{throw new TypeError(`${d} is invalid: expected own property`)}if(u&&f===void 0)return;let l=typeof f;
 if(l!==c||f===null)throw new TypeError(`${d} is invalid: expected ${c}, got ${l}`)}a(o,"checkField");
@@ -595,15 +596,15 @@ throw new Error("Cannot find square root");let T=J<<BigInt(l-m-1),w=f.pow(p,T);l
 g,p),y=f.mul(y,w)}return y},"tonelliSlow")}a(Yi,"tonelliShanks");function zu(t){return Ko(t,"Fp.sqrt"),
 t%Go===Gi?Vi:t%Ki===Wi?Wu:t%zi===Lu?Ku(t):Yi(t)}a(zu,"FpSqrt");var Zi=a((t,e)=>(re(t,e)&J)===J,"isNe\
 gativeLE"),Vu=["create","isValid","is0","neg","inv","sqrt","sqr","eql","add","sub","mul","pow","div",
-"addN","subN","mulN","sqrN"];function Ht(t){if(et(t,"field"),typeof t.ORDER!="bigint")throw new TypeError(
+"addN","subN","mulN","sqrN"];function jt(t){if(et(t,"field"),typeof t.ORDER!="bigint")throw new TypeError(
 'param "ORDER" is invalid: expected bigint, got '+typeof t.ORDER);hn(t.BYTES,"BYTES"),hn(t.BITS,"BIT\
 S");for(let e of Vu)pt(t[e],"field."+e);if(t.BYTES<1||t.BITS<1)throw new Error("invalid field: expec\
 ted BYTES/BITS > 0");if(t.ORDER<=J)throw new Error("invalid field: expected ORDER > 1, got "+t.ORDER);
-return t}a(Ht,"validateField");function lr(t,e,n=!1){Ht(t),dr(e,"nums"),Oe(n,"passZero");let r=t,o=new Array(e.length).fill(n?r.ZERO:
+return t}a(jt,"validateField");function lr(t,e,n=!1){jt(t),dr(e,"nums"),Oe(n,"passZero");let r=t,o=new Array(e.length).fill(n?r.ZERO:
 void 0),s=e.reduce((c,u,d)=>r.is0(u)?c:(o[d]=c,r.mul(c,u)),r.ONE),i=r.inv(s);return e.reduceRight((c,u,d)=>r.
-is0(u)?c:(o[d]=r.mul(c,o[d]),r.mul(c,u)),i),o}a(lr,"FpInvertBatch");function ln(t,e){Ht(t);let n=t;Ko(n.ORDER,"FpLegendre");let r=(n.ORDER-J)/gt,o=n.pow(e,r),s=n.eql(o,
+is0(u)?c:(o[d]=r.mul(c,o[d]),r.mul(c,u)),i),o}a(lr,"FpInvertBatch");function ln(t,e){jt(t);let n=t;Ko(n.ORDER,"FpLegendre");let r=(n.ORDER-J)/gt,o=n.pow(e,r),s=n.eql(o,
 n.ONE),i=n.eql(o,n.ZERO),c=n.eql(o,n.neg(n.ONE));if(!s&&!i&&!c)throw new Error("invalid Legendre sym\
-bol result");return s?1:i?0:-1}a(ln,"FpLegendre");function Yu(t,e){if(e!==void 0&&Ut(e),t<=ue)throw new Error("invalid n length: expected positive n, \
+bol result");return s?1:i?0:-1}a(ln,"FpLegendre");function Yu(t,e){if(e!==void 0&&Mt(e),t<=ue)throw new Error("invalid n length: expected positive n, \
 got "+t);if(e!==void 0&&e<1)throw new Error("invalid n length: expected positive bit length, got "+e);
 let n=Fo(t);if(e!==void 0&&e<n)throw new Error(`invalid n length: expected nBitLength (${e}) >= bitL\
 en(n) (${n})`);let r=e!==void 0?e:n,o=Math.ceil(r/8);return{nBitLength:r,nByteLength:o}}a(Yu,"nLengt\
@@ -626,15 +627,15 @@ return this.isLE?Di(e,this.BYTES):Do(e,this.BYTES)}fromBytes(e,n=!1){he(e),Oe(n,
 _lengths:r,BYTES:o,isLE:s,ORDER:i,_mod:c}=this;if(r){if(e.length<1||!r.includes(e.length)||e.length>
 o)throw new Error("Field.fromBytes: expected "+r+" bytes, got "+e.length);let d=new Uint8Array(o);d.
 set(e,s?0:d.length-e.length),e=d}if(e.length!==o)throw new Error("Field.fromBytes: expected "+o+" by\
-tes, got "+e.length);let u=s?Mt(e):fr(e);if(c&&(u=re(u,i)),!n&&!this.isValid(u))throw new Error("inv\
+tes, got "+e.length);let u=s?Ht(e):fr(e);if(c&&(u=re(u,i)),!n&&!this.isValid(u))throw new Error("inv\
 alid field element: outside of range 0..ORDER");return u}invertBatch(e){return lr(this,e,!0)}cmov(e,n,r){
 return Oe(r,"condition"),r?n:e}};function pr(t,e={}){return Object.freeze(hr.prototype),new hr(t,e)}
 a(pr,"Field");var Yo=BigInt(0),pn=BigInt(1),Zu=BigInt(4),zo=16,Xi=128,Xu=5,Ji=2**31;function gn(t){let e=t;if(typeof e!=
 "function")throw new TypeError('"Point" expected constructor, got type='+typeof t);pt(e.fromAffine,"\
 Point.fromAffine"),pt(e.fromBytes,"Point.fromBytes"),pt(e.fromHex,"Point.fromHex"),et(e.BASE,"Point.\
-BASE"),et(e.ZERO,"Point.ZERO"),Ht(e.Fp),Ht(e.Fn)}a(gn,"validatePointCons");function ea(t,e){gn(t),ta(
+BASE"),et(e.ZERO,"Point.ZERO"),jt(e.Fp),jt(e.Fn)}a(gn,"validatePointCons");function ea(t,e){gn(t),ta(
 e,t);let n=lr(t.Fp,e.map(r=>r.Z));return e.map((r,o)=>t.fromAffine(r.toAffine(n[o])))}a(ea,"normaliz\
-eZ");function Ju(t,e,n=1){if(Ut(t,"windowSize"),t<n||t>e)throw new RangeError("invalid window size, \
+eZ");function Ju(t,e,n=1){if(Mt(t,"windowSize"),t<n||t>e)throw new RangeError("invalid window size, \
 expected ["+n+".."+e+"], got W="+t)}a(Ju,"validateW");function Qu(t,e){let n=t*(4*e+128);if(n>Ji)throw new RangeError(
 "invalid window size: table would need ~"+Math.ceil(n/2**20)+" MiB, max "+Ji/2**20+" MiB")}a(Qu,"val\
 idateTableBytes");function ed(t,e){if(t!==void 0){pt(t,"randomBytes");try{let n=t(e);if(!fn(n)||n.length!==
@@ -679,7 +680,7 @@ BYTES),na.set(e,n),this.wnafPrecomputes.delete(e)}hasWindowSize(e){return Vo(e)!
 if(gn(t),ta(e,t),Oe(r,"allowOversized"),td(n,t.Fn,r?t.Fn.ORDER**Zu:void 0),e.length!==n.length)throw new Error(
 "arrays of points and scalars must have equal length");let o=e.map(i=>nd(i,4)),s=n.map(i=>rd(i,4));return sd(
 t.ZERO,o,s)}a(id,"mulAddUnsafe");function Qi(t,e,n){if(e){if(e.ORDER!==t)throw new Error("Field.ORDER must match order: Fp == p, Fn =\
-= n");return Ht(e),e}else return pr(t,{isLE:n})}a(Qi,"createField");function ra(t,e,n={},r){if(t!=="\
+= n");return jt(e),e}else return pr(t,{isLE:n})}a(Qi,"createField");function ra(t,e,n={},r){if(t!=="\
 weierstrass"&&t!=="edwards")throw new Error('expected curve type "weierstrass" or "edwards"');if(r===
 void 0&&(r=t==="edwards"),!e||typeof e!="object")throw new Error(`expected valid ${t} CURVE object`);
 He(n);let o=t==="weierstrass"?"b":"d",s={};for(let u of["p","n","h","Gx","Gy","a",o]){let d=Z(e,u);d!==
@@ -706,23 +707,23 @@ ONE,o.ZERO);static Fp=o;static Fn=s;X;Y;Z;T;constructor(E,v,b,I){this.X=y("x",E)
 Z=y("z",b,!0),this.T=y("t",I),Object.freeze(this)}static CURVE(){return i}static fromAffine(E){if(E instanceof
 x)throw new Error("extended point not allowed");let{x:v,y:b}=E||{};return y("x",v),y("y",b),new x(v,
 b,o.ONE,o.mul(v,b))}static fromBytes(E,v=!1){let b=o.BYTES,{a:I,d:$}=i;E=nt(he(E,b,"point")),Oe(v,"z\
-ip215");let L=nt(E),U=E[b-1];L[b-1]=U&-129;let N=Mt(L),G=v?f:o.ORDER;qo("point.y",N,mr,G);let F=o.sqr(
-N),C=o.sub(F,o.ONE),R=o.sub(o.mulN($,F),I),{isValid:A,value:B}=p(C,R);if(!A)throw new RangeError("ba\
+ip215");let L=nt(E),U=E[b-1];L[b-1]=U&-129;let N=Ht(L),G=v?f:o.ORDER;qo("point.y",N,mr,G);let F=o.sqr(
+N),C=o.sub(F,o.ONE),k=o.sub(o.mulN($,F),I),{isValid:A,value:B}=p(C,k);if(!A)throw new RangeError("ba\
 d point: invalid y coordinate");let H=l(B),D=(U&128)!==0;if(!v&&o.is0(B)&&D)throw new RangeError("ba\
 d point: x=0 and x_0=1");return D!==H&&(B=o.neg(B)),x.fromAffine({x:B,y:v?o.create(N):N})}static fromHex(E,v=!1){
 return x.fromBytes(Hi(E),v)}get x(){return this.toAffine().x}get y(){return this.toAffine().y}precompute(E=6,v=!0){
 return Oe(v,"isLazy"),w.setWindowSize(this,E),v||this.multiply(yr),this}assertValidity(){let E=this,
 {a:v,d:b}=i;if(E.is0())throw new RangeError("bad point: ZERO");let{X:I,Y:$,Z:L,T:U}=E,N=o.sqr(I),G=o.
-sqr($),F=o.sqr(L),C=o.sqr(F),R=o.mul(N,v),A=o.mul(o.add(R,G),F),B=o.add(C,o.mul(b,o.mul(N,G)));if(!o.
+sqr($),F=o.sqr(L),C=o.sqr(F),k=o.mul(N,v),A=o.mul(o.add(k,G),F),B=o.add(C,o.mul(b,o.mul(N,G)));if(!o.
 eql(A,B))throw new RangeError("bad point: equation left != right (1)");let H=o.mul(I,$),D=o.mul(L,U);
 if(!o.eql(H,D))throw new RangeError("bad point: equation left != right (2)")}equals(E){m(E);let{X:v,
 Y:b,Z:I}=this,{X:$,Y:L,Z:U}=E,N=o.mul(v,U),G=o.mul($,I),F=o.mul(b,U),C=o.mul(L,I);return o.eql(N,G)&&
 o.eql(F,C)}is0(){return this.equals(x.ZERO)}negate(){return new x(o.neg(this.X),this.Y,this.Z,o.neg(
 this.T))}double(){let{X:E,Y:v,Z:b}=this,I=o.sqr(E),$=o.sqr(v),L=o.mul(o.sqr(b),yr),U=g(I),N=o.addN(E,
-v),G=o.sub(o.subN(o.sqr(N),I),$),F=o.addN(U,$),C=o.subN(F,L),R=o.subN(U,$),A=o.mul(G,C),B=o.mul(F,R),
-H=o.mul(G,R),D=o.mul(C,F);return new x(A,B,D,H)}add(E){m(E);let{d:v}=i,{X:b,Y:I,Z:$,T:L}=this,{X:U,Y:N,
-Z:G,T:F}=E,C=o.mul(b,U),R=o.mul(I,N),A=o.mul(o.mulN(L,v),F),B=o.mul($,G),H=o.sub(o.subN(o.mulN(o.addN(
-b,I),o.addN(U,N)),C),R),D=o.subN(B,A),oe=o.addN(B,A),fe=o.sub(R,g(C)),le=o.mul(H,D),me=o.mul(oe,fe),
+v),G=o.sub(o.subN(o.sqr(N),I),$),F=o.addN(U,$),C=o.subN(F,L),k=o.subN(U,$),A=o.mul(G,C),B=o.mul(F,k),
+H=o.mul(G,k),D=o.mul(C,F);return new x(A,B,D,H)}add(E){m(E);let{d:v}=i,{X:b,Y:I,Z:$,T:L}=this,{X:U,Y:N,
+Z:G,T:F}=E,C=o.mul(b,U),k=o.mul(I,N),A=o.mul(o.mulN(L,v),F),B=o.mul($,G),H=o.sub(o.subN(o.mulN(o.addN(
+b,I),o.addN(U,N)),C),k),D=o.subN(B,A),oe=o.addN(B,A),fe=o.sub(k,g(C)),le=o.mul(H,D),me=o.mul(oe,fe),
 ye=o.mul(H,fe),Le=o.mul(D,oe);return new x(le,me,Le,ye)}subtract(E){return m(E),this.add(E.negate())}multiply(E){
 if(!s.isValidNot0(E))throw new RangeError("invalid scalar: expected 1 <= sc < curve.n");let{p:v,f:b}=w.
 mulSecret(this,E,c,T);return T([v,b])[0]}multiplyUnsafe(E){if(!s.isValid(E))throw new RangeError("in\
@@ -743,7 +744,7 @@ ttle-endian");let d=r.outputLen,f=2*c.BYTES;if(d!==void 0&&(hn(d,"hash.outputLen
 `hash.outputLen must be ${f}, got ${d}`);let l=Z(o,"randomBytes")??jo,p=Z(o,"toMontgomery"),g=Z(o,"t\
 oMontgomerySecret"),y=Z(o,"adjustScalarBytes"),m=y===void 0?A=>A:y,x=Z(o,"domain"),T=x===void 0?(A,B,H)=>{
 if(Oe(H,"phflag"),B.length||H)throw new Error("Contexts/pre-hash are not supported");return A}:x;function w(A){
-return u.create(Mt(A))}a(w,"modN_LE");function O(A){let B=N.secretKey;he(A,N.secretKey,"secretKey");
+return u.create(Ht(A))}a(w,"modN_LE");function O(A){let B=N.secretKey;he(A,N.secretKey,"secretKey");
 let H=he(r(A),2*B,"hashedSecretKey"),D=m(H.slice(0,B)),oe=H.slice(B,2*B),fe=w(D);return{head:D,prefix:oe,
 scalar:fe}}a(O,"getPrivateScalar");function E(A){let{head:B,prefix:H,scalar:D}=O(A),oe=i.multiply(D),
 fe=oe.toBytes();return{head:B,prefix:H,scalar:D,point:oe,pointBytes:fe}}a(E,"getExtendedPublicKey");
@@ -756,17 +757,17 @@ ye,u.toBytes(it));return he(we,N.signature,"result")}a(I,"sign");let $={zip215:Z
 He(D);let oe=Z(D,"context"),fe=Z(D,"zip215"),le=fe===void 0?!!$.zip215:fe,me=N.signature;A=nt(he(A,me,
 "signature")),B=he(B,void 0,"message"),H=nt(he(H,N.publicKey,"publicKey")),le!==void 0&&Oe(le,"zip21\
 5"),T(Uint8Array.of(),oe===void 0?Uint8Array.of():he(oe,void 0,"context"),!!s),s&&(B=s(B));let ye=me/
-2,Le=A.subarray(0,ye),it=Mt(A.subarray(ye,me)),we,Xe,at;try{we=t.fromBytes(H,le),Xe=t.fromBytes(Le,le),
+2,Le=A.subarray(0,ye),it=Ht(A.subarray(ye,me)),we,Xe,at;try{we=t.fromBytes(H,le),Xe=t.fromBytes(Le,le),
 at=i.multiplyUnsafe(it)}catch{return!1}if(!le&&we.isSmallOrder())return!1;let Ot=b(oe,Le,H,B);return Xe.
 add(we.multiplyUnsafe(Ot)).subtract(at).clearCofactor().is0()}a(L,"verify");let U=c.BYTES,N={secretKey:U,
 publicKey:U,signature:2*U,seed:U};function G(A){return A=A===void 0?l(N.seed):A,he(A,N.seed,"seed")}
 a(G,"randomSecretKey");function F(A){return fn(A)&&A.length===N.secretKey}a(F,"isValidSecretKey");function C(A,B){
 B!==void 0&&Oe(B,"zip215");try{return!!t.fromBytes(A,B===void 0?$.zip215:B)}catch{return!1}}a(C,"isV\
-alidPublicKey");let R={getExtendedPublicKey:E,randomSecretKey:G,isValidSecretKey:F,isValidPublicKey:C,
+alidPublicKey");let k={getExtendedPublicKey:E,randomSecretKey:G,isValidSecretKey:F,isValidPublicKey:C,
 toMontgomery(A){if(p===void 0)throw new Error("Montgomery conversion is not supported for this curve");
 return p(t.fromBytes(A))},toMontgomerySecret(A){if(g===void 0)throw new Error("Montgomery conversion\
- is not supported for this curve");return g(A)}};return Object.freeze(N),Object.freeze(R),Object.freeze(
-{keygen:oa(G,v),getPublicKey:v,sign:I,verify:L,utils:R,Point:t,lengths:N})}a(aa,"eddsa");var Zo=BigInt(1),ca=BigInt(2);var ud=BigInt(5),dd=BigInt(8),Xo=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
+ is not supported for this curve");return g(A)}};return Object.freeze(N),Object.freeze(k),Object.freeze(
+{keygen:oa(G,v),getPublicKey:v,sign:I,verify:L,utils:k,Point:t,lengths:N})}a(aa,"eddsa");var Zo=BigInt(1),ca=BigInt(2);var ud=BigInt(5),dd=BigInt(8),Xo=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
 fffffed"),fd={p:Xo,n:BigInt("0x1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed"),h:dd,
 a:BigInt("0x7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffec"),d:BigInt("0x52036cee2\
 b6ffe738cc740797779e89800700a4d4141d8ab75eb4dca135978a3"),Gx:BigInt("0x216936d3cd6e53fec0a4e231fdd6d\
@@ -781,27 +782,27 @@ l=c===re(-t,n),p=c===re(-t*ua,n);return f&&(i=u),(l||p)&&(i=d),Zi(i,n)&&(i=re(-i
 a(ld,"uvRatio");var Jo=ia(fd,{uvRatio:ld}),da=Jo.Fp;function pd(t){let{y:e}=t;return da.toBytes(da.div(
 Zo+e,Zo-e))}a(pd,"toMontgomery");function gd(t){let e=Jo.Fp.BYTES;return Ne(t,e),fa(mo(t.subarray(0,
 e))).slice(0,e)}a(gd,"toMontgomerySecret");function md(t){return aa(Jo,mo,Object.assign({adjustScalarBytes:fa,toMontgomery:pd,toMontgomerySecret:gd,
-zip215:!0},t))}a(md,"ed");var yn=md({});var jt=globalThis.process?.versions?.node?await import("node:crypto"):void 0,es=a(t=>crypto.getRandomValues(
-new Uint8Array(t)),"randomBytes");function Dt(t,e,n){if(jt){let o={kty:"OKP",crv:"Ed25519",x:Buffer.
-from(t,"hex").toString("base64url")};try{let s=jt.createPublicKey({key:o,format:"jwk"});if(jt.verify(
-null,e,s,n))return!0}catch{}}return yn.verify(n,e,_(t,32),{zip215:!0})}a(Dt,"goodSignature");function xe(t){
+zip215:!0},t))}a(md,"ed");var yn=md({});var Dt=globalThis.process?.versions?.node?await import("node:crypto"):void 0,es=a(t=>crypto.getRandomValues(
+new Uint8Array(t)),"randomBytes");function Lt(t,e,n){if(Dt){let o={kty:"OKP",crv:"Ed25519",x:Buffer.
+from(t,"hex").toString("base64url")};try{let s=Dt.createPublicKey({key:o,format:"jwk"});if(Dt.verify(
+null,e,s,n))return!0}catch{}}return yn.verify(n,e,_(t,32),{zip215:!0})}a(Lt,"goodSignature");function xe(t){
 let e=!1;try{e=!yn.Point.fromHex(t,!1).isSmallOrder()}catch{}h(e,`${t} is no public key, or a weak o\
 ne`)}a(xe,"checkKey");var V=a(t=>j("",t).slice(0,16),"keyID"),wr="0".repeat(16),ne=1,mt=2,ha=3,la=7,
-xr=9,pa=10,wn=11,br=15;function vr(t,e,n){return k(P("juno1"),K(t,1),_(e),n)}a(vr,"toBeSigned");function be(t,e,n,r,o,s){
-let i=Dt(t,vr(e,n,r),o);h(i,`the signature of ${s} is not one of key ${V(t)}`)}a(be,"checkSignature");
+xr=9,pa=10,wn=11,br=15;function vr(t,e,n){return R(P("juno1"),K(t,1),_(e),n)}a(vr,"toBeSigned");function be(t,e,n,r,o,s){
+let i=Lt(t,vr(e,n,r),o);h(i,`the signature of ${s} is not one of key ${V(t)}`)}a(be,"checkSignature");
 function ts(t){let e="this client reads plain key files only";h(!t.includes("BEGIN OPENSSH PRIVATE K\
 EY"),`this is an encrypted or OpenSSH key; ${e}: see juno key decrypt`),h(!t.includes("signer ssh-ag\
 ent"),`this file names a key in an SSH agent; ${e}`);let n=/^juno key 1\npublic ([0-9a-f]{64})\nsecret ([0-9a-f]{64})\n$/.
 exec(t);h(n,"this is no key file");let r=_(n[2]),o=M(yn.getPublicKey(r));return h(o===n[1],"the publ\
 ic key in the file is not that of the secret"),{secret:r,id:V(o)}}a(ts,"readKey");var yd="302e020100\
-300506032b657004220420",Qo=new WeakMap;function yt(t,e,n,r){let o=vr(e,n,r);if(!jt)return yn.sign(o,
-t.secret);if(!Qo.has(t.secret)){let s=Buffer.from(yd+M(t.secret),"hex");Qo.set(t.secret,jt.createPrivateKey(
-{key:s,format:"der",type:"pkcs8"}))}return new Uint8Array(jt.sign(null,o,Qo.get(t.secret)))}a(yt,"si\
+300506032b657004220420",Qo=new WeakMap;function yt(t,e,n,r){let o=vr(e,n,r);if(!Dt)return yn.sign(o,
+t.secret);if(!Qo.has(t.secret)){let s=Buffer.from(yd+M(t.secret),"hex");Qo.set(t.secret,Dt.createPrivateKey(
+{key:s,format:"der",type:"pkcs8"}))}return new Uint8Array(Dt.sign(null,o,Qo.get(t.secret)))}a(yt,"si\
 gn");var Ae=["","term-start","command","batch","config","key","mode","noop"],Be=4;function wt(t){let[e,n,
-r]=[t.u64(),t.u64(Kt),t.version(1,2,3,4,5,6,7)];return{term:e,time:n,type:r,payloadHash:t.hex(32)}}a(
-wt,"readHeader");function je(t){let[e,n,r]=[t.u64(),t.u64(),t.u64(Kt)],[o,s]=[t.version(1,2,3,4,5,6,
+r]=[t.u64(),t.u64(zt),t.version(1,2,3,4,5,6,7)];return{term:e,time:n,type:r,payloadHash:t.hex(32)}}a(
+wt,"readHeader");function je(t){let[e,n,r]=[t.u64(),t.u64(),t.u64(zt)],[o,s]=[t.version(1,2,3,4,5,6,
 7),t.sized(524288)];return h(e,"entry 0"),{index:e,term:n,time:r,type:o,payload:s,payloadHash:j("",s)}}
-a(je,"readEntry");function ee(t,e,n){let r=k(K(e,8),K(n.term,8),K(n.time,8),K(n.type,1));return j("j\
+a(je,"readEntry");function ee(t,e,n){let r=R(K(e,8),K(n.term,8),K(n.time,8),K(n.type,1));return j("j\
 uno1/entry",t,r,n.payloadHash)}a(ee,"chainHash");function Er(t){let e=t.at;t.version(1);let n=t.u32(),
 r=a(w=>({node:w.u32(),address:w.line(),key:w.hex(32)}),"member"),[o,s]=[t.list(100,r),t.list(1e3,r)],
 i=t.list(100,w=>({name:w.name(),key:w.hex(32)})),[c,u]=[Number(t.uvarint(100n)),t.u32()];h(t.uvarint(),
@@ -814,7 +815,7 @@ rators"),h(l.has(u),"a first leader who does not vote");let g=new Map(i.map(w=>[
 i.map(w=>[V(w.key),w.name])),m=Math.floor((o.length-1)/3),x=Math.ceil((o.length+m+1)/2),T=j("juno1/c\
 onfig",t.since(e));return{epoch:n,voters:l,admins:g,names:y,keys:f,threshold:c,faulty:m,quorum:x,hash:T}}
 a(Er,"readMembership");function Pe(t){let e=t.version(1,2,3),n=e===3?t.at:t.at-1,r=e===3?t.byte(1,2):
-e;t.u64(Kt);let o=t.bytes(32),s=t.byte(0,1)===1,i=Er(t),c=ga(t),u=r===2?t.byte(1,2):0,d=a((w,O)=>String.
+e;t.u64(zt);let o=t.bytes(32),s=t.byte(0,1)===1,i=Er(t),c=ga(t),u=r===2?t.byte(1,2):0,d=a((w,O)=>String.
 fromCharCode(...o.subarray(w,O)),"tag"),f=u===2&&d(0,11)==="juno1/rules"&&o[11]>=3,l=f?o[11]:0,p=f&&
 d(12,20)==="/protect";h(!p||i.threshold,"client protection without administrators"),h(i.epoch===0,"a\
  genesis of a later epoch");let g=new Set(c.map(w=>V(w.key)));h(g.size===c.length&&!g.has(wr),"a cli\
@@ -825,8 +826,8 @@ Number(E>>32n)+1===T&&v.epoch===T,"a recovery of another epoch"),x=b.hash;return
 clients:c,upgraded:f,rules:l,protects:p,origin:y,recoveries:m}}a(Pe,"readGenesis");function ga(t){let e=t.
 list(1e4,n=>({name:n.name(),role:n.byte(1,2),key:n.hex(32)}));h(new Set(e.map(n=>n.name)).size===e.length,
 "a client twice");for(let{key:n}of e)xe(n);return e}a(ga,"readClients");function wd(t){let e=a(w=>({
-before:w.hex(32),entry:je(w),certificate:ns(w)}),"end"),n=t.list(65536,e),[r,o,s]=[t.u64(),t.u64(Kt),
-t.sized(524288)],i=t.byte(0,1)?ns(t):void 0,[c,u]=[Lt(t,100),Lt(t,100)],d=S(s,w=>{let O=w.version(2,
+before:w.hex(32),entry:je(w),certificate:ns(w)}),"end"),n=t.list(65536,e),[r,o,s]=[t.u64(),t.u64(zt),
+t.sized(524288)],i=t.byte(0,1)?ns(t):void 0,[c,u]=[qt(t,100),qt(t,100)],d=S(s,w=>{let O=w.version(2,
 3)===3,[E,v]=[w.hex(32),Er(w)],[b,I]=[w.hex(32),w.position()],$=O?w.byte(...Array.from({length:15},(G,F)=>F+
 1)):0,[L,U,N]=[!!($&1),!!($&4),!!($&8)];return N&&ga(w),{previous:E,next:v,predecessor:b,head:I,halted:L,
 rewound:U,sandbox:N}}),{head:f,next:l}=d;h(f.index<2n**63n-1n,"a recovery after too many entries");for(let w of l.
@@ -842,25 +843,25 @@ return h(!e.prepare,"no commit certificate"),e}a(Or,"readProof");function ns(t){
 1);let[n,r]=[t.byte(1,2)===1,t.byte(0,1)],[o,s,i]=[t.u64(),t.position(),t.list(100,xd)];if(!r)return{
 term:o,at:s,votes:i,headers:[],prepare:n,bytes:t.since(e)};let[c,u]=[t.hex(32),wt(t)],d=[u,...t.list(
 65536,wt)];return{term:o,at:s,votes:i,before:c,first:u,headers:d,prepare:n,bytes:t.since(e)}}a(ns,"r\
-eadAny");function Lt(t,e=1200){let n=t.list(e,r=>({id:r.hex(8),signature:r.bytes(64)}));return h(qn(
-n.map(r=>r.id)),"approvals that are not in order"),n}a(Lt,"readApprovals");function xn(t){t.version(
-1);let[e,n]=[t.hex(32),Er(t)],r=t.since(0);return{previous:e,next:n,body:r,possessed:Lt(t),approvals:Lt(
+eadAny");function qt(t,e=1200){let n=t.list(e,r=>({id:r.hex(8),signature:r.bytes(64)}));return h(qn(
+n.map(r=>r.id)),"approvals that are not in order"),n}a(qt,"readApprovals");function xn(t){t.version(
+1);let[e,n]=[t.hex(32),Er(t)],r=t.since(0);return{previous:e,next:n,body:r,possessed:qt(t),approvals:qt(
 t)}}a(xn,"readChange");function rs(t){let e=t.version(1,2,3,4),[n,r]=[e===2,e===4],o=n?t.version(3,4,
 5,6):0,[s,i]=[!n&&!r&&t.byte(0,1)===1,t.uvarint()],[c,u]=e===3?[!1,s]:[s,void 0];t.text(1024);let d=t.
-since(0);return{upgrade:n,rules:o,halted:c,holds:r,protects:u,nonce:i,body:d,approvals:Lt(t,100)}}a(
+since(0);return{upgrade:n,rules:o,halted:c,holds:r,protects:u,nonce:i,body:d,approvals:qt(t,100)}}a(
 rs,"readModeChange");function de(t){t.version(1);let[e,n,r,o]=[t.byte(0,1,2),t.hex(8),t.uvarint(),t.
 uvarint()],[s,i,c]=[t.at,t.bytes(1)[0],t.text(65536)],u=e===2?t.uvarint():0n,d=e===2?t.list(63,w=>w.
 hex(8)):[];h(e!==2||u||d.length,"a long form without a reason"),h(qn(d)&&!d.includes(n),"cosigners t\
 hat are not in order"),h(r,"request 0");let[f,l]=[t.since(0),t.since(s)],p=d.length>0&&un(o),g=p?dn(
-n,o,1n,l):f,y=e===1?new Uint8Array:t.bytes(64),m=d.map(()=>t.bytes(64)),x=k(f,...m);return{kind:ne,...{
+n,o,1n,l):f,y=e===1?new Uint8Array:t.bytes(64),m=d.map(()=>t.bytes(64)),x=R(f,...m);return{kind:ne,...{
 form:e,key:n,request:r,expires:o,language:i,text:c,gas:u,cosigners:d},cosigned:g,cosignatures:m,body:x,
 signature:y,terms:l,deal:p}}a(de,"readCommand");function rt(t){let e=t.version(1,2)===2,[n,r,o]=[t.hex(
 8),t.uvarint(),t.uvarint(e?110000n:4095n)];h(o&&r&&r+o<=ge,"a batch without commands or numbers");let[
 s,i]=[t.hex(32),t.since(0)];return{kind:mt,atomic:e,key:n,first:r,count:o,root:s,body:i,signature:t.
 bytes(64)}}a(rt,"readBatchHead");function bn(t){let e=t.version(1,2),[n,r,o]=[t.byte(1,3,e===1?2:4),
-t.hex(8),t.uvarint()],s=t.at,[i,c,u]=[t.name(),t.byte(1,2),t.hex(32)],d=k(P("juno1/request"),t.since(
-s),K(0,1)),f=t.hex(8),l=k(P("juno1/key-approval"),K(n,1),t.since(s)),p=t.since(0),g=t.bytes(64),y=e===
-2?Lt(t,100):[];h(o,"request 0"),h(/[^0]/.test(u)===(n!==3),"with or without a new key"),h(g.some(Boolean)===
+t.hex(8),t.uvarint()],s=t.at,[i,c,u]=[t.name(),t.byte(1,2),t.hex(32)],d=R(P("juno1/request"),t.since(
+s),K(0,1)),f=t.hex(8),l=R(P("juno1/key-approval"),K(n,1),t.since(s)),p=t.since(0),g=t.bytes(64),y=e===
+2?qt(t,100):[];h(o,"request 0"),h(/[^0]/.test(u)===(n!==3),"with or without a new key"),h(g.some(Boolean)===
 (n!==3),"with or without a proof of possession"),h(f!==wr==(n!==1),"with or without a key that ends");
 let m=t.since(0);return{kind:pa,key:r,request:o,...{action:n,client:i,role:c,fresh:u,ends:f,unsigned:p,
 possessed:g},...{version:e,requested:d,approved:l,approvals:y},body:m,signature:t.bytes(64)}}a(bn,"r\
@@ -869,12 +870,12 @@ n===2&&(h(t.uvarint(),"a program that cost nothing"),t.text(128),t.bytes(32));le
 t.since(e)),c=t.text(65536);return h((r===1?/^$/:/^E(-[A-Z0-9]+)+$/).test(o),`status ${r}, code ${o}`),
 {code:o,value:s,message:c,hash:i}}a(Ar,"readResult");function os(t){t.version(1);let[e,n,r,o]=[t.u32(),
 t.name(),t.u64(),t.hex(32)],s=t.position();h(e&&r&&s.index,"an answer of nobody or to nothing");let i=t.
-since(0),c=Ar(t),u={node:e,client:n,request:r,command:o,at:s,result:c},d=k(i,_(c.hash));return{...u,
-body:d,key:t.hex(8),signature:t.bytes(64)}}a(os,"readAnswer");var Rr="assumed: nobody has the keys of a third or more of the voters of any epoch, however old: who\
+since(0),c=Ar(t),u={node:e,client:n,request:r,command:o,at:s,result:c},d=R(i,_(c.hash));return{...u,
+body:d,key:t.hex(8),signature:t.bytes(64)}}a(os,"readAnswer");var kr="assumed: nobody has the keys of a third or more of the voters of any epoch, however old: who\
 ever has can write another history from there on, and only an entry that you know shows it",ve=a(t=>Number(
 t>>32n),"epochOf");function vn(t){t.slice(1).forEach((e,n)=>{let r=t[n],o=ve(r.term)+(r.type===Be?1:
 0);h(ve(e.term)===o,"an entry of another epoch"),h(e.term>=r.term&&e.time>=r.time,"a term or a time \
-that goes back")})}a(vn,"checkOrder");function kr(t,e,n){let r=[];for(let i of n.headers){let c=n.at.
+that goes back")})}a(vn,"checkOrder");function Rr(t,e,n){let r=[];for(let i of n.headers){let c=n.at.
 index+BigInt(r.length);if(c>>64n)break;r.push(ee(r.at(-1)??n.before,c,i))}h(n.at.index&&r[0]===n.at.
 hash,"a certificate of another entry than it brings"),vn(n.headers);let o=n.first.type===Be&&ve(n.first.
 term)===ve(n.term);h(n.first.term===n.term||o,"a certificate of another term than its entry"),h(ve(n.
@@ -883,12 +884,12 @@ ode${i.node}`,e.voters.get(i.node)],d=u&&!s.includes(i.node)&&i.term===n.term;h(
 at does not count`),s.push(i.node);let f=a(l=>l&&r[Number(l.index-n.at.index)]===l.hash,"on");h(f(i.
 prepared)||n.prepare&&f(i.accepted),`a vote of ${c} for something else`),h(i.key===V(u),`a vote unde\
 r a key that is not that of ${c}`),be(u,ha,t,i.body,i.signature,c)}return h(s.length>=e.quorum,`${s.
-length} votes, ${e.quorum} are a quorum`),s}a(kr,"checkCertificate");function ma(t){return{members:t.
+length} votes, ${e.quorum} are a quorum`),s}a(Rr,"checkCertificate");function ma(t){return{members:t.
 membership,begin:{index:0n,hash:t.origin},time:0n}}a(ma,"firstEpoch");function En(t,e,n){let{entry:r,
 before:o,certificate:s}=n,i=e.members,c={index:r.index,hash:ee(o,r.index,r)};h(r.type===Be&&pe(c,s.at),
 "an epoch that ends with another entry");let u=r.index>e.begin.index&&r.time>=e.time;h(u,"an epoch t\
 hat ends too early"),h(r.index>1n||o===e.begin.hash,"a first entry that follows no genesis"),h(!s.prepare,
-"an epoch whose end is not committed"),kr(t,i,s);let d=S(r.payload,xn);return ss(t,i,d),{members:d.next,
+"an epoch whose end is not committed"),Rr(t,i,s);let d=S(r.payload,xn);return ss(t,i,d),{members:d.next,
 begin:c,time:r.time}}a(En,"nextEpoch");function ss(t,e,n){let{next:r,approvals:o,possessed:s,body:i}=n;
 h(n.previous===e.hash,"a change of other members"),h(r.epoch===e.epoch+1,"an epoch that is not the n\
 ext one"),ot(t,e,xr,i,o);let c=[...r.keys.keys()].filter(u=>!e.keys.has(u));h(c.length===s.length,"n\
@@ -899,15 +900,15 @@ ession")}}a(ss,"checkChange");function ot(t,e,n,r,o){let s=e.threshold>0&&o.leng
 val by ${i}, who is no administrator`),be(u,n,t,r,c,"an approval")}}a(ot,"checkApprovals");function Sr(t,e,n){
 let r=st(e,n.term,n.at),o=e[r.members.epoch+1];if(o?.recovery){if(M(n.bytes)===o.recovery.end)return{
 members:r.members,voted:[]};h(n.term<=o.recovery.term,"a certificate of a later term than the ledger\
- was recovered from")}let s=kr(t,r.members,n),i=!o||n.first.type!==Be||pe(n.at,o.begin);return h(i,"\
+ was recovered from")}let s=Rr(t,r.members,n),i=!o||n.first.type!==Be||pe(n.at,o.begin);return h(i,"\
 an epoch with two ends"),h(n.first.time>=r.time,"an entry older than its epoch"),{members:r.members,
 voted:s}}a(Sr,"checkFinal");function st(t,e,n){let r=ve(e),[o,s]=[t[r],t[r+1]];h(o,`epoch ${r}, whos\
 e members are not proven`),h(n.index>o.begin.index,`an entry of epoch ${r} before it began`);let i=!s||
 n.index<s.begin.index||pe(n,s.begin);return h(i,`an entry of epoch ${r} after it ended`),o}a(st,"inF\
 orce");function $r(t,e,n,r){let[o,s]=[t,0];for(;n>1n;e/=2n,n=(n+1n)/2n){if((e^1n)>=n)continue;let i=r[s++];
 h(i!==void 0,"a path that is too short"),o=e%2n===0n?j("",o,i):j("",i,o)}return h(s===r.length,"a \
-path that is too long"),o}a($r,"merkleRoot");function qt(t){if(t!=="unpinned"){if(typeof t!="string"||!t)throw new TypeError('ledger: want the ha\
-sh of the ledger that you mean, or "unpinned" to accept any ledger');return t}}a(qt,"readPin");function De(t){let e=146097n*86400000n,n=new Date(Number(t%e)).toISOString();return(BigInt(n.slice(0,
+path that is too long"),o}a($r,"merkleRoot");function Ft(t){if(t!=="unpinned"){if(typeof t!="string"||!t)throw new TypeError('ledger: want the ha\
+sh of the ledger that you mean, or "unpinned" to accept any ledger');return t}}a(Ft,"readPin");function De(t){let e=146097n*86400000n,n=new Date(Number(t%e)).toISOString();return(BigInt(n.slice(0,
 4))+400n*(t/e)).toString().padStart(4,"0")+n.slice(4)}a(De,"timeText");var xt=a(t=>`${t>>32n}.${t&0xffffffffn}`,
 "termText");function is(t){if(t.threshold)return t;let e=new Map([...t.voters.values()].map(n=>[V(n),n]));return{
 ...t,admins:e,threshold:e.size}}a(is,"adminsOrVoters");function On(t,e){return t.recoveries.find(r=>ve(
@@ -919,10 +920,10 @@ d)),o.push(r(d))}n.push(bd(n,s)),o.push(s.at.hash+s.end)}return e.forEach((s,i)=
 En(t.ledger,n.at(-1),s)):h(r(s)===o[i],"an end of an epoch that is not the genesis's")}),n}a(bt,"pro\
 veEpochs");function bd(t,e){let[{members:n,begin:r,time:o},s]=[t.at(-1),e.certificate],[i,c,u]=[r,BigInt(
 n.epoch)<<32n,o];if(s){let{before:y,first:m}=s;h(y&&m,"a certificate that does not stand alone"),st(
-t,s.term,s.at),kr(e.predecessor,n,{...s,before:y,first:m}),i=m.type===Be?{index:s.at.index-1n,hash:y}:
+t,s.term,s.at),Rr(e.predecessor,n,{...s,before:y,first:m}),i=m.type===Be?{index:s.at.index-1n,hash:y}:
 s.at,[c,u]=[s.term,m.time>u?m.time:u]}h(pe(e.head,i),"a recovery after another entry than the certif\
 ied one"),h(e.term===c&&e.time>=u,"a recovery of another term, or before its head"),h(e.previous===n.
-hash,"a recovery of other members");let d=e.rewound?is(n):n,f=k(_("0101"),z(ge),ae(P(`superseded by \
+hash,"a recovery of other members");let d=e.rewound?is(n):n,f=R(_("0101"),z(ge),ae(P(`superseded by \
 ledger ${e.at.hash}`)));e.sandbox||(ot(e.predecessor,d,xr,_("02"+e.at.hash),e.approvals),ot(e.predecessor,
 d,wn,f,e.halts));let l=i.index;if(s?.prepare){let y=s.votes.map(x=>x.committed.index).sort((x,T)=>x>
 T?-1:+(x<T)),m=y[n.faulty]>r.index?y[n.faulty]:r.index;m<l&&(l=m)}let p=[...n.names].filter(([y])=>e.
@@ -949,26 +950,26 @@ t proves entry ${t.index} of ledger ${t.ledger}, and ledger ${e.at.hash} does no
 continues after entry ${e.head.index}/${e.head.hash}`),h(t.index<=e.committed||!n&&t.committedIn<=e.
 term,`the genesis does not show whether the entry is inherited: the entries after ${e.committed} wer\
 e only prepared when ledger ${t.ledger} was recovered; verify the successor's directory or export wi\
-th --known ${t.index}/${t.chain[0]}`))}a(Ed,"checkInherited");function Od(t,e){let n=qt(e),r=new TextDecoder().decode(t.subarray(0,16));Rt(r.split(`
-`)[0],"juno carrier",3);let o=/^juno carrier ([123])\n\0$/.exec(r);h(o,"this is no export");let s=Rd(
+th --known ${t.index}/${t.chain[0]}`))}a(Ed,"checkInherited");function Od(t,e){let n=Ft(e),r=new TextDecoder().decode(t.subarray(0,16));kt(r.split(`
+`)[0],"juno carrier",3);let o=/^juno carrier ([123])\n\0$/.exec(r);h(o,"this is no export");let s=kd(
 Td(t.subarray(16)),o[1]!=="1",n),{ledger:i,tip:c}=s;s.settle(!0),h(pe(s.proven,c),`nothing proves th\
 e entries behind ${s.proven.index}`);let u=[`proven: entries 1 to ${c.index} are in ledger ${i}, and\
  none is missing`,`proven: the chain hash of the last one is ${c.hash}`,`proven: clients signed ${s.
 signed} commands and changes of keys, each there once`,"not checked: what came of them; juno verify \
-executes them again",..._r(s.epochs),Rr];return n||u.push("not proven: that this is the ledger you m\
+executes them again",..._r(s.epochs),kr];return n||u.push("not proven: that this is the ledger you m\
 ean; compare its hash"),u}a(Od,"verifyExport");var Ad=1<<29;function Td(t){let e=[],n=0,r=new Ii(o=>{
 n+=o.length,h(n<=Ad,"more than 512 MiB of contents, which juno verify can check"),e.push(o)});try{return r.
-push(t,!0),k(...e)}catch(o){throw o instanceof Y?o:new Y(`this export is damaged: ${o}`)}}a(Td,"unpa\
-ck");var[Nr,as,cs,us,wa]=[1,4,5,6,7];function Rd(t,e,n){let r=new Qe(t),o=e?[Nr,wa,as,us]:[Nr,as,cs,
+push(t,!0),R(...e)}catch(o){throw o instanceof Y?o:new Y(`this export is damaged: ${o}`)}}a(Td,"unpa\
+ck");var[Nr,as,cs,us,wa]=[1,4,5,6,7];function kd(t,e,n){let r=new Qe(t),o=e?[Nr,wa,as,us]:[Nr,as,cs,
 us],s,i=-1;for(;;){let c=r.at,u=r.byte(1,2,3,4,5,6,7);h(u!==2&&u!==3,"it begins with a state: only w\
 hole ledgers are checked here");let d=new Qe(r.bytes(r.u32()));r.bytes(4);let f=o.indexOf(e&&u===cs?
 as:u),l=f>i||f===i&&u!==Nr;if(h(d.data.length&&l,`a frame of type ${u} in the wrong place`),i=f,u===
 Nr){let p=S(d.data,Pe);h((n??p.ledger)===p.ledger,`it is of ledger ${p.ledger}`),s=new fs(p);continue}
 if(h(s,"an export without a genesis"),u===us){let[p,g,y]=[d.u64(),d.u64(),d.hex(32)],m=!p&&g===s.tip.
 index&&d.at===d.data.length;return h(m&&y===j("",t.subarray(0,c)),"an export that was changed"),h(r.
-at===t.length,"something behind the end"),s}if(u===wa)s.end(S(d.data,kd));else if(u===cs)s.record(d,
-e);else for(;d.at<d.data.length;)s.append(je(d))}}a(Rd,"readFrames");function kd(t){let[e,n]=[t.hex(
-32),je(t)];return{before:e,entry:n,certificate:Ve(t)}}a(kd,"readEnd");var ds=2,xa=4096n,fs=class{constructor(e){
+at===t.length,"something behind the end"),s}if(u===wa)s.end(S(d.data,Rd));else if(u===cs)s.record(d,
+e);else for(;d.at<d.data.length;)s.append(je(d))}}a(kd,"readFrames");function Rd(t){let[e,n]=[t.hex(
+32),je(t)];return{before:e,entry:n,certificate:Ve(t)}}a(Rd,"readEnd");var ds=2,xa=4096n,fs=class{constructor(e){
 this.genesis=e;this.ledger=e.ledger,this.signing=e.origin,this.epochs=bt(e),this.tip=this.proven={index:0n,
 hash:e.origin},this.hashes=[e.origin],this.members=e.membership,this.upgraded=e.upgraded,this.rules=
 e.rules,this.protection={on:e.protects,nonce:0n};for(let{name:n,role:r,key:o}of e.clients)this.keys.
@@ -1077,7 +1078,7 @@ nothing of witnesses");let s=new Map;for(let{name:c,data:u}of t.signatures){let 
 c&&y.id===M(u.subarray(0,4)));if(!d||s.has(d.key))continue;let f=BigInt("0x"+M(u.subarray(4,12)).padStart(
 1,"0")),l=P(`cosignature/v1
 time ${f}
-${t.text}`),p=u.length===76&&f<=253402300799n;h(p&&Dt(d.key,l,u.subarray(12)),`${c} did not sign tha\
+${t.text}`),p=u.length===76&&f<=253402300799n;h(p&&Lt(d.key,l,u.subarray(12)),`${c} did not sign tha\
 t`);let g=new Date(Number(f)*1e3).toISOString();s.set(d.key,`${c} has seen it in the one history tha\
 t it knows, at ${g} or before`)}let i=new Set(r.map(c=>c.key)).size===r.length;return h(i,"two witne\
 sses with the same key"),h(o>=1&&o<=r.length,`${o} of ${r.length} witnesses`),h(s.size>=o,`${s.size}\
@@ -1121,20 +1122,20 @@ return Object.is(t,-0)?"-0.0":"0.0";let e=Math.abs(t);return e<1e-4||e>=1e16?t.t
 at is not of type real")),e}a(Fd,"realBytes");function Gd(t,e){if(t==="time"){let r=/^\d{4}-/.test(e)?
 Date.parse(e):NaN,o=!Number.isNaN(r)&&new Date(r).toISOString()===e;return h(o,"a value that is not \
 of type time"),BigInt(r)}let n=/^(0|-?[1-9]\d{0,18})$/.test(e)&&BigInt.asIntN(64,BigInt(e))===BigInt(
-e);return h(n,`a value that is not of type ${t}`),BigInt(e)}a(Gd,"integerOf");function Ra(t){return h(
-t==="true"||t==="false","a value that is not of type boolean"),+(t==="true")}a(Ra,"truth");function gs(t,e){
+e);return h(n,`a value that is not of type ${t}`),BigInt(e)}a(Gd,"integerOf");function ka(t){return h(
+t==="true"||t==="false","a value that is not of type boolean"),+(t==="true")}a(ka,"truth");function gs(t,e){
 h(typeof e=="string"&&t!=="any","a value that is not a string, or has no type");let n=Hr(t);return t===
-"text"||t==="amount"?k(n,Tn(e)):t==="bytes"?k(n,ae(_(e))):t==="real"?k(n,Fd(e)):t==="boolean"?k(n,K(
-Ra(e),1)):k(n,K(BigInt.asUintN(64,Gd(t,e)),8))}a(gs,"valueBytes");var ms=a(t=>JSON.stringify(Object.
-keys(t).sort()),"fieldsOf");function ka(t){if(ms(t)==='["type","value"]')return gs(t.type,t.value);h(
+"text"||t==="amount"?R(n,Tn(e)):t==="bytes"?R(n,ae(_(e))):t==="real"?R(n,Fd(e)):t==="boolean"?R(n,K(
+ka(e),1)):R(n,K(BigInt.asUintN(64,Gd(t,e)),8))}a(gs,"valueBytes");var ms=a(t=>JSON.stringify(Object.
+keys(t).sort()),"fieldsOf");function Ra(t){if(ms(t)==='["type","value"]')return gs(t.type,t.value);h(
 ms(t)==='["hex","type"]'&&["text","amount"].includes(t.type),"a bad value");let e=_(t.hex),n=new TextDecoder(
-"utf-8",{ignoreBOM:!0}).decode(e);return h(M(P(n))!==t.hex,"UTF-8 in hexadecimal digits"),k(Hr(t.type),
-ae(e))}a(ka,"typedBytes");function Sa({name:t,...e}){let n=t===void 0||t!==null&&/^[A-Za-z_]\w{0,63}$/.
+"utf-8",{ignoreBOM:!0}).decode(e);return h(M(P(n))!==t.hex,"UTF-8 in hexadecimal digits"),R(Hr(t.type),
+ae(e))}a(Ra,"typedBytes");function Sa({name:t,...e}){let n=t===void 0||t!==null&&/^[A-Za-z_]\w{0,63}$/.
 test(t);h(n,"an argument with a name that no parameter has");let r=e.type==="null"&&ms(e)==='["type"\
-]';return k(Tn(t??""),r?Uint8Array.of(0):ka(e))}a(Sa,"argumentBytes");function $a(t,e){let n=Ld[t]??
+]';return R(Tn(t??""),r?Uint8Array.of(0):Ra(e))}a(Sa,"argumentBytes");function $a(t,e){let n=Ld[t]??
 t;if(e===null)return Uint8Array.of(0);if(typeof e=="string")return n==="boolean"?gs("integer",String(
-Ra(e))):gs(n,e);let o=n==="boolean"&&e.type==="integer"&&/^[01]$/.test(e.value??"")||e.type===n&&e.value!==
-void 0;return h(Dd.includes(e.type)&&!o,"a cell with a type that it cannot have"),ka(e)}a($a,"cellBy\
+ka(e))):gs(n,e);let o=n==="boolean"&&e.type==="integer"&&/^[01]$/.test(e.value??"")||e.type===n&&e.value!==
+void 0;return h(Dd.includes(e.type)&&!o,"a cell with a type that it cannot have"),Ra(e)}a($a,"cellBy\
 tes");var jr="juno query receipt 1",Wd=18,Kd=1e6,_a=["dialect","timezone","quotients","parameters","user",
 "database","scope"],ys=/^[ \t\r\n]*set/i,zd="assumed: nobody has the keys of a third or more of the \
 voters of any epoch, however old: whoever has can sign any rows, at an entry of that epoch or an inv\
@@ -1146,13 +1147,13 @@ g");function Yd({sql:t,settings:e,args:n,at:r}){let o=a(([u,d])=>_a.includes(u)&
 "object"&&!Array.isArray(e);h(s&&Object.entries(e).every(o),"a bad setting"),h(typeof t=="string"&&!ys.
 test(t),"a statement with settings in its text"),h(typeof r=="bigint"&&r>0n,"a statement that was no\
 t asked at an entry");let i=_a.filter(u=>u in e).map(u=>`${u} = '${e[u].replaceAll("'","''")}'`).join(
-", "),c=Wt.create().update(P("juno1/typed-query"));return c.update(Tn(i?`SET STATEMENT ${i} FOR ${t}`:
+", "),c=Kt.create().update(P("juno1/typed-query"));return c.update(Tn(i?`SET STATEMENT ${i} FOR ${t}`:
 t)),c.update(z(0)).update(K(r,8)).update(z(n.length)),n.forEach(u=>c.update(Sa(u))),M(c.digest())}a(
 Yd,"questionHash");function Zd({columns:t,rows:e}){h(t.length&&e.length*t.length<=Kd,"no columns, or\
- too many cells");let n=Wt.create().update(P("juno1/rows")).update(z(t.length));return t.forEach(({name:r,
+ too many cells");let n=Kt.create().update(P("juno1/rows")).update(z(t.length));return t.forEach(({name:r,
 type:o})=>n.update(Tn(r)).update(Hr(o))),e.forEach(r=>{h(Array.isArray(r)&&r.length===t.length,"a ro\
 w of another width"),n.update(Uint8Array.of(1)),r.forEach((o,s)=>n.update($a(t[s].type,o)))}),M(n.update(
-Uint8Array.of(0)).update(K(e.length,8)).digest())}a(Zd,"rowsHash");function Xd(t){Rt(t.format,"juno \
+Uint8Array.of(0)).update(K(e.length,8)).digest())}a(Zd,"rowsHash");function Xd(t){kt(t.format,"juno \
 query receipt",1),h(t.format===jr,`this program knows the format "${jr}"`),h(t.epochs.length<=4096&&
 t.readings.length<=100,"too many epochs or readings");let{index:e,previous_hash:n}=t.position;h(typeof e==
 "bigint","an index that is no number");let r=S(_(t.position.header),wt);return{words:t,genesis:S(_(t.
@@ -1175,7 +1176,7 @@ is not that of ${s}`),be(i,Wd,t.genesis.ledger,o.body,o.signature,s),h(o.asked==
 d another statement, setting, argument or index`),h(pe(o.at,t.at),`${s} signed another position`),h(
 o.answer===t.answer,`${s} signed other rows or columns`),n.push(s)}let r=`${n.length} of the ${e.faulty+
 1} voter signatures`;return h(n.length>e.faulty,`the result has ${r} that it needs`),n}a(ef,"checkRe\
-adings");function vt(t,e,n=[],r=n.length,o,s){let i=qt(e),c=Qd(typeof t=="string"?P(t):t),{query:u,columns:d,
+adings");function vt(t,e,n=[],r=n.length,o,s){let i=Ft(e),c=Qd(typeof t=="string"?P(t):t),{query:u,columns:d,
 rows:f,position:l}=c.words,[p,{index:g,hash:y}]=[c.genesis.ledger,c.at],m=Br(c.genesis,o,i),x=bt(c.genesis,
 c.ends);h(g>=u.at,"a position before the entry that was asked for");let T=g>1n||l.previous_hash===c.
 genesis.origin;h(T,"a first entry that follows no genesis"),h(c.header.time>=st(x,c.header.term,c.at).
@@ -1192,20 +1193,20 @@ juno",timezone:"UTC",...t.settings};return[`proven: the statement ${e(t.sql)}`,`
  and arguments ${e(t.args)}`,`has the columns ${e(t.columns)}`,`and exactly ${t.rows.length} ${t.rows.
 length===1?"row":"rows"}:`,...t.rows.map(r=>`    ${e(r)}`),...t.proven]}a(Ba,"querySentences");var Ye=class extends Y{static{a(this,"UnprovenResult")}proven;constructor(e,n){super(e),this.proven=
 n}},qr=class extends Y{static{a(this,"NotApplied")}proven;constructor(e,n){super(e),this.proven=n}};
-function tf(t){let{status:e,code:n,value:r,message:o}=t,s=k(K(["ok","refused"].indexOf(e)+1,1),Lr(n),
+function tf(t){let{status:e,code:n,value:r,message:o}=t,s=R(K(["ok","refused"].indexOf(e)+1,1),Lr(n),
 Lr(r)),i={status:e,code:n,value:r,message:o},c=BigInt(t.gas??0);return c&&(h(c>0n&&c<=ge,"gas that i\
-s no number"),i={...i,gas:c,at:t.at||void 0,effects:t.effects},s=k(s,z(c),Lr(t.at??""),_(t.effects,32))),
-s=k(K(c?2:1,1),s,Lr(o)),{...S(s,Ar),status:e,words:i}}a(tf,"readClaimed");function Lr(t){return h(typeof t==
+s no number"),i={...i,gas:c,at:t.at||void 0,effects:t.effects},s=R(s,z(c),Lr(t.at??""),_(t.effects,32))),
+s=R(K(c?2:1,1),s,Lr(o)),{...S(s,Ar),status:e,words:i}}a(tf,"readClaimed");function Lr(t){return h(typeof t==
 "string","a field of the result that is not a string"),ae(P(t))}a(Lr,"text");function nf(t,e){switch(Ae[t]){case"\
 command":return S(e,de);case"batch":return S(e,rt);case"key":return S(e,bn)}}a(nf,"readSigned");function rf(t){
-let{batch:e,answers:n,links:r,certificate:o}=t,s=S(_(t.entry.bytes),je),i=a(c=>({before:Rn(c.previous_hash),
+let{batch:e,answers:n,links:r,certificate:o}=t,s=S(_(t.entry.bytes),je),i=a(c=>({before:kn(c.previous_hash),
 entry:S(_(c.entry),je),certificate:S(_(c.certificate),Ve)}),"readEnd");return h(r.length<=131072&&t.
-epochs.length<=4096,"too many links or epochs"),{entry:s,before:Rn(t.entry.previous_hash),signed:nf(
-s.type,s.payload),signer:t.signer===void 0?void 0:Rn(t.signer),cosigners:(t.cosigners??[]).map(Rn),head:e&&
-S(_(e.head),rt),path:(e?.path??[]).map(Rn),result:t.result&&tf(t.result),answers:n.map(c=>S(_(c.bytes),
+epochs.length<=4096,"too many links or epochs"),{entry:s,before:kn(t.entry.previous_hash),signed:nf(
+s.type,s.payload),signer:t.signer===void 0?void 0:kn(t.signer),cosigners:(t.cosigners??[]).map(kn),head:e&&
+S(_(e.head),rt),path:(e?.path??[]).map(kn),result:t.result&&tf(t.result),answers:n.map(c=>S(_(c.bytes),
 os)),links:r.map(c=>S(_(c),wt)),certificate:S(_(o.bytes),Ve),ends:t.epochs.map(i),genesis:S(_(t.genesis),
-Pe),seen:t.witnessed===void 0?void 0:Ir(t.witnessed)}}a(rf,"readParts");function Rn(t){return _(t,32),
-t}a(Rn,"hex32");var Pa=a(t=>t.length?t:void 0,"unlessEmpty");function of(t,e){let{entry:n,certificate:r,
+Pe),seen:t.witnessed===void 0?void 0:Ir(t.witnessed)}}a(rf,"readParts");function kn(t){return _(t,32),
+t}a(kn,"hex32");var Pa=a(t=>t.length?t:void 0,"unlessEmpty");function of(t,e){let{entry:n,certificate:r,
 signed:o,head:s}=t,i;if(o?.kind===ne){let{key:f,request:l,expires:p,language:g,text:y}=o;i={key:f,request:l,
 expires:p,language:g,text:y},i={...i,gas:o.gas||void 0,cosigners:Pa(o.cosigners)}}let c=s&&o?.kind===
 ne?o.request-s.first:0n,u=s&&{place:c,count:s.count,head:e.batch.head,path:e.batch.path},d=r.votes.map(
@@ -1217,13 +1218,13 @@ bytes})),links:e.links,certificate:{index:r.at.index,term:xt(r.term),nodes:d,byt
 epochs:t.ends.map(({entry:f},l)=>{let{previous_hash:p,entry:g,certificate:y}=e.epochs[l];return{index:f.
 index,previous_hash:p,entry:g,certificate:y}}),genesis:e.genesis,witnessed:t.seen&&{checkpoint:e.witnessed.
 checkpoint,path:e.witnessed.path}}}a(of,"inWords");function Fr(t){h(t.length<=32<<20,"a receipt of m\
-ore than 32 MiB");try{let e=An(t);Rt(e.format,"juno receipt",3);let n=rf(e);return h(ie(e)===ie(of(n,
+ore than 32 MiB");try{let e=An(t);kt(e.format,"juno receipt",3);let n=rf(e);return h(ie(e)===ie(of(n,
 e)),"words that are not those of its bytes"),n}catch(e){throw e instanceof Y?e:new Y(`this is no rec\
 eipt: ${e}`)}}a(Fr,"readReceipt");function sf(t,e,n=[],r=n.length,o,s){let i=Ze(t,e,n,r,o,s);if(Dr(t))
 return i;let{entry:c,result:u}=Fr(typeof t=="string"?P(t):t),d="the receipt does not prove that the \
 command was applied";if(!u&&Ae[c.type]==="command")throw new Ye(`${d}: it has no result`,i);if(u&&u.
 status!=="ok")throw new qr(`${d}: it was refused with ${u.code}`,i);return i}a(sf,"verify");function Ze(t,e,n=[],r=n.
-length,o,s){let i=qt(e);if(Dr(t))return Ba(vt(t,e,n,r,o,s));let c=Fr(typeof t=="string"?P(t):t),{entry:u,
+length,o,s){let i=Ft(e);if(Dr(t))return Ba(vt(t,e,n,r,o,s));let c=Fr(typeof t=="string"?P(t):t),{entry:u,
 certificate:d,links:f}=c,l=c.genesis.ledger,p=Br(c.genesis,o,i),g=bt(c.genesis,c.ends),{members:y,voted:m}=Sr(
 On(c.genesis,d.term),g,d);h(u.index>1n||c.before===c.genesis.origin,"a first entry that follows no g\
 enesis");let x={index:u.index,hash:ee(c.before,u.index,u)};st(g,u.term,x);let T=[x.hash];if(pe(x,d.at))
@@ -1236,7 +1237,7 @@ proven: its chain hash is ${x.hash}, and with it everything before it`,m.length?
  of the ${y.voters.size} voters of epoch ${y.epoch} signed that entry ${d.at.index} is final: ${m.map(
 $=>`node${$}`).join(", ")}`:`because the chain leads to the recovery at index ${d.at.index}, which t\
 he ledger's id covers; no voter attests that entry`,...O,...E,...Ur(c.seen,l,x,n.map(Cr),r),...Mr(b,
-s),...Pr(b,p,i),`assumed: at most ${y.faulty} of those ${y.voters.size} voters lie`,n.length?Oa:Rr];
+s),...Pr(b,p,i),`assumed: at most ${y.faulty} of those ${y.voters.size} voters lie`,n.length?Oa:kr];
 if(i||I.push("not proven: that this is the ledger you mean; compare its hash"),v)throw new Ye(v,I.map(
 Ie));return I.map(Ie)}a(Ze,"verifyAnyResult");function Na(t,e){let n=t.genesis.clients.find(r=>r.key===
 e)?.name;return n?`proven: the genesis says that this is a key of ${JSON.stringify(n)}`:"attested on\
@@ -1265,9 +1266,9 @@ if(h(f||!s.length,"a message that is not that of any answer"),d.size<=n.faulty){
  of the ${n.faulty+1} voter signatures that it needs`;return{result:[],problem:`the result is not pr\
 oven: ${m}; the entry itself is proven`}}let l=o.value&&JSON.stringify(o.value),p=[o.status,o.code,l].
 filter(Boolean).join(" "),g=n.faulty+1,y=`it has ${d.size} of the voters' signatures, and needs ${g}`;
-return{result:[`proven: its result is ${p}; ${y}`]}}a(cf,"checkResult");var ws=2n**52n,kn=a(()=>BigInt("0x"+M(es(8))),"random64"),Gr=a(()=>ws+kn()%ws,"newCallTag"),Wr=a(()=>M(
+return{result:[`proven: its result is ${p}; ${y}`]}}a(cf,"checkResult");var ws=2n**52n,Rn=a(()=>BigInt("0x"+M(es(8))),"random64"),Gr=a(()=>ws+Rn()%ws,"newCallTag"),Wr=a(()=>M(
 es(16)),"newIdempotencyKey");function Sn(t){try{let{expires:e,request:n}=S(t,de);return e/ws===1n?n:
-void 0}catch(e){if(e instanceof Y)return;throw e}}a(Sn,"taggedRequest");async function Kr(t,e,n){let o=rn(
+void 0}catch(e){if(e instanceof Y)return;throw e}}a(Sn,"taggedRequest");async function Kr(t,e,n){let o=on(
 "SELECT log_index FROM commands WHERE client = ? AND request_id = ?",[e,n]),[s]=(await t.ask("/v1/qu\
 ery",o)).rows;if(!s)throw new te(`the gateway does not show request ${n} of ${e} yet`);return Number(
 s[0])}a(Kr,"findRequest");async function uf(t,e,n,r){async function o(s){return(await t.ask(`/v1/ent\
@@ -1288,11 +1289,11 @@ signed:e},n){if(Sn(n)||e?.kind!==ne)return t.payloadHash===j("",n);let r=a(s=>`$
  ${s.language} ${s.gas} ${s.cosigners}`,"fields"),o=S(n,de);return r(e)===r(o)&&e.text===o.text}a(Ca,
 "isOfPayload");async function df(t,e,n,r){let{head:o,signed:s,entry:i}=n,c=o&&s?.kind===ne&&s.request-
 o.first===BigInt(r);h(c,`entry ${i.index} is not command ${r} of a batch`);let u=await $n(t,e,Number(
-i.index)-r);return Ze(u.text,e),u.r}a(df,"firstOfBatch");async function ff(t,e,n,r){let[o,s]=[nn(r.command),
+i.index)-r);return Ze(u.text,e),u.r}a(df,"firstOfBatch");async function ff(t,e,n,r){let[o,s]=[rn(r.command),
 n.entry.index],i=`entry ${s} is not the command that was sent`;if(!Ca(n,o)){h(r.replayed,i);let c=await Kr(
 t,r.client,S(o,de).request),{text:u,r:d}=await $n(t,e,c);Ze(u,e),h(Ca(d,o)&&d.result&&!d.result.words.
 gas,i),h(d.result.value.startsWith(`replay of entry ${s} at `),i)}}a(ff,"checkSent");async function Ua(t,e,n,r){
-let[o,s]=[n.entry.index,r.entry],c=s&&S(nn(r.command),de).form===1?await df(t,e,n,s):n;if(await ff(t,
+let[o,s]=[n.entry.index,r.entry],c=s&&S(rn(r.command),de).form===1?await df(t,e,n,s):n;if(await ff(t,
 e,c,r),!n.result)return;let{status:u,code:d,value:f,message:l}=n.result,g=(d==="E-CONFLICT"&&r.code===
 "E-ID"&&/^the payment/.test(l)||d===(r.code??""))&&f===(r.value??""),y=r.status===(u==="ok"?"applied":
 "refused");h(g&&y,`entry ${o} has another result`)}a(Ua,"checkOutcome");async function Ma(t,e,n){let r=S(
@@ -1325,12 +1326,12 @@ verb==="Reverse"&&!t.header.date&&e.date>n&&(r.date=e.date),t.verb==="Capture"&&
 o.length&&(r.tags=Object.fromEntries(o)),ie({...e,postings:void 0})===ie(r)&&mf(t,e.postings)}a(za,"\
 entryMatches");function mf({verb:t,amount:e,postings:n},r){if(e){let i=["debit","credit"].map(c=>({...e,
 side:c,account:""}));return _n(r,i,"side","currency")}if(!n.length)return!0;if(t!=="Post")return _n(
-r,n,"account","side","currency");let o=r.map(i=>({...i,amount:Re(i.amount)})),s=n.map((i,c)=>xs(i)?{
+r,n,"account","side","currency");let o=r.map(i=>({...i,amount:ke(i.amount)})),s=n.map((i,c)=>xs(i)?{
 ...i,amount:o[c]?.amount}:i);return ie(o)===ie(s)&&Yr(r)}a(mf,"postingsMatch");var xs=a(t=>t.amount===
-zt[t.side],"isComputed");function Yr(t){let e=a(r=>t.filter(o=>o.side===r),"side");return t.every(r=>!r.
+Vt[t.side],"isComputed");function Yr(t){let e=a(r=>t.filter(o=>o.side===r),"side");return t.every(r=>!r.
 amount.startsWith("-"))&&_n(e("debit"),e("credit"),"currency")}a(Yr,"isBalanced");function _n(t,e,...n){
 let r=new Map;for(let[o,s]of[...t,...e].entries()){let i=JSON.stringify(n.map(m=>s[m])),[c,u]=r.get(
-i)??[0n,1n],[d="",f="1"]=Re(s.amount).split("%"),[l="",p=""]=d.split("."),[g,y]=[BigInt(l+p),BigInt(
+i)??[0n,1n],[d="",f="1"]=ke(s.amount).split("%"),[l="",p=""]=d.split("."),[g,y]=[BigInt(l+p),BigInt(
 f)*10n**BigInt(p.length)];r.set(i,[c*y+(o<t.length?g:-g)*u,u*y])}return[...r.values()].every(([o])=>o===
 0n)}a(_n,"sameTotals");function Va(t,e,n){return{verb:t,target:e,of:n,header:{},tags:[],postings:[]}}
 a(Va,"newStatement");function*Zr(t,e){let n=t.matchAll(Ha),r=a(()=>n.next().value?.[0]??"","next");for(let o=r();o;o=
@@ -1340,21 +1341,21 @@ ements");function yf(t,e,n){if(e==="run"&&(t.runs=!0),e==="force"&&(t.force=!0),
 e),e==="of"&&([t.of,t.hasOf]=[Te(n()),!0]),e==="index"&&(t.hasIndex=!0),e==="date"&&(t.header.date=n()),
 e==="ref"&&(t.header.reference=Te(n())),e==="memo"&&(t.header.memo=Te(n())||void 0),e==="tag"&&t.tags.
 push([Te(n()),Te(n())]),e==="amount"&&(t.amount={amount:n(),currency:n()}),e==="debit"||e==="credit"){
-let[r,o,s]=[Te(n()),n(),n()],i=o===zt[e]?o:Re(o);t.postings.push({account:r,side:e,amount:i,currency:s})}}
+let[r,o,s]=[Te(n()),n(),n()],i=o===Vt[e]?o:ke(o);t.postings.push({account:r,side:e,amount:i,currency:s})}}
 a(yf,"readClause");var In=63,Es="the deal's deadline has passed, but it can execute while deadlines are held";function Os(t){
-if(typeof t=="string")return t;let e=Qt(t);if(e.length===1)return e[0].text;if(!or(e))throw new RangeError(
-"a deal is one Group: at most 65,000 bytes, no groups");return en(e).text}a(Os,"dealText");function Ja(t){
+if(typeof t=="string")return t;let e=en(t);if(e.length===1)return e[0].text;if(!or(e))throw new RangeError(
+"a deal is one Group: at most 65,000 bytes, no groups");return tn(e).text}a(Os,"dealText");function Ja(t){
 let e=[{}],n=/"(?:[^"\\]|\\.)*"|[A-Za-z]+|[^ \t\r\n]/gs,r=/"(?:[^"\\]|\\.)*"|;[^\n]*|[()]/gs;for(let o=0,
 s=0,i="";;){let c=Object.assign(s?r:n,{lastIndex:o}),u=c.exec(t)?.[0];if(!u)return e;let d=e.at(-1),
 f="Do"in d&&i!=="id"?"Do":i;!s&&"{;".includes(u)?e.push({}):u[0]!=='"'?d[u]??="":/^[a-z]/i.test(f)&&
-(d[f]=Te(u)),[o,i]=[c.lastIndex,i==="Reverse"?"":u],s+=+(u==="(")-+(u===")")}}a(Ja,"statementsOf");var Ft=a(
-(t,e)=>Ja(t).find(n=>n[e])?.[e],"firstClause");function Xr(t){let e=ke(t)===3&&Ft(t,"ref");if(e)return e;
+(d[f]=Te(u)),[o,i]=[c.lastIndex,i==="Reverse"?"":u],s+=+(u==="(")-+(u===")")}}a(Ja,"statementsOf");var Gt=a(
+(t,e)=>Ja(t).find(n=>n[e])?.[e],"firstClause");function Xr(t){let e=Re(t)===3&&Gt(t,"ref");if(e)return e;
 throw new RangeError('a deal needs a reference: write Post ref "NAME" \u2026, or Group ref "NAME" { \u2026 }')}
-a(Xr,"dealReference");var Nn=a(t=>console.warn(`juno: ${t}`),"warn"),Qa=a(t=>t-Ct<Date.now(),"isLate");
+a(Xr,"dealReference");var Nn=a(t=>console.warn(`juno: ${t}`),"warn"),Qa=a(t=>t-Ut<Date.now(),"isLate");
 function*Ya(t,e){for(let n of Ja(t))n.Open&&!n.owner?yield`the sender will own the account ${W(n.Open)}`:
 n.Do?.trimStart().startsWith("CreateAccount")?yield`the sender will own the account of ${W(n.Do)}`:"\
 pending"in n&&!n.holder&&(yield`the sender will be the holder of ${W(n.ref??"")}, and can capture an\
-y part of it, also after the deal's deadline`);Ft(t,"id")||(yield"the deal has no id: no cosigner ca\
+y part of it, also after the deal's deadline`);Gt(t,"id")||(yield"the deal has no id: no cosigner ca\
 n withdraw it, and it executes twice if two parties propose it"),un(e+1n)?Qa(e)&&(yield Es):yield"th\
 e deal has no deadline"}a(Ya,"dealWarnings");function As(t){/^\s*Group\s+ref\s*"(?:[^"\\]|\\.)*"\s*\{\s*\}/.
 test(t)&&Nn("an empty group ends no deal that another client has proposed; a cosigner uses withdrawD\
@@ -1362,7 +1363,7 @@ eal")}a(As,"warnOfEmptyGroup");var ec=a((t="")=>({reference:`withdrawn:${j("",P(
 { Do id ${W(t)} "(do unit)" }`}),"idWithdrawal"),wf={open:"another proposal with its id can still ex\
 ecute; cancel the deal to end them all",paid:"it is already paid, by another command with its id",superseded:"\
 another command has used its id, so the agreement may have executed",unknown:"another proposal with \
-its id may have executed, or may still execute"};function Za(t,e){let n=Ft(t,"id")&&wf[e];return n?[
+its id may have executed, or may still execute"};function Za(t,e){let n=Gt(t,"id")&&wf[e];return n?[
 `deal ${W(Xr(t))}: ${n}`]:[]}a(Za,"idWarnings");var tc="1 FROM entry_references WHERE reference = ?",
 vs="item FROM trial WHERE command = ? AND signers = ? AND what = 'code'",nc="valid_to_index IS NULL",
 rc=a(t=>async(e,...n)=>(await t.run(`SELECT ${e} LIMIT 1`,n)).rows[0]?.[0],"cellsOf");async function oc(t,e){
@@ -1379,7 +1380,7 @@ d"),[i,c])}a(xf,"dealState");function Ts(t){try{let e=S(t,de);return e.cosigners
 1n&&un(e.request)?e:void 0}catch(e){if(e instanceof Y)return;throw e}}a(Ts,"readProposal");function Pn(t){
 if(!(t instanceof Uint8Array))throw new TypeError("want the bytes of a deal's file");let e=Ts(t);return h(
 e,"the file holds no deal: it is damaged, or a command with a request number"),e}a(Pn,"wantProposal");
-var bs=a(t=>k(t,P("deal")),"proposed"),Xa=a(t=>t.some(Boolean),"isSigned"),Jr=class{constructor(e,n,r){
+var bs=a(t=>R(t,P("deal")),"proposed"),Xa=a(t=>t.some(Boolean),"isSigned"),Jr=class{constructor(e,n,r){
 this.gateway=e;this.genesis=n;this.key=r}gateway;genesis;key;static{a(this,"Dealer")}get signer(){if(!this.
 key)throw new TypeError("a deal has to be signed: open the ledger with a key");return this.key}sign(e){
 return yt(this.signer,ne,this.genesis.ledger,e)}async findKey(e,n){let r=`SELECT subject, public_key\
@@ -1389,32 +1390,32 @@ this.genesis.clients.find(s=>n===(e==="subject"?s.name:V(s.key)))}async keyOf(e)
 test(e))return e;let n=await this.findKey("subject",e);if(n)return V(n.key);throw new RangeError(`no\
  client "${e}" is visible; a limited sender gives the key id`)}altered(e){let{ledger:n}=this.genesis;
 return`bad signature of key ${e}: the deal was altered, or is for another ledger than ${n}`}async party(e,n,r){
-let o=await this.findKey("key_id",e);if(o&&r){let s=vr(ne,this.genesis.ledger,n);h(Dt(o.key,s,r),this.
+let o=await this.findKey("key_id",e);if(o&&r){let s=vr(ne,this.genesis.ledger,n);h(Lt(o.key,s,r),this.
 altered(e))}return{key:e,client:o?.name,signed:!!r}}async own(e){let[n,{id:r}]=[Pn(e),this.signer];if(n.
 key!==r){let o=`the deal's state is ${(await this.read(e)).state}`;throw new Y(`the sender of the de\
 al is key ${n.key}, not ${r}; ${o}`)}return h(M(n.signature)===M(this.sign(bs(n.cosigned))),this.altered(
 r)),n}async propose(e,{cosigners:n,until:r}){if(!Array.isArray(n)||n.some(d=>typeof d!="string"))throw new TypeError(
 "cosigners is a list of client names or key ids");if(Xr(e),P(e).length>65536)throw new RangeError("t\
-he text of a deal has at most 64 KiB");let[o,{id:s}]=[Ct+BigInt(Date.parse(kt(r))),this.signer],i=(await Promise.
+he text of a deal has at most 64 KiB");let[o,{id:s}]=[Ut+BigInt(Date.parse(Rt(r))),this.signer],i=(await Promise.
 all(n.map(d=>this.keyOf(d)))).sort();if(!i.length||i.length>In||new Set([s,...i]).size<=i.length)throw new RangeError(
-`want 1 to ${In} different cosigners besides the sender`);let c=k(z(i.length),_(i.join(""))),u=dn(s,
-o,1n,k(z(3),ae(P(e)),z(0),c));for(let d of Ya(e,o))Nn(d);return k(u,this.sign(bs(u)),new Uint8Array(
+`want 1 to ${In} different cosigners besides the sender`);let c=R(z(i.length),_(i.join(""))),u=dn(s,
+o,1n,R(z(3),ae(P(e)),z(0),c));for(let d of Ya(e,o))Nn(d);return R(u,this.sign(bs(u)),new Uint8Array(
 64*i.length))}async read(e){let n=await this.terms(e);try{let[r,o]=await xf(this.gateway,n);n.state=
 r,["open","executed","paid"].includes(r)||n.warnings.push(...Za(n.text,o))}catch(r){if(!(r instanceof
 q)||r instanceof te)throw r}return n}async terms(e){let n=Pn(e),r=a((o,s)=>this.party(n.cosigners[s],
 n.cosigned,Xa(o)?o:void 0),"cosigner");return{ledger:this.genesis.ledger,sender:await this.party(n.key,
 bs(n.cosigned),n.signature),cosigners:await Promise.all(n.cosignatures.map(r)),text:n.text,reference:Xr(
-n.text),until:new Date(Number(n.request-Ct)),gas:Number(n.gas),id:Ft(n.text,"id"),warnings:[...Ya(n.
+n.text),until:new Date(Number(n.request-Ut)),gas:Number(n.gas),id:Gt(n.text,"id"),warnings:[...Ya(n.
 text,n.request)],state:"unknown"}}async cosign(e,n){let[r,{id:o}]=[Pn(e),this.signer],{text:s,warnings:i}=await this.
 terms(e);return h(s===n,`the deal has another text than the agreed one: ${s}`),h(r.cosigners.includes(
 o),`the sender has not named key ${o} as a cosigner`),i.forEach(Nn),r.cosignatures[r.cosigners.indexOf(
-o)]=this.sign(r.cosigned),k(r.cosigned,r.signature,...r.cosignatures)}async numbered(e,n){let r=await this.
+o)]=this.sign(r.cosigned),R(r.cosigned,r.signature,...r.cosignatures)}async numbered(e,n){let r=await this.
 own(e),o=r.cosigners.filter((i,c)=>!Xa(r.cosignatures[c]));h(!o.length,`the deal is not signed yet b\
-y ${o.join(", ")}`),Qa(r.request)&&Nn(Es);let s=dn(r.key,n,r.request,r.terms);return k(s,this.sign(k(
+y ${o.join(", ")}`),Qa(r.request)&&Nn(Es);let s=dn(r.key,n,r.request,r.terms);return R(s,this.sign(R(
 s,...r.cosignatures)),...r.cosignatures)}async warnAfterWithdrawal(e){let{key:n,text:r}=Pn(e);if(n!==
-this.signer.id)return;let o=oc(this.gateway,Ft(r,"id")).catch(()=>"unknown");Za(r,await o).forEach(Nn)}async withdrawal(e,n){
+this.signer.id)return;let o=oc(this.gateway,Gt(r,"id")).catch(()=>"unknown");Za(r,await o).forEach(Nn)}async withdrawal(e,n){
 if(!Pn(e).cosigners.includes(this.signer.id)){let{text:u}=await this.own(e);if(!n)return`Group ref ${W(
-Xr(u))} { }`;h(Ft(u,"id"),"not cancelled: a deal without an id can only be withdrawn")}let{id:r,sender:o}=await this.
+Xr(u))} { }`;h(Gt(u,"id"),"not cancelled: a deal without an id can only be withdrawn")}let{id:r,sender:o}=await this.
 terms(e);h(r,`not withdrawn: the sender of the deal is key ${o.key}, and without an id only the send\
 er can withdraw it; ask for that, or rotate your key`);let{reference:i,body:c}=ec(r);return`Group re\
 f ${W(i)} ${c}`}};var sc={...Bn,Capture:"captured"};function ic(t){let e=t.time.slice(0,10),n=t.journal?.map(r=>{let o=!t.
@@ -1432,12 +1433,12 @@ if(!e||!cc(uc(e),[sc[n],r,s]))return!1;if(n!=="pending")return!0;let i=e.posting
 f.amount),c=["account","side","currency"],u=o.filter(xs),d=a(f=>f.filter(l=>!u.some(p=>c.every(g=>l[g]===
 p[g]))),"stated");return i&&_n(d(e.postings),d(o),...c)&&Yr(e.postings)}a(vf,"changeMatches");async function*dc(t,e,n,r,o,s){let i=Number(n),c=`follow=1&payload=1${r?"&journal=all":""}${o?"&pend\
 ing=all":""}`;s&&(c+="&balances=1");for(let u=i===1?e:void 0;;){let d=1e3;try{let{url:f,response:l}=await t.
-open(`/v1/entries?from=${i}&${c}`);for await(let p of Tf(l,t,f)){let g=Rs(i,()=>Ef(JSON.parse(p),i,u)),
-y=Rs(i,()=>Of(g));try{Rs(i,()=>{Af(o?ic(g):g,r,y);let m=o?ac(g,y):!g.pending_changes;h(m,`the conten\
+open(`/v1/entries?from=${i}&${c}`);for await(let p of Tf(l,t,f)){let g=ks(i,()=>Ef(JSON.parse(p),i,u)),
+y=ks(i,()=>Of(g));try{ks(i,()=>{Af(o?ic(g):g,r,y);let m=o?ac(g,y):!g.pending_changes;h(m,`the conten\
 t of entry ${i} was altered`)})}catch(m){throw await ni(t,i),m}s&&(g.balances??=[]),[u,i]=[g.hash,i+
 1],yield g}}catch(f){if(!Ee(f))throw f;d=Math.min(Math.max(Pt(f),d),No)}await t.limit.pause(d)}}a(dc,
-"followLog");function Rs(t,e){try{return e()}catch(n){throw n instanceof Y?n:new Y(`entry ${t} is ma\
-lformed: ${n}`)}}a(Rs,"refuseMalformed");function Ef(t,e,n=t.prev_hash){h(t.index===e,`entry ${e} wa\
+"followLog");function ks(t,e){try{return e()}catch(n){throw n instanceof Y?n:new Y(`entry ${t} is ma\
+lformed: ${n}`)}}a(ks,"refuseMalformed");function Ef(t,e,n=t.prev_hash){h(t.index===e,`entry ${e} wa\
 s left out`);let r=(t.prev_hash??(e===1&&n))===n;h(r,`entry ${e} does not follow the one before it`),
 _(n,32),_(t.payload_hash,32);let[o,s]=t.term.split(".").map(BigInt),[i,c]=[o<<32n|s,BigInt(Date.parse(
 t.time))],u={term:i,time:c,type:Ae.indexOf(t.type),payloadHash:t.payload_hash};for(let l=Ae.length;u.
@@ -1455,7 +1456,7 @@ pplied";h(c&&Ga(n.text,t.pending,s.client),r)}if(!t.journal)return;let i=n.langu
 journal,o,s.client):e&&Wa(t.journal,o);h(i&&s.status==="applied",r)}a(Af,"checkMovements");async function*Tf(t,e,n){
 let[r,o]=[t.body.getReader(),new TextDecoder];try{for(let s="";;){let{done:i,value:c}=await e.failover.
 readFeed(n,r.read());if(i)return;let u=(s+o.decode(c,{stream:!0})).split(`
-`);s=u.pop(),yield*u.filter(Boolean)}}finally{await r.cancel()}}a(Tf,"lines");var fc=1e3,ks="SELECT kind FROM accounts WHERE name = ? LIMIT 1",hc={sql:a(t=>`SELECT log_index, op,\
+`);s=u.pop(),yield*u.filter(Boolean)}}finally{await r.cancel()}}a(Tf,"lines");var fc=1e3,Rs="SELECT kind FROM accounts WHERE name = ? LIMIT 1",hc={sql:a(t=>`SELECT log_index, op,\
  side, amount, currency, balance_after, actor, reference, date, memo, committed_at FROM postings WHE\
 RE account = ? AND log_index >= ? ${t}`,"sql"),key:["log_index","op"],fields:"index _ side amount cu\
 rrency balance_after client reference date memo committed_at"},lc={sql:a(t=>`SELECT log_index, refer\
@@ -1463,22 +1464,22 @@ ence, side, p.currency, sum(p.amount), p.actor, holder, expires_at FROM pending_
 ing_entries USING (reference, log_index) WHERE account = ? AND p.state = 'pending' AND log_index >= \
 ? ${t} GROUP BY 1, 2, 3, 4, 6, 7, 8`,"sql"),key:["log_index","reference","side","p.currency"],fields:"\
 index reference side currency amount client holder expires_at"};async function Ss(t,e,n){let r=await t.
-run({sql:ks,at:n},[e]);if(r.rows.length)return r;throw Yt(404,"E-NOACCT",`there is no account ${JSON.
+run({sql:Rs,at:n},[e]);if(r.rows.length)return r;throw Zt(404,"E-NOACCT",`there is no account ${JSON.
 stringify(e)}`)}a(Ss,"requireAccount");async function pc(t,e,n){let{rows:r}=await t.run({sql:"SELECT\
- 1 FROM currencies WHERE name = ?",at:n},[e]);if(!r.length)throw Yt(404,"E-CURRENCY",`there is no cu\
+ 1 FROM currencies WHERE name = ?",at:n},[e]);if(!r.length)throw Zt(404,"E-CURRENCY",`there is no cu\
 rrency ${JSON.stringify(e)}`)}a(pc,"requireCurrency");async function*$s(t,{sql:e,key:n,fields:r},o,s){
 Ue(o,"account");let i=(await Ss(t,o,s.at)).head.index,c=r.split(" ");for(let u=[];;){let d=u.length?
 `AND (${n}) > (${n.map(()=>"?")})`:"",f={sql:`${e(d)} ORDER BY ${n} LIMIT ${fc}`,at:i},{rows:l}=await t.
 run(f,[o,u[0]??s.start??1,...u]);for(let p of l){let g=Object.fromEntries(c.map((y,m)=>[y,p[m]]));delete g.
 _,yield{...g,side:g.side==="D"?"debit":"credit"}}if(l.length<fc)return;u=l.at(-1).slice(0,n.length)}}
-a($s,"accountRows");function Rf(t){return t===null?{type:"null"}:typeof t=="object"?t:typeof t!="number"?{type:typeof t==
+a($s,"accountRows");function kf(t){return t===null?{type:"null"}:typeof t=="object"?t:typeof t!="number"?{type:typeof t==
 "boolean"?"boolean":"text",value:String(t)}:{type:Number.isInteger(t)&&Math.abs(t)<2**63?"integer":"\
-amount",value:`${t}`}}a(Rf,"typed");function gc(t){let[,e,n="",r="1"]=/^([+-]?\d+)(?:\.(\d+))?(?:%([1-9]\d*))?$/.
+amount",value:`${t}`}}a(kf,"typed");function gc(t){let[,e,n="",r="1"]=/^([+-]?\d+)(?:\.(\d+))?(?:%([1-9]\d*))?$/.
 exec(t.replaceAll(",",""))??[];if(e)return[BigInt(e+n),BigInt(r)*10n**BigInt(n.length)]}a(gc,"ratio");
-function kf(t,e){if(t.type==="null"||t.type==="any")return e.type==="null";let[n,r]=[t.value,e.value];
+function Rf(t,e){if(t.type==="null"||t.type==="any")return e.type==="null";let[n,r]=[t.value,e.value];
 if(t.type!==e.type||n===void 0||r===void 0)return!1;if(t.type==="real")return Number(n)===Number(r);
 if(t.type==="bytes")return n.toLowerCase()===r;if(!["integer","index","amount"].includes(t.type))return n===
-r;let[o,s]=[gc(n),gc(r)];return o!==void 0&&s!==void 0&&o[0]*s[1]===s[0]*o[1]}a(kf,"sameArgument");async function Qr(t,e,n,r){
+r;let[o,s]=[gc(n),gc(r)];return o!==void 0&&s!==void 0&&o[0]*s[1]===s[0]*o[1]}a(Rf,"sameArgument");async function Qr(t,e,n,r){
 if(ys.test(n.sql))throw new RangeError("pass settings as dialect and timezone, and not in the statem\
 ent");let{headers:o,text:s}=await t.send("/v1/query/receipt",n),i=o.get("Juno-Warning");i&&console.warn(
 `juno: ${i}`);let c=vt(s,e),u=a(x=>x.replace(/^[ \t\r\n]+/,""),"trimmed");h(u(c.sql)===u(n.sql),"the\
@@ -1486,20 +1487,20 @@ ent");let{headers:o,text:s}=await t.send("/v1/query/receipt",n),i=o.get("Juno-Wa
 !l,"the receipt is limited to some accounts; pass limited: true to accept that");let g=d===(n.dialect||
 "juno")&&f===(n.timezone??"");h(g&&!Object.keys(p).length,"the receipt has other settings"),h(!n.at||
 c.at===BigInt(n.at),`the receipt was asked at entry ${c.at}`);let y=JSON.parse(JSON.stringify(n.args)).
-map(Rf),m=y.length===c.args.length&&c.args.every((x,T)=>x.name===void 0&&kf(y[T],x));return h(m,"the\
+map(kf),m=y.length===c.args.length&&c.args.every((x,T)=>x.name===void 0&&Rf(y[T],x));return h(m,"the\
  receipt has other arguments"),s}a(Qr,"fetchQueryReceipt");var Sf=4096n,$f="SELECT subject FROM keys WHERE key_id = ?1 AND subject = ?2 AND EXISTS (SELECT 1 FR\
 OM commands WHERE client = ?2 AND request_id = ?3) AND NOT EXISTS (SELECT 1 FROM commands WHERE clie\
 nt = ?2 AND request_id = ?4)";async function mc(t,e,n){try{let r=S(n,de),o=await t.ask(`/v1/keys/${r.
 key}`),s=BigInt(o.highest_request);if(s<=r.request+Sf)return!1;let i=[s,r.request].map(d=>({type:"in\
 teger",value:`${d}`})),c=[r.key,o.client,...i],u=await Qr(t,e,{sql:$f,args:c},!1);return vt(u,e).rows.
-length>0}catch{return!1}}a(mc,"isPassed");var _s=2,Bs=1,_f=524288,Ps=1025,yc=1n<<22n,wc=a(t=>t+yc+kn()%yc,"farAhead");function xc(t,e){let n=j(
+length>0}catch{return!1}}a(mc,"isPassed");var _s=2,Bs=1,_f=524288,Ps=1025,yc=1n<<22n,wc=a(t=>t+yc+Rn()%yc,"farAhead");function xc(t,e){let n=j(
 "juno1/client-batch",P(t.join(`
 `))).slice(0,32);return[To(`Group key ${W(e)} digest "${n}"`,t[0]),...t.slice(1)]}a(xc,"keyedTexts");
 function Bf(t){let e=t.map(n=>j("\0",n));for(;e.length>1;){let n=[];for(let r=0;r<e.length;r+=2)n.push(
 r+1<e.length?j("",e[r],e[r+1]):e[r]);e=n}return e[0]}a(Bf,"rootOf");function Pf(t){let e=new Uint8Array(
 t.reduce((r,o)=>r+o.length,0)),n=0;for(let r of t)e.set(r,n),n+=r.length;return e}a(Pf,"joinAll");function Ns(t,e,n,r,o=_s){
-let s=_(t.id),i=k(K(257,2),s),c=z(Gr()),u=r.map((p,g)=>k(i,z(n+BigInt(g)),c,K(ke(p),1),ae(P(p)))),d=k(
-z(n),z(u.length)),f=k(K(o,1),s,d,_(Bf(u))),l=new Uint8Array(o===Bs?1:0);return Pf([l,f,yt(t,mt,e,f),
+let s=_(t.id),i=R(K(257,2),s),c=z(Gr()),u=r.map((p,g)=>R(i,z(n+BigInt(g)),c,K(Re(p),1),ae(P(p)))),d=R(
+z(n),z(u.length)),f=R(K(o,1),s,d,_(Bf(u))),l=new Uint8Array(o===Bs?1:0);return Pf([l,f,yt(t,mt,e,f),
 ...u.map(ae)])}a(Ns,"signBatch");function bc(t,e){let n=[],r=0;for(let o of t.slice(0,Math.min(e,Ps-
 1))){if(r>_f||r&&/\b(Do|run)\s*"[^A-Za-z]/.test(o))break;n.push(o),r+=P(o).length}return n}a(bc,"fir\
 stTexts");function vc(t,e){let n=new Qe(t[0]?t:t.subarray(1));return rt(n),Array.from({length:e},()=>n.
@@ -1520,24 +1521,24 @@ exec(n);return s?{...t,message:`${s[2]??"a condition"}: ${s[1]}`}:t}a(Mf,"restat
 let n=a(async({id:o})=>(await t.ask(`/v1/keys/${o}`)).client,"owner");if(e.length)return Promise.all(
 e.map(n));let r=(await t.send("/v1/genesis")).headers.get("Juno-Signer");if(r)return new URLSearchParams(
 r).getAll("client");throw new q("the gateway names no client that it signs as: open the ledger with \
-a key")}a(Hf,"signerNames");async function Rc(t,e,n){let r=await t.retryRead(u=>Hf(u,e)),{rows:o}=await t.
+a key")}a(Hf,"signerNames");async function kc(t,e,n){let r=await t.retryRead(u=>Hf(u,e)),{rows:o}=await t.
 run(Nf,[n.text,r.join(",")]),s=["status","code","message","value"].flatMap(u=>{let d=o.filter(([f])=>f===
 u).map(([,f])=>f);return d.length?[[u,d.join(`
 `)]]:[]}),i=o.filter(([u])=>u==="change").map(([,u,d,f])=>({item:u,before:d,after:f})),c={...Object.
-fromEntries(s),changes:i};return"expect"in n.body?Mf(c):c}a(Rc,"tryCommand");var eo=class{static{a(this,"Turns")}waiting=new Set;running=new Set;async take(e,n,r){let o={alone:e,
+fromEntries(s),changes:i};return"expect"in n.body?Mf(c):c}a(kc,"tryCommand");var eo=class{static{a(this,"Turns")}waiting=new Set;running=new Set;async take(e,n,r){let o={alone:e,
 begin:a(()=>{},"begin")},s=new Promise(i=>o.begin=i);this.waiting.add(o),this.admit();try{return await n.
 wait(s),await r()}finally{this.waiting.delete(o),this.running.delete(o),this.admit()}}admit(){for(let e of this.
 waiting){let[n]=this.running;if(n&&(n.alone||e.alone||this.running.size===256))return;this.waiting.delete(
 e),this.running.add(e),e.begin()}}};var jf=64,Df=256n,Lf=2048n,qf=1024;async function Et(t){let e=await t.catch(n=>{throw n instanceof q&&
 n.details.code?.startsWith("E-")&&!Ee(n)?new $t(n.details):n});if(e.status!=="applied")throw new $t(
-e);return e}a(Et,"declinable");function kc(t,e){return W(t),se(e,["client","at"]),$e(e,"client","to \
-search the references of all clients"),{reference:t,...e}}a(kc,"lookupParameters");var Cn=class t extends ft{constructor(n,r,o,s){
+e);return e}a(Et,"declinable");function Rc(t,e){return W(t),se(e,["client","at"]),$e(e,"client","to \
+search the references of all clients"),{reference:t,...e}}a(Rc,"lookupParameters");var Cn=class t extends ft{constructor(n,r,o,s){
 super();this.gateway=n;this.key=r;this.hash=o;this.genesis=s}gateway;key;hash;genesis;static{a(this,
 "Ledger")}numbers={next:1n};rules=new Set;outcomes=[];turns=new eo;cosigners=[];static async open(n,r={}){
 if(se(r,["key","token","ledger","timeout","raiseOnRefusal"]),$e(r,"ledger","to let the gateway choos\
 e the ledger"),(r.raiseOnRefusal??!0)!==!0)throw new RangeError("a refused write always throws: catc\
 h Declined, or use applyEach");let o=new Nt(new Bt(n),r.token,new ze(r.timeout)),s=o.withLimit(o.limit.
-started()),{genesis:i}=await s.get("/v1/genesis"),c=S(nn(i),Pe),u=c.ledger,d=new t(o,r.key,u,c);if(h(
+started()),{genesis:i}=await s.get("/v1/genesis"),c=S(rn(i),Pe),u=c.ledger,d=new t(o,r.key,u,c);if(h(
 (r.ledger??u)===u,`${d.url} serves ledger ${u}`),!r.key)return d;let f=await s.get(`/v1/keys/${r.key.
 id}`);return d.numbers.next=BigInt(f.next_request),d}get url(){return this.gateway.addresses.current}withOptions(n){
 if(se(n,["timeout","signal","cosigners","balances","read"]),![void 0,"quorum","local"].includes(n.read))
@@ -1549,13 +1550,13 @@ In)throw new RangeError(`want at most ${In} different cosigners besides the send
 [...i].sort((d,f)=>d.id<f.id?-1:1),c}withLimit(n,r){let o=this.gateway.withLimit(n,r);return Object.
 assign(Object.create(Object.getPrototypeOf(this)),this,{gateway:o})}started(){return this.withLimit(
 this.gateway.limit.started())}async skipUsedNumbers(n){let{numbers:r}=this,o=await this.gateway.ask(
-`/v1/keys/${this.key.id}`),s=BigInt(o.highest_request);s-r.next>=n&&(r.next=s+1n+kn()%Df)}sign(n,r=Gn(
+`/v1/keys/${this.key.id}`),s=BigInt(o.highest_request);s-r.next>=n&&(r.next=s+1n+Rn()%Df)}sign(n,r=Gn(
 n),...o){let[s]=o,{key:i,cosigners:c}=this;if(!i)throw new Error("a command has to be signed: open t\
 he ledger with a key");if(o.length&&$e({expires:s},"expires","for a command without expiry"),s&&!St(
 n))throw new RangeError('a command that expires needs a reference: write Post ref "NAME" \u2026, or Group\
- ref "NAME" { \u2026 }');let u=k(z(this.numbers.next++),z(s||Gr())),d=c.map(({id:y})=>_(y)),f=k(K(d.
-length?258:256,2),_(i.id),u),l=d.length?[z(0),z(d.length),...d]:[],p=k(f,K(r,1),ae(P(n)),...l),g=c.map(
-y=>yt(y,ne,this.hash,p));return k(p,yt(i,ne,this.hash,k(p,...g)),...g)}async submit(n,r){return Et(this.
+ ref "NAME" { \u2026 }');let u=R(z(this.numbers.next++),z(s||Gr())),d=c.map(({id:y})=>_(y)),f=R(K(d.
+length?258:256,2),_(i.id),u),l=d.length?[z(0),z(d.length),...d]:[],p=R(f,K(r,1),ae(P(n)),...l),g=c.map(
+y=>yt(y,ne,this.hash,p));return R(p,yt(i,ne,this.hash,R(p,...g)),...g)}async submit(n,r){return Et(this.
 sendPayload(n,r))}async sendPayload(n,r){if(Ts(n))return this.started().submitDeal(n,r);let{gateway:o}=this.
 started(),s=a(d=>new Ge(n,d),"unknown"),i=a(()=>Ma(o,this.hash,n),"taken"),c=n[0]===_s?Oc:Ia,u=a(()=>c(
 o,n,i),"attempt");try{return this.remember(await zr(u,o.limit,s,r))}catch(d){throw!(d instanceof Se)||
@@ -1583,19 +1584,19 @@ this.key,s=n.length;for(;o&&r.length<n.length;){let i=await this.sendFirst(o,bc(
 r.push(...i.map(c=>this.remember(c))),s=2*i.length}for(let i of n.slice(r.length))r.push(await this.
 sendText(i))}async requireRules(n){let r=new Map(n.filter(o=>o.needs).map(o=>[o.rules,o.needs]));for(let[
 o=ei,s]of r)this.rules.has(o)||await ri(this.gateway,s,o)&&this.rules.add(o)}async write(n,r){let o=r();
-return As(o.text),Et(this.started().sendWrite(o,Xt(n,[o])))}async sendWrite(n,r){return await this.requireRules(
+return As(o.text),Et(this.started().sendWrite(o,Jt(n,[o])))}async sendWrite(n,r){return await this.requireRules(
 [n]),this.key?this.sendText(r?Yn(n.text,r):n.text):this.haveSigned(n,r??Wr())}async haveSigned({method:n,
 path:r,body:o},s){let{gateway:i}=this;i.addresses.urls.length>1&&await this.requireRules([{needs:"an\
  unsigned write through several gateways",rules:Qs}]);let c=a(u=>new Ge(new Uint8Array,u,s),"unknown");
 return zr(()=>i.askWrite(r,o,n,s),i.limit,c)}get dryRun(){return new tr(async(n,r)=>{let[o,s]=[r(),this.
-started()];if(Xt(n,[]))throw new TypeError("a dry run takes no idempotencyKey");return await s.requireRules(
-[o]),Rc(s.gateway,this.key?[this.key,...this.cosigners]:[],o)})}async postAll(n,r={}){return Et(this.
+started()];if(Jt(n,[]))throw new TypeError("a dry run takes no idempotencyKey");return await s.requireRules(
+[o]),kc(s.gateway,this.key?[this.key,...this.cosigners]:[],o)})}async postAll(n,r={}){return Et(this.
 started().sendAll(bi(n),r,!0))}async applyAll(n,r={}){let o=this.cosigners.length>0;return Et(this.started().
-sendAll(Qt(n),r,o))}async sendAll(n,r,o){dt(r,[]);let s=Xt(r,n);if(!n.length)throw new RangeError("a\
- batch has no entries");if(await this.requireRules(n),!this.key)return this.sendWrite(en(n),s);if(o&&
-or(n))return Ei(await this.sendWrite(en(n),s),n.length);if(this.cosigners.length)throw new RangeError(
+sendAll(en(n),r,o))}async sendAll(n,r,o){dt(r,[]);let s=Jt(r,n);if(!n.length)throw new RangeError("a\
+ batch has no entries");if(await this.requireRules(n),!this.key)return this.sendWrite(tn(n),s);if(o&&
+or(n))return Ei(await this.sendWrite(tn(n),s),n.length);if(this.cosigners.length)throw new RangeError(
 "a cosigned batch is one Group: at most 65,000 bytes, no groups");let i=n.map(c=>c.text);return this.
-sendBatch(this.key,i,s)}async applyEach(n,r={}){dt(r,[]);let[o,s]=[Qt(n),this.started()],i=Xt(r,o)??
+sendBatch(this.key,i,s)}async applyEach(n,r={}){dt(r,[]);let[o,s]=[en(n),this.started()],i=Jt(r,o)??
 Wr();if(o.length>_o)throw new RangeError(`applyEach takes at most ${_o} commands`);if(await s.requireRules(
 o),o.length&&!this.key){let u={method:"POST",path:"/v1/batches/each",body:Bo(o)};return(await s.haveSigned(
 u,i)).outcomes}let c=[];try{if(o.length){let d=await s.sendText(Yn("(now)",i));if(d.code==="E-IDEMPO\
@@ -1608,20 +1609,20 @@ s,r,i.index),{account:n,kind:u,currency:r,balance:"0",book_balance:"0",...{pendi
 if(typeof r!="string")throw new TypeError(`account is ${r}: set it, or call allBalances for all acco\
 unts`);if(r==="")throw new RangeError("account is empty");return this.readBalances(r,o)}async allBalances(n={}){
 return this.readBalances(void 0,n)}async readBalances(n,r){se(r,["date","at"]);let{gateway:o}=this.started(),
-s=r.date===void 0?void 0:Jt(r.date),i=[];for(let c=r.at,u;;){let d=await o.get("/v1/balances",{account:n,
+s=r.date===void 0?void 0:Qt(r.date),i=[];for(let c=r.at,u;;){let d=await o.get("/v1/balances",{account:n,
 date:s,at:c,after:u});if(i.push(...d.balances),d.next===null)break;[c,u]=[d.index,d.next]}return n&&
-!i.length&&!(await o.run(ks,[n])).rows.length&&console.warn(`juno: there is no account ${JSON.stringify(
+!i.length&&!(await o.run(Rs,[n])).rows.length&&console.warn(`juno: there is no account ${JSON.stringify(
 n)}`),i}postings(n,r={}){return se(r,["start","at"]),$s(this.gateway,hc,n,r)}openHolds(n,r={}){return se(
-r,["at"]),$s(this.gateway,lc,n,r)}async lookup(n,r={}){let o=kc(n,r);try{let{entries:s}=await this.gateway.
+r,["at"]),$s(this.gateway,lc,n,r)}async lookup(n,r={}){let o=Rc(n,r);try{let{entries:s}=await this.gateway.
 get("/v1/journal",o);return s.map(va)}catch(s){if(!(s instanceof q)||s.status!==409)throw s;let i=`4\
-09: ${JSON.stringify(n)} is a pending entry: see lookupPending`;throw Object.assign(new Vt(i),{details:s.
-details})}}async lookupPending(n,r={}){let[o,s]=[kc(n,r),this.started()];await s.requireRules([{needs:"\
+09: ${JSON.stringify(n)} is a pending entry: see lookupPending`;throw Object.assign(new Yt(i),{details:s.
+details})}}async lookupPending(n,r={}){let[o,s]=[Rc(n,r),this.started()];await s.requireRules([{needs:"\
 a pending entry"}]);let{entries:i}=await s.gateway.get("/v1/pending",o);return i.map(({life:c,...u})=>({
 ...u,tags:u.tags??{},...hs(c)}))}async query(n,...r){return(await this.gateway.run(n,r)).rows}async rows(n,...r){
 let{columns:o,rows:s}=await this.gateway.run(n,r),i=o.map(({name:u})=>u),c=i.find((u,d)=>i.indexOf(u)<
 d);if(c!==void 0)throw new RangeError(`two columns are named ${JSON.stringify(c)}: rename one with A\
 S`);return s.map(u=>Object.fromEntries(i.map((d,f)=>[d,u[f]])))}async queryReceipt(n,...r){let o=typeof n!=
-"string"&&n.limited===!0,s=rn(n,r);return this.gateway.retryRead(i=>Qr(i,this.hash,s,o))}async receipt(n){
+"string"&&n.limited===!0,s=on(n,r);return this.gateway.retryRead(i=>Qr(i,this.hash,s,o))}async receipt(n){
 let r=this.outcomes.filter(o=>Number(o.index)===Number(n));return(await this.agreeingReceipt(n,r)).text}agreeingReceipt(n,r){
 return this.gateway.retryRead(async o=>{let s=await $n(o,this.hash,n);for(let i of r)await Ua(o,this.
 hash,s.r,i);return s})}async prove(n,r=[],o){if(!n.command)throw new RangeError("the gateway signed \
@@ -1648,9 +1649,9 @@ clients.includes(e))throw new RangeError(`there is no client ${e}: want one of $
 /keys/${e}.key`,"utf8"))}async ledger(e,n={}){let r=this.token===void 0?{}:{token:this.token};return Cn.
 open(this.url,{...r,...n,key:this.key(e)})}async advance(e){this.gateway.send(`advance ${Fn(e)}`),this.
 newest=await this.gateway.reply()}close(){return this.gateway.stop()}};export{rr as Batch,Io as Books,$t as Declined,Cn as Ledger,Fe as Newer,qr as NotApplied,Se as NumberTooOld,
-Ce as NumberUsed,Vt as PendingReference,q as Problem,Y as Refused,Is as Scratch,te as Unavailable,Ge as Unknown,
-Ye as UnprovenResult,_d as credit,$d as debit,Tr as formats,Dt as goodSignature,Dr as isQueryReceipt,
-ke as languageOf,ts as readKey,sf as verify,Ze as verifyAnyResult,Od as verifyExport,vt as verifyQuery,
+Ce as NumberUsed,Yt as PendingReference,q as Problem,Y as Refused,Is as Scratch,te as Unavailable,Ge as Unknown,
+Ye as UnprovenResult,_d as credit,$d as debit,Tr as formats,Lt as goodSignature,Dr as isQueryReceipt,
+Re as languageOf,ts as readKey,sf as verify,Ze as verifyAnyResult,Od as verifyExport,vt as verifyQuery,
 Ie as visible,S as whole};
 /*! Bundled license information:
 

@@ -1,5 +1,5 @@
 // Package manage describes what a managing token may do at a gateway of many books: create a book,
-// list the books, and issue and revoke their tokens. Package gateway has the HTTP routes, and
+// list the books, and list, issue and revoke their tokens. Package gateway has the HTTP routes, and
 // package serve does the work. The subcommands juno token and juno status --books use the same
 // types, so that the shell and the routes agree.
 //
@@ -21,6 +21,11 @@ type Books interface {
 	Create(ctx context.Context, book string) (juno.ClusterID, error)
 	// List returns all books in the order of their names.
 	List(ctx context.Context) ([]Status, error)
+	// CheckRoot is for a gateway without an open book. It fails if the books have their primary
+	// elsewhere, or must be restored or promoted first. The message names no book and no path.
+	CheckRoot(ctx context.Context) error
+	// Tokens returns the tokens of a book in the order of their names, including expired ones.
+	Tokens(ctx context.Context, book string) ([]Token, error)
 	// PutToken gives a book a token, in place of all its tokens of that name.
 	PutToken(ctx context.Context, book string, t Token, secret string) error
 	// RevokeToken removes all tokens of a name from a book.

@@ -28,14 +28,17 @@ const (
 	lineBytesMax = 32 << 10
 )
 
-// Token is the name and the rights of a new token, such as {Name: "report", Role: "read",
+// Token is the name and the rights of a token, such as {Name: "report", Role: "read",
 // Accounts: {"shop"}}. Its fields are the arguments of juno token.
 type Token struct {
-	Name, Role string
+	Name string `json:"name"`
+	Role string `json:"role"`
 	// Accounts is nil for a token that sees all accounts. Client and Until may be empty.
-	Accounts        []string
-	Client, Until   string
-	Monitor, Manage bool
+	Accounts []string `json:"accounts,omitempty"`
+	Client   string   `json:"client,omitempty"`
+	Until    string   `json:"until,omitempty"`
+	Monitor  bool     `json:"monitor,omitzero"`
+	Manage   bool     `json:"-"`
 }
 
 // Line returns the token's line for a token file, with its line end. verifier is what the
@@ -43,7 +46,7 @@ type Token struct {
 // is "--" for a flag and empty for a field.
 func (t Token) Line(secret, verifier, dashes string) (string, error) {
 	if t.Role != "read" && t.Role != "submit" {
-		return "", fmt.Errorf("%.40q: want read or submit", t.Role)
+		return "", fmt.Errorf("the role is %.40q: want read or submit", t.Role)
 	}
 	if t.Name == "" || !utf8.ValidString(t.Name) || strings.ContainsFunc(t.Name, breaksLine) {
 		return "", fmt.Errorf("%.40q: a name has no spaces and no #", t.Name)
@@ -102,7 +105,8 @@ func (t Token) limit(dashes string) (s scope.Scope, err error) {
 	case len(t.Accounts) == 0 && t.Client == "":
 		return s, fmt.Errorf("%saccounts is empty: name an account, or leave it out", dashes)
 	case len(t.Accounts) == 0:
-		return s, fmt.Errorf("%sclient needs %[1]saccounts", dashes)
+		return s, fmt.Errorf("%sclient needs %[1]saccounts, because only a limited token has a "+
+			"client of its own", dashes)
 	case t.Client == "" && t.Role == "submit":
 		return s, fmt.Errorf("a limited token that submits needs %sclient: the client that it "+
 			"writes as, which SetScope limits to the same accounts", dashes)

@@ -2,9 +2,11 @@ package bookarchive
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io/fs"
+	"os"
 	"slices"
 	"strings"
 
@@ -21,6 +23,8 @@ const (
 	// keyCheckName is the file in namesFolder by which a master key is recognized. No book has a
 	// name that begins with a hyphen.
 	keyCheckName = "-master-key"
+	// firstName is the file in namesFolder that names the root which creates the first book.
+	firstName    = "-first"
 	nameBytesMax = 1024
 )
 
@@ -29,6 +33,8 @@ var (
 	ErrOtherKey = errors.New("the archive's books have another master key")
 	// ErrNameTaken means that an archive has a book's name for another ledger.
 	ErrNameTaken = errors.New("the archive has another ledger under this name")
+	// ErrNotFirst means that another root creates the first book of an archive.
+	ErrNotFirst = errors.New("another gateway has become the primary")
 )
 
 // Names returns the names of an archive's derived books, in ascending order.
@@ -50,8 +56,8 @@ func readName(ctx context.Context, store objects.Store, name string) (string, er
 }
 
 // claimName stores a text in namesFolder unless the file exists, and returns the file's text.
-func (b *Book) claimName(
-	ctx context.Context, store objects.Store, name, text string,
+func claimName(
+	ctx context.Context, store objects.Store, name, text string, hasTail bool,
 ) (string, error) {
 	if has, err := readName(ctx, store, name); has != "" || err != nil {
 		return has, err
@@ -60,7 +66,7 @@ func (b *Book) claimName(
 		return "", err
 	}
 	put := archivefile.Put
-	if b.hasTail(store) {
+	if hasTail {
 		put = archivefile.PutOnce
 	}
 	if err := put(ctx, store, namesFolder+"/"+name, []byte(text+"\n")); err != nil {
@@ -90,6 +96,22 @@ func CheckFree(ctx context.Context, store objects.Store, name string) error {
 	return err
 }
 
+// ClaimFirst gives one root the right to create the first book of an archive. For every other root
+// it returns an ErrNotFirst. A root is recognized by its host and its path.
+func ClaimFirst(ctx context.Context, store objects.Store, root string) error {
+	host, err := os.Hostname()
+	if err != nil {
+		return err
+	}
+	own := fmt.Sprintf("%x", sha256.Sum256([]byte(host+" "+archivefile.Absolute(root))))
+	has, err := claimName(ctx, store, firstName, own, true)
+	if err == nil && has != own {
+		return fmt.Errorf("%w: call that one. If it is gone, delete %s/%s/%s", ErrNotFirst, store,
+			namesFolder, firstName)
+	}
+	return err
+}
+
 func nameTaken(store objects.Store, name, ledger string) error {
 	return fmt.Errorf("%w, %.8s: restore it with juno restore --books. If you have deleted or "+
 		"renamed that book, delete %s/%s/%s", ErrNameTaken, juno.Clean(ledger), store, namesFolder,
@@ -98,14 +120,15 @@ func nameTaken(store objects.Store, name, ledger string) error {
 
 // register makes the archive name a derived book, and remember its master key.
 func (b *Book) register(ctx context.Context, store objects.Store) error {
-	has, err := b.claimName(ctx, store, keyCheckName, b.key.checkValue())
+	has, err := claimName(ctx, store, keyCheckName, b.key.checkValue(), b.hasTail(store))
 	if err != nil {
 		return err
 	} else if has != b.key.checkValue() {
 		return ErrOtherKey
 	}
 	ledger := b.genesis.ID().String()
-	if has, err = b.claimName(ctx, store, b.name, ledger); err == nil && has != ledger {
+	has, err = claimName(ctx, store, b.name, ledger, b.hasTail(store))
+	if err == nil && has != ledger {
 		return nameTaken(store, b.name, has)
 	}
 	return err

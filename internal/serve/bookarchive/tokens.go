@@ -138,7 +138,7 @@ func (b *Book) Merge(list *archivefile.TokenList) (revoked []string, _ error) {
 	if before.Lines == nil && !isCopy {
 		return nil, nil // nothing shows that the list is newer than the primary's own file
 	}
-	listed, known := setOf(list.Lines), setOf(before.Lines)
+	listed, known := bookroot.SetOf(list.Lines), bookroot.SetOf(before.Lines)
 	next := seen{Number: list.Number}
 	err := bookroot.EditTokens(b.path, func(tokens []byte) ([]byte, error) {
 		tokens, revoked = bookroot.Revoke(tokens, func(hash string) bool {
@@ -152,7 +152,7 @@ func (b *Book) Merge(list *archivefile.TokenList) (revoked []string, _ error) {
 			tokens = bookroot.Admit(tokens, r.Tokens, unseen)
 		}
 		// A line that a copy could not get stays unseen, because a master key may arrive later.
-		has := setOf(bookroot.LineHashes(tokens))
+		has := bookroot.SetOf(bookroot.LineHashes(tokens))
 		next.Lines = slices.DeleteFunc(append([]string{}, list.Lines...),
 			func(hash string) bool { return isCopy && !known[hash] && !has[hash] })
 		return tokens, nil
@@ -247,6 +247,7 @@ func (b *Book) record() *Record {
 	if err != nil || bookroot.ReadBinding(tokens).Check(b.genesis, b.path) != nil {
 		tokens = nil
 	}
+	tokens, _ = bookroot.WithoutRevoked(b.path, tokens)
 	// Without its settings, a restored book has the default ones.
 	settings, _ := os.ReadFile(filepath.Join(b.path, settingsName))
 	return &Record{b.name, errors.Is(err, fs.ErrNotExist), tokens, settings}
@@ -266,14 +267,6 @@ func (b *Book) writeSeen(s seen) error {
 	return bookroot.WithTokensLocked(b.path, func() error {
 		return controlfile.WriteJSON(vfs.OS{}, filepath.Join(b.path, bookroot.SeenName), s)
 	})
-}
-
-func setOf(hashes []string) map[string]bool {
-	set := make(map[string]bool, len(hashes))
-	for _, hash := range hashes {
-		set[hash] = true
-	}
-	return set
 }
 
 // union returns the sorted hashes of some lists. The result is not nil.

@@ -137,6 +137,7 @@ func read(root, name string) (b Book, isBook bool) {
 	if errors.Is(b.Problem, fs.ErrNotExist) {
 		b.Closed, b.Problem = true, nil
 	}
+	b.Tokens, _ = WithoutRevoked(b.Path, b.Tokens)
 	dir, err := datadir.Open(b.Path)
 	if err != nil {
 		_, errGenesis := os.Stat(filepath.Join(b.Path, GenesisName))

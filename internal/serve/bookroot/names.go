@@ -108,8 +108,12 @@ func readNames(root string) (map[juno.ClusterID]string, error) {
 	return names, nil
 }
 
+// Mark creates the folder of the stored names. That makes an empty directory a root, so that what
+// the superuser creates in it belongs to its owner (package owner).
+func Mark(root string) error { return vfs.MkdirAllSync(vfs.OS{}, filepath.Join(root, namesFolder)) }
+
 func storeName(root string, id juno.ClusterID, name string) error {
-	if err := vfs.MkdirAllSync(vfs.OS{}, filepath.Join(root, namesFolder)); err != nil {
+	if err := Mark(root); err != nil {
 		return err
 	}
 	return vfs.WriteFile(vfs.OS{}, namePath(root, id), []byte(name))

@@ -1,21 +1,13 @@
 package bookroot
 
 import (
-	"context"
 	"crypto/sha256"
-	"errors"
 	"fmt"
-	"io"
-	"io/fs"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
 
-	"juno/internal/sys/owner"
 	"juno/internal/text/textfile"
-	"juno/vfs"
 )
 
 // revokedMark turns the line of a token into a comment.
@@ -56,10 +48,7 @@ func Revoke(tokens []byte, revoked func(hash string) bool) (_ []byte, names []st
 // Admit makes the lines with the wanted hashes valid in a token file. It takes a line from the
 // comments that Revoke has made, or else from another file, which may be nil.
 func Admit(tokens, other []byte, wanted []string) []byte {
-	missing := map[string]bool{}
-	for _, hash := range wanted {
-		missing[hash] = true
-	}
+	missing := SetOf(wanted)
 	for _, hash := range LineHashes(tokens) {
 		delete(missing, hash)
 	}
@@ -107,77 +96,6 @@ func joinLines(lines []string) (file []byte) {
 		}
 	}
 	return file
-}
-
-// EditTokens passes the content of a book's token file to edit, and replaces the file atomically if
-// the result differs. It may call edit twice. For a closed book the error is an fs.ErrNotExist.
-func EditTokens(book string, edit func(tokens []byte) ([]byte, error)) error {
-	// The first pass takes no lock, because a process that changes nothing needs no write access.
-	if _, changed, err := edited(book, edit); err != nil || !changed {
-		return err
-	}
-	return WithTokensLocked(book, func() error {
-		tokens, changed, err := edited(book, edit)
-		if err != nil || !changed {
-			return err
-		}
-		return vfs.WriteFile(vfs.OS{}, filepath.Join(book, TokensName), tokens)
-	})
-}
-
-func edited(book string, edit func([]byte) ([]byte, error)) (_ []byte, changed bool, _ error) {
-	before, err := ReadTokens(book)
-	if err != nil {
-		return nil, false, err
-	}
-	after, err := edit(before)
-	if err != nil || slices.Equal(before, after) {
-		return nil, false, err
-	}
-	// A file that cannot be decoded seems to have no lines, which an edit would then drop.
-	if _, err := textfile.Decode(before); err != nil {
-		return nil, false, fmt.Errorf("%s: %w", filepath.Join(book, TokensName), err)
-	}
-	return after, true, nil
-}
-
-// tokensLockName is a folder in a book. A gateway and juno promote may both change its tokens.
-const tokensLockName = "tokens.lock"
-
-// WithTokensLocked calls write while no other caller, in any process, changes a book's token file
-// or its file SeenName.
-func WithTokensLocked(book string, write func() error) error {
-	folder := filepath.Join(book, tokensLockName)
-	// Mkdir, unlike MkdirAll, does not bring back a book that was moved away.
-	err := os.Mkdir(folder, 0o700)
-	if err == nil {
-		err = owner.Inherit(folder)
-	}
-	if err != nil && !errors.Is(err, fs.ErrExist) {
-		return err
-	}
-	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
-	defer cancel()
-	lock, err := AwaitLock(ctx, folder)
-	if err != nil {
-		return err
-	}
-	return errors.Join(write(), lock.Close())
-}
-
-// AwaitLock locks a folder as soon as nobody else has it.
-func AwaitLock(ctx context.Context, folder string) (io.Closer, error) {
-	for {
-		lock, err := vfs.OS{}.Lock(folder)
-		if !errors.Is(err, vfs.ErrLocked) {
-			return lock, err
-		}
-		select {
-		case <-ctx.Done():
-			return nil, err
-		case <-time.After(5 * time.Millisecond):
-		}
-	}
 }
 
 // linesOf returns the lines of a token file with their line ends. A file that cannot be decoded

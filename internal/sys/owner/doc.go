@@ -7,5 +7,6 @@
 //
 // Nothing changes for other users, outside a data directory or a ledger's folder in an archive, or
 // on Windows. A new data directory belongs to its creator: its keys must not go to whoever owns the
-// directory above it.
+// directory above it. A root of books is itself a data directory, because its owner serves every
+// book in it. So a new book belongs to that owner.
 package owner

@@ -14,8 +14,8 @@ import (
 )
 
 // marks are the file names by which a data directory is recognized: one for a ledger, one for a
-// ledger that is being created, and one for a witness.
-var marks = []string{"genesis", "UNFINISHED", "heads"}
+// ledger that is being created, one for a witness, and two for a root of books.
+var marks = []string{"genesis", "UNFINISHED", "heads", ".served", ".master-key"}
 
 // depthMax is how far below a data directory files are created.
 const depthMax = 4

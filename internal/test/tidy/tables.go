@@ -100,6 +100,7 @@ var tenancies = []tenancy{
 	{pkg: "internal/sys/libzmq", module: "github.com/pebbe/zmq4"},
 	{pkg: "internal/sys/libzmq", module: "golang.org/x/sys/unix"},
 	{pkg: "internal/serve", module: "golang.org/x/sys/unix"},
+	{pkg: "internal/serve/bookroot", module: "golang.org/x/sys/unix"},
 	{pkg: "internal/storage/copymark", module: "golang.org/x/sys/unix"},
 	{pkg: "internal/sys/peer", module: "golang.org/x/sys/unix"},
 	{pkg: "internal/sys/uptime", module: "golang.org/x/sys/unix"},

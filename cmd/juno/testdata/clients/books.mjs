@@ -19,6 +19,8 @@ await assert.rejects(books.putToken("node", "seller", "read", { accounts: undefi
 await assert.rejects(books.putToken("node", "seller", "read", { account: ["shop"] }), TypeError);
 
 await books.revokeToken("node", "web/1");
+const [seller, ...others] = await books.tokens("node");
+assert.deepEqual([seller.name, seller.accounts, new Date(seller.until), others], ["seller", ["shop"], until, []]);
 await assert.rejects(ledger.query("SELECT 1"), { status: 401 });
 // A refused connection has sent nothing, so it must not hide a mistyped name.
 await assert.rejects(new Books(urls, { token }).revokeToken("node", "typo"), { status: 404 });

@@ -24,6 +24,7 @@ with check.assertRaisesRegex(juno.Problem, "^400"):
     books.put_token("python", "seller", "read", accounts="shop")
 
 books.revoke_token("python", "web/1")
+check.assertEqual([(t["name"], t["accounts"]) for t in books.tokens("python")], [("seller", ["shop"])])
 with check.assertRaisesRegex(juno.Problem, "^401"):
     ledger.query("SELECT 1")
 # A refused connection has sent nothing, so it must not hide a mistyped name.

@@ -1,0 +1,99 @@
+package serve
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+
+	"juno/internal/access/manage"
+	"juno/internal/serve/backend"
+	"juno/internal/serve/bookarchive"
+	"juno/internal/serve/bookroot"
+	"juno/internal/storage/tail"
+)
+
+// This file decides whether a gateway is the primary of its books. Only that gateway may create a
+// book, because a standby would serve the new book apart from all others.
+
+// checkPrimary fails unless the gateway is the primary of a book, or is the first to get one.
+func (s *bookSet) checkPrimary(ctx context.Context) error {
+	// A gateway that has just started learns that it was replaced when it opens its books.
+	s.scanning.Lock()
+	tenants := slices.Collect(maps.Values(s.tenants))
+	s.scanning.Unlock()
+	for _, t := range tenants {
+		if len(s.openBooks()) > 0 {
+			break
+		}
+		select {
+		case <-t.tried.Done():
+		case <-ctx.Done():
+			return manage.Errorf(manage.Unavailable, "the gateway is still opening its books")
+		}
+	}
+	var err error
+	for _, b := range s.openBooks() {
+		if err = b.checkPrimary(ctx); err == nil {
+			return nil
+		}
+	}
+	if err != nil {
+		return manage.Errorf(manage.Unavailable, "this gateway is the primary of no book: %v", err)
+	}
+	return s.CheckRoot(ctx)
+}
+
+func (s *bookSet) openBooks() []*book {
+	return slices.DeleteFunc(slices.Collect(maps.Values(*s.served.Load())),
+		func(b *book) bool { return b.backend == nil })
+}
+
+// CheckRoot implements manage.Books.
+func (s *bookSet) CheckRoot(ctx context.Context) error {
+	// The archive is read first, because it names a new book only after the root has it.
+	var archived []string
+	var errArchive error
+	if store := s.options.Archive.Store(); store != nil {
+		archived, errArchive = bookarchive.Names(ctx, store)
+	}
+	books, _ := bookroot.List(s.root, func(string) {}) // scan logs what cannot be read
+	books = slices.DeleteFunc(books, func(b bookroot.Book) bool { return b.Genesis == nil })
+	var why string
+	switch {
+	case slices.ContainsFunc(books, func(b bookroot.Book) bool { return !backend.IsCopy(b.Path) }):
+		return nil
+	case len(books) > 0:
+		why = "every book here is a copy: call the primary, or run juno promote --books"
+	case errArchive != nil:
+		why = "this gateway has no books, and cannot read its archive"
+	case len(archived) == 0:
+		return nil
+	case s.options.Archive.Follows() != "":
+		why = "this gateway is a standby, and has not fetched the archive's books yet"
+	default:
+		why = "the archive has books, and this gateway has none: run juno restore --books. If " +
+			"you have deleted them, delete their names in the archive's folder books too"
+	}
+	return manage.Errorf(manage.Unavailable, "%s", why)
+}
+
+var errStandby = errors.New("it has only a standby or a copy, so call the primary")
+
+// checkPrimary asks the archive whether the open book is still the primary. It does not rely on the
+// lease of reads, because a new primary takes the tokens from the archive without a pause.
+func (b *book) checkPrimary(ctx context.Context) error {
+	if backend.IsCopy(b.size.disk.Directory().Path) {
+		return errStandby
+	}
+	// A backend of another type waits for its archive, or has taken over without one.
+	node, runs := b.backend.(*backend.Local)
+	if !runs {
+		return b.backend.Verdict().Writes
+	}
+	err := node.Internal().Guard().CheckTail(ctx)
+	if errors.Is(err, tail.ErrTaken) {
+		return errStandby
+	}
+	return err
+}
