@@ -17,16 +17,25 @@ func (f *File) settleDatedTotals() error {
 	err := f.eachRow(func(r *row) error {
 		name := noTotal
 		for _, i := range columns {
-			name = max(name, totalNameOf(r.text(i)))
+			label := totalLabelOf(r.text(i))
+			name = max(name, label.name)
+			if label.group != "" {
+				name = max(name, unnamedTotal)
+			}
 		}
-		if _, labelled := f.labels[r.index]; name != noTotal && !labelled {
+		if _, labelled := f.labels[r.index]; labelled {
+			return nil
+		}
+		if name != noTotal {
 			t.names[r.index] = name
-		} else if !labelled {
+		}
+		if name < maybeTotal {
 			t.lastPlain[r.text(f.at[roleCurrency])] = r.index
 		}
+		t.tail = append(t.tail[:0], r.index)
 		return nil
 	})
-	if err != nil || len(t.names) == 0 {
+	if err != nil || len(t.names) == 0 && !slices.Contains(f.kinds, totalRow) {
 		return err
 	}
 	if err := t.run(); err != nil {
@@ -86,8 +95,7 @@ func (f *File) vetLastRows() error {
 		}
 		f.order = slices.DeleteFunc(f.order, func(i int32) bool { return f.kinds[i] != dataRow })
 	case sure:
-		return f.fault(totals[0], noColumn, "the amount is the sum of the rows above, so the row "+
-			"may be their total; %s", postOrSkip)
+		return f.fault(totals[0], noColumn, "%s; %s", sumOfRows, postOrSkip)
 	default:
 		f.note("line %d is posted, although its amount is the sum of the rows above",
 			totals[0].line)
@@ -104,6 +112,9 @@ func (f *File) findSums() (totals []*row, sure bool, err error) {
 	var total juno.Amount // the amount of the last row in totals
 	// amounts holds the amounts of the first ordinary rows.
 	amounts := make([]juno.Amount, 0, min(len(order), sampleCells))
+	// common has the cells that all ordinary rows fill. likely says that a match is no chance if no
+	// ordinary row follows it.
+	common, likely := everyCell, false
 	for n, i := range order {
 		var r row
 		if err := f.rows.read(int(i), &r); err != nil {
@@ -139,12 +150,14 @@ func (f *File) findSums() (totals []*row, sure bool, err error) {
 				in.rows > 0 && out.rows > 0 && f.hasBothSides(&r)
 			totals, total = append(totals, &r), a.Amount
 			sure = sure || paired || twoSided || isUnlikelySum(a.Amount, rows)
+			likely = likely || rows > 2 || shapeOf(&r).lacks(common)
 			continue
 		}
 		// Totals end the table, so an ordinary row after an unsure match disproves it.
 		if !sure {
-			totals = nil
+			totals, likely = nil, false
 		}
+		common &= shapeOf(&r)
 		*side, all = sideSum{plus(side.Amount, a.Amount), side.rows + 1},
 			sideSum{plus(all.Amount, a.Amount), all.rows + 1}
 		if len(amounts) < cap(amounts) {
@@ -152,6 +165,7 @@ func (f *File) findSums() (totals []*row, sure bool, err error) {
 		}
 	}
 	// Among so few rows, an unsure match is not worth a note.
+	sure = sure || likely
 	if !sure && all.rows < lastRowsMax {
 		totals = nil
 	}

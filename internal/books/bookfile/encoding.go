@@ -56,7 +56,20 @@ func (t *textFile) open() io.Reader {
 	}
 	r := transform.NewReader(io.NewSectionReader(t.data, 0, t.data.Size()),
 		transform.Chain(unicode.BOMOverride(named), encoding.UTF8Validator))
-	return &textLines{r: bufio.NewReader(r), remedy: t.remedy}
+	return &textLines{r: bufio.NewReader(r), remedy: t.remedy, converted: t.isConverted()}
+}
+
+// isConverted reports whether the text is in another encoding than UTF-8.
+func (t *textFile) isConverted() bool {
+	var mark [2]byte
+	_, _ = t.data.ReadAt(mark[:], 0) // reading the text reports any error
+	switch string(mark[:]) {
+	case "\xff\xfe", "\xfe\xff":
+		return true
+	case "\xef\xbb":
+		return false
+	}
+	return t.encoding != nil && t.encoding != unicode.UTF8
 }
 
 // readAll returns the whole text.
@@ -70,16 +83,22 @@ func (t *textFile) readAll() (string, error) {
 // endOfFile is the Ctrl-Z with which DOS programs end a file.
 const endOfFile = 0x1a
 
+// replacementBytes is U+FFFD in UTF-8.
+const replacementBytes = 0xefbfbd
+
 // textLines is a reader that turns CR and CRLF into LF, and counts the lines for its errors. It
 // drops a Ctrl-Z after the last line. In a file with CR it drops every Ctrl-Z, because the stored
 // references of such files' rows were derived from their texts without it.
 type textLines struct {
 	r      *bufio.Reader
 	remedy string
-	ended  int  // the number of lines that have ended
-	last   byte // the last byte that was read
+	ended  int    // the number of lines that have ended
+	last   uint32 // the last bytes that were read
 	hasCR  bool
-	err    error
+	// converted says that the text comes from one of the library's decoders. They report no errors,
+	// but write the replacement character for bytes that they cannot read.
+	converted bool
+	err       error
 }
 
 func (l *textLines) Read(p []byte) (n int, _ error) {
@@ -96,9 +115,13 @@ func (l *textLines) Read(p []byte) (n int, _ error) {
 // convert rewrites a chunk in place, and returns its new length.
 func (l *textLines) convert(p []byte) (n int) {
 	for i, c := range p {
-		before := l.last
-		l.last = c
+		before := byte(l.last)
+		l.last = l.last<<8 | uint32(c)
 		switch {
+		case l.last&0xffffff == replacementBytes && l.converted:
+			l.err = &Error{Line: l.ended + 1, Cause: "the text is damaged, or is in another " +
+				"encoding: export it again, or save it as UTF-8"}
+			return n
 		case c > endOfFile:
 		case c == 0:
 			l.err = &Error{Line: l.ended + 1, Cause: "the text has a zero byte, so the file is " +

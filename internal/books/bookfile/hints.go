@@ -103,11 +103,10 @@ var pageStems = stems(keywords(`page, seite, página, pagina, blad`))
 
 // The texts of a dated row of totals.
 var (
-	moreTotalWords = keywords(`totale, totali, totalt, razem, celkem, spolu, összesen, yhteensä,
-		kokku, summa, toplam, итого, всего, 合計, 合计`)
 	// sureTotalWords cannot be the name of a shop, as Total can.
-	sureTotalWords = keywords(`totals, subtotal, gesamtsumme, zwischensumme, subtotaal, totaux`)
-	turnoverWords  = keywords(`turnover, turnovers, apyvarta, apgrozījums, käive, obroty, obrat,
+	sureTotalWords = keywords(`totals, subtotal, gesamtsumme, zwischensumme, subtotaal, totaux,
+		gesamtergebnis, teilergebnis`)
+	turnoverWords = keywords(`turnover, turnovers, apyvarta, apgrozījums, käive, obroty, obrat,
 		оборот, обороты`)
 	totalQualifiers = keywords(`grand, sub, sous, net, daily, weekly, monthly, day, week, month,
 		year, period, page, statement, for, of, the, this, all, der, des, du, de, debits, credits,

@@ -207,7 +207,9 @@ var (
 
 	// These words label a row that is a total or a count, and not a transaction.
 	totalWords = keywords(`total, totals, subtotal, sum, summe, gesamt, gesamtsumme, gesamtbetrag,
-		zwischensumme, insgesamt, totaux, somme, totales, suma, sumas, totaal, subtotaal, som`)
+		zwischensumme, insgesamt, totaux, somme, totales, suma, sumas, totaal, subtotaal, som,
+		ergebnis, gesamtergebnis, teilergebnis, totale, totali, totalt, razem, celkem, spolu,
+		összesen, yhteensä, kokku, summa, toplam, итого, всего, 合計, 合计`)
 	totalPrefixes = keywords("grand, sub, sous, net")
 	countWords    = keywords("count, number, rows, records, anzahl, nombre, número, aantal")
 

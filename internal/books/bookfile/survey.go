@@ -171,9 +171,11 @@ func (f *File) classify(r *row) (rowKind, error) {
 			(strings.HasSuffix(date, ":") || isWrittenDate(r.cells[1])) {
 			return textRow, nil
 		}
-		// A row of bare amounts below the data is a total. Any other row with money counts as data,
-		// so that its date is refused unless its status skips it.
-		if f.onlyMoney(r) && len(f.order) > 0 {
+		// A row of bare amounts below the data is a total, as is one such as "North total". Any
+		// other row with money counts as data, so that its date is refused unless its status skips
+		// it.
+		if f.onlyMoney(r) && len(f.order) > 0 ||
+			r.raw(f.at[roleStatus]) == "" && namesTotal(r.cells) {
 			return totalRow, nil
 		}
 	}

@@ -19,21 +19,33 @@ func (t *tableReader) cutTitle() error {
 	for _, r := range t.data[:min(len(t.data), headRowsMax)] {
 		widths = append(widths, len(r.cells))
 	}
+	// A summary above the table can have more rows than the table itself. So a wider row after a
+	// blank line is the header if it names a date and an amount, and no row above it does.
+	isHeader := func(r row) bool { return t.headerScore(r.cells) > 0 }
+	n := slices.IndexFunc(t.data[:len(widths)], isHeader)
+	if n > 0 && t.followsBlank(n) && widths[n] > slices.Max(widths[:n]) {
+		t.cutAbove(n)
+		return nil
+	}
 	// The table begins no later than the first row that reaches the most common width among the
 	// rows with several cells. That width must occur more than once, unless the row is the last one
 	// and has the known names of a header.
 	wide := slices.DeleteFunc(slices.Clone(widths), func(n int) bool { return n == 1 })
 	usual, times := mostCommon(wide)
-	n := slices.IndexFunc(widths, func(width int) bool { return width >= usual })
+	n = slices.IndexFunc(widths, func(width int) bool { return width >= usual })
 	if n <= 0 || times <= 1 && (n < len(widths)-1 || t.headerScore(t.data[n].cells) == 0) {
 		return nil
 	}
 	n, err := t.chooseHeader(n)
 	if n > 0 {
-		t.inform("the lines before the header in line %d are left out", t.data[n].line)
-		t.data = t.data[n:]
+		t.cutAbove(n)
 	}
 	return err
+}
+
+func (t *tableReader) cutAbove(header int) {
+	t.inform("the lines before the header in line %d are left out", t.data[header].line)
+	t.data = t.data[header:]
 }
 
 // chooseHeader returns the header, which is the first full row of t.data, or a narrower row above

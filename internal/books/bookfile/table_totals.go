@@ -1,7 +1,6 @@
 package bookfile
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -27,6 +26,8 @@ type totalNamer struct {
 	amounts []bool          // by column, whether its numbers can be amounts, and not only ids
 	cells   map[string]bool // all cells in lower case; filled when a label first needs them
 	labels  memoized[cellLabel]
+	// balances has the rows below the first that are named like a balance, and count as data.
+	balances []row
 }
 
 // cutTotals leaves out each row that is labelled as a total and has the sum of other rows. It
@@ -49,7 +50,9 @@ func (t *tableReader) cutTotals() error {
 		n.nameRow(k)
 	}
 	s := n.search
-	if len(s.names) > 0 {
+	s.columnsOf = n.sumColumns
+	n.findTail()
+	if len(t.money) > 0 {
 		t.guessMarks()
 		err := s.run()
 		for _, i := range t.money {
@@ -66,6 +69,13 @@ func (t *tableReader) cutTotals() error {
 		}
 		return total
 	})
+	// A balance that is brought forward below other rows repeats one that is carried, or belongs
+	// with it to a summary. So the remedy for the one must leave out the other too.
+	if slices.ContainsFunc(s.unclear, func(u unclearTotal) bool { return u.cause == likeBalance }) {
+		for _, r := range n.balances {
+			s.unclear = append(s.unclear, unclearTotal{r.index, r.line, likeBalance})
+		}
+	}
 	return t.refuseUnclear(s.unclear)
 }
 
@@ -103,7 +113,21 @@ func (n *totalNamer) nameRow(k int) {
 	if len(columns) == 0 {
 		return
 	}
-	n.search.names[r.index], n.search.columns[r.index] = name, columns
+	n.search.names[r.index] = name
+	n.addMoney(columns)
+}
+
+// findTail tells the search which rows end the table, and adds up their columns.
+func (n *totalNamer) findTail() {
+	for k := len(n.data) - 1; k >= 0 && len(n.search.tail) < lastRowsMax; k-- {
+		if columns := n.sumColumns(&n.data[k]); len(columns) > 0 {
+			n.search.tail = slices.Insert(n.search.tail, 0, n.data[k].index)
+			n.addMoney(columns)
+		}
+	}
+}
+
+func (n *totalNamer) addMoney(columns []int) {
 	for _, i := range columns {
 		if !slices.Contains(n.money, i) {
 			n.money = append(n.money, i)
@@ -134,20 +158,27 @@ func (n *totalNamer) nameOf(k int) (name totalName) {
 			return noTotal
 		}
 	}
-	if name == noTotal && k > 1 && (n.isBare(k) || n.isOddLast(k)) {
+	if name == noTotal && k > 1 && n.isBare(k) {
 		return unnamedTotal
 	}
 	return name
 }
+
+const likeBalance = "the row is named like a balance"
 
 // reportBalance reports a row that is named like a balance. A balance at the end repeats the rows
 // above it, but an instalment can be called the balance too, so the user must choose. A balance at
 // the beginning counts nothing twice.
 func (n *totalNamer) reportBalance(r *row, closes bool) {
 	if closes {
-		n.search.unclear = append(n.search.unclear,
-			unclearTotal{r.index, r.line, "the row is named like a balance"})
-	} else if len(n.Notes) < notesMax {
+		n.search.unclear = append(n.search.unclear, unclearTotal{r.index, r.line, likeBalance})
+		n.kinds[r.index] = textRow
+		return
+	}
+	if r.index > n.data[0].index {
+		n.balances = append(n.balances, *r)
+	}
+	if len(n.Notes) < notesMax {
 		n.note("line %d is named like a balance, and counts as data; %s leaves it out, and "+
 			"footer => 0 confirms it", r.line, n.omitOption(r.line))
 	}
@@ -155,53 +186,33 @@ func (n *totalNamer) reportBalance(r *row, closes bool) {
 
 // cellLabel is what a text says about its row.
 type cellLabel struct {
-	name totalName
-	// group is the rest of a text that begins or ends with a word for a total, in lower case. It is
-	// "north" for "North total", but also "energies" for the supplier "Total Energies".
-	group string
+	totalLabel
 	// balance is openingRow, closingRow, textRow for another balance, or else dataRow.
 	balance rowKind
 }
 
-// groupEdge matches the words that join a word for a total with the name of a group.
-var groupEdge = regexp.MustCompile(`^(for|of|für|de) |^[ :-]+|[ :-]+$`)
-
-// labelOf reads a text. It is called for most cells, so it splits each text only once.
+// labelOf reads a text. It is called for most cells.
 func labelOf(text string) cellLabel {
-	label, all := cellLabel{balance: dataRow}, words(text)
-	switch key := umlauts.Replace(strings.Join(all, "")); {
+	label, all := cellLabel{totalLabelOf(text), dataRow}, words(text)
+	key := umlauts.Replace(strings.Join(all, ""))
+	switch {
 	case openingWords[key] || broughtWords[key]:
 		label.balance = openingRow
-	case closingWords[key] || carriedWords[key]:
+	case closingWords[key] || carriedWords[key] || dayBalanceWords[key]:
 		label.balance = closingRow
 	case balanceWords[key]:
 		label.balance = textRow
-	}
-	if !slices.ContainsFunc(all, isTotalWord) {
-		return label
+	// The name of a balance may be followed by its date.
+	case len(all) > 1 && allDigits(all[len(all)-1]):
+		if kind := labelKind([]string{text}); kind == openingRow || kind == closingRow {
+			label.balance = kind
+		}
 	}
 	// In a list of figures, turnover is an ordinary item.
-	if name := totalNameOf(text); name != turnover {
-		label.name = name
-	}
-	text = strings.ToLower(text)
-	if _, rest, ok := strings.Cut(text, " "); ok && isTotalWord(all[0]) {
-		label.group = groupEdge.ReplaceAllString(rest, "")
-	} else if rest, _, ok := strings.CutLast(text, " "); ok && isTotalWord(all[len(all)-1]) {
-		label.group = groupEdge.ReplaceAllString(rest, "")
-	}
-	// The label of a total in one currency names no group.
-	if label.group != "" && isKnownUnit(strings.ToUpper(strings.Trim(label.group, "()"))) {
-		label.name = max(label.name, maybeTotal)
+	if label.name == turnover {
+		label.name = noTotal
 	}
 	return label
-}
-
-// isTotalWord reports whether a word in lower case can mean a total. A German spreadsheet labels
-// its subtotals "Ergebnis".
-func isTotalWord(word string) bool {
-	word = umlauts.Replace(word)
-	return totalWords[word] || moreTotalWords[word] || word == "ergebnis"
 }
 
 // namesGroup reports whether the label in column i of row k belongs to a total: the rest of it is a
@@ -234,29 +245,13 @@ func (n *totalNamer) isBare(k int) bool {
 	})
 }
 
-// isOddLast reports whether row k is the last, and has an amount that would hardly equal the sum
-// of the others by chance. It may then be a total in an unknown language.
-func (n *totalNamer) isOddLast(k int) bool {
-	r := &n.data[k]
-	return k == len(n.data)-1 && slices.ContainsFunc(n.sumColumns(r), func(i int) bool {
-		number, _ := lexQuantity(r.raw(i))
-		mark := point
-		if !number.fits(point) {
-			mark = comma
-		}
-		a, _ := number.value(mark)
-		same := func(other row) bool { return other.raw(i) == r.raw(i) }
-		return isUnlikelySum(a, k) && !slices.ContainsFunc(n.data[:k], same)
-	})
-}
-
 // sumColumns returns the columns in which a total would have its sums. Among the columns where the
 // row has a number, it prefers the ones whose header names money, and then the ones with a decimal
 // mark. So a total need not add up a running balance or a count beside the amounts.
 func (n *totalNamer) sumColumns(r *row) []int {
 	var named, decimal, all []int
 	for i, cell := range r.cells {
-		if !n.amounts[i] || kindOfCell(cell) != numberCell {
+		if i >= len(n.amounts) || !n.amounts[i] || kindOfCell(cell) != numberCell {
 			continue
 		}
 		all = append(all, i)

@@ -1,89 +1,34 @@
 package bookfile
 
 import (
+	"fmt"
 	"maps"
-	"strings"
+	"slices"
 
 	"juno"
 )
 
 // An import and read_csv tell totals from data by one rule. A row is a total if it has both the
 // label of one and the sum of other rows. A label without the sum is unclear, unless it may be the
-// name of a shop. A sum without a label is data, unless it would hardly be chance.
-
-// totalName says how surely a text names a total; a greater value is surer. The word alone is not
-// proof, since Total is also a company that sells fuel.
-type totalName uint8
-
-const (
-	noTotal      totalName = iota
-	unnamedTotal           // has no label of a total, but a sum in it would hardly be chance
-	maybeTotal
-	turnover // means a total after the last row, but a day's takings before it
-	surelyTotal
-)
-
-// isTotalQualifier reports whether a word can accompany a word for a total, as in "Grand total",
-// "Total March" and "Total debits".
-func isTotalQualifier(word string) bool {
-	return totalQualifiers[word] || invoiceQualifiers[word] || months[word] > 0 ||
-		outWords[word] || inWords[word]
-}
-
-// invoiceQualifiers accompany the total of an invoice or of a list of open items.
-var invoiceQualifiers = keywords(`due, payable, outstanding, owed, gross, incl, excl, including,
-	excluding, vat, brutto, netto, inkl, mwst`)
-
-// totalNameOf classifies a text such as "Total", "Sum of debits" or "Credit turnover".
-func totalNameOf(cell string) (name totalName) {
-	if cell == "" || len(cell) > 60 {
-		return noTotal
-	}
-	// Setting the bit of ' ' makes an ASCII letter lower case. Folding is slow, so most texts are
-	// ruled out by their first word.
-	end := strings.IndexFunc(cell, func(r rune) bool { return r|' ' < 'a' || r|' ' > 'z' })
-	if end < 0 {
-		end = len(cell)
-	}
-	first := umlauts.Replace(strings.ToLower(cell[:end]))
-	if end > 0 && isASCII(cell) && !totalWords[first] && !moreTotalWords[first] &&
-		!turnoverWords[first] && !isTotalQualifier(first) {
-		return noTotal
-	}
-	qualified := false
-	for _, word := range words(cell) {
-		switch word = fold(word); {
-		case sureTotalWords[word]:
-			name = surelyTotal
-		case turnoverWords[word]:
-			name = max(name, turnover)
-		case totalWords[word] || moreTotalWords[word]:
-			name = max(name, maybeTotal)
-		case isTotalQualifier(word):
-			qualified = qualified || len(word) > 2 && months[word] == 0
-		case !allDigits(word):
-			return noTotal
-		}
-	}
-	// "Total debits" and "Grand total" are no names of shops. A month or a word as short as "de"
-	// does not count as such a qualifier.
-	if name == maybeTotal && qualified {
-		return surelyTotal
-	}
-	return name
-}
+// name of a shop. A sum without a label is data, unless it would hardly be chance; see
+// unnamedCause.
 
 // isUnlikelySum reports whether some rows would hardly add up to an amount by chance. Round amounts
 // such as 20 + 30 = 50 often do. Three or more rows rarely add up to the cent.
 func isUnlikelySum(a juno.Amount, rows int) bool { return rows > 2 && !a.HasScale(0) }
 
 // totalSearch is the state of the search for the totals among the rows of data, such as
-// "2026-01-31, Total debits, -840.00". The caller fills names and lastPlain, and calls run.
+// "2026-01-31, Total debits, -840.00". The caller fills names, lastPlain and tail, and calls run.
 type totalSearch struct {
 	*File
 	names     map[int]totalName // by row, for the rows that may be totals
-	columns   map[int][]int     // by row, the columns that must have sums; by default File.money
 	lastPlain map[string]int    // by currency, the last row not named like a total or balance
+	tail      []int             // the last rows with amounts, at most lastRowsMax
+	// columnsOf returns the columns in which a row must have sums; by default File.money.
+	columnsOf func(*row) []int
+	confirmed int // the rows before this one are data unless they have a label
+	// post says that unclear rows are data, and postTotals that the totals before the end are too.
+	post, postTotals bool
 
 	totals  []row // the rows that are totals, without their cells; their kind becomes totalRow
 	unclear []unclearTotal
@@ -91,6 +36,7 @@ type totalSearch struct {
 	section, whole tallies // the sums of the rows since the last total, and of all rows
 	inSection, all int     // the numbers of rows in section and in whole
 	closed         bool    // a total ended the section
+	sumEvidence
 }
 
 // unclearTotal is a row that may be a total as well as data, so that the user must choose.
@@ -101,14 +47,57 @@ type unclearTotal struct {
 
 func newTotalSearch(f *File) *totalSearch {
 	return &totalSearch{
-		File: f, names: map[int]totalName{}, columns: map[int][]int{}, lastPlain: map[string]int{},
-		section: tallies{}, whole: tallies{},
+		File: f, names: map[int]totalName{}, lastPlain: map[string]int{},
+		columnsOf: func(*row) []int { return f.money },
 	}
 }
 
-// run passes the rows to settleRow in the order of the file, except that a row above all
-// transactions that seems to be their total comes last, when their sum is known.
+// run finds the totals. It first goes by the labels alone. If all those totals agree with the rows,
+// they confirm that the rows above them are data, whatever sums these happen to have.
 func (t *totalSearch) run() error {
+	if len(t.names) > 0 {
+		unclear, lastTotal, err := t.rehearse(len(t.kinds))
+		if err != nil {
+			return err
+		}
+		if len(unclear) == 0 {
+			t.confirmed = lastTotal
+		}
+	}
+	t.post = t.options.balanceRows == "post"
+	if t.post {
+		// If the flag answers a refusal of rows without a label, it must not post the subtotals.
+		unclear, _, err := t.rehearse(t.confirmed)
+		if err != nil {
+			return err
+		}
+		t.postTotals = len(unclear) == 0 || slices.ContainsFunc(unclear,
+			func(u unclearTotal) bool { return t.names[u.index] >= maybeTotal })
+	}
+	return t.pass()
+}
+
+// rehearse returns what a pass without --balance-rows post would find, and changes nothing.
+func (t *totalSearch) rehearse(confirmed int) (unclear []unclearTotal, lastTotal int, err error) {
+	kinds, other := slices.Clone(t.kinds), *t
+	other.unclear, other.confirmed, other.post = nil, confirmed, false
+	err = other.pass()
+	for i, kind := range t.kinds {
+		if kind == totalRow {
+			lastTotal = i
+		}
+	}
+	copy(t.kinds, kinds)
+	return other.unclear, lastTotal, err
+}
+
+// pass passes the rows to settleRow in the order of the file, except that a row above all
+// transactions that seems to be their total comes last, when their sum is known.
+func (t *totalSearch) pass() error {
+	t.section, t.whole = tallies{}, tallies{}
+	t.sumEvidence = sumEvidence{
+		common: everyCell, terms: map[int]int{}, sectionTerms: map[int]int{},
+	}
 	var r row
 	var above []int // the totals that precede all rows
 	balance := ""
@@ -123,7 +112,7 @@ func (t *totalSearch) run() error {
 		_, labelled := t.labels[i]
 		switch kind := t.kinds[i]; {
 		case kind == totalRow:
-			t.closed = true
+			t.seeTotal(&r)
 		case labelled || kind != dataRow && kind != skippedRow:
 		case t.names[i] >= turnover && t.all == 0 && !moves:
 			above = append(above, i)
@@ -161,34 +150,35 @@ func (t *totalSearch) settleRow(r *row, moves bool) {
 	// the credits. That is allowed for a name such as "Total debits" or "Turnover", and at the end
 	// of a file with several rows that are named like totals.
 	fits := func(of tallies, rows int) bool {
-		columns, given := t.columns[r.index]
-		if !given {
-			columns = t.money
-		}
 		oneSide := name >= turnover || last && name == maybeTotal && len(t.names) > 1
 		return (rows > 1 || rows == 1 && (sure || last && name >= maybeTotal && t.all > 1)) &&
-			t.compareTotal(r, columns, of, oneSide) == nil
+			t.compareTotal(r, t.columnsOf(r), of, oneSide) == nil
 	}
 	switch {
-	// The two empty cases take the row for a transaction. In the first, its name is ordinary, or
-	// the user asks to post such rows and this one is not at the end.
-	case name == noTotal, !last && t.options.balanceRows == "post":
+	// The two empty cases take the row for a transaction. In the first, the user asks to post such
+	// rows, and this one has no label or is not at the end.
+	case t.post && name < maybeTotal, t.postTotals && !last:
 	// The amount confirms a total. Before the end of the file, a change of the running balance
 	// overrules that.
-	case (last || !moves) && (fits(t.section, t.inSection) || fits(t.whole, t.all)):
-		t.closed = true
+	case name != noTotal && (last || !moves) &&
+		(fits(t.section, t.inSection) || fits(t.whole, t.all)):
+		t.seeTotal(r)
 		if name == unnamedTotal {
-			t.unclear = append(t.unclear, unclearTotal{
-				r.index, r.line,
-				"the amount is the sum of the rows above, so the row may be their total",
-			})
+			t.unclear = append(t.unclear, unclearTotal{r.index, r.line, sumOfRows})
 			return
 		}
 		t.kinds[r.index], t.totals = totalRow, append(t.totals, row{index: r.index, line: r.line})
 		return
-	// The amount does not confirm a total. The row is a transaction if its name may be a shop's, if
-	// it moves the balance, or if the user says so.
-	case !sure || moves || t.options.balanceRows == "post":
+	// The amount does not confirm a total. The row is a transaction if it moves the balance, or if
+	// the user says so.
+	case moves || t.post:
+	// A row whose name may be a shop's is a transaction too, unless it has other signs of a total.
+	case !sure:
+		if r.index > t.confirmed && t.flagUnnamed(r) {
+			return
+		}
+	case t.flagGroups(r, 1):
+		return
 	default:
 		t.unclear = append(t.unclear, unclearTotal{
 			r.index, r.line,
@@ -202,17 +192,45 @@ func (t *totalSearch) settleRow(r *row, moves bool) {
 	// The row is a transaction. After a total, it begins a new section.
 	if t.closed {
 		t.section, t.inSection, t.closed = tallies{}, 0, false
+		clear(t.sectionTerms)
 	}
+	t.seeData(r)
 	skipped := t.kinds[r.index] == skippedRow
 	t.tallyRow(r, t.section, skipped)
 	t.tallyRow(r, t.whole, skipped)
 	t.inSection, t.all = t.inSection+1, t.all+1
 }
 
+// flagUnnamed reports whether r, which has no sure label, seems to be a total, and records that.
+func (t *totalSearch) flagUnnamed(r *row) bool {
+	cause := t.unnamedCause(r)
+	if cause == "" {
+		return t.isFinal(r) && t.flagGroups(r, 2)
+	}
+	t.unclear = append(t.unclear, unclearTotal{r.index, r.line, cause})
+	t.seeTotal(r)
+	return true
+}
+
+// flagGroups reports whether r is the total of at least some groups whose subtotals have no
+// label, and records all those rows.
+func (t *totalSearch) flagGroups(r *row, least int) bool {
+	heads := t.groupRows(r)
+	if len(heads) < least {
+		return false
+	}
+	for _, head := range append(heads, rowAmount{index: r.index, line: r.line}) {
+		t.unclear = append(t.unclear, unclearTotal{head.index, head.line, fmt.Sprintf("the row "+
+			"may be the subtotal of a group, since line %d is the sum of such rows", r.line)})
+	}
+	t.seeTotal(r)
+	return true
+}
+
 // mismatch says how the rows so far differ from r. It gives their sum if r has only one.
 func (t *totalSearch) mismatch(r *row) string {
-	columns := t.columns[r.index]
-	if len(columns) != 1 {
+	columns := t.columnsOf(r)
+	if len(columns) != 1 || !t.options.inSQL {
 		return "the rows do not add up to it"
 	}
 	byCurrency := map[string]juno.Amount{}

@@ -104,7 +104,8 @@ func (f *File) tallyRow(r *row, into tallies, skipped bool) {
 func (f *File) checkTotal(r *row, of tallies) error {
 	// "Total debits" is the sum of one side, and "Total" is not.
 	oneSide := slices.ContainsFunc(r.cells, func(cell string) bool {
-		return len(words(cell)) > 1 && labelKind([]string{cell}) == totalRow
+		return len(words(cell)) > 1 &&
+			(labelKind([]string{cell}) == totalRow || namesTotal([]string{cell}))
 	})
 	return f.compareTotal(r, f.money, of, oneSide)
 }

@@ -39,13 +39,14 @@ func TestPromptRefusesWarnedInsert(t *testing.T) {
 
 func TestWarningOfAFileStopsItsPayments(t *testing.T) {
 	b, path := newQuotedBooks(t), filepath.Join(t.TempDir(), "due.csv")
+	const warned = "name,amount\nOpening balance,10.00\nAnn,40.00\nBob,25.00\n"
 	for _, c := range []struct {
 		file, prefix, shown string
 		payments            int64
 	}{
-		{"name,amount\nAnn,40.00\nBob,25.00\n,65.00\n", "", "nothing was written", 0},
-		{"name,amount\nAnn,40.00\nBob,25.00\nTotal,61.30\n", "", "nothing was written", 0},
-		{"name,amount\nAnn,40.00\nBob,25.00\n,65.00\n", acceptWarnings, "count as data", 3},
+		{warned, "", "nothing was written", 0},
+		{"name,amount\nAnn,40.00\nBob,25.00\nTotal,61.30\n", acceptWarnings, "omit => 4", 0},
+		{warned, acceptWarnings, "counts as data", 3},
 		{"name,amount\nAnn,40.00\nBob,25.00\nTotal,65.00\n", "", "left out as a total", 2},
 		{"Payouts\n\nside,amount\nD,40.00\nC,25.00\n", "", "debits and credits", 2},
 	} {

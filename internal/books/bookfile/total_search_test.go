@@ -1,0 +1,161 @@
+package bookfile
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
+
+	"golang.org/x/text/encoding/unicode"
+)
+
+const (
+	twoMonths = "Date,Payee,Amount\n2026-01-05,A,10\n2026-01-09,B,25\n" +
+		"2026-01-31,Total January,35\n2026-02-05,A,7\n2026-02-09,B,5\n" +
+		"2026-02-28,Total February,12\n"
+	twoMonthsRows = "2026-01-05 A 10|2026-01-09 B 25|2026-02-05 A 7|2026-02-09 B 5"
+)
+
+// Each file has a summary without a known label. The first remedy of its error gives the items.
+func TestSummariesAreNeverData(t *testing.T) {
+	const (
+		income   = "account,amount\nSales,1000\nFees,500\nTotal income,1500\n"
+		expenses = "Rent,300\nWages,400\nTotal expenses,700\n"
+		items    = "Sales 1000|Fees 500|Rent 300|Wages 400"
+		pivot    = "who,amount\nNorth,150\n Ann,100\n Bob,50\nSouth,70\n Cy,30\n Di,40\n"
+		members  = "Ann 100|Bob 50|Cy 30|Di 40"
+		dated    = "date,text,amount\n2026-01-25,a,100\n2026-01-26,b,200\n"
+	)
+	omit := regexp.MustCompile(`omit => ('[^']*'|\d+)`)
+	for _, c := range [][2]string{
+		{"a,amount\nx,100.00\ny,50.00\nz,7.00\nKopā,157.00\nThanks,\n", "x 100|y 50|z 7|Thanks "},
+		{"a,amount\nx,1.1\ny,2\nz,4\nKopā,7.1\nPVN,1\nApmaksai,8.1\n", "x 1.1|y 2|z 4|PVN 1"},
+		{dated + ",Kopā,300\n", "2026-01-25 a 100|2026-01-26 b 200"},
+		{"a,b,amount\nx,p,1\nx,q,2\nKopā,,3\ny,r,5\nKopā,,5\nViss,,8\n", "x p 1|x q 2|y r 5"},
+		{"a,amount\nx,10\ny,20\nSubtotal,30\nTo pay,30\n", "x 10|y 20"},
+		{twoMonths + "2026-02-28,Year to date,47\n", twoMonthsRows},
+		{twoMonths + "2026-02-28,Change,-23\n", twoMonthsRows},
+		{
+			income + "Costs,\nRent,-300\nWages,-400\nTotal costs,-700\nNet income,800\n",
+			"Sales 1000|Fees 500|Costs |Rent -300|Wages -400",
+		},
+		{income + expenses + "Net income,800\n", items},
+		{
+			income + expenses + "Tax,20\nToll,30\nTotal other,50\nProfit,750\n",
+			items + "|Tax 20|Toll 30",
+		},
+		{
+			income + expenses + "Margin,800\nTax,20\nToll,30\nTotal other,50\nProfit,750\n",
+			items + "|Tax 20|Toll 30",
+		},
+		{"a,debit,credit\nx,120,\ny,,15\nTotal,120,15\nNet,105,\n", "x 120 |y  15"},
+		{pivot + "Grand Total,220\n", members},
+		{pivot + "Kopā,220\n", members},
+		{"who,amount\nAnn,100\nBob,50\nNorth,150\nCy,30\nDi,40\nSouth,70\nTotal,220\n", members},
+		{"who,amount\nAll,220\n" + pivot[11:] + "Grand Total,220\n", members},
+		{
+			dated + "2026-01-01,Opening balance,5\n2026-01-31,Closing balance,305\n",
+			"2026-01-25 a 100|2026-01-26 b 200",
+		},
+		{"a,amount\nx,5\nCarried forward,5\nBrought forward,5\ny,7\n", "x 5|y 7"},
+		{"a,amount\nx,5\ny,7\nEnding balance as of 01/31/2026,112\n", "x 5|y 7"},
+	} {
+		got, refusal := rowsOf(t, c[0], "")
+		if refusal == nil {
+			t.Errorf("%q is read as %q", c[0], got)
+			continue
+		}
+		if got, err := rowsOf(t, c[0], omit.FindString(refusal.Error())); got != c[1] {
+			t.Errorf("%q after %v:\ngot  %q, %v\nwant %q", c[0], refusal, got, err, c[1])
+		}
+	}
+}
+
+func TestSumsByChanceAreData(t *testing.T) {
+	for text, want := range map[string]string{
+		"a,amount\nx,100\ny,200\nz,300\n":            "x 100|y 200|z 300",
+		"a,amount\nAll,\nx,100\ny,200\nz,300\n":      "All |x 100|y 200|z 300",
+		"a,amount\nw,10\nx,-10\ny,10\nz,10\n":        "w 10|x -10|y 10|z 10",
+		"a,b,amount\nx,p,1\ny,q,2\nz,,3\nTotal,,6\n": "x p 1|y q 2|z  3",
+		twoMonths + "2026-03-01,A,23\n2026-03-02,B,1\n": twoMonthsRows +
+			"|2026-03-01 A 23|2026-03-02 B 1",
+	} {
+		if got, err := rowsOf(t, text, ""); got != want {
+			t.Errorf("%q:\ngot  %q, %v\nwant %q", text, got, err, want)
+		}
+	}
+}
+
+func TestImportsPostNoSummary(t *testing.T) {
+	const options = bank + "; currency EUR"
+	const two = "Date,Payee,Note,Amount\n2026-01-05,A,x,100\n2026-01-09,B,y,200\n"
+	for text, want := range map[string]int{
+		twoMonths + "2026-02-28,Year to date,47\n":               4,
+		twoMonths + "2026-02-28,Change,-23\n":                    4,
+		two + ",Total,,300\n2026-01-31,To pay,z,300\n":           2,
+		two + "2026-01-31,Kopā,,300\n":                           2,
+		two + "2026-01-10,C,z,7\n2026-01-31,Kopā,z,307\n":        3,
+		two + "2026-01-31,North total,z,300\n2026-02-01,C,z,7\n": 3,
+	} {
+		if got := describe(t, []byte(text), options); !strings.Contains(got, postOrSkip) {
+			t.Errorf("%q is read as\n%s", text, got)
+		}
+		for action, want := range map[string]int{"skip": want, "post": want + 1} {
+			given := optionsOf(t, options+"; balance-rows "+action)
+			entries, _, err := entriesOf([]byte(text), given)
+			if len(entries) != want {
+				t.Errorf("%q with %s: %d entries, %v", text, action, len(entries), err)
+			}
+		}
+	}
+	entries, _, err := entriesOf([]byte(two+"2026-01-31,C,z,300\n"), optionsOf(t, options))
+	if len(entries) != 3 {
+		t.Errorf("100, 200, 300 gives %d entries, %v", len(entries), err)
+	}
+}
+
+func TestImportsAndTablesKnowTheSameTotals(t *testing.T) {
+	for label := range strings.SplitSeq("Total January|January total|North total|Grand total|"+
+		"Gesamtergebnis|Acme Ergebnis|Ergebnis|Razem|Totale|Total due", "|") {
+		text := "Date,Payee,Amount\n2026-01-05,North,10\n2026-01-09,Acme,25\n," + label + ",35\n"
+		if got, err := rowsOf(t, text, ""); got != "2026-01-05 North 10|2026-01-09 Acme 25" {
+			t.Errorf("read_csv with %s: %q, %v", label, got, err)
+		}
+		entries, _, err := entriesOf([]byte(text), optionsOf(t, bank+"; currency EUR"))
+		if len(entries) != 2 {
+			t.Errorf("import with %s: %d entries, %v", label, len(entries), err)
+		}
+	}
+}
+
+func TestSummaryAboveTheHeaderIsATitle(t *testing.T) {
+	const text = "Description,,Summary Amt.\nBeginning balance,,1000\nTotal credits,,500\n" +
+		"Ending balance,,1500\n\nDate,Description,Amount,Running Bal.\n2026-01-05,Pay,500,1500\n"
+	if got, err := rowsOf(t, text, ""); got != "2026-01-05 Pay 500 1500" {
+		t.Errorf("got %q, %v", got, err)
+	}
+}
+
+func TestDamagedTextIsRefused(t *testing.T) {
+	const text, options = "Date,Amount,Memo\n2026-01-05,5,Caf", bank + "; currency EUR"
+	whole, err := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range [][2]string{
+		{whole + "\xe9", ""},
+		{whole + "\x3d\xd8\n\x00", ""},
+		{whole[2:] + "\xe9", "utf-16le"},
+		{text + "\x82\n", "shift_jis"},
+	} {
+		got := describe(t, []byte(c[0]), fmt.Sprint(options, "; encoding ", c[1]))
+		if !strings.Contains(got, "refused: line 2: the text is damaged") {
+			t.Errorf("%q: %s", c, got)
+		}
+	}
+	// In UTF-8, the replacement character is what the file says.
+	got := describe(t, []byte("\ufeff"+text+"\ufffd\n"), options+"; encoding windows-1252")
+	if strings.Contains(got, "refused") {
+		t.Error(got)
+	}
+}
