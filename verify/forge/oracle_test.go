@@ -36,7 +36,7 @@ func (f *forger) falsehood(out *outcome) string {
 			return "another ledger than the one that was pinned"
 		}
 		if !strings.Contains(strings.ToLower(out.text), "not pinned") &&
-			!strings.Contains(out.text, "not proven: that this is the cluster") {
+			!strings.Contains(out.text, "not proven: that this is the ledger") {
 			return "nothing says that the ledger was not pinned"
 		}
 		return "" // it may hold anything: everybody can make a genesis
