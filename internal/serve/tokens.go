@@ -53,7 +53,8 @@ func (f *tokenFile) setTokens(contents [][]byte) error {
 			return err
 		}
 	}
-	tokens, err := gateway.ReadTokens(bytes.NewReader(f.withoutRevoked(contents[0])))
+	valid := f.withoutRevokedElsewhere(f.withoutRevoked(contents[0]))
+	tokens, err := gateway.ReadTokens(bytes.NewReader(valid))
 	if f.options.Postgres != "" {
 		var errVerifiers error
 		tokens, errVerifiers = withValidVerifiers(tokens)

@@ -64,9 +64,9 @@ func (f *tokenFile) share(b backend.Backend) (stop func(), _ error) {
 	}, nil
 }
 
-// withoutRevoked returns the content of the file without the lines that another machine has
-// revoked, and asks for an exchange.
-func (f *tokenFile) withoutRevoked(content []byte) []byte {
+// withoutRevokedElsewhere returns the content of the file without the lines that another machine
+// has revoked, and asks for an exchange.
+func (f *tokenFile) withoutRevokedElsewhere(content []byte) []byte {
 	if f.shared == nil {
 		return content
 	}
