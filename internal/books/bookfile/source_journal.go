@@ -216,16 +216,16 @@ func decodeExported(x *plaintext.Transaction) (index, reference string, tags []T
 			index = value
 		case "ref":
 			reference = unescape(value)
-		case "called_by":
-			// The importing client cannot vouch for the caller of another ledger's command.
+		case "actor", "called_by":
+			// The importing client signs the entry, and cannot vouch for the caller of another
+			// ledger's command.
 		default:
 			tags = append(tags, Tag{strings.Clone(unescape(key)), strings.Clone(unescape(value))})
 		}
 		return true
 	})
 	x.Description = unescape(strings.Join(memo, ""))
-	// The tag actor is dropped, because the importing client signs the entry.
-	return index, reference, slices.DeleteFunc(tags, func(t Tag) bool { return t.Name == "actor" })
+	return index, reference, tags
 }
 
 // decodeExportedPosting restores the account's name, and an amount such as 1/3, which the export
