@@ -235,7 +235,7 @@ func TestBackdatedEntry(t *testing.T) {
 		if got, want := b.why(c), []juno.Index{all[617].index}; !slices.Equal(got, want) {
 			t.Errorf("mode %d: entries %d, want %d", mode, got, want)
 		}
-		if most := bits.Len(1000) + 1; mode == juno.Batch && b.queries > most {
+		if most := bits.Len(1000) + 2; mode == juno.Batch && b.queries > most {
 			t.Errorf("the search took %d queries, want at most %d", b.queries, most)
 		}
 	}
@@ -405,7 +405,7 @@ func TestDeadlineIsACause(t *testing.T) {
 		t.Fatal(err)
 	}
 	got := texts(must(must(b.compare("", b.points[1], 0)).Why(t.Context())))
-	if len(got) != 1 || !strings.HasSuffix(got[0], "|noop: h expired") {
+	if len(got) != 1 || !strings.HasSuffix(got[0], "|noop: h expired|") {
 		t.Errorf("%q, want the entry in which h has expired", got)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/internal/command/typed"
 	"juno/internal/query"
 )
 
@@ -20,7 +21,8 @@ const (
 		"(SELECT client FROM commands WHERE log_index = ?1) AS actor, " +
 		"coalesce((SELECT body FROM commands WHERE log_index = ?1), kind || ': ' || " +
 		"(SELECT group_concat(DISTINCT reference || ' ' || event) FROM pending_changes " +
-		"WHERE log_index = ?1), kind) AS command FROM log WHERE log_index = ?1"
+		"WHERE log_index = ?1), kind) AS command, %s AS caller FROM log WHERE log_index = ?1"
+	callerText = "(SELECT caller FROM callers WHERE log_index = ?1)"
 	// batchText gives the commands of an atomic batch.
 	batchText = "SELECT client, body FROM commands WHERE log_index >= ?1 AND log_index <= ?2 " +
 		"AND body IS NOT NULL ORDER BY log_index"
@@ -31,18 +33,26 @@ var entryColumns = []juno.Column{
 	{Name: "committed_at", Kind: juno.Instant},
 	{Name: "actor", Kind: juno.Text},
 	{Name: "command", Kind: juno.Text},
+	{Name: "caller", Kind: juno.Text},
 }
 
 // errEnough ends a search that has found more than entriesMax entries.
 var errEnough = errors.New("more entries have changed the result than are listed")
 
 // Why returns the first entries that have changed the result, oldest first, in the columns
-// log_index, committed_at, actor and command. It adds to c.Notes what the list may lack.
+// log_index, committed_at, actor, command and caller. It adds to c.Notes what the list may lack.
 func (c *Comparison) Why(ctx context.Context) (*juno.FixedRows, error) {
 	if c.unrelated != nil {
 		return nil, fmt.Errorf("cannot search from the other copy: %w", c.unrelated)
 	}
 	s := search{Comparison: c, ctx: ctx, found: &juno.FixedRows{Shape: entryColumns, At: c.Later}}
+	// The nodes of a ledger with earlier rules may not know the table callers.
+	s.entryText = fmt.Sprintf(entryText, "NULL")
+	if has, err := new(typed.Rules).HasCallers(ctx, c.later.ledger.Query, 0); err != nil {
+		return nil, err
+	} else if has {
+		s.entryText = fmt.Sprintf(entryText, callerText)
+	}
 	whole := span{c.Earlier.Index, c.Later.Index, c.before, c.after}
 	// The earlier side came from another copy, or had another clock than the search has.
 	if c.foreign || query.MayReadClock(c.later.parts[0]) {
@@ -94,6 +104,8 @@ type search struct {
 	ctx   context.Context
 	found *juno.FixedRows
 	next  juno.Index // the first entry that did not fit the list
+	// entryText is the constant of that name, with the expression for the caller.
+	entryText string
 }
 
 func (s *search) digestAt(at juno.Index) (digest, error) {
@@ -165,7 +177,7 @@ func (s *search) replayer(batch span, at juno.Millis) (func(juno.Index) (digest,
 // describe returns the row of an entry. Its head is the end of the entry's atomic batch, if any.
 func (s *search) describe(index juno.Index) (*juno.FixedRows, error) {
 	entry, err := collect(s.ctx, s.later.ledger, juno.Query{
-		Text: entryText, Args: juno.Args(juno.IndexValue(index)), At: index, Whole: true,
+		Text: s.entryText, Args: juno.Args(juno.IndexValue(index)), At: index, Whole: true,
 	})
 	if err == nil && len(entry.Cells) == 0 {
 		err = query.NoEntries(index, query.ArchiveHint)
