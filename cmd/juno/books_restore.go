@@ -115,6 +115,7 @@ func (r *booksRestore) run(
 		return unfound
 	}
 	if left {
+		printBooksTakeover(ctx, c, root, archives)
 		return confirm(c, r.yes, "Go on without these ledgers?", "these ledgers were not restored")
 	}
 	// A mistyped bucket must not pass for a successful restore.
@@ -122,7 +123,38 @@ func (r *booksRestore) run(
 		return fmt.Errorf("%s %w", salvage.NameOf(source), bookroot.ErrEmpty)
 	}
 	fmt.Fprintf(c.Out, "%s has every book of %s\n", root, salvage.NameOf(source))
+	printBooksTakeover(ctx, c, root, archives)
 	return nil
+}
+
+// printBooksTakeover prints the command that lets the copies in a root take over. There are several
+// only if some books need other flags than the rest.
+func printBooksTakeover(ctx context.Context, c cli.Console, root string, sources []string) {
+	archive := ""
+	isArchive := func(source string) bool { return salvage.KindOf(source) == salvage.Archive }
+	if i := slices.IndexFunc(sources, isArchive); i >= 0 {
+		archive = sources[i]
+	}
+	commands := map[string]bool{}
+	books, _ := bookroot.List(root, func(string) {}) // the books that have failed were reported
+	for _, b := range books {
+		if !backend.IsCopy(b.Path) {
+			continue
+		}
+		withGuard(c, b.Path, func(guard *takeover.Guard) {
+			// The command names the whole root in place of the book's directory.
+			quote := func(path string) string {
+				if path == guard.Dir {
+					return "--books " + shellWord(root)
+				}
+				return shellWord(path)
+			}
+			commands[guard.TakeoverCommand(ctx, archive, quote)] = true
+		})
+	}
+	for _, command := range slices.Sorted(maps.Keys(commands)) {
+		fmt.Fprintln(c.Out, "the restored books are copies, and accept no writes until:", command)
+	}
 }
 
 // installKey gives the root the master key of --master-key, or else the backup's key. A wrong key

@@ -418,6 +418,7 @@ func (r *restored) printNext(c cli.Console) {
 		fmt.Fprintf(c.Err, "note: %s has the key of a cluster's node, and never starts, because "+
 			"it has forgotten its votes. Use juno node recover, or without a quorum juno "+
 			"recover\n", r.path)
+	case r.isBook: // printBooksTakeover names one command for all books
 	case r.CanWrite && r.Original == (juno.ClusterID{}):
 		fmt.Fprintf(c.Out, "it is a copy, and accepts no writes until: %s\n", r.takeover)
 	case r.CanWrite: // a sandbox
