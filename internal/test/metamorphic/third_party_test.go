@@ -206,7 +206,8 @@ func (w *world) observeBooks() observation {
 }
 
 func (w *world) importRows(client, counter, rows string, flags ...string) string {
-	flags = append(flags, "--account", "bob:bank", "--currency", "USD", "--counter-account", counter)
+	flags = append(flags, "--account", "bob:bank", "--currency", "USD",
+		"--counter-account", counter)
 	return string(must(w.importFile(client, ".csv", "date,description,amount\n"+rows, flags...)))
 }
 
