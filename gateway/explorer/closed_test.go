@@ -152,5 +152,5 @@ func TestOverviewHasOneNetIncome(t *testing.T) {
 		`credit "income:sales" 500 JPY, credit "income:sales" 7 USD`)
 	r.reads("/", "Net income 500 JPY 7.00 USD since 2026-01-01, not converted")
 	r.site.submit(t, "bank", "Price 2025-01-01 JPY 0.01 USD")
-	r.reads("/", "Net income 12.00 USD since 2026-01-01, converted")
+	r.reads("/", "Net income 12.00 USD since 2026-01-01, converted to USD")
 }

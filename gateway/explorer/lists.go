@@ -69,20 +69,26 @@ func buildKeys(v *visit) (any, error) {
 }
 
 func buildEvidence(v *visit) (any, error) {
-	now := v.present() // a node's evidence is not in the log, so it has no past
+	// These lists are not in the log, so they are read in the present. The links to their other
+	// pages still keep the reader's point in time.
+	read := func(t *Table, text string) error {
+		more, err := v.present().table(t, v.size(partsMax), text+v.limit(t, partsMax))
+		v.linkPages(t, v.size(partsMax), more)
+		return err
+	}
 	evidence := Table{Caption: "Evidence", Empty: "No node has contradicted itself."}
-	err := now.paged(&evidence, partsMax, "SELECT found_at, node, kind, "+
+	err := read(&evidence, "SELECT found_at, node, kind, "+
 		"log_index AS about_entry, evidence_id FROM evidence ORDER BY found_at DESC")
 	if err != nil {
 		return nil, err
 	}
 	denied := Table{Caption: "Denied commands", Empty: "No command was denied."}
-	err = now.paged(&denied, partsMax, "SELECT at, client, reason, command_hash "+
-		"FROM denied ORDER BY at DESC")
+	err = read(&denied, "SELECT at, client, reason, command_hash FROM denied ORDER BY at DESC")
 	return &tables{
 		Intro: "Evidence is a pair of contradictory messages that one node has signed, which " +
 			"proves that node faulty. A denied command was turned away before it reached the " +
-			"log. Both lists show what one node has seen since it started.",
+			"log. Both lists show what one node has recorded up to now, and it keeps only the " +
+			"newest denied commands.",
 		Tables: []Table{evidence, denied},
 	}, err
 }

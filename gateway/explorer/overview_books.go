@@ -154,7 +154,7 @@ func (v *visit) convertResult(f *bookFigure, from, to string) error {
 		f.Note += ", not converted" // the linked page says why
 		return unlessRefused(err)
 	}
-	f.Lines, f.Note = converted.Lines, f.Note+", converted from several currencies"
+	f.Lines, f.Note = converted.Lines, f.Note+", converted to "+juno.Clean(row[0].Text)
 	return nil
 }
 

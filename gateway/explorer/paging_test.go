@@ -1,7 +1,9 @@
 package explorer_test
 
 import (
+	"context"
 	"fmt"
+	"net/http/httptest"
 	"regexp"
 	"slices"
 	"strings"
@@ -146,4 +148,76 @@ func TestHistoryOfAPayment(t *testing.T) {
 		`Post ref "h" pending debit "a" 1001 USD, credit "b" 1001 USD`,
 		group(200, func(i int) string { return fmt.Sprintf(`Adjust "h" amount %d USD`, 1002+i) }))
 	r.checkPages("/entries/4?", `(placed|adjusted) h 1,\d{3}`, 200, 1)
+}
+
+func TestListOfImports(t *testing.T) {
+	testenv.Slow(t)
+	r := serveCommands(t, gateway.Options{})
+	for i := range 101 {
+		r.site.submit(t, "bank", fmt.Sprintf(
+			`Group ref "import:run:%08[1]d:1" { Do "(do \"file=f%03[1]d.csv\")" }`, i))
+	}
+	r.checkPages("/imports?", `\bf\d{3}\.csv`, 100, 1)
+}
+
+func TestTransfersOfAnEntry(t *testing.T) {
+	testenv.Slow(t)
+	r := serveCommands(t, gateway.Options{}, `Group { Open "a" floor none; Open "b" }`)
+	var transfers string
+	for i := range 201 {
+		transfers += fmt.Sprintf(` (transfer! "a" "b" "USD" %d)`, 100+i)
+	}
+	r.site.submit(t, "bank", "(do"+transfers+")")
+	r.checkPages("/entries/4?", `\ba b \d{3}\.00 USD`, 200, 1)
+}
+
+func TestListOfDeniedCommands(t *testing.T) {
+	testenv.Slow(t)
+	r := serveCommands(t, gateway.Options{})
+	bank, errBank := r.site.ledger.Client("bank")
+	bob, err := r.site.ledger.Client("bob")
+	if errBank != nil || err != nil {
+		t.Fatal(errBank, err)
+	}
+	if _, err := bank.Revoke(t.Context(), bob.KeyID()); err != nil {
+		t.Fatal(err)
+	}
+	for i := range 201 {
+		_, err := bob.SubmitEach(t.Context(), []string{fmt.Sprint("CreateAccount c", i)},
+			juno.Single, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	r.checkPages("/evidence?", `\b[0-9a-f]{64} `, 200, 1)
+	if more := r.link("/evidence?at=2", "More"); !strings.Contains(more, "at=2&") {
+		t.Errorf("the link More loses the point in time: %q", more)
+	}
+	if _, page, _ := r.get("/evidence"); !strings.Contains(page, " data-print=") {
+		t.Error("the browser would print only the first page of the list")
+	}
+}
+
+// crowdedBooks has 201 rows in the tables proofs and evidence. Real rows would take as many nodes,
+// or as many lies of a node.
+type crowdedBooks struct{ books }
+
+func (b crowdedBooks) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	for table, columns := range map[string]string{
+		"proofs":   "'' AS key_id, 1 AS covers_from, '' AS signed_hash",
+		"evidence": "'2026-01-05T09:00:00.000Z' AS found_at, 'lie' AS kind, '' AS evidence_id",
+	} {
+		q.Text = strings.Replace(q.Text, "FROM "+table+" ", "FROM (SELECT 'v' || n AS node, "+
+			"2 AS log_index, "+columns+" FROM generate_series(100, 300) g(n)) crowd ", 1)
+	}
+	return b.books.Query(ctx, q)
+}
+
+func TestListsOfNodes(t *testing.T) {
+	testenv.Slow(t)
+	r := serveCommands(t, gateway.Options{})
+	r.site.Server = httptest.NewServer(gateway.New(crowdedBooks{r.site.ledger}, gateway.Options{}))
+	t.Cleanup(r.site.Close)
+	r.checkPages("/evidence?", `\bv\d{3}\b`, 200, 1)
+	r.checkPages("/entries/2?", `\bv\d{3}\b`, 200, 1)
 }

@@ -62,6 +62,30 @@ func TestCosignersAreNamed(t *testing.T) {
 	}
 }
 
+// TestMomentInAtomicBatch wants a page to name the entry whose state it shows. The ledger has no
+// state between two commands of an atomic batch.
+func TestMomentInAtomicBatch(t *testing.T) {
+	r := serveCommands(t, gateway.Options{}, opening("asset/x", "income/y"))
+	bank, err := r.site.ledger.Client("bank")
+	if err != nil {
+		t.Fatal(err)
+	}
+	outcomes, err := bank.SubmitEach(t.Context(), []string{
+		posting("2025-01-01", "x", "y", "5 USD"), posting("2025-01-02", "x", "y", "7 USD"),
+	}, juno.Atomic, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r.site.submit(t, "alice", `Open "later"`)
+	first, last := outcomes[0].Index, outcomes[1].Index
+	for _, param := range []string{"at", "moment"} {
+		path := fmt.Sprintf("/balance-sheet?%s=%d", param, first)
+		r.checkPage(path, fmt.Sprint(last), false)
+		r.reads(path, fmt.Sprintf("Assets 12.00 USD…as of entry %d,", last))
+	}
+	r.reads(fmt.Sprint("/balance-sheet?at=", first-1), fmt.Sprintf("as of entry %d,", first-1))
+}
+
 func TestOpenItemsOfACard(t *testing.T) {
 	r := serveCommands(t, gateway.Options{}, opening("liability/card", "expense/food"),
 		posting("2025-01-01", "food", "card", "175 USD"))

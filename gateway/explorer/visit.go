@@ -142,9 +142,13 @@ func (e *Explorer) visit(ctx context.Context, r *http.Request) (*visit, error) {
 	if !v.Past {
 		return v, nil
 	}
-	row, err := v.one("SELECT committed_at FROM log WHERE log_index = ?", juno.IndexValue(v.At))
+	// A statement that is read inside an atomic batch sees the whole batch, and as_of is then the
+	// batch's last entry. The page must name that entry, because it shows the state after it.
+	row, err := v.one("SELECT committed_at, as_of FROM log WHERE log_index = ?",
+		juno.IndexValue(v.At))
 	v.Time = v.Newest.Time
 	if err == nil && row != nil {
+		v.At = juno.Index(row[1].Integer)
 		v.Time, err = juno.ParseMillis(row[0].Text)
 	}
 	return v, err
