@@ -64,6 +64,9 @@ type pendingSum struct {
 	debit bool
 }
 
+// String returns the shortest form. It makes the type a valid argument of the verb %s.
+func (p pendingSum) String() string { return p.text(ScaleAny) }
+
 func (p pendingSum) text(scale int8) string {
 	switch {
 	case p.held == nil || p.held.Of(p.debit).Sign() == 0:
