@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"juno"
 	"juno/internal/cli"
@@ -17,9 +18,9 @@ func mayCost(action cosign.Action) bool {
 	return !action.OfAdmins() && action != cosign.NodeAdd && action != cosign.NodeRotate
 }
 
-// confirmCosts warns if a change of the membership costs the cluster its quorum or its tolerance of
-// a Byzantine node. It then asks for a confirmation. It runs before the change is
-// signed, so that it can warn every administrator, and not only the one who submits.
+// confirmCosts warns if a change of the membership costs the cluster its quorum, its tolerance of
+// a Byzantine node or its early history. It then asks for a confirmation. It runs before the change
+// is signed, so that it can warn every administrator, and not only the one who submits.
 func (m *membershipCall) confirmCosts(
 	ctx context.Context, c cli.Console, party *cosign.Party, next *juno.EpochConfig,
 ) error {
@@ -32,12 +33,10 @@ func (m *membershipCall) confirmCosts(
 		costs = append(costs, fmt.Sprintf("%d voters tolerate no Byzantine node: one of them "+
 			"could give clients wrong results; keep at least 4", len(next.Voters)))
 	}
-	// The quorum is checked only if the nodes may be reachable. An offline party can still sign,
+	// The nodes are asked only if they may be reachable. An offline party can still sign,
 	// and a submission reports by itself why it cannot reach them.
 	if party.Reached() || *m.signing.signOnly == "" && party.CanConnect() {
-		if cost := quorumCost(ctx, c, party, next); cost != "" {
-			costs = append(costs, cost)
-		}
+		costs = append(costs, reportedCosts(ctx, c, party, next)...)
 	}
 	printWarnings(c, costs)
 	if len(costs) == 0 {
@@ -47,17 +46,21 @@ func (m *membershipCall) confirmCosts(
 		"nothing was signed, and the membership is unchanged")
 }
 
-// quorumCost returns a warning if the membership next would endanger the quorum, given which nodes
-// respond now. It returns "" if there is nothing to warn of, or if the nodes cannot be reached.
-func quorumCost(
+// reportedCosts returns warnings if the membership next would endanger the quorum or the history,
+// given what the nodes report now. It returns none if the nodes cannot be reached.
+func reportedCosts(
 	ctx context.Context, c cli.Console, party *cosign.Party, next *juno.EpochConfig,
-) string {
+) []string {
 	k, err := connectParty(ctx, c, party, func(k *backend.Remote, ctx context.Context) error {
 		return k.AwaitWithin(ctx, promoteWithin)
 	})
 	if err != nil {
-		return ""
+		return nil
 	}
 	defer k.Close()
-	return diagnosis.QuorumCost(party.Members(), next, k.DistantNodes(ctx))
+	before, nodes := party.Members(), k.DistantNodes(ctx)
+	costs := []string{
+		diagnosis.QuorumCost(before, next, nodes), diagnosis.HistoryCost(before, next, nodes),
+	}
+	return slices.DeleteFunc(costs, func(cost string) bool { return cost == "" })
 }

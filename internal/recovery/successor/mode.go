@@ -8,7 +8,9 @@ import (
 	"juno/internal/recovery"
 	"juno/internal/recovery/salvage"
 	"juno/internal/recovery/unpack"
+	"juno/internal/storage/copymark"
 	"juno/internal/storage/halt"
+	"juno/vfs"
 )
 
 // ModeOf returns the mode in which a successor after the best source should begin, according to all
@@ -38,15 +40,29 @@ func UnknownHalt(best *Source, all []*Source) error {
 	if best.Members.AdminThreshold == 0 {
 		return nil
 	}
-	cause := errors.New("every source is an export, which records no halt")
+	cause := errors.New("every source is an export or a copy without the node's key, which need " +
+		"not record a halt")
 	for _, s := range all {
 		if s.haltErr != nil {
 			return s.haltErr
-		} else if s.history.Kind != salvage.Export {
+		} else if s.showsHalt() {
 			cause = nil
 		}
 	}
 	return cause
+}
+
+// showsHalt reports whether a source would have recorded a halt that is not in the log. An export
+// would not, and neither would a copy that was restored from one or from a running cluster. Such a
+// copy does not record its origin, so every restored copy without the node's key counts, unless it
+// names an archive or ends at a chosen point in time.
+func (s *Source) showsHalt() bool {
+	dir := s.history.Dir
+	if dir == nil {
+		return s.history.Kind != salvage.Export
+	}
+	return !copymark.IsMarked(vfs.OS{}, dir.Path) || HasNodeKey(dir) || s.notes.Backup ||
+		s.notes.Rewound || s.Archive != ""
 }
 
 // Inspect calls inspect with the committed state of a source. spare is as for unpack.With.
