@@ -13,7 +13,7 @@ from typing import Any, TypeVar, cast, get_args
 from .amounts import SWEEP_WORDS, Amount, amount_text
 from .deadlines import duration_text, until_text
 from .journal import Ceiling, Currencies, Floor, Identifier, Kind, NewEntry, Posting, SweepPosting
-from .language import is_idempotent, newest_word, language_of
+from .language import is_idempotent, language_of, newest_word
 from .rules import RULES_ATOMIC, RULES_PARTIES, RULES_PAYMENTS, RULES_SHARES
 
 CURRENCY_PATTERN = "[A-Z][A-Z0-9]{0,31}"
