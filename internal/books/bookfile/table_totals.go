@@ -62,6 +62,7 @@ func (t *tableReader) cutTotals() error {
 			return err
 		}
 	}
+	s.unclear = append(s.unclear, n.findStatistics()...)
 	t.data = slices.DeleteFunc(t.data, func(r row) bool {
 		total := t.kinds[r.index] == totalRow
 		if total {

@@ -96,8 +96,14 @@ func totalLabelOf(text string) totalLabel {
 	if label.group != "" && isKnownUnit(strings.ToUpper(strings.Trim(label.group, "()"))) {
 		label.name = max(label.name, maybeTotal)
 	}
+	if rowCount.MatchString(label.group) {
+		label.name = max(label.name, maybeTotal)
+	}
 	return label
 }
+
+// rowCount matches the number of rows that follows a word for a total, as in "Total (2 items)".
+var rowCount = regexp.MustCompile(`^\(\d+( \pL+)?\)$`)
 
 // isTotalWord reports whether a word, with the punctuation around it, can mean a total. It is
 // called for every row, so it avoids folding where it can.

@@ -57,6 +57,10 @@ func TestSummariesAreNeverData(t *testing.T) {
 			dated + "2026-01-01,Opening balance,5\n2026-01-31,Closing balance,305\n",
 			"2026-01-25 a 100|2026-01-26 b 200",
 		},
+		{"a,amount\nx,100\ny,50\nTotal,150\nAverage,75\nBest,100\n", "x 100|y 50"},
+		{"a,amount\nx,100\ny,50\nTotal,150\nMax,100\n", "x 100|y 50"},
+		{"a,amount\nx,100\ny,50\nTotal,150\nof which VAT,25\n", "x 100|y 50"},
+		{"a,amount\nx,100\ny,50\nCount,2\nMin,50\n", "x 100|y 50"},
 		{"a,amount\nx,5\nCarried forward,5\nBrought forward,5\ny,7\n", "x 5|y 7"},
 		{"a,amount\nx,5\ny,7\nEnding balance as of 01/31/2026,112\n", "x 5|y 7"},
 	} {
@@ -73,10 +77,12 @@ func TestSummariesAreNeverData(t *testing.T) {
 
 func TestSumsByChanceAreData(t *testing.T) {
 	for text, want := range map[string]string{
-		"a,amount\nx,100\ny,200\nz,300\n":            "x 100|y 200|z 300",
-		"a,amount\nAll,\nx,100\ny,200\nz,300\n":      "All |x 100|y 200|z 300",
-		"a,amount\nw,10\nx,-10\ny,10\nz,10\n":        "w 10|x -10|y 10|z 10",
-		"a,b,amount\nx,p,1\ny,q,2\nz,,3\nTotal,,6\n": "x p 1|y q 2|z  3",
+		"a,amount\nx,100\ny,200\nz,300\n":              "x 100|y 200|z 300",
+		"a,amount\nAll,\nx,100\ny,200\nz,300\n":        "All |x 100|y 200|z 300",
+		"a,amount\nw,10\nx,-10\ny,10\nz,10\n":          "w 10|x -10|y 10|z 10",
+		"a,b,amount\nx,p,1\ny,q,2\nz,,3\nTotal,,6\n":   "x p 1|y q 2|z  3",
+		"a,amount\nAnn,1\nBob,5\nMax,9\n":              "Ann 1|Bob 5|Max 9",
+		"a,amount\nTop,1\nGood,5\nAverage,9\nPoor,2\n": "Top 1|Good 5|Average 9|Poor 2",
 		twoMonths + "2026-03-01,A,23\n2026-03-02,B,1\n": twoMonthsRows +
 			"|2026-03-01 A 23|2026-03-02 B 1",
 	} {
@@ -116,7 +122,7 @@ func TestImportsPostNoSummary(t *testing.T) {
 
 func TestImportsAndTablesKnowTheSameTotals(t *testing.T) {
 	for label := range strings.SplitSeq("Total January|January total|North total|Grand total|"+
-		"Gesamtergebnis|Acme Ergebnis|Ergebnis|Razem|Totale|Total due", "|") {
+		"Gesamtergebnis|Acme Ergebnis|Ergebnis|Razem|Totale|Total due|Total (2 items)", "|") {
 		text := "Date,Payee,Amount\n2026-01-05,North,10\n2026-01-09,Acme,25\n," + label + ",35\n"
 		if got, err := rowsOf(t, text, ""); got != "2026-01-05 North 10|2026-01-09 Acme 25" {
 			t.Errorf("read_csv with %s: %q, %v", label, got, err)
