@@ -2,6 +2,7 @@ package bookfile
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 
 	"juno"
@@ -28,6 +29,7 @@ type chain struct {
 	unproven      string
 	through       Date
 	stated        *int // the dated row that states the opening balance, if there is one
+	eitherOrder   bool // the opposite order of the rows fits too, with another opening balance
 }
 
 // reading is one hypothesis about how a statement's rows and balances belong together.
@@ -86,6 +88,9 @@ func (f *File) orderRows() error {
 		for _, feeIncluded := range []bool{asNamed, !asNamed} {
 			for _, order := range orders {
 				err := f.tryReading(reading{order, owed, feeIncluded, nil})
+				if err == nil && isByDate(forward, days) && isByDate(backward, days) {
+					f.vetOrder(reading{reverseWithinDays(order, days), owed, feeIncluded, nil})
+				}
 				var wrong *wrongBalance
 				if !errors.As(err, &wrong) {
 					return err
@@ -108,6 +113,28 @@ func (f *File) orderRows() error {
 		fault.Cause += "; if skipped rows moved money, add their \"post-status\" to --rules"
 	}
 	return f.suggestSubaccounts(first, orders)
+}
+
+// vetOrder marks the adopted balances as unproven if another reading fits too, and gives another
+// closing balance. A payment of 50 and its refund on one day fit in either order, and leave the
+// account with 200 or with 150.
+func (f *File) vetOrder(other reading) {
+	if f.source != nil || len(f.chains) != 1 || f.chains[0].moved.Sign() != 0 {
+		return
+	}
+	c := &f.chains[0]
+	chains, err := f.followBalances(other)
+	if err != nil || f.checkStatedBalances(&chains[0]) != nil ||
+		chains[0].opening.Equal(c.opening) {
+		return
+	}
+	one, another := c.opening, chains[0].opening
+	if f.owed {
+		one, another = one.Neg(), another.Neg()
+	}
+	c.eitherOrder = true
+	c.unproven = fmt.Sprintf("the rows fit their balances in either order: give the closing "+
+		"balance, as --balance %s --post-opening or --balance %s --post-opening", one, another)
 }
 
 // balanceSigns returns the values of reading.owed to try. Their order matters: in a file with a

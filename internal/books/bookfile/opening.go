@@ -92,6 +92,9 @@ func (f *File) Openings() (all []Opening) {
 		if f.owed {
 			o.Amount = o.Amount.Neg()
 		}
+		if f.Rows() == 0 && c.through != 0 {
+			o.From = c.firstDay
+		}
 		if c.stated != nil {
 			o.stated = *c.stated
 		}

@@ -29,6 +29,9 @@ func (f *File) adoptBalance() error {
 		return errors.New("--balance is for the statement of an --account")
 	case o.balance != nil && len(f.order) == 0:
 		return f.adoptBalanceWithoutRows()
+	case f.Account() != "" && f.source == nil && len(f.order)+len(f.chains) == 0 &&
+		!f.ignoresBalances():
+		return f.adoptDormantBalances()
 	case f.Account() == "" || len(f.order) == 0:
 		return nil
 	}
@@ -85,7 +88,7 @@ func (f *File) openBy(c *chain, b *loneBalance) error {
 	switch {
 	case err != nil:
 		return err
-	case !c.known || given && (c.derived || c.unproven != ""):
+	case !c.known || given && (c.derived || c.unproven != "") || c.eitherOrder && !b.late:
 		c.opening, c.known, c.derived, c.late, c.through = opening, true, true, b.late, b.Date
 		c.unproven = ""
 		if b.late {

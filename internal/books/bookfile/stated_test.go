@@ -12,6 +12,8 @@ func TestLoneBalances(t *testing.T) {
 		return "<OFX><STMTRS><CURDEF>EUR<DTEND>" + end + "<STMTTRN><DTPOSTED>20260105<TRNAMT>-912" +
 			"</STMTTRN><LEDGERBAL><BALAMT>4088<DTASOF>" + asOf + "</LEDGERBAL></STMTRS></OFX>"
 	}
+	const dormant = "Datum;Text;Betrag;Saldo\n01.01.2026;Anfangssaldo;;1.000,50\n" +
+		"31.01.2026;Endsaldo;;"
 	const running = "Date,Amount,Balance\n2026-01-05,-912,4088\n"
 	for _, c := range [][3]string{
 		{"Kontostand vom 30.01.2026:;4.088,00 €\n" + table, "", "5000 20260130 derived"},
@@ -27,6 +29,8 @@ func TestLoneBalances(t *testing.T) {
 		{"Kontostand;4.088,00 USD\n" + table, "", ""},
 		{table, "balance 4100; on 2026-01-20", "5000 20260120 derived"},
 		{running, "balance 4088; on 2026-01-31", "5000 20260131"},
+		{dormant + "1.000,50\n", "", "1000.5 20260131"},
+		{dormant + "1.100,50\n", "", "line 3: the balance changes by 100.00 EUR"},
 		{running, "balance 4000", "--balance differs by 88.00 EUR"},
 		{ofx("20260131", "20260131183000"), "", "5000 20260131 derived"},
 		{ofx("20260131", "20260201"), "", "5000 20260201 derived late"},

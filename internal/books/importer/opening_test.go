@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -45,6 +46,33 @@ func TestAnOlderStatementMovesTheOpeningBalance(t *testing.T) {
 		b.want(file, ofBank, "0 added…books agree")
 		b.wantObjection(file, "")
 	}
+}
+
+func TestAStatementWithoutMovementsHasItsBalance(t *testing.T) {
+	const dormant = "%s,Balance brought forward,,%d;%s,Balance carried forward,,%d"
+	b, first := newShop(t), march(fmt.Sprintf(dormant, "01", 600, "10", 600))
+	b.want(first, ofBank, "1 added…books agree")
+	b.wantOn("01", "600")
+	b.want(first, ofBank, "0 added…books agree")
+	b.want(march(fmt.Sprintf(dormant, "16", 1200, "20", 1200)), ofBank, "gap")
+	b.want(middle, ofBank, "2 added…books agree")
+	b.want(march(fmt.Sprintf(dormant, "15", 1200, "20", 1200)), ofBank, "0 added…books agree")
+	b.want(late, ofBank, "1 added…books agree")
+	b.wantOn("31", "1195")
+}
+
+func TestTheOrderOfRowsThatCancelIsNotGuessed(t *testing.T) {
+	day := march("20,Refund,50,200;20,Shop,-50,150")
+	for _, closing := range []string{"150", "200"} {
+		b := newShop(t)
+		b.want(day, ofBank, "either order…--balance "+closing+" --post-opening")
+		b.want(day, ofBank+"; balance "+closing+"; post-opening", "3 added")
+		b.wantOn("20", closing)
+	}
+	b := newShop(t)
+	b.want(march("02,Pay,100,150"), ofBank, "2 added")
+	b.want(day, ofBank, "2 added…books agree")
+	newShop(t).want("Balance on 2025-03-20,200\n"+day, ofBank, "3 added…is 200.00 USD")
 }
 
 func TestUndoKeepsOneOpeningBalance(t *testing.T) {
