@@ -375,8 +375,8 @@ func (c *checker) likelyCause(g *register) (journal.Date, string) {
 	case g.book.First >= g.from:
 		text += ", so the opening balance is missing or wrong" + c.openingRemedy(g)
 	default:
-		text += ", so there is a gap: import the missing statement first" + g.redatingRemedy() +
-			c.openingRemedy(g)
+		text += ", so there is a gap: import the missing statement first" + g.sharedDayRemedy() +
+			g.redatingRemedy() + c.openingRemedy(g)
 	}
 	return g.first, text
 }

@@ -250,15 +250,8 @@ func (c *checker) add(e *bookfile.Entry, known bool, st *journal.Statement) erro
 	if e.Ambiguity != nil {
 		return e.Ambiguity
 	}
-	// The ledger refuses an entry on a closed day, so the user must book it on another.
 	if journal.Date(e.Date) <= c.books.closed {
-		decision := verdictSkip
-		if c.file.Shape == bookfile.Statement {
-			decision = verdictLink
-		}
-		return c.file.Errorf(e.DateCell, "%s the books are closed through %s: book the row by "+
-			"hand on an open day, and give it the verdict %s with --plan and --decisions",
-			juno.CodePeriod, c.books.closed, decision)
+		return c.refuseClosed(e, c.Entries-1)
 	}
 	c.latest.add(e)
 	c.countCategory(e)

@@ -57,6 +57,10 @@ type Options struct {
 	// retried has a balance once for each round that has rejected the plan for its opening entry
 	// (opening.go).
 	retried []flowKey
+	// outside has the entries that no row may be (shared_day.go), and arrived has the transfers
+	// that an opening balance includes (earlier_transfers.go).
+	outside map[usedAt]bool
+	arrived map[flowKey]juno.Amount
 	// givesBalance says that the user has given the bank's balance, and namesBankAccount that the
 	// user has given the bank's number for the account.
 	givesBalance, namesBankAccount bool
@@ -304,15 +308,35 @@ func decideVerdicts(
 	// Forget the results of these rounds, so that a new plan checks the decisions and the books
 	// again.
 	c.options.reposted, c.options.renewed, c.options.pages = nil, nil, nil
-	c.options.retried = nil
+	c.options.retried, c.options.outside, c.options.arrived = nil, nil, nil
 	if err := c.applyVerdicts(); err != nil {
 		return nil, cmp.Or(c.ambiguity, err)
 	}
-	if unfit := c.unfitOpenings(); len(unfit) > 0 {
-		o.retried = slices.Concat(o.retried, unfit)
+	if again, err := c.learnFromBalances(&o); err != nil {
+		return nil, err
+	} else if again {
 		return decideVerdicts(ctx, ledger, file, client, o, progress)
 	}
 	return c, c.refuseAmbiguity()
+}
+
+// learnFromBalances records in o what the balances show about the assumptions of this round, and
+// reports whether another round is needed.
+func (c *checker) learnFromBalances(o *Options) (again bool, err error) {
+	if len(o.outside) == 0 {
+		if o.outside, err = c.findOutside(); err != nil || len(o.outside) > 0 {
+			o.retried = nil
+			return true, err
+		}
+	}
+	if len(o.arrived) == 0 {
+		if o.arrived = c.findArrived(); len(o.arrived) > 0 {
+			return true, nil
+		}
+	}
+	unfit := c.unfitOpenings()
+	o.retried = slices.Concat(o.retried, unfit)
+	return len(unfit) > 0, nil
 }
 
 // newChecker reads what every check needs from the ledger, and makes the checks of the file as a
@@ -333,6 +357,7 @@ func newChecker(
 	}
 	// A plan, decisions and a reconciliation also need verdicts on the known rows.
 	c.evidenceOf, c.reviews = map[int]*evidence{}, o.purpose != importing || o.Decisions != nil
+	c.outside = o.outside
 	if o.pages != nil {
 		// The entries of the earlier pages must not be matched with the file's rows.
 		maps.Copy(c.chained, o.pages.imports)

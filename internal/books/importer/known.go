@@ -34,6 +34,8 @@ type matching struct {
 	// chained has the value precedes or follows for the log index of each import whose statement is
 	// in the file's chain, or is an earlier page of its report (report_pages.go).
 	chained map[int64]int
+	// outside has the entries that the balances place before or after the file (shared_day.go).
+	outside map[usedAt]bool
 	// clashes has the rows whose id the ledger has with another amount. They are refused, unless
 	// matching finds that one of the two is a batch's total.
 	clashes []clash
@@ -106,8 +108,12 @@ func newMatching() matching {
 }
 
 // isClaimed reports whether an entry accounts for a row of the file, or for a row of a statement in
-// the file's chain. A void entry counts as claimed too (addReversed).
+// the file's chain. A void entry counts as claimed too (addReversed), and so does an entry
+// outside the file.
 func (c *checker) isClaimed(at usedAt) bool {
+	if c.outside[at] {
+		return true
+	}
 	if len(c.chained) > 0 && c.chained[c.books.runAround(at.index).origin().Index] != 0 &&
 		// An opening entry is exempt, because an account has only one for all its statements.
 		!isOpening(at.reference) {

@@ -167,7 +167,7 @@ func (c *checker) matchRegister(g *register, lines []*line) ([]*evidence, error)
 	// are left out.
 	oldest := addDays(g.first, -max(namedDaysMax, c.options.days()))
 	items := without(g.items, func(it *item) bool {
-		return it.claimed || it.apart ||
+		return it.claimed || it.apart || c.outside[it.claimKey()] ||
 			it.Status != imports.Open && !it.stated() && (!it.presumed || it.Day < oldest)
 	})
 	found, err := c.pairWithReversed(g, lines, items)

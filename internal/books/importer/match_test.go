@@ -69,7 +69,7 @@ func TestMatching(t *testing.T) {
 		}, "bank -5 sales 5"},
 		"a payment that repeats the last one of a download is not dropped": {[]step{
 			{"01,Pay,100,100;02,ATM,-20,80", "", "2 added"},
-			{"02,ATM,-20,60;02,X,-5,55", "", "has all rows of that day"},
+			{"02,ATM,-20,60;02,Y,20,80;02,X,-5,75", "", "has all rows of"},
 			{"02,ATM,-20,60;03,X,-5,55", "", "2 added…books agree"},
 			{"02,ATM,-20,80;02,ATM,-20,60;03,X,-5,55", "", "0 added…books agree"},
 			{"02,ATM,-20,60;03,X,-5,55", "", "0 added…books agree"},

@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -40,6 +41,8 @@ type opening struct {
 	postponed bool
 	// needsFlag says that only --post-opening is lacking.
 	needsFlag bool
+	// arrived is the sum of the earlier transfers that the entry leaves out, or nil.
+	arrived *juno.Amount
 }
 
 // isOpening reports whether a reference belongs to an opening entry or to a withdrawal.
@@ -102,6 +105,9 @@ func (c *checker) planOpenings() (err error) {
 	var entries []bookfile.Entry
 	for i := range all {
 		key, o := flowKey{all[i].Account, all[i].Currency}, new(opening)
+		if sum, found := c.options.arrived[key]; found {
+			o.arrived, all[i].Amount = &sum, minus(all[i].Amount, sum)
+		}
 		if o.entry, err = c.file.OpeningEntry(&all[i]); err != nil {
 			return err
 		}
@@ -208,6 +214,7 @@ func (c *checker) fitsOpening(g *register, o *opening) bool {
 	confirmed := c.books.wasConfirmed(g.flowKey)
 	mayOpen := func(it *item) bool {
 		return !it.Matched && !it.stated() && it.Reversed == 0 &&
+			(it.Source == "" || o.arrived == nil) &&
 			(it.Date < g.from || it.Source == "" && !confirmed)
 	}
 	isLater := func(s imports.Statement) bool { return s.Through >= g.through }
@@ -272,8 +279,13 @@ func (c *checker) planWithdrawals() error {
 			continue
 		}
 		if p := o.entry.Postings; o.planned && p[0].Amount.Sign() != 0 {
-			c.Notes = append(c.Notes, fmt.Sprintf("the opening balance of %s is %s on %s",
-				g.account, bookfile.Money(p[0].Amount, g.currency), o.entry.Date))
+			note := fmt.Sprintf("the opening balance of %s is %s on %s",
+				g.account, bookfile.Money(p[0].Amount, g.currency), o.entry.Date)
+			if o.arrived != nil {
+				note += ", apart from " + bookfile.Money(*o.arrived, g.currency) +
+					" of earlier transfers that the books have already"
+			}
+			c.Notes = append(c.Notes, note)
 		}
 		for _, s := range o.withdrawn {
 			if err := c.planWithdrawal(g, o, s); err != nil {
@@ -338,7 +350,8 @@ func (c *checker) openingRemedy(g *register) string {
 		open := c.openStatement(e.Postings[1].Account)
 		text = open.String() + "; " + text
 	}
-	return "; the account has no opening balance, and if nothing else is missing, run: " + text
+	return "; the account has no opening balance, and " + cmp.Or(c.transitRemedy(g), "if") +
+		" nothing else is missing, run: " + text
 }
 
 // addWithdrawals adds to an undo the withdrawals of its opening entries, which a later import of an

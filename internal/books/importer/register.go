@@ -72,6 +72,7 @@ type register struct {
 
 	book  *imports.Book
 	items []*item // the entries that are not cleared, and the cleared ones near the file, by day
+	edges []*item // the stated items of the days first and last, claimed or not
 	// early is the sum of the known rows whose entries count as cleared only after the statement.
 	early juno.Amount
 	// matches is the evidence whose rows are assumed to be linked or skipped rather than posted.
@@ -416,7 +417,7 @@ func (c *checker) addItem(g *register, e *entry, near selection) {
 	origin.Undone = origin.Undone || c.void[key] && c.reposts(key)
 	origin.ThirdParty = c.isThirdParty(g, it, origin)
 	// Rows of the chain's other statements count as claimed for isClaimed, but not here.
-	it.claimed = !c.void[key] && c.chained[origin.Index] == 0 && c.isClaimed(key)
+	it.claimed = !c.void[key] && c.chained[origin.Index] == 0 && !c.outside[key] && c.isClaimed(key)
 	it.Matched = it.claimed
 	g.book.Add(&it.Item, origin)
 	g.noteRebooked(it)
@@ -425,6 +426,9 @@ func (c *checker) addItem(g *register, e *entry, near selection) {
 	}
 	if it.stated() && it.claimed && it.Day > g.through {
 		g.early = plus(g.early, it.Amount)
+	}
+	if it.stated() && (it.Day == g.first || it.Day == g.last) && !isOpening(it.Reference) {
+		g.edges = append(g.edges, it)
 	}
 	isNear := max(it.Day, it.Date) >= near.from && min(it.Day, it.Date) <= near.to ||
 		slices.ContainsFunc(it.Links, func(l imports.Link) bool { return g.spans(l.Date) })
