@@ -51,7 +51,8 @@ func TestBrowserRechecks(t *testing.T) {
 	r.site.submit(t, "bank", marchEntry)
 	b.drop(string(receipt))
 	b.await(`document.querySelector("#recheck .badge")?.textContent === "Changed"`)
-	eval[any](b, `document.querySelector("#recheck td.index a").click()`)
+	// A click would let the next expression run in a page that is still loading.
+	b.open(eval[string](b, `document.querySelector("#recheck td.index a").href`))
 	b.await(`location.pathname === "/entries/6" && document.body.textContent.includes("late")`)
 }
 
