@@ -6,6 +6,7 @@ import { ascend, fixed, hash, hex, join, Reader, TIME_MAX, U64, unhex, utf8 } fr
 import { cosignedBody, isDealTag } from "./deal_format.ts";
 import { want, whole } from "./bytes.ts";
 import type { Hex } from "./bytes.ts";
+import { RULES_OF_UPGRADES } from "./rules.ts";
 import { BATCH, checkKey, COMMAND, KEY_CHANGE, keyID, NO_KEY } from "./signatures.ts";
 
 export const TYPES = ["", "term-start", "command", "batch", "config", "key", "mode", "noop"];
@@ -208,7 +209,7 @@ export function readChange(r: Reader) {
 export function readModeChange(r: Reader) {
   const version = r.version(1, 2, 3, 4);
   const [upgrade, holds] = [version === 2, version === 4];
-  const rules = upgrade ? r.version(3, 4, 5, 6) : 0;
+  const rules = upgrade ? r.version(...RULES_OF_UPGRADES) : 0;
   const [flag, nonce] = [!upgrade && !holds && r.byte(0, 1) === 1, r.uvarint()];
   const [halted, protects] = version === 3 ? [false, flag] : [flag, undefined];
   r.text(1024); // why

@@ -10,6 +10,11 @@ export const RULES_PAYMENTS = 5;
 export const RULES_PARTIES = 6;
 export const RULES_SHARES = 7;
 const RULES_NEWEST = RULES_SHARES;
+/** The versions to which an upgrade can raise a ledger, in ascending order. */
+export const RULES_OF_UPGRADES: readonly number[] = Array.from(
+  { length: RULES_NEWEST - RULES_JOURNAL + 1 },
+  (_, i) => RULES_JOURNAL + i,
+);
 
 /** Returns the rules version, or undefined if the gateway does not say. */
 async function rulesOf(gateway: Gateway): Promise<number | undefined> {

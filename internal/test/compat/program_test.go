@@ -4,14 +4,17 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	"juno/internal/sys/launch"
 	"juno/internal/sys/ports"
 	"juno/internal/test/testcluster"
+	"juno/internal/test/testenv"
 )
 
 // patience ends a wait that would otherwise last for ever.
@@ -41,7 +44,14 @@ func capture(cmd *exec.Cmd) result {
 func (p program) try(t *testing.T, args ...string) result {
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
-	return capture(exec.CommandContext(ctx, string(p), args...))
+	cmd := exec.CommandContext(ctx, string(p), args...)
+	// A release would warn of the unknown setting with which these tests trust the clock.
+	if p != program(testenv.Juno(t)) {
+		cmd.Env = slices.DeleteFunc(os.Environ(), func(variable string) bool {
+			return strings.HasPrefix(variable, "JUNO_CLOCK_TRUSTED_UNTIL=")
+		})
+	}
+	return capture(cmd)
 }
 
 // run runs the program, requires exit code 0, and returns the standard output.
