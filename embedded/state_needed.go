@@ -81,11 +81,17 @@ func (l *Ledger) requireArchivedHistory(cause error) error {
 // it has computed from a snapshot.
 func (i internals) CheckStateKept() error {
 	l := i.l
-	if !l.reader.needsState || l.Dropped() == 0 || i.FirstState() < l.Dropped() {
+	if !l.lacksKeptHistory() {
 		return nil
 	}
 	return l.requireArchivedHistory(
 		fmt.Errorf("%s is missing, damaged or too old", l.dir.StatePath()))
+}
+
+// lacksKeptHistory reports whether the state of a reader begins after the dropped entries, although
+// the directory's state had their history.
+func (l *Ledger) lacksKeptHistory() bool {
+	return l.reader.needsState && l.Dropped() > 0 && l.Internal().FirstState() >= l.Dropped()
 }
 
 // releaseState runs before an open ledger replaces a damaged state. A running node of a cluster
