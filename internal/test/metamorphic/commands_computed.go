@@ -166,6 +166,8 @@ func (d *draw) adjustProrata() command {
 			_, raised, _ := take(shares, summed(h.postings))
 			allowed = m.allows(as.client, raised)
 		}
+		// The ledger keeps a side whose share is zero, and the model has no postings of zero.
+		m.undecided = m.undecided || len(shares) < len(h.postings)
 		h.postings, h.lines = shares, nil
 		m.holds[of] = h
 		return allowed
