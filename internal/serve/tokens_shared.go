@@ -33,7 +33,8 @@ type sharedTokens struct {
 // theirs in this one. It must run before the ports open, and stop after the file's last check.
 func (f *tokenFile) share(b backend.Backend) (stop func(), _ error) {
 	local, ok := b.(interface{ Directory() *datadir.Directory })
-	if f == nil || !ok {
+	// A generated token has no file, and ends with its process.
+	if f == nil || !ok || f.options.Tokens == "" {
 		return func() {}, nil
 	}
 	shared, err := revocations.Open(local.Directory())
