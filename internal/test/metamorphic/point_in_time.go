@@ -110,7 +110,7 @@ func (w *world) sendAgain(n *node, rewound string, lost []lostStep) {
 		w.juno("recover", "continue", rewound, path, "--hold-deadlines")
 	} else { // as if the original had been exported at that point, and then lost
 		w.juno("snapshot", "export", rewound, path+".juno", "--whole")
-		w.juno("restore", path+".juno", path, "--keys", n.path, "--hold-deadlines")
+		w.juno("restore", path+".juno", path, "--keys", n.path, "--hold-deadlines", "--accept-loss")
 		w.juno("resume", path, "--accept-loss")
 	}
 	queries := w.moneyQueries()
