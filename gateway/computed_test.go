@@ -26,7 +26,8 @@ var sweepLines = [][]any{
 func TestComputedAmounts(t *testing.T) {
 	s := signingSite(t)
 	s.expect("POST /v1/accounts", `{"name":"fees"}`, 200, isApplied)
-	s.expect("POST /v1/pending", `{"reference":"p",`+sweepJSON+`}`, 200, isApplied)
+	s.expect("POST /v1/pending", `{"reference":"p",`+sweepJSON+`}`, 200,
+		`"value":"all 87.50 USD, rest 87.00 USD"`)
 	s.expect("GET /v1/pending?reference=p", "", 200, `"currency":"USD","amount":"87",`)
 	s.expect("POST /v1/journal", `{`+sweepJSON+`}`, 422, `"code":"E-FUNDS"`)
 	const shared = `"currency":"USD","prorata":true}`

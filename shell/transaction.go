@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/command/journal"
 	"juno/internal/command/transaction"
 	"juno/internal/command/typed"
 	"juno/internal/query"
@@ -306,7 +307,8 @@ func (s *session) finish(ctx context.Context, c *dialect.Statement) error {
 	case o.Index == 0:
 		return s.tag("COMMIT")
 	}
-	o.Result.Value = "" // each statement has shown its own
+	// Each statement has shown its own value, except that a sweep gets its amounts only now.
+	o.Result.Value, _ = journal.CutSweepValues(o.Result.Value)
 	return s.committed(ctx, &o, s.now().Sub(started))
 }
 

@@ -2,6 +2,7 @@ package state
 
 import (
 	"fmt"
+	"strconv"
 
 	"juno"
 	"juno/internal/command/journal"
@@ -53,6 +54,12 @@ func (r *run) shownScale(currency string) (int8, error) {
 func withScale(a juno.Amount, scale int8) string {
 	if scale == ScaleAny || !a.HasScale(uint8(scale)) {
 		return a.String()
+	}
+	// Every sweep formats amounts, and a big.Rat is slow.
+	if units, fits := a.Minor(uint8(scale)); fits && units >= 0 && scale > 0 {
+		whole := unitsPerWhole(uint8(scale))
+		return strconv.FormatInt(units/whole, 10) + "." +
+			strconv.FormatInt(whole+units%whole, 10)[1:]
 	}
 	return a.Rat().FloatString(int(scale))
 }

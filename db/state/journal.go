@@ -94,6 +94,9 @@ func (r *run) journal(c *juno.Command) (juno.Result, error) {
 	if err == nil && r.deal != nil {
 		err = j.admitDeal()
 	}
+	if err == nil && len(r.cosigners) > 0 {
+		err = r.checkCosignersWrite()
+	}
 	if err == nil {
 		err = j.statements()
 	}
@@ -146,10 +149,14 @@ func (j *journalRun) valueBytesMax() int {
 
 // answer adds the value of the i-th statement to the value of the command.
 func (j *journalRun) answer(i int, value string) error {
-	if len(j.parsed.Statements) == 1 {
-		j.value = []byte(value)
-	} else {
+	switch {
+	case len(j.parsed.Statements) > 1:
 		j.value = journal.AppendValue(j.value, i, value)
+	// A warning follows the value of a sweep, or another warning. Earlier rules keep only the last.
+	case len(j.value) > 0 && j.progress.follows(juno.RulesShares):
+		j.value = append(append(j.value, '\n'), value...)
+	default:
+		j.value = []byte(value)
 	}
 	if len(j.value) > j.valueBytesMax() {
 		return refuse(juno.CodeSize, valueTooLong)
@@ -215,7 +222,7 @@ func (j *journalRun) step(i int, st *effects.Applied) error {
 	case journal.CloseBooks:
 		return j.closeBooks(i, &st.Statement)
 	case journal.SetQuota:
-		return j.setQuota(&st.Statement)
+		return j.setQuota(i, &st.Statement)
 	case journal.SetScope:
 		return j.setScope(i, st.Client, st.Scope)
 	}

@@ -20,14 +20,14 @@ func (j *journalRun) book(i int, st *effects.Applied) error {
 			return err
 		}
 	}
+	// The value of this statement will begin at this offset in the value of the command.
+	valueAt := len(j.value)
 	if e.Sweeps() {
 		if err := j.sweep(i, st); err != nil {
 			return err
 		}
 	}
 	var err error
-	// The value of this statement will begin at this offset in the value of the command.
-	valueAt := len(j.value)
 	switch {
 	case e.Program != "":
 		err = j.runProgram(i, st, juno.LanguageHopper, e.Program)
@@ -67,6 +67,8 @@ func (j *journalRun) book(i int, st *effects.Applied) error {
 	// The statement may later be sent again on its own, and its replay then needs its own value.
 	if e.Reference != j.lead && j.progress.follows(juno.RulesHold) {
 		ref.Value = string(j.value[valueAt:])
+	} else if len(j.value) > 0 && j.isLoneSweep() {
+		ref.Value = string(j.value)
 	}
 	return j.putReference(e.Reference, &ref)
 }

@@ -11,18 +11,14 @@ import (
 // gives postings, or an amount with the word prorata, or, for an entry with one debit and one
 // credit, just an amount.
 //
-// The argument whole has the earlier entry's postings, with one posting for each side. The result
-// has the same sides, with the amounts that e gives them, and zero for a side that e does not list.
-// For example, if whole debits a with 10 and credits b with 8 and c with 2, the part "debit a 2,
-// credit c 2" gives the amounts 2, 0 and 2. The argument name is the entry's reference, for
-// refusals, and state is as for prorated.
-func (r *run) partOf(
-	name string, whole []journal.Posting, e *journal.Entry, state string,
-) ([]journal.Posting, error) {
+// The result has the sides of the earlier entry, with the amounts that e gives them, and zero for a
+// side that e does not list. For example, if the entry debits a with 10 and credits b with 8 and c
+// with 2, the part "debit a 2, credit c 2" gives the amounts 2, 0 and 2.
+func (r *run) partOf(of *earlierEntry, e *journal.Entry) ([]journal.Posting, error) {
 	if e.Prorata {
-		return r.prorated(name, whole, e.Amount, state)
+		return r.prorated(of, e.Amount)
 	}
-	given := e.Postings
+	name, whole, given := of.name, of.sides, e.Postings
 	if a := e.Amount; a != nil {
 		if !isPair(whole) {
 			remedy := "list the postings"
@@ -64,7 +60,10 @@ func (r *run) partOf(
 		}
 		part[at].Amount = sum.add(part[at].Amount, p.Amount)
 	}
-	return part, sum.err()
+	if err := sum.err(); err != nil {
+		return nil, err
+	}
+	return part, r.checkPartVisible(of, part)
 }
 
 // isPair reports whether postings are one debit and one credit.

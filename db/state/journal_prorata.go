@@ -10,14 +10,13 @@ import (
 )
 
 // prorated returns the result of partOf for an amount with the word prorata. The amount is divided
-// among the debits of whole, and again among its credits. For example, 40 of "debit buyer 100,
+// among the entry's debits, and again among its credits. For example, 40 of "debit buyer 100,
 // credit seller 96.80, credit fees 3.20" gives the amounts 40, 38.72 and 1.28.
-//
-// The word state describes whole in the refusal of too large an amount, as for deduct. If it is
-// empty, the amount may exceed whole.
-func (r *run) prorated(
-	name string, whole []journal.Posting, a *journal.Limit, state string,
-) ([]journal.Posting, error) {
+func (r *run) prorated(of *earlierEntry, a *journal.Limit) ([]journal.Posting, error) {
+	if err := r.checkSharesVisible(of, a.Currency); err != nil {
+		return nil, err
+	}
+	name, whole, state := of.name, of.sides, of.state
 	// A side of which nothing is left gets no share, so it does not matter for the checks.
 	sides := journal.WithoutZeros(whole)
 	if err := checkDivisible(name, sides, a.Currency); err != nil {
@@ -89,7 +88,7 @@ func checkDivisible(name string, sides []journal.Posting, currency string) error
 
 // refuseTotal returns the refusal of an amount that exceeds the total of some postings. It names
 // the debited or the credited accounts, whichever are fewer and all in the sender's scope. If
-// neither are, the sender cannot see the total, and the refusal leaves it out.
+// neither are, it names no account and no total.
 func (r *run) refuseTotal(
 	name string, sides []journal.Posting, a *journal.Limit, total juno.Amount, state string,
 ) error {

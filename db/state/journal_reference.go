@@ -39,7 +39,7 @@ func (j *journalRun) putReference(name string, ref *journal.Reference) error {
 // keepValue stores the value of the command under its first reference, so that a replay can return
 // it.
 func (j *journalRun) keepValue() error {
-	if j.lead == "" || len(j.value) == 0 {
+	if j.lead == "" || len(j.value) == 0 || j.isLoneSweep() {
 		return nil
 	}
 	ref, _, err := j.reference(j.lead)
@@ -48,6 +48,12 @@ func (j *journalRun) keepValue() error {
 	}
 	ref.Value, ref.Notice = string(j.value), j.notice
 	return j.writeReference(j.lead, ref)
+}
+
+// isLoneSweep reports whether the command is a sweep outside a group. Every sweep has a value, so
+// book stores it at once, which saves keepValue a second write of the reference.
+func (j *journalRun) isLoneSweep() bool {
+	return !j.parsed.Group && j.parsed.Statements[0].Entry.Sweeps()
 }
 
 // writeReference writes a reference that this command is the first to use.

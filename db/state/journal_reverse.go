@@ -195,7 +195,8 @@ func (j *journalRun) reversePart(
 			return nil, err
 		}
 	}
-	part, err := j.partOf(name, left, given, "left")
+	// Even the sender's own entry may have amounts that it has not seen, as a capture does.
+	part, err := j.partOf(&earlierEntry{name: name, sides: left, state: "left"}, given)
 	if err != nil {
 		return nil, err
 	}

@@ -8,11 +8,11 @@ import (
 	"juno/internal/command/journal"
 )
 
-// sweep computes the amounts "all" and "rest" of a Post, the i-th statement, and records the first
-// of them in the result. The statement then executes as if its amounts had been written out.
+// sweep computes the amounts "all" and "rest" of a Post, the i-th statement, and returns them as
+// its value. The statement then executes as if its amounts had been written out.
 //
 // For example, if seller has 97 USD available, "debit seller all, credit fees 0.25, credit bank
-// rest" gets the amounts 97, 0.25 and 96.75.
+// rest" gets the amounts 97, 0.25 and 96.75, and the value "all 97.00 USD, rest 96.75 USD".
 func (j *journalRun) sweep(i int, st *effects.Applied) error {
 	written := st.Entry.Postings
 	all := &written[slices.IndexFunc(written,
@@ -46,6 +46,14 @@ func (j *journalRun) sweep(i int, st *effects.Applied) error {
 	st.Entry.Postings, st.Swept = postings, found
 	if st.Entry.Hold != nil {
 		j.fx.reserved = append(j.fx.reserved, postings...)
+	}
+	scale, err := j.shownScale(all.Currency)
+	if err != nil {
+		return err
+	}
+	value := journal.SweepValue(withScale(found, scale), withScale(rest, scale), all.Currency)
+	if err := j.answer(i, value); err != nil {
+		return err
 	}
 	return j.record(i, nil)
 }

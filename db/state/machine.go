@@ -439,6 +439,9 @@ func (r *run) statement(c *juno.Command) (juno.Result, error) {
 	if c.Language == juno.LanguageJournal && r.progress.Journal() {
 		return r.journal(c)
 	}
+	if err := r.checkCosignersWrite(); err != nil {
+		return r.refused(err)
+	}
 	st, isProgram, err := r.read(c)
 	if isProgram {
 		return r.program(c)

@@ -85,6 +85,7 @@ func (j *journalRun) place(i int, e *journal.Entry) error {
 		Holder: cmp.Or(e.Hold.Holder, j.client), Index: j.entry.Index, Time: j.entry.Time,
 		Memo: e.Memo, Tags: e.Tags, Postings: postings,
 		Captured: make([]juno.Amount, len(postings)),
+		Authored: j.scope.Limited() && j.progress.follows(juno.RulesShares),
 	}
 	j.setLines(p, e.Postings)
 	j.noteSigners(p)
@@ -146,6 +147,9 @@ func (j *journalRun) settle(i int, st *effects.Applied) error {
 	}
 	if err != nil {
 		return err
+	}
+	if st.Entry.HasPart() && j.client != p.name.Client {
+		p.Authored = false
 	}
 	j.putPending(p)
 	// The text does not name the client whose entry was found, so the result must record it.
@@ -281,7 +285,7 @@ func (p *pendingEntry) exchanges() bool {
 func (j *journalRun) adjustPending(i int, p *pendingEntry, st *journal.Statement) (err error) {
 	wanted := p.Postings
 	if st.Entry.HasPart() {
-		if wanted, err = j.partOf(p.name.Reference, p.Postings, &st.Entry, ""); err != nil {
+		if wanted, err = j.partOf(j.earlier(p, ""), &st.Entry); err != nil {
 			return err
 		}
 	}
@@ -322,15 +326,6 @@ func (j *journalRun) adjustPending(i int, p *pendingEntry, st *journal.Statement
 
 // adjustProrata executes an Adjust with the word prorata, and records the shares in the result.
 func (j *journalRun) adjustProrata(i int, p *pendingEntry, st *effects.Applied) error {
-	// The refusal would tell whether the amount is above or below the pending total. So a sender
-	// who can neither raise nor lower it is refused first.
-	err := j.checkHolder(p, nil, "adjust")
-	if _, refused := errors.AsType[*Refusal](err); refused {
-		err = j.checkPayersInScope(p, p.Postings)
-	}
-	if err != nil {
-		return err
-	}
 	// An entry that has ended may have no proportions left, which must not hide the real cause.
 	if err := j.checkOpen(p); err != nil {
 		return err

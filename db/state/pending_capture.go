@@ -24,7 +24,7 @@ func (j *journalRun) capture(i int, p *pendingEntry, st *effects.Applied) (err e
 		if e.Force && !keep { // such a capture may exceed what is pending
 			state = ""
 		}
-		if part, err = j.partOf(p.name.Reference, p.Postings, e, state); err != nil {
+		if part, err = j.partOf(j.earlier(p, state), e); err != nil {
 			return err
 		}
 		lines = j.linesOf(part, e)

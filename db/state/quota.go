@@ -15,16 +15,21 @@ func appendQuotaKey(b []byte, client string) []byte {
 	return append(append(b, journal.QuotaPrefix...), client...)
 }
 
-// setQuota executes a SetQuota. It limits either the bytes that a client's commands may leave on
-// disk or, with the word batch, the number of commands in one of its atomic batches. The bytes that
-// the client has used so far stay counted.
-func (j *journalRun) setQuota(st *journal.Statement) error {
+// setQuota executes a SetQuota, the i-th statement. It limits either the bytes that a client's
+// commands may leave on disk or, with the word batch, the number of commands in one of its atomic
+// batches. The bytes that the client has used so far stay counted.
+func (j *journalRun) setQuota(i int, st *journal.Statement) (err error) {
 	if ok, err := j.authorized(hopper.OperatorGuard()); err != nil {
 		return err
 	} else if !ok {
 		return refuse(juno.CodeAuth, "only an operator may set a quota")
 	}
-	if err := j.checkClient(st.Client); err != nil {
+	if st.Limit == 0 && !st.Batch && j.progress.follows(juno.RulesShares) {
+		err = j.admitRestriction(i, st.Client, "quota", true)
+	} else {
+		err = j.checkClient(st.Client)
+	}
+	if err != nil {
 		return err
 	}
 	key := appendQuotaKey(nil, st.Client)
@@ -40,6 +45,26 @@ func (j *journalRun) setQuota(st *journal.Statement) error {
 	// Only a storage quota needs the flag. The limit of a batch is always looked up (see
 	// checkBatchQuota).
 	j.progress.quotas, j.setsQuota = j.progress.quotas || !st.Batch, true
+	return nil
+}
+
+// checkCosignersWrite refuses a command that a read-only client has cosigned. Since
+// juno.RulesShares, that is a client with a storage quota of zero. Its own commands fail in
+// chargeStorage.
+func (r *run) checkCosignersWrite() error {
+	for _, key := range r.cosigners {
+		if !r.progress.quotas || !r.progress.follows(juno.RulesShares) {
+			break
+		}
+		q, value, err := r.quota(key.Subject)
+		if err != nil {
+			return err
+		}
+		if value != nil && q.Limit == 0 {
+			return refuse(juno.CodeQuota, "the cosigner %s is read-only, because its client has "+
+				"a quota of 0; an operator raises it with SetQuota", key.ID)
+		}
+	}
 	return nil
 }
 

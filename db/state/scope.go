@@ -63,6 +63,23 @@ func (j *journalRun) setScope(i int, client string, s scope.Scope) error {
 	} else if !ok {
 		return refuse(juno.CodeAuth, "only an operator may set a scope")
 	}
+	if err := j.admitRestriction(i, client, "scope", s.Limited()); err != nil {
+		return err
+	}
+	key := appendScopeKey(j.m.key[:0], client)
+	before, err := j.view.Get(key)
+	if err != nil {
+		return err
+	}
+	j.m.staged.put(key, before, journal.AppendScope(j.m.value[:0], s))
+	j.progress.scopes = true
+	return nil
+}
+
+// admitRestriction checks the client for which the i-th statement sets a scope or a quota of zero.
+// The argument what names that setting, and limits is false if it is lifted. The client need not
+// have a key yet, so that it can be restricted from its first entry on.
+func (j *journalRun) admitRestriction(i int, client, what string, limits bool) error {
 	known, operator, err := j.roleOf(client)
 	if err != nil {
 		return err
@@ -71,22 +88,15 @@ func (j *journalRun) setScope(i int, client string, s scope.Scope) error {
 	switch {
 	case err != nil:
 		return err
-	case s.Limited() && open:
+	case limits && open:
 		return refuse(juno.CodeAuth, "in an open ledger every client has the rights of an "+
 			"operator, and could lift its own limit")
-	case s.Limited() && operator:
+	case limits && operator:
 		return refuse(juno.CodeAuth, "%s is an operator, and could lift its own limit: limit a "+
 			"client instead", client)
-	}
-	key := appendScopeKey(j.m.key[:0], client)
-	before, err := j.view.Get(key)
-	if err != nil {
-		return err
-	}
-	j.m.staged.put(key, before, journal.AppendScope(j.m.value[:0], s))
-	if j.progress.scopes = true; !known {
-		return j.answer(i, fmt.Sprintf("no client %s yet: the scope applies from its first key on",
-			journal.Quote(client)))
+	case !known:
+		return j.answer(i, fmt.Sprintf("no client %s yet: the %s applies from its first key on",
+			journal.Quote(client), what))
 	}
 	return nil
 }

@@ -2,6 +2,7 @@ package journal
 
 import (
 	"slices"
+	"strings"
 
 	"juno"
 )
@@ -52,6 +53,27 @@ func Swept(written []Posting, all juno.Amount) (postings []Posting, rest juno.Am
 	}
 	credit.Amount = rest
 	return postings, rest, err
+}
+
+// SweepValue returns the value of a sweep, such as "all 97.00 USD, rest 96.75 USD".
+func SweepValue(all, rest, currency string) string {
+	return All + " " + all + " " + currency + ", " + Rest + " " + rest + " " + currency
+}
+
+// CutSweepValues splits the value of a command into the lines of SweepValue, and the other lines.
+// The lines of a group keep their statement numbers.
+func CutSweepValues(value string) (sweeps, others string) {
+	var parts [2]strings.Builder
+	for line := range strings.Lines(value) {
+		own := strings.TrimPrefix(strings.TrimLeft(line, "0123456789"), "\t")
+		// A line with further tabs lists an account, which may have any name.
+		if strings.HasPrefix(own, All+" ") && !strings.Contains(own, "\t") {
+			parts[0].WriteString(line)
+		} else {
+			parts[1].WriteString(line)
+		}
+	}
+	return parts[0].String(), parts[1].String()
 }
 
 // ComputedClause returns the first word of the command that leaves amounts to the ledger, which is

@@ -93,13 +93,17 @@ type Pending struct {
 	// juno.RulesShares, under which the revocation of a signer's key stops the payment.
 	Signers []string
 	Signed  juno.Index
+	// Authored is true if a limited client placed the entry, and no other client has changed its
+	// amounts. That client then knows the amounts outside its scope too. It is set since
+	// juno.RulesShares.
+	Authored bool
 }
 
 const pendingVersion, pendingLinesVersion, pendingSignersVersion = 1, 2, 3
 
 // version returns the lowest version that has all fields of p.
 func (p *Pending) version() uint8 {
-	if len(p.Signers) > 0 {
+	if len(p.Signers) > 0 || p.Authored {
 		return pendingSignersVersion
 	}
 	if len(p.Lines)+len(p.Unfunded) > 0 {
@@ -112,7 +116,7 @@ func (p *Pending) version() uint8 {
 // (text), index, time, expires, ended (uvarint each), code, memo (texts), tags (as in AppendTerms),
 // postings (as in AppendReference), and the captured amount of each. Version 2 adds the lines (as
 // the postings) and unfunded (count, then uvarints). Version 3 also adds the signers (count, then
-// texts) and signed (uvarint).
+// texts), signed (uvarint) and authored (1).
 func AppendPending(b []byte, p *Pending) []byte {
 	b = juno.AppendBool(append(b, p.version(), byte(p.State)), p.Scheduled)
 	b = juno.AppendUvarint(juno.AppendText(b, p.Holder), uint64(p.Index))
@@ -133,7 +137,7 @@ func AppendPending(b []byte, p *Pending) []byte {
 		for _, client := range p.Signers {
 			b = juno.AppendText(b, client)
 		}
-		b = juno.AppendUvarint(b, uint64(p.Signed))
+		b = juno.AppendBool(juno.AppendUvarint(b, uint64(p.Signed)), p.Authored)
 	}
 	return b
 }
@@ -160,7 +164,7 @@ func ParsePending(value []byte) (p Pending, err error) {
 		for n := d.Count(len(value)); n > 0 && d.Err() == nil; n-- {
 			p.Signers = append(p.Signers, d.Name())
 		}
-		p.Signed = juno.Index(d.Uvarint())
+		p.Signed, p.Authored = juno.Index(d.Uvarint()), d.Bool()
 	}
 	if version != p.version() {
 		d.Fail("version %d without any of its fields", version)

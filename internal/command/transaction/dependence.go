@@ -59,7 +59,7 @@ func (s *Session) dependence(items []*item) *dependence {
 	// At SERIALIZABLE, the value that a command has returned counts as a read of the keys that the
 	// command read.
 	for _, it := range d.items {
-		if s.level == Serializable && it.keys != nil && it.value != "" {
+		if s.level == Serializable && it.keys != nil && it.shown(it.value) != "" {
 			d.valued = append(d.valued, it.keys.Read...)
 			// Leave out the keys that the item also writes. A payment reads the balances that it
 			// changes, but payments commute.

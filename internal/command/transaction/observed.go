@@ -36,7 +36,7 @@ func (o *observed) addQuery(q *reach.Query) {
 // addResult records that the value of a command was shown. The value of a program can show any
 // balance.
 func (o *observed) addResult(it *item) {
-	if !it.plain && it.value != "" {
+	if !it.plain && it.shown(it.value) != "" {
 		o.all = true
 	}
 }

@@ -21,6 +21,15 @@ func (it *item) onlySweeps() bool {
 		})
 }
 
+// shown returns the part of an item's value in a trial that the application gets before COMMIT. It
+// lacks the amounts of sweeps that the trial does not pin, because COMMIT computes them again.
+func (it *item) shown(value string) string {
+	if value != "" && it != nil && it.onlySweeps() {
+		_, value = journal.CutSweepValues(value)
+	}
+	return value
+}
+
 func (it *item) isPinned() bool { return it.moves != "" }
 
 func (it *item) isUnpinnedSweep() bool { return !it.isPinned() && it.onlySweeps() }

@@ -72,7 +72,9 @@ func (s *Session) checkValues(ctx context.Context, items []*item, at juno.Index)
 			return err
 		}
 	}
-	same := func(a, b finding) bool { return a.Result.Value == b.Result.Value }
+	same := func(a, b finding) bool {
+		return a.item.shown(a.Result.Value) == b.item.shown(b.Result.Value)
+	}
 	if !slices.EqualFunc(found[0], found[1], same) {
 		return changedRead()
 	}

@@ -54,6 +54,22 @@ func TestUnseenSweepTakesWhatIsThereAtCommit(t *testing.T) {
 	})
 }
 
+func TestSweepHasItsValueAtCommit(t *testing.T) {
+	for _, level := range []Isolation{ReadCommitted, RepeatableRead, Serializable} {
+		b := newBank(t)
+		b.session.Rollback()
+		b.session.Begin(level)
+		if got := b.call(sweepNow, false); got != "" {
+			t.Errorf("%v: the trial shows %q", level, got)
+		}
+		b.do("AdjustAccount a 5 USD")
+		o, err := b.session.Commit(t.Context())
+		if want := "all 105.00 USD, rest 105.00 USD"; err != nil || o.Result.Value != want {
+			t.Errorf("%v: got %q, %v, want %q", level, o.Result.Value, err, want)
+		}
+	}
+}
+
 // busy is a bank whose account a receives 1 USD just before each submission.
 type busy struct{ *bank }
 

@@ -243,7 +243,7 @@ func (b *buffer) usedTwice(it *item) (juno.Outcome, bool) {
 		case n.id:
 			return idUsedTwice(n.name), true
 		case b.independent && !it.unique && first.Text == it.Text:
-			result := juno.Result{Status: juno.StatusOK, Value: first.value}
+			result := juno.Result{Status: juno.StatusOK, Value: first.shown(first.value)}
 			return juno.Outcome{Result: result, Replayed: true}, true
 		default:
 			return refusal(juno.CodeReference, "reference %q%s", n.name, query.UsedTwice), true

@@ -236,7 +236,7 @@ func (s *Session) bufferedResult(
 		b.shownAsNew = true
 	}
 	for _, it := range added {
-		o := juno.Outcome{Result: juno.Result{Status: juno.StatusOK, Value: it.value}}
+		o := juno.Outcome{Result: juno.Result{Status: juno.StatusOK, Value: it.shown(it.value)}}
 		r.add(it, o, 0, s.ledger.Client())
 		s.observed.addResult(it)
 		if it.repeatsEntry() || it.replaces != nil && it.isPeriodic() {
