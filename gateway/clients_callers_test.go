@@ -48,5 +48,32 @@ func TestClientsCheckCallers(t *testing.T) {
 	})
 }
 
+func TestClientsNameTheCallerOfAReceipt(t *testing.T) {
+	eachLibrary(t, func(t *testing.T, d *driver) {
+		s := newSite(t, Options{})
+		l := d.open(s, s, true)
+		var said []string
+		l.get(&said, "prove", l.applied("send", `Open by "ben" "a"`))
+		if got := strings.Join(said, "\n"); !strings.Contains(got, "signed for the caller") {
+			t.Errorf("the report has no caller:\n%s", got)
+		}
+	})
+}
+
+// Any client can put a text into the log, and must not stop the feeds of others with it.
+func TestClientsFollowPastMalformedCallers(t *testing.T) {
+	eachLibrary(t, func(t *testing.T, d *driver) {
+		s := newSite(t, Options{})
+		l := d.open(s, s, true)
+		for _, name := range []string{`\u{zz}`, `\u{110000}`} {
+			l.get(new(told), "send", `Open by "`+name+`" "a"`)
+		}
+		var got []struct{ Command struct{ Status string } }
+		if l.get(&got, "follow", 7, 2); len(got) != 2 || got[1].Command.Status != statusRefused {
+			t.Errorf("got %+v, want two refusals", got)
+		}
+	})
+}
+
 // nextYear dates an entry ahead, so that its reversal inherits the date.
 func nextYear() string { return fmt.Sprint(time.Now().Year() + 1) }

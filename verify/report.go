@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/command/journal"
 )
 
 // String says what is proven and what is not, one sentence on each line.
@@ -69,6 +70,10 @@ func (r *Report) describeSigner(line func(string, ...any)) {
 	}
 	line("proven: key %s signed %s", r.Signer.ID(), what)
 	describeClient(line, r.Client)
+	if caller := r.caller(); caller != "" {
+		line("proven: that key signed for the caller %q; the ledger does not check that name",
+			caller)
+	}
 	for _, by := range r.Cosigners {
 		if !by.Signed {
 			line("not proven: that key %s signed it, which it names", by.Key)
@@ -77,6 +82,14 @@ func (r *Report) describeSigner(line func(string, ...any)) {
 		line("proven: key %s signed it too", by.Key)
 		describeClient(line, by.Client)
 	}
+}
+
+// caller returns the name in the command's clause "by", or "".
+func (r *Report) caller() string {
+	if r.Command == nil || r.Command.Language != juno.LanguageJournal {
+		return ""
+	}
+	return journal.CallerOf(r.Command.Text)
 }
 
 func describeClient(line func(string, ...any), client string) {
@@ -161,6 +174,7 @@ type ReportRecord struct {
 	Attested     []string     `json:"attested"`
 	SignedBy     string       `json:"signed_by,omitempty"`
 	Client       string       `json:"client,omitempty"`
+	Caller       string       `json:"caller,omitempty"`
 	CosignedBy   []string     `json:"cosigned_by,omitempty"`
 	Text         string       `json:"text,omitempty"`
 	Result       string       `json:"result,omitempty"`
@@ -219,7 +233,7 @@ func (r *Report) Record() ReportRecord {
 		}
 	}
 	if r.Command != nil {
-		out.Text = juno.Clean(r.Command.Text)
+		out.Text, out.Caller = juno.Clean(r.Command.Text), juno.Clean(r.caller())
 	}
 	if r.Result != nil {
 		out.Result = r.Result.Status.String()

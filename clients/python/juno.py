@@ -357,6 +357,423 @@ def sized(data: bytes) -> bytes:
     return uvarint(len(data)) + data
 
 
+# --- amounts --------------------------------------------------------------------------------------
+# Exact amounts of money, and their text.
+
+
+Amount = Decimal | Fraction | int | str  # never a float
+
+AMOUNT_PATTERN = re.compile(r"-?[0-9]+(\.[0-9]+|%0*[1-9][0-9]*)?")
+AMOUNT_DIGITS_MAX = 1000  # far beyond the ledger's 512 bits; bounds the work for 1E+999999999
+# What a sweep has in place of the amount of a debit and of a credit.
+SWEEP_WORDS = {"debit": "all", "credit": "rest"}
+
+
+def amount_value(amount: Amount) -> Fraction:
+    if isinstance(amount, str):
+        if len(amount) > AMOUNT_DIGITS_MAX or not AMOUNT_PATTERN.fullmatch(amount):
+            raise ValueError(f"{amount[:80]!r} is not an amount such as '12.50' or '1%3'")
+        return Fraction(amount.replace("%", "/"))
+    if isinstance(amount, bool) or not isinstance(amount, Decimal | Fraction | int):
+        raise TypeError(f"an amount is a Decimal, a Fraction, an int or a str, not {amount!r}")
+    if isinstance(amount, Decimal) and not (
+        amount.is_finite() and abs(amount.adjusted()) < AMOUNT_DIGITS_MAX
+    ):
+        raise ValueError(f"{amount!r} is out of range for an amount")
+    return Fraction(amount)
+
+
+def amount_text(amount: Amount) -> str:
+    """Writes an amount as the ledger does: the shortest decimal, or else a ratio."""
+    value = amount_value(amount)
+    for places in range(value.denominator.bit_length()):
+        if 10**places % value.denominator == 0:
+            digits = str(abs(value * 10**places)).rjust(places + 1, "0")
+            return "-" * (value < 0) + (
+                f"{digits[:-places]}.{digits[-places:]}" if places else digits
+            )
+    return f"{value.numerator}%{value.denominator}"
+
+
+def parse_amount(text: str) -> Decimal | Fraction:
+    """Reads an amount that the ledger wrote. Only one without a decimal form is a Fraction."""
+    value = amount_value(text)
+    return value if "%" in text else Decimal(text)
+
+
+# --- language -------------------------------------------------------------------------------------
+# The language that a command is signed with.
+
+
+MARK = "##CODE"
+ADMIN_VERB = re.compile(
+    r"(CreateAccount|CreateCurrency|AdjustAccount|ObserveAccounts?|CommandInputQuery"
+    r"|EnableContracts)([ \t\r\n]|\Z)"
+)
+JOURNAL_VERBS = (
+    "Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag"
+    "|Price|Assert"
+)
+JOURNAL_VERB = re.compile(rf'({JOURNAL_VERBS})([ \t\r\n"{{]|\Z)')
+NEXT_TEXT = r'(?: +"(?:[^"\\]|\\.)*")'
+REFERENCE_FIRST = re.compile(
+    rf"[ \t\r\n]*(Group( +expect{NEXT_TEXT} +[0-9A-Z]+ +version +[0-9]+)* +\{{ +)?"
+    rf"(Post|Group|(Reverse( +id)?|Capture|Adjust|Void){NEXT_TEXT}"
+    rf"|Tag{NEXT_TEXT}{{3}}"
+    rf"|Price( +[0-9A-Z.%-]+){{4}}|Assert{NEXT_TEXT}( +[0-9A-Z.%-]+){{2}}"
+    r"( +cleared)? +on +[0-9-]+( +cleared)?)"
+    rf'( +(of|id){NEXT_TEXT})* +(ref|key) +"[^"]'
+)
+STRING = re.compile(r'"(?:[^"\\]|\\.)*"', re.DOTALL)
+# The groups are the first word of a journal command, its quoted caller, and the rest.
+CALLER = re.compile(
+    r'([ \t\r\n]*[A-Za-z]+)[ \t\r\n]+by[ \t\r\n]*("(?:[^"\\]|\\.)*")(.*)', re.DOTALL
+)
+NEWEST_WORD = re.compile(r'(?<=[ \t\r\n"])(all|prorata|by)\b')
+# A string, a comment, or the beginning of a Hoplite primitive, which is the group.
+PRIMITIVE = re.compile(r'"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)', re.DOTALL)
+# The beginning of a program, which is the group, or of a journal command.
+CODE_BEGINS = re.compile(
+    rf"(;|\((?![A-Z0-9]))|(?:{JOURNAL_VERBS})"
+    r'(?:["{]|[ \t\r\n]+(?:force[ \t\r\n]+)?'
+    r'(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect|pending)'
+    r'[ \t\r\n"{(]))'
+)
+# A transfer, an AdjustAccount, or the beginning of a program, which is the group.
+AFTER_MEMO = re.compile(
+    r'[ \t\r\n]*(?:transfer\((?:"(?:[^"\\]|\\.)*"|[^"()])*\)[ \t\r\n]*\Z'
+    r'|AdjustAccount[ \t\r\n]+(?:"(?:[^"\\]|\\.)*"|[^" \t\r\n]+[ \t\r\n])[^"]*\Z'
+    r"|(?:;[^\n]*\n[ \t\r\n]*)*(\())",
+    re.DOTALL,
+)
+
+
+def language_of(text: str) -> int:
+    """Returns the number of the language to sign a command with (docs/internals/VERIFIERS.md)."""
+    text = text.lstrip(" \t\r\n")
+    marked = MARK in text
+    if JOURNAL_VERB.match(text) and (not marked or marks_are_text(text, program=False)):
+        return 3
+    if marked and text[0] in "(;" and marks_are_text(text, program=True):
+        return 2
+    if ADMIN_VERB.match(text):
+        return 0
+    return 1 if text.startswith("transfer(") or marked or any(PRIMITIVE.findall(text)) else 2
+
+
+def only_language_of(text: str) -> int:
+    """Is language_of, but raises ValueError for a text with two readings."""
+    language = language_of(text)
+    memo, mark, rest = text.partition(MARK)
+    breaks_line = rest.startswith("\ntransfer(") or (
+        rest.startswith("transfer(") and rest.endswith("\n)")
+    )
+    in_code = language == 1 and not breaks_line and opens_code(memo)
+    unsplit = language != 1 or MARK in rest
+    if mark and (in_code or (unsplit and is_whole(text.rpartition(MARK)[2]))):
+        raise ValueError(
+            f"the text has two readings: {MARK} may end a memo, or be part of a comment or a "
+            "string; write such a memo with post()"
+        )
+    return language
+
+
+def opens_code(memo: str) -> bool:
+    """Says whether a memo reads as unbalanced code that ends in a comment or a string."""
+    begins = CODE_BEGINS.match(memo.lstrip(" \t\r\n"))
+    if not begins:
+        return False
+    _, quoted, comment, loose = open_at_end(memo, -math.inf if begins[1] else 1)
+    if begins[1] and loose:
+        return False
+    return quoted or (comment and any(open_at_end(memo, math.inf)[:2]))
+
+
+def is_whole(text: str) -> bool:
+    """Says whether a text has the form of a command that can follow a memo."""
+    found = AFTER_MEMO.match(text)
+    return found is not None and not (found[1] and any(open_at_end(text, -math.inf)[:2]))
+
+
+def open_at_end(text: str, comments: float) -> tuple[int, bool, bool, bool]:
+    """Returns the depth of parentheses, whether a string or a comment is open, and whether a word
+    or a string stands outside all parentheses. A semicolon begins a comment from the depth
+    comments on."""
+    depth, quoted, comment, escaped, loose = 0, False, False, False, False
+    for c in text:
+        if comment:
+            comment = c != "\n"
+        elif quoted:
+            quoted, escaped = escaped or c != '"', not escaped and c == "\\"
+        else:
+            quoted, comment = c == '"', c == ";" and depth >= comments
+            loose = loose or (depth <= 0 and c not in "(); \t\r\n")
+            depth += (c == "(") - (c == ")")
+    return depth, quoted, comment, loose
+
+
+def is_idempotent(text: str) -> bool:
+    """Says whether a command's first clause, apart from id and of, is a reference or an
+    idempotency key. The command may be the first statement of a group that expects versions. The
+    ledger applies such a text once, under however many request numbers it is signed."""
+    called = CALLER.fullmatch(text)
+    rest = called[1] + called[3] if called else text
+    return bool(REFERENCE_FIRST.match(rest)) and language_of(text) == 3
+
+
+def newest_word(text: str) -> str:
+    """Returns "all", "prorata" or "by" if a command has that word of rules version 7, or "". It
+    stops at a program, in which those words mean nothing special."""
+    found = NEWEST_WORD.search(STRING.sub('""', text).partition("(")[0])
+    return found[0] if found and language_of(text) == 3 else ""
+
+
+def marks_are_text(text: str, program: bool) -> bool:
+    """Says whether every MARK is in a string or a comment, and all strings and parentheses are
+    closed. Outside parentheses only a program has comments."""
+    depth, quoted, comment, escaped = 0, False, False, False
+    for i, c in enumerate(text):
+        if comment:
+            comment = c != "\n"
+        elif quoted:
+            quoted, escaped = escaped or c != '"', not escaped and c == "\\"
+        elif c == "\\" or text.startswith(MARK, i):
+            return False
+        else:
+            quoted, comment = c == '"', c == ";" and (program or depth > 0)
+            depth += (c == "(") - (c == ")")
+    return not quoted and depth == 0
+
+
+# --- feed_journal ---------------------------------------------------------------------------------
+# Derives what a feed line says of a journal command from the text that was signed.
+#
+# The ledger applied the text, so it is well formed. What only execution determines is not compared:
+# the postings of a program, those of a Reverse or a Capture that it does not state, the amount of a
+# sweep, what a Capture inherits, a future date that a Reverse inherits, and the entries after a
+# program or a Do in a group.
+
+
+JOURNAL_TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+', re.DOTALL)
+# A refused command can have any text, so only the numbers of code points count as escapes.
+JOURNAL_ESCAPE = re.compile(r"\\u\{0*((?:10|[0-9a-fA-F])?[0-9a-fA-F]{1,4})\}|\\(.)")
+KEYED_GROUP = re.compile(
+    r'Group(?: (?:key|digest|nonce) "(?:[^"\\]|\\.)*")+ \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}',
+    re.DOTALL,
+)
+WRAPPED_TEXT = re.compile(r'Group \{ Do ("(?:[^"\\]|\\.)*") \}', re.DOTALL)
+HEADER_FIELDS = {"ref": "reference", "memo": "memo"}
+PENDING_EVENTS = {"pending": "placed", "Adjust": "adjusted", "Void": "voided"}
+
+
+def unquote(token: str) -> str:
+    short = {"n": "\n", "r": "\r", "t": "\t"}
+    return JOURNAL_ESCAPE.sub(
+        lambda m: chr(int(m[1], 16)) if m[1] else short.get(m[2], m[2]), token[1:-1]
+    )
+
+
+def cut_caller(text: str) -> tuple[str | None, str]:
+    """Returns the caller that a journal command names, and the command without that clause."""
+    found = CALLER.fullmatch(text)
+    if not found:
+        return None, text
+    gap = "" if found[3][:1] in ' \t\r\n"{' else " "
+    return unquote(found[2]), found[1] + gap + found[3]
+
+
+def unwrapped(text: str) -> str:
+    """Returns the command of another language that a gateway has put into a group to name its
+    caller, which is what the feed shows of it. Any other text is returned as it is."""
+    found = WRAPPED_TEXT.fullmatch(text)
+    return unquote(found[1]) if found else text
+
+
+def has_idempotency_key(text: str) -> bool:
+    head = list(itertools.takewhile(lambda token: token != "{", JOURNAL_TOKEN.findall(text)))
+    return head[:1] == ["Group"] and "key" in head
+
+
+def without_idempotency_key(text: str) -> str:
+    """Returns the command that a group adds a key to, which is what the feed shows of it. A group
+    that a gateway would write differently is returned as it was signed."""
+    found = KEYED_GROUP.fullmatch(text)
+    if not found:
+        return text
+    return unquote(found[1]) if found[1] else found[2]
+
+
+def journal_matches(
+    text: str, entries: list[dict[str, Any]], day: str, client: str | None = None
+) -> bool:
+    """Says whether entries are what a command of a client posts that is committed on a day."""
+    rest = iter(entries)
+    for statement in read_statements(text, client):
+        if statement.verb == "Do":
+            return True
+        if statement.verb in PENDING_EVENTS:
+            continue
+        told = next(rest, None)
+        if told is None or not entry_matches(statement, told, day):
+            return False
+        if statement.runs:
+            return True
+    return next(rest, None) is None
+
+
+def pending_matches(text: str, events: list[dict[str, Any]], client: str | None) -> bool:
+    """Says whether events are what a command of a client does to pending entries."""
+    rest = iter(events)
+    for statement in read_statements(text, client):
+        if statement.runs:
+            return True
+        if event := PENDING_EVENTS.get(statement.verb):
+            reference = statement.target or statement.header["reference"]
+            told: dict[str, Any] = next(rest, {})
+            actor = expected_actor(statement, told.get("actor"))
+            if {"actor": None} | told != {"event": event, "reference": reference, "actor": actor}:
+                return False
+    return next(rest, None) is None
+
+
+def expected_actor(statement: Thing, told: str | None) -> str | None:
+    """Returns the client of the entry that a statement is about. Without of, only execution finds
+    that of a Reverse, and of an entry that is named by its index."""
+    found = (statement.verb == "Reverse" or statement.has_index) and not statement.has_of
+    return told if found else statement.of
+
+
+def is_plain_entry(entries: list[dict[str, Any]], day: str) -> bool:
+    """Says whether entries can be those of a command of another language: one, of the commit day,
+    without a reference or tags."""
+    return [{**e, "memo": "", "postings": []} for e in entries] == [
+        {"date": day, "memo": "", "postings": []}
+    ]
+
+
+def is_deadline_step(entry: dict[str, Any], day: str) -> bool:
+    """Says whether a line can be that of an entry without a command, which either expires pending
+    entries or captures one."""
+    if "journal" not in entry:
+        return all(event["event"] == "expired" for event in entry.get("pending", []))
+    [told] = entry["journal"]
+    capture = new_statement("Capture", told.get("captures"), told.get("captures_actor"))
+    capture.header["reference"] = capture.target
+    balanced = is_balanced(told["postings"])
+    return "pending" not in entry and balanced and entry_matches(capture, told, day)
+
+
+def entry_matches(statement: Thing, told: dict[str, Any], day: str) -> bool:
+    """Says whether a journal entry is that of a Post, a Reverse or a Capture."""
+    expected, tags = {"date": day} | statement.header, statement.tags
+    if statement.verb == "Reverse":
+        # Only execution finds the reference of an entry that is named by a payment id.
+        if reverses := statement.target or told.get("reverses"):
+            expected["reverses"] = reverses
+        # A reversal without a date takes the date of a postdated entry.
+        if "date" not in statement.header:
+            expected["date"] = max(day, told["date"])
+    if statement.verb == "Capture":
+        expected |= {"captures": statement.target, "captures_actor": statement.of}
+        if "memo" in told:
+            expected.setdefault("memo", told["memo"])
+        tags = {key: value for key, value in (told.get("tags", {}) | tags).items() if value}
+    if tags:
+        expected["tags"] = tags
+    postings = told["postings"]
+    return told == expected | {"postings": postings} and postings_match(statement, postings)
+
+
+def postings_match(statement: Thing, told: list[dict[str, Any]]) -> bool:
+    if statement.amount:
+        sides = (statement.amount | {"side": side} for side in ("debit", "credit"))
+        return totals(told, "side", "currency") == totals(sides, "side", "currency")
+    if not statement.postings:
+        return True
+    if statement.verb == "Post":
+        shown = [p | {"amount": amount_text(p["amount"])} for p in told]
+        expected = [
+            p | {"amount": line["amount"]} if is_computed(p) else p
+            for p, line in zip(statement.postings, shown, strict=False)
+        ]
+        return shown == expected and len(told) == len(statement.postings) and is_balanced(told)
+    by = "account", "side", "currency"  # the ledger sums and orders the postings of a part
+    return totals(told, *by) == totals(statement.postings, *by)
+
+
+def is_computed(posting: dict[str, Any]) -> bool:
+    """Says whether a posting of a statement leaves its amount to the ledger."""
+    return posting["amount"] in SWEEP_WORDS.values()
+
+
+def is_balanced(postings: list[dict[str, Any]]) -> bool:
+    """Says whether no amount is negative, and the debits equal the credits in each currency."""
+    sums = totals(postings, "side", "currency")
+    unsigned = all(amount_value(p["amount"]) >= 0 for p in postings)
+    return unsigned and all(sums.get(("debit", c)) == sums.get(("credit", c)) for _, c in sums)
+
+
+def totals(postings: Iterable[dict[str, Any]], *by: str) -> dict[tuple[str, ...], Fraction]:
+    """Sums the postings that agree in some fields, and leaves out the sums that are zero."""
+    sums: dict[tuple[str, ...], Fraction] = {}
+    for p in postings:
+        key = tuple(p[name] for name in by)
+        sums[key] = sums.get(key, 0) + amount_value(p["amount"])
+    return {key: amount for key, amount in sums.items() if amount}
+
+
+def new_statement(verb: str, target: str | None, of: str | None) -> Thing:
+    """target is the reference of the entry that it is about, and of the client of that entry."""
+    statement = Thing(verb=verb, target=target, of=of, header={}, tags={}, postings=[])
+    statement.amount, statement.runs, statement.force = None, False, False
+    statement.has_of, statement.has_index = False, False
+    return statement
+
+
+def read_statements(text: str, client: str | None) -> Iterator[Thing]:
+    """Yields the statements that move or reserve money; a pending Post has the verb "pending". The
+    caller stops at one that runs a program, whose end the tokens do not show."""
+    tokens = iter(JOURNAL_TOKEN.findall(text))
+    for verb in tokens:  # no other token equals a verb: names are quoted
+        if verb in ("Do", "Post", "Reverse", "Capture", "Adjust", "Void"):
+            name = "" if verb in ("Do", "Post") else next(tokens, "")
+            target = unquote(name) if name.startswith('"') else None
+            statement = new_statement(verb, target, client)
+            while not statement.runs and (word := next(tokens, ";")) not in (";", "}"):
+                read_clause(statement, word, tokens)
+            yield statement
+
+
+def read_clause(statement: Thing, word: str, tokens: Iterator[str]) -> None:
+    """Reads the clause that begins with a word, if a feed line shows it."""
+    if word == "run":
+        statement.runs = True
+    elif word == "force":
+        statement.force = True
+    elif word == "pending":
+        statement.verb = word
+    elif word == "of":
+        statement.of, statement.has_of = unquote(next(tokens, "")), True
+    elif word == "index":
+        statement.has_index = True
+    elif word == "date":
+        statement.header["date"] = next(tokens, "")
+    elif word in HEADER_FIELDS:
+        if value := unquote(next(tokens, "")):
+            statement.header[HEADER_FIELDS[word]] = value
+    elif word == "tag":
+        key, value = map(unquote, itertools.islice(tokens, 2))
+        statement.tags[key] = value
+    elif word == "amount":
+        amount, currency = itertools.islice(tokens, 2)
+        statement.amount = {"amount": amount, "currency": currency}
+    elif word in ("debit", "credit"):
+        account, amount, currency = itertools.islice(tokens, 3)
+        posting = {"account": unquote(account), "side": word, "currency": currency}
+        text = amount if amount in SWEEP_WORDS.values() else amount_text(amount)
+        statement.postings.append(posting | {"amount": text})
+
+
 # --- signatures -----------------------------------------------------------------------------------
 # Ed25519 by the rules of ZIP-215, and key files.
 #
@@ -1807,6 +2224,11 @@ def check_signer(r: Thing) -> list[str]:
     check_key(r.signer)
     check_signature(r.signer, by.kind, ledger, by.body, by.signature, "the client")
     lines = [f"proven: key {by.key.hex()} signed {said}", owner(r, r.signer)]
+    if s.kind == COMMAND and s.language == 3 and (caller := cut_caller(s.text)[0]):
+        lines.append(
+            f"proven: that key signed for the caller {caller!r}; "
+            "the ledger does not check that name"
+        )
 
     keys = list(r.cosigners)
     for id, signature in zip(s.cosigners, s.cosignatures) if s.kind == COMMAND else ():
@@ -1973,50 +2395,6 @@ class Addresses:
         first = self._pinned.setdefault("signer", signer)
         if first != signer:
             raise Unavailable(f"{url} could pay again: it signs as {signer}, not as {first}")
-
-
-# --- amounts --------------------------------------------------------------------------------------
-# Exact amounts of money, and their text.
-
-
-Amount = Decimal | Fraction | int | str  # never a float
-
-AMOUNT_PATTERN = re.compile(r"-?[0-9]+(\.[0-9]+|%0*[1-9][0-9]*)?")
-AMOUNT_DIGITS_MAX = 1000  # far beyond the ledger's 512 bits; bounds the work for 1E+999999999
-# What a sweep has in place of the amount of a debit and of a credit.
-SWEEP_WORDS = {"debit": "all", "credit": "rest"}
-
-
-def amount_value(amount: Amount) -> Fraction:
-    if isinstance(amount, str):
-        if len(amount) > AMOUNT_DIGITS_MAX or not AMOUNT_PATTERN.fullmatch(amount):
-            raise ValueError(f"{amount[:80]!r} is not an amount such as '12.50' or '1%3'")
-        return Fraction(amount.replace("%", "/"))
-    if isinstance(amount, bool) or not isinstance(amount, Decimal | Fraction | int):
-        raise TypeError(f"an amount is a Decimal, a Fraction, an int or a str, not {amount!r}")
-    if isinstance(amount, Decimal) and not (
-        amount.is_finite() and abs(amount.adjusted()) < AMOUNT_DIGITS_MAX
-    ):
-        raise ValueError(f"{amount!r} is out of range for an amount")
-    return Fraction(amount)
-
-
-def amount_text(amount: Amount) -> str:
-    """Writes an amount as the ledger does: the shortest decimal, or else a ratio."""
-    value = amount_value(amount)
-    for places in range(value.denominator.bit_length()):
-        if 10**places % value.denominator == 0:
-            digits = str(abs(value * 10**places)).rjust(places + 1, "0")
-            return "-" * (value < 0) + (
-                f"{digits[:-places]}.{digits[-places:]}" if places else digits
-            )
-    return f"{value.numerator}%{value.denominator}"
-
-
-def parse_amount(text: str) -> Decimal | Fraction:
-    """Reads an amount that the ledger wrote. Only one without a decimal form is a Fraction."""
-    value = amount_value(text)
-    return value if "%" in text else Decimal(text)
 
 
 # --- deadlines ------------------------------------------------------------------------------------
@@ -2269,150 +2647,6 @@ def balance_of(b: Any) -> Balance:
     funds = {name: parse_amount(b[name]) for name in names if name in b}
     version = b.get("version")
     return Balance(b["account"], b["kind"], b["currency"], *amounts, **funds, version=version)
-
-
-# --- language -------------------------------------------------------------------------------------
-# The language that a command is signed with.
-
-
-MARK = "##CODE"
-ADMIN_VERB = re.compile(
-    r"(CreateAccount|CreateCurrency|AdjustAccount|ObserveAccounts?|CommandInputQuery"
-    r"|EnableContracts)([ \t\r\n]|\Z)"
-)
-JOURNAL_VERBS = (
-    "Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag"
-    "|Price|Assert"
-)
-JOURNAL_VERB = re.compile(rf'({JOURNAL_VERBS})([ \t\r\n"{{]|\Z)')
-NEXT_TEXT = r'(?: +"(?:[^"\\]|\\.)*")'
-REFERENCE_FIRST = re.compile(
-    rf"[ \t\r\n]*(Group( +expect{NEXT_TEXT} +[0-9A-Z]+ +version +[0-9]+)* +\{{ +)?"
-    rf"(Post|Group|(Reverse( +id)?|Capture|Adjust|Void){NEXT_TEXT}"
-    rf"|Tag{NEXT_TEXT}{{3}}"
-    rf"|Price( +[0-9A-Z.%-]+){{4}}|Assert{NEXT_TEXT}( +[0-9A-Z.%-]+){{2}}"
-    r"( +cleared)? +on +[0-9-]+( +cleared)?)"
-    rf'( +(of|id){NEXT_TEXT})* +(ref|key) +"[^"]'
-)
-STRING = re.compile(r'"(?:[^"\\]|\\.)*"', re.DOTALL)
-# The groups are the first word of a journal command, its quoted caller, and the rest.
-CALLER = re.compile(
-    r'([ \t\r\n]*[A-Za-z]+)[ \t\r\n]+by[ \t\r\n]*("(?:[^"\\]|\\.)*")(.*)', re.DOTALL
-)
-NEWEST_WORD = re.compile(r'(?<=[ \t\r\n"])(all|prorata|by)\b')
-# A string, a comment, or the beginning of a Hoplite primitive, which is the group.
-PRIMITIVE = re.compile(r'"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)', re.DOTALL)
-# The beginning of a program, which is the group, or of a journal command.
-CODE_BEGINS = re.compile(
-    rf"(;|\((?![A-Z0-9]))|(?:{JOURNAL_VERBS})"
-    r'(?:["{]|[ \t\r\n]+(?:force[ \t\r\n]+)?'
-    r'(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect|pending)'
-    r'[ \t\r\n"{(]))'
-)
-# A transfer, an AdjustAccount, or the beginning of a program, which is the group.
-AFTER_MEMO = re.compile(
-    r'[ \t\r\n]*(?:transfer\((?:"(?:[^"\\]|\\.)*"|[^"()])*\)[ \t\r\n]*\Z'
-    r'|AdjustAccount[ \t\r\n]+(?:"(?:[^"\\]|\\.)*"|[^" \t\r\n]+[ \t\r\n])[^"]*\Z'
-    r"|(?:;[^\n]*\n[ \t\r\n]*)*(\())",
-    re.DOTALL,
-)
-
-
-def language_of(text: str) -> int:
-    """Returns the number of the language to sign a command with (docs/internals/VERIFIERS.md)."""
-    text = text.lstrip(" \t\r\n")
-    marked = MARK in text
-    if JOURNAL_VERB.match(text) and (not marked or marks_are_text(text, program=False)):
-        return 3
-    if marked and text[0] in "(;" and marks_are_text(text, program=True):
-        return 2
-    if ADMIN_VERB.match(text):
-        return 0
-    return 1 if text.startswith("transfer(") or marked or any(PRIMITIVE.findall(text)) else 2
-
-
-def only_language_of(text: str) -> int:
-    """Is language_of, but raises ValueError for a text with two readings."""
-    language = language_of(text)
-    memo, mark, rest = text.partition(MARK)
-    breaks_line = rest.startswith("\ntransfer(") or (
-        rest.startswith("transfer(") and rest.endswith("\n)")
-    )
-    in_code = language == 1 and not breaks_line and opens_code(memo)
-    unsplit = language != 1 or MARK in rest
-    if mark and (in_code or (unsplit and is_whole(text.rpartition(MARK)[2]))):
-        raise ValueError(
-            f"the text has two readings: {MARK} may end a memo, or be part of a comment or a "
-            "string; write such a memo with post()"
-        )
-    return language
-
-
-def opens_code(memo: str) -> bool:
-    """Says whether a memo reads as unbalanced code that ends in a comment or a string."""
-    begins = CODE_BEGINS.match(memo.lstrip(" \t\r\n"))
-    if not begins:
-        return False
-    _, quoted, comment, loose = open_at_end(memo, -math.inf if begins[1] else 1)
-    if begins[1] and loose:
-        return False
-    return quoted or (comment and any(open_at_end(memo, math.inf)[:2]))
-
-
-def is_whole(text: str) -> bool:
-    """Says whether a text has the form of a command that can follow a memo."""
-    found = AFTER_MEMO.match(text)
-    return found is not None and not (found[1] and any(open_at_end(text, -math.inf)[:2]))
-
-
-def open_at_end(text: str, comments: float) -> tuple[int, bool, bool, bool]:
-    """Returns the depth of parentheses, whether a string or a comment is open, and whether a word
-    or a string stands outside all parentheses. A semicolon begins a comment from the depth
-    comments on."""
-    depth, quoted, comment, escaped, loose = 0, False, False, False, False
-    for c in text:
-        if comment:
-            comment = c != "\n"
-        elif quoted:
-            quoted, escaped = escaped or c != '"', not escaped and c == "\\"
-        else:
-            quoted, comment = c == '"', c == ";" and depth >= comments
-            loose = loose or (depth <= 0 and c not in "(); \t\r\n")
-            depth += (c == "(") - (c == ")")
-    return depth, quoted, comment, loose
-
-
-def is_idempotent(text: str) -> bool:
-    """Says whether a command's first clause, apart from id and of, is a reference or an
-    idempotency key. The command may be the first statement of a group that expects versions. The
-    ledger applies such a text once, under however many request numbers it is signed."""
-    called = CALLER.fullmatch(text)
-    rest = called[1] + called[3] if called else text
-    return bool(REFERENCE_FIRST.match(rest)) and language_of(text) == 3
-
-
-def newest_word(text: str) -> str:
-    """Returns "all", "prorata" or "by" if a command has that word of rules version 7, or "". It
-    stops at a program, in which those words mean nothing special."""
-    found = NEWEST_WORD.search(STRING.sub('""', text).partition("(")[0])
-    return found[0] if found and language_of(text) == 3 else ""
-
-
-def marks_are_text(text: str, program: bool) -> bool:
-    """Says whether every MARK is in a string or a comment, and all strings and parentheses are
-    closed. Outside parentheses only a program has comments."""
-    depth, quoted, comment, escaped = 0, False, False, False
-    for i, c in enumerate(text):
-        if comment:
-            comment = c != "\n"
-        elif quoted:
-            quoted, escaped = escaped or c != '"', not escaped and c == "\\"
-        elif c == "\\" or text.startswith(MARK, i):
-            return False
-        else:
-            quoted, comment = c == '"', c == ";" and (program or depth > 0)
-            depth += (c == "(") - (c == ")")
-    return not quoted and depth == 0
 
 
 # --- timeouts -------------------------------------------------------------------------------------
@@ -4458,234 +4692,6 @@ def prove_taken(gateway: Gateway, ledger: bytes, payload: bytes) -> None:
         owners = {key_id(key): name for name, _, key in r.genesis.clients}
         other = answers[0].client if answers else owners.get(r.signed.key)
         want(other and other == owners.get(sent.key), f"{about} is not proven to be this client's")
-
-
-# --- feed_journal ---------------------------------------------------------------------------------
-# Derives what a feed line says of a journal command from the text that was signed.
-#
-# The ledger applied the text, so it is well formed. What only execution determines is not compared:
-# the postings of a program, those of a Reverse or a Capture that it does not state, the amount of a
-# sweep, what a Capture inherits, a future date that a Reverse inherits, and the entries after a
-# program or a Do in a group.
-
-
-JOURNAL_TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+', re.DOTALL)
-JOURNAL_ESCAPE = re.compile(r"\\u\{(\w+)\}|\\(.)")
-KEYED_GROUP = re.compile(
-    r'Group(?: (?:key|digest|nonce) "(?:[^"\\]|\\.)*")+ \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}',
-    re.DOTALL,
-)
-WRAPPED_TEXT = re.compile(r'Group \{ Do ("(?:[^"\\]|\\.)*") \}', re.DOTALL)
-HEADER_FIELDS = {"ref": "reference", "memo": "memo"}
-PENDING_EVENTS = {"pending": "placed", "Adjust": "adjusted", "Void": "voided"}
-
-
-def unquote(token: str) -> str:
-    short = {"n": "\n", "r": "\r", "t": "\t"}
-    return JOURNAL_ESCAPE.sub(
-        lambda m: chr(int(m[1], 16)) if m[1] else short.get(m[2], m[2]), token[1:-1]
-    )
-
-
-def cut_caller(text: str) -> tuple[str | None, str]:
-    """Returns the caller that a journal command names, and the command without that clause."""
-    found = CALLER.fullmatch(text)
-    if not found:
-        return None, text
-    gap = "" if found[3][:1] in ' \t\r\n"{' else " "
-    return unquote(found[2]), found[1] + gap + found[3]
-
-
-def unwrapped(text: str) -> str:
-    """Returns the command of another language that a gateway has put into a group to name its
-    caller, which is what the feed shows of it. Any other text is returned as it is."""
-    found = WRAPPED_TEXT.fullmatch(text)
-    return unquote(found[1]) if found else text
-
-
-def has_idempotency_key(text: str) -> bool:
-    head = list(itertools.takewhile(lambda token: token != "{", JOURNAL_TOKEN.findall(text)))
-    return head[:1] == ["Group"] and "key" in head
-
-
-def without_idempotency_key(text: str) -> str:
-    """Returns the command that a group adds a key to, which is what the feed shows of it. A group
-    that a gateway would write differently is returned as it was signed."""
-    found = KEYED_GROUP.fullmatch(text)
-    if not found:
-        return text
-    return unquote(found[1]) if found[1] else found[2]
-
-
-def journal_matches(
-    text: str, entries: list[dict[str, Any]], day: str, client: str | None = None
-) -> bool:
-    """Says whether entries are what a command of a client posts that is committed on a day."""
-    rest = iter(entries)
-    for statement in read_statements(text, client):
-        if statement.verb == "Do":
-            return True
-        if statement.verb in PENDING_EVENTS:
-            continue
-        told = next(rest, None)
-        if told is None or not entry_matches(statement, told, day):
-            return False
-        if statement.runs:
-            return True
-    return next(rest, None) is None
-
-
-def pending_matches(text: str, events: list[dict[str, Any]], client: str | None) -> bool:
-    """Says whether events are what a command of a client does to pending entries."""
-    rest = iter(events)
-    for statement in read_statements(text, client):
-        if statement.runs:
-            return True
-        if event := PENDING_EVENTS.get(statement.verb):
-            reference = statement.target or statement.header["reference"]
-            told: dict[str, Any] = next(rest, {})
-            actor = expected_actor(statement, told.get("actor"))
-            if {"actor": None} | told != {"event": event, "reference": reference, "actor": actor}:
-                return False
-    return next(rest, None) is None
-
-
-def expected_actor(statement: Thing, told: str | None) -> str | None:
-    """Returns the client of the entry that a statement is about. Without of, only execution finds
-    that of a Reverse, and of an entry that is named by its index."""
-    found = (statement.verb == "Reverse" or statement.has_index) and not statement.has_of
-    return told if found else statement.of
-
-
-def is_plain_entry(entries: list[dict[str, Any]], day: str) -> bool:
-    """Says whether entries can be those of a command of another language: one, of the commit day,
-    without a reference or tags."""
-    return [{**e, "memo": "", "postings": []} for e in entries] == [
-        {"date": day, "memo": "", "postings": []}
-    ]
-
-
-def is_deadline_step(entry: dict[str, Any], day: str) -> bool:
-    """Says whether a line can be that of an entry without a command, which either expires pending
-    entries or captures one."""
-    if "journal" not in entry:
-        return all(event["event"] == "expired" for event in entry.get("pending", []))
-    [told] = entry["journal"]
-    capture = new_statement("Capture", told.get("captures"), told.get("captures_actor"))
-    capture.header["reference"] = capture.target
-    balanced = is_balanced(told["postings"])
-    return "pending" not in entry and balanced and entry_matches(capture, told, day)
-
-
-def entry_matches(statement: Thing, told: dict[str, Any], day: str) -> bool:
-    """Says whether a journal entry is that of a Post, a Reverse or a Capture."""
-    expected, tags = {"date": day} | statement.header, statement.tags
-    if statement.verb == "Reverse":
-        # Only execution finds the reference of an entry that is named by a payment id.
-        if reverses := statement.target or told.get("reverses"):
-            expected["reverses"] = reverses
-        # A reversal without a date takes the date of a postdated entry.
-        if "date" not in statement.header:
-            expected["date"] = max(day, told["date"])
-    if statement.verb == "Capture":
-        expected |= {"captures": statement.target, "captures_actor": statement.of}
-        if "memo" in told:
-            expected.setdefault("memo", told["memo"])
-        tags = {key: value for key, value in (told.get("tags", {}) | tags).items() if value}
-    if tags:
-        expected["tags"] = tags
-    postings = told["postings"]
-    return told == expected | {"postings": postings} and postings_match(statement, postings)
-
-
-def postings_match(statement: Thing, told: list[dict[str, Any]]) -> bool:
-    if statement.amount:
-        sides = (statement.amount | {"side": side} for side in ("debit", "credit"))
-        return totals(told, "side", "currency") == totals(sides, "side", "currency")
-    if not statement.postings:
-        return True
-    if statement.verb == "Post":
-        shown = [p | {"amount": amount_text(p["amount"])} for p in told]
-        expected = [
-            p | {"amount": line["amount"]} if is_computed(p) else p
-            for p, line in zip(statement.postings, shown, strict=False)
-        ]
-        return shown == expected and len(told) == len(statement.postings) and is_balanced(told)
-    by = "account", "side", "currency"  # the ledger sums and orders the postings of a part
-    return totals(told, *by) == totals(statement.postings, *by)
-
-
-def is_computed(posting: dict[str, Any]) -> bool:
-    """Says whether a posting of a statement leaves its amount to the ledger."""
-    return posting["amount"] in SWEEP_WORDS.values()
-
-
-def is_balanced(postings: list[dict[str, Any]]) -> bool:
-    """Says whether no amount is negative, and the debits equal the credits in each currency."""
-    sums = totals(postings, "side", "currency")
-    unsigned = all(amount_value(p["amount"]) >= 0 for p in postings)
-    return unsigned and all(sums.get(("debit", c)) == sums.get(("credit", c)) for _, c in sums)
-
-
-def totals(postings: Iterable[dict[str, Any]], *by: str) -> dict[tuple[str, ...], Fraction]:
-    """Sums the postings that agree in some fields, and leaves out the sums that are zero."""
-    sums: dict[tuple[str, ...], Fraction] = {}
-    for p in postings:
-        key = tuple(p[name] for name in by)
-        sums[key] = sums.get(key, 0) + amount_value(p["amount"])
-    return {key: amount for key, amount in sums.items() if amount}
-
-
-def new_statement(verb: str, target: str | None, of: str | None) -> Thing:
-    """target is the reference of the entry that it is about, and of the client of that entry."""
-    statement = Thing(verb=verb, target=target, of=of, header={}, tags={}, postings=[])
-    statement.amount, statement.runs, statement.force = None, False, False
-    statement.has_of, statement.has_index = False, False
-    return statement
-
-
-def read_statements(text: str, client: str | None) -> Iterator[Thing]:
-    """Yields the statements that move or reserve money; a pending Post has the verb "pending". The
-    caller stops at one that runs a program, whose end the tokens do not show."""
-    tokens = iter(JOURNAL_TOKEN.findall(text))
-    for verb in tokens:  # no other token equals a verb: names are quoted
-        if verb in ("Do", "Post", "Reverse", "Capture", "Adjust", "Void"):
-            name = "" if verb in ("Do", "Post") else next(tokens, "")
-            target = unquote(name) if name.startswith('"') else None
-            statement = new_statement(verb, target, client)
-            while not statement.runs and (word := next(tokens, ";")) not in (";", "}"):
-                read_clause(statement, word, tokens)
-            yield statement
-
-
-def read_clause(statement: Thing, word: str, tokens: Iterator[str]) -> None:
-    """Reads the clause that begins with a word, if a feed line shows it."""
-    if word == "run":
-        statement.runs = True
-    elif word == "force":
-        statement.force = True
-    elif word == "pending":
-        statement.verb = word
-    elif word == "of":
-        statement.of, statement.has_of = unquote(next(tokens, "")), True
-    elif word == "index":
-        statement.has_index = True
-    elif word == "date":
-        statement.header["date"] = next(tokens, "")
-    elif word in HEADER_FIELDS:
-        if value := unquote(next(tokens, "")):
-            statement.header[HEADER_FIELDS[word]] = value
-    elif word == "tag":
-        key, value = map(unquote, itertools.islice(tokens, 2))
-        statement.tags[key] = value
-    elif word == "amount":
-        amount, currency = itertools.islice(tokens, 2)
-        statement.amount = {"amount": amount, "currency": currency}
-    elif word in ("debit", "credit"):
-        account, amount, currency = itertools.islice(tokens, 3)
-        posting = {"account": unquote(account), "side": word, "currency": currency}
-        text = amount if amount in SWEEP_WORDS.values() else amount_text(amount)
-        statement.postings.append(posting | {"amount": text})
 
 
 # --- deals ----------------------------------------------------------------------------------------

@@ -11,6 +11,8 @@ import { canonical, type Fields } from "./json.ts";
 import { CALLER } from "./language.ts";
 
 const TOKEN = /"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+/gs;
+// A refused command can have any text, so only the numbers of code points count as escapes.
+const ESCAPE = /\\u\{0*((?:10|[0-9a-fA-F])?[0-9a-fA-F]{1,4})\}|\\(.)/g;
 const KEYED_GROUP =
   /^Group(?: (?:key|digest|nonce) "(?:[^"\\]|\\.)*")+ \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}$/s;
 const WRAPPED_TEXT = /^Group \{ Do ("(?:[^"\\]|\\.)*") \}$/s;
@@ -43,7 +45,7 @@ export interface Statement {
 export const unquote = (token: string) =>
   token
     .slice(1, -1)
-    .replace(/\\u\{(\w+)\}|\\(.)/g, (_, digits?: string, c = "") =>
+    .replace(ESCAPE, (_, digits?: string, c = "") =>
       digits ? String.fromCodePoint(parseInt(digits, 16)) : (SHORT_ESCAPES[c] ?? c),
     );
 

@@ -4,6 +4,7 @@
 import { fixed, Refused, same, sized, U64, unhex, utf8, uvarint } from "./bytes.ts";
 import { refuseNewerFormat } from "./bytes.ts";
 import { hash, join, visible, want, whole, type Hex, type Position } from "./bytes.ts";
+import { cutCaller } from "./feed_journal.ts";
 import * as formats from "./formats.ts";
 import { chainHash, TYPES, type Membership } from "./formats.ts";
 import { canonical, parseJSON, type Fields } from "./json.ts";
@@ -293,6 +294,11 @@ function checkSigner(r: Receipt): string[] {
   checkSignature(signer, by.kind, ledger, by.body, by.signature, "the client");
   const what = s.kind === COMMAND ? `request ${s.request}, ${JSON.stringify(s.text)}` : "it";
   const said = [`proven: key ${by.key} signed ${what}`, owner(r, signer)];
+  const [caller] = s.kind === COMMAND && s.language === 3 ? cutCaller(s.text) : [];
+  if (caller) {
+    const name = JSON.stringify(caller);
+    said.push(`proven: that key signed for the caller ${name}; the ledger does not check that name`);
+  }
 
   const keys = [...r.cosigners];
   if (s.kind === COMMAND) {

@@ -17,7 +17,8 @@ from .amounts import SWEEP_WORDS, amount_text, amount_value
 from .language import CALLER
 
 JOURNAL_TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+', re.DOTALL)
-JOURNAL_ESCAPE = re.compile(r"\\u\{(\w+)\}|\\(.)")
+# A refused command can have any text, so only the numbers of code points count as escapes.
+JOURNAL_ESCAPE = re.compile(r"\\u\{0*((?:10|[0-9a-fA-F])?[0-9a-fA-F]{1,4})\}|\\(.)")
 KEYED_GROUP = re.compile(
     r'Group(?: (?:key|digest|nonce) "(?:[^"\\]|\\.)*")+ \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}',
     re.DOTALL,

@@ -8,6 +8,7 @@ from types import SimpleNamespace as Thing
 
 from .encoding import Position, sha256
 from .errors import NotApplied, UnprovenResult, want
+from .feed_journal import cut_caller
 from .formats import TYPES, chain_hash, time_text
 from .known import check_known
 from .pins import Pin, read_pin
@@ -145,6 +146,11 @@ def check_signer(r: Thing) -> list[str]:
     check_key(r.signer)
     check_signature(r.signer, by.kind, ledger, by.body, by.signature, "the client")
     lines = [f"proven: key {by.key.hex()} signed {said}", owner(r, r.signer)]
+    if s.kind == COMMAND and s.language == 3 and (caller := cut_caller(s.text)[0]):
+        lines.append(
+            f"proven: that key signed for the caller {caller!r}; "
+            "the ledger does not check that name"
+        )
 
     keys = list(r.cosigners)
     for id, signature in zip(s.cosigners, s.cosignatures) if s.kind == COMMAND else ():
