@@ -24,8 +24,8 @@ func (c *compiler) newActual() *actual {
 }
 
 // hidesHandovers reports whether the plan must keep reading rows instead of handing over to a
-// method that hasBlocks or driveByExists offers. The moment of a handover depends on rows outside
-// the reader's scope, and the counts of EXPLAIN ANALYZE would reveal it.
+// method that hasBlocks or readWithPartners offers. The moment of a handover depends on rows
+// outside the reader's scope, and the counts of EXPLAIN ANALYZE would reveal it.
 func (c *compiler) hidesHandovers() bool { return c.Scoped && c.plan.statement.Analyze }
 
 func (a *actual) resume() { a.since = time.Now() }

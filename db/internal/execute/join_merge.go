@@ -28,6 +28,9 @@ type merge struct {
 	// row of each bucket, and links the successor of each row. Both hold row numbers plus 1, and 0
 	// for none.
 	heads, links []int32
+	// leader is the cursor of the outer rows, if it may skip the entries in which this table has no
+	// rows (semi_join.go). It may be nil.
+	leader *cursor
 }
 
 // stop ends the scan. m may be nil.
@@ -53,8 +56,12 @@ func (m *merge) serves(index int64) bool {
 		gap = blockGap
 	}
 	// The scan cannot go back, and without column blocks it would have to read every row of a wide
-	// gap.
-	isWideGap := !m.rows.direct && index-m.last > 4*streakMax*gap
+	// gap. It has read up to aheadAt already.
+	reached := m.last
+	if m.active {
+		reached = max(reached, m.aheadAt)
+	}
+	isWideGap := !m.rows.direct && index-reached > 4*streakMax*gap
 	if index < m.last || isWideGap {
 		m.stop()
 		m.streak, m.ascents = 0, 0
@@ -126,6 +133,9 @@ func (m *merge) probe(index int64) bool {
 		m.interrupted = true
 		m.loadEntry(index)
 		m.interrupted = false
+		if len(m.entry) == 0 && m.leader != nil {
+			m.leader.from = max(m.leader.from, m.aheadAt)
+		}
 	}
 	more, width := true, len(m.slots)
 	if len(m.heads) > 0 {
