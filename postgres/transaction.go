@@ -155,7 +155,10 @@ func (s *session) commit() error {
 				return err
 			}
 		}
-		_, err := s.tx.Commit(ctx)
+		o, err := s.tx.Commit(ctx)
+		if err == nil {
+			s.sendSwept(&o.Result)
+		}
 		return unknownOutcome(err, "transaction")
 	})
 	if err != nil {

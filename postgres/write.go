@@ -5,9 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"strconv"
+	"strings"
 
 	"juno"
 	"juno/internal/access/caller"
+	"juno/internal/command/journal"
 	"juno/internal/command/transaction"
 	"juno/internal/query"
 	"juno/internal/sql/schema"
@@ -203,6 +205,20 @@ func (s *session) sendCallNotices(r *transaction.Result) {
 		for _, notice := range r.Rows[i].Notices() {
 			s.notice("WARNING", "01000", notice, "")
 		}
+		if !r.Buffered {
+			s.sendSwept(&r.Rows[i].Result)
+		}
+	}
+}
+
+// sendSwept sends the amounts of each sweep in a committed result as a notice, because a CALL
+// returns no row.
+func (s *session) sendSwept(result *juno.Result) {
+	sweeps, _ := journal.CutSweepValues(result.Value)
+	for line := range strings.Lines(sweeps) {
+		// In a group, a number and a tab precede the amounts.
+		amounts := line[strings.IndexByte(line, '\t')+1:]
+		s.notice("NOTICE", "00000", "swept: "+strings.TrimSpace(amounts), "")
 	}
 }
 
