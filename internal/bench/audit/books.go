@@ -1,6 +1,6 @@
 // Package audit generates a company's books, and queries of the kinds that auditors run on them.
 // Both are functions of a seed, so a new seed gives queries for which nobody has tuned the engine.
-// Read books.go first, then queries.go.
+// Read books.go first, then queries.go and tables.go.
 //
 // The queries of [Books.Queries] are in PostgreSQL's dialect. One with a LIMIT orders its rows
 // completely, so every engine must return the same set of rows. BenchmarkAgainstPostgres compares
@@ -19,6 +19,9 @@ type Books struct {
 	Seed    uint64
 	Entries int  // about how many journal entries they have
 	Holds   bool // they have pending entries, which need rules version 4
+	// Changes adds refunds, changes of accounts, prices, a contract, refused commands and a closed
+	// year. It needs Holds and rules version 6.
+	Changes bool
 }
 
 const (
@@ -53,8 +56,16 @@ func pick[T any](rng *rand.Rand, list ...T) T { return list[rng.IntN(len(list))]
 
 var memoWords = []string{"rent", "repairs", "licence", "freight", "advice", "Travel", "goods"}
 
-// Commands returns the commands that make the books, for an operator. All of them are applied.
+// Commands returns the commands that make the books, for an operator. All of them are applied,
+// except those that name [Unknown].
 func (b Books) Commands() []string {
+	commands, _ := b.CommandsAndStatement()
+	return commands
+}
+
+// CommandsAndStatement also returns the bank's statement of [Savings] as CSV, for books with
+// changes. An import matches each of its rows with an entry.
+func (b Books) CommandsAndStatement() (commands []string, statement string) {
 	k := &bookkeeper{Books: b, rng: rand.New(rand.NewPCG(b.Seed, 1))}
 	k.add("CreateCurrency USD 2")
 	k.add("CreateCurrency EUR 2")
@@ -66,7 +77,13 @@ func (b Books) Commands() []string {
 	if b.Holds {
 		k.open(b.cards(), "liability", card)
 	}
+	if b.Changes {
+		k.prepareChanges()
+	}
 	for k.number = range b.Entries {
+		if b.Changes {
+			k.change()
+		}
 		switch n := k.rng.IntN(200); {
 		case b.Holds && k.number%10 == 9:
 			k.hold()
@@ -85,16 +102,20 @@ func (b Books) Commands() []string {
 				pick(k.rng, "", "cc1", "yes"))
 		}
 	}
-	return k.commands
+	if b.Changes {
+		k.closeYear()
+	}
+	return k.commands, k.statement.String()
 }
 
 // bookkeeper writes the commands.
 type bookkeeper struct {
 	Books
-	rng      *rand.Rand
-	number   int
-	unpaid   []invoice
-	commands []string
+	rng       *rand.Rand
+	number    int
+	unpaid    []invoice
+	commands  []string
+	statement strings.Builder
 }
 
 type invoice struct{ reference, customer, total string }

@@ -3,6 +3,7 @@ package audit
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"encoding/csv"
 	"errors"
 	"flag"
@@ -10,6 +11,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -17,6 +19,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 	"golang.org/x/sys/unix"
 
+	"juno/internal/bench/stats"
 	"juno/internal/sys/launch"
 	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
@@ -24,11 +27,11 @@ import (
 
 var (
 	program  = flag.String("juno", "", "the program that is measured; default: a new build")
-	baseline = flag.String("baseline", "", "the program of release 64830f6, to compare with")
+	baseline = flag.String("baseline", "", "the program of the latest release, to compare with")
 	duck     = flag.String("duckdb", "", "DuckDB's command line program, to compare with")
 )
 
-func ownProgram(b *testing.B) string {
+func ownProgram(b testing.TB) string {
 	if *program == "" {
 		return testenv.Juno(b)
 	}
@@ -37,7 +40,7 @@ func ownProgram(b *testing.B) string {
 
 // process is one whose CPU time counts.
 type process struct {
-	b   *testing.B
+	b   testing.TB
 	pid int
 }
 
@@ -57,6 +60,23 @@ func (p process) awaitIdle() {
 		<-time.After(interval)
 		used = p.cpuTime() - before
 	}
+}
+
+// usageOf runs a program, and returns its CPU seconds and the bytes that its system calls write.
+func usageOf(b testing.TB, cmd *exec.Cmd) (cpu, bytes float64) {
+	written := func() float64 { // Linux adds the counts of a child that has ended to its parent's
+		n, err := strconv.ParseFloat(stats.Field("/proc/self/io", "wchar"), 64)
+		must(b, err)
+		return n
+	}
+	var said strings.Builder
+	cmd.Stdout, cmd.Stderr = cmp.Or[io.Writer](cmd.Stdout, &said), &said
+	before := written()
+	if err := cmd.Run(); err != nil {
+		b.Fatalf("%s: %v\n%s", cmd, err, &said)
+	}
+	used := cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
+	return used.Seconds(), written() - before
 }
 
 // session is a connection of the PostgreSQL protocol.
@@ -87,7 +107,7 @@ type gateway struct {
 	address, token string // of its web UI
 }
 
-func serve(b *testing.B, program, dir string) *gateway {
+func serve(b testing.TB, program, dir string) *gateway {
 	tokens, err := os.Create(b.TempDir() + "/tokens")
 	must(b, err)
 	defer tokens.Close()
@@ -102,8 +122,10 @@ func serve(b *testing.B, program, dir string) *gateway {
 	g, some := &gateway{token: secret("all", "submit")}, secret("some", "read", "--accounts", Scope)
 	g.address = testcluster.Address(b, 1)
 	port := testcluster.Address(b, 1)
-	p, err := launch.Start(exec.Command(program, "gateway", "--listen", g.address, "--pg", port,
-		"--tokens", tokens.Name(), "--sign-as", "operator", dir), "")
+	cmd := exec.Command(program, "gateway", "--listen", g.address, "--pg", port,
+		"--tokens", tokens.Name(), "--sign-as", "operator", dir)
+	cmd.Env = append(os.Environ(), "JUNO_QUERY_TIME="+limit.String())
+	p, err := launch.Start(cmd, "")
 	must(b, err)
 	b.Cleanup(func() { must(b, p.Stop()) })
 	process{b, p.Pid()}.awaitIdle()
@@ -125,16 +147,6 @@ func (g *gateway) measure(q Query) (float64, []string, error) {
 	return measure(g.session, q.Shape, q.Text)
 }
 
-// baselineCopy returns a copy of a closed ledger whose state the baseline builds from the log.
-func baselineCopy(b *testing.B, dir string) string {
-	copied := dir + "-baseline"
-	if _, missing := os.Stat(copied); missing != nil {
-		seconds(b, "cp", "-a", dir, copied)
-		must(b, os.RemoveAll(copied+"/state"))
-	}
-	return copied
-}
-
 // duckDB is DuckDB's shell, with one thread. It ends at its first error.
 type duckDB struct {
 	process
@@ -143,13 +155,16 @@ type duckDB struct {
 	version string
 }
 
+// duckNull stands for NULL, because a reader of CSV skips an empty line.
+const duckNull = "(null)"
+
 // openDuckDB returns nil without -duckdb. A new database gets the tables of PostgreSQL.
-func openDuckDB(b *testing.B, dir string, from postgres) *duckDB {
+func openDuckDB(b testing.TB, dir string, from postgres) *duckDB {
 	if *duck == "" {
 		return nil
 	}
 	_, missing := os.Stat(dir + ".duckdb")
-	cmd := exec.Command(*duck, "-bail", "-csv", "-noheader", "-nullvalue", "", dir+".duckdb")
+	cmd := exec.Command(*duck, "-bail", "-csv", "-noheader", "-nullvalue", duckNull, dir+".duckdb")
 	cmd.Stderr = os.Stderr
 	in, err := cmd.StdinPipe()
 	must(b, err)
@@ -163,18 +178,19 @@ func openDuckDB(b *testing.B, dir string, from postgres) *duckDB {
 		"CREATE TEMP MACRO to_char(d, months) AS strftime(d, '%Y-%m'); SELECT version()")
 	must(b, err)
 	d.version = strings.TrimPrefix(rows[0][0], "v")
-	types := strings.NewReplacer("numeric", "numeric(18, 2)", "timestamptz", "timestamp")
-	for i := 0; i < len(tables) && missing != nil; i++ {
-		t := tables[i]
+	if missing == nil {
+		return d
+	}
+	for _, t := range wholeSchema() {
 		file, err := os.Create(b.TempDir() + "/rows")
 		must(b, err)
 		buffer := bufio.NewWriter(file)
 		_, err = from.CopyTo(b.Context(), buffer, "COPY "+t.name+" TO STDOUT CSV")
 		must(b, errors.Join(err, buffer.Flush(), file.Close()))
-		_, err = d.rows(fmt.Sprintf(`CREATE TABLE %s (%s); COPY %[1]s FROM '%[3]s'
-			(FORMAT csv, AUTO_DETECT false, ESCAPE '"'); CHECKPOINT`,
-			t.name, types.Replace(t.columns), file.Name()))
-		must(b, err)
+		_, err = d.rows(fmt.Sprintf(`%s; COPY %s FROM '%s'
+			(FORMAT csv, AUTO_DETECT false, ESCAPE '"', ALLOW_QUOTED_NULLS false); CHECKPOINT`,
+			strings.ReplaceAll(t.definition(), " numeric", " numeric(18, 2)"), t.name, file.Name()))
+		must(b, errors.Join(err, os.Remove(file.Name())))
 	}
 	return d
 }
@@ -190,8 +206,8 @@ func (d *duckDB) rows(text string) (all [][]string, _ error) {
 			return all, err
 		}
 		for i, cell := range row {
-			if cell == "true" || cell == "false" {
-				row[i] = cell[:1]
+			if cell == duckNull {
+				row[i] = ""
 			}
 		}
 		all = append(all, row)

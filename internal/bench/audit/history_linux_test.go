@@ -1,14 +1,10 @@
 package audit
 
 import (
-	"flag"
 	"fmt"
-	"maps"
 	"os"
 	"os/exec"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -21,14 +17,11 @@ import (
 	"juno/internal/test/oldrules"
 )
 
-var previous = flag.String("previous", "", "the program of release 0.5.0, to compare with")
-
 // chore is a subcommand on aged books. In its words BOOKS is the ledger and YESTERDAY its copy of a
 // day earlier. OUT is a new path, or a copy of what prepare has written there.
 type chore struct {
 	name, prepare, run string
 	tenth              bool // it runs on books of a tenth of the size
-	unreleased         bool // release 0.5.0 cannot do it
 }
 
 var chores = []chore{
@@ -36,10 +29,7 @@ var chores = []chore{
 	{name: "receipt", run: "receipt BOOKS 11000"},
 	{name: "package", run: "audit BOOKS --from FIRST --to LAST -o OUT"},
 	{name: "restore", run: "restore BOOKS OUT"},
-	{
-		name: "update", prepare: "restore YESTERDAY OUT --update",
-		run: "restore BOOKS OUT --update", unreleased: true,
-	},
+	{name: "update", prepare: "restore YESTERDAY OUT --update", run: "restore BOOKS OUT --update"},
 	{
 		name: "dataset", prepare: "dataset YESTERDAY --to OUT", run: "dataset BOOKS --to OUT",
 		tenth: true,
@@ -67,7 +57,7 @@ func BenchmarkHistory(b *testing.B) {
 	var results stats.Results
 	dirs := map[int]string{}
 	for _, c := range chores {
-		if !regexp.MustCompile(*only).MatchString(c.name) {
+		if !wanted(c.name) {
 			continue
 		}
 		payments := *entries
@@ -96,8 +86,8 @@ func writeAged(b *testing.B, payments int) string {
 	now.Store(books.Start.UnixMilli())
 	clock := func() juno.Millis { return juno.Millis(now.Load()) }
 	_, err := oldrules.Create(dir+"/books", datadir.Options{
-		Clients: []string{"operator"}, Created: clock(), // those of 0.5.0
-	}, juno.RulesHold)
+		Clients: []string{"operator"}, Created: clock(),
+	}, baselineRules)
 	must(b, err)
 	write := func(from, to int) {
 		l, err := embedded.Open(dir+"/books", embedded.Options{Clock: clock})
@@ -115,73 +105,47 @@ func writeAged(b *testing.B, payments int) string {
 	return dir
 }
 
-// previousCopy returns a copy of the folder of writeAged for the previous program, which refuses
-// the current format of state/. It builds its own by a restore, which adds no entry to the log.
-func previousCopy(b *testing.B, dir string) string {
-	copied := dir + "/previous"
-	if _, missing := os.Stat(copied); missing == nil {
-		return copied
-	}
-	must(b, os.Mkdir(copied, 0o700))
-	for _, name := range []string{"/books", "/yesterday"} {
-		restored := b.TempDir() + name
-		seconds(b, "cp", "-a", dir+name, copied+name)
-		must(b, os.RemoveAll(copied+name+"/state"))
-		seconds(b, *previous, "restore", copied+name, restored)
-		must(b, os.Rename(restored+"/state", copied+name+"/state"))
-	}
-	return copied
-}
-
 // measure runs the programs in turns.
 func (c chore) measure(b *testing.B, dir string, results *stats.Results) {
-	programs, dirs := map[string]string{"juno": ownProgram(b)}, map[string]string{"juno": dir}
-	if *previous != "" && !c.unreleased {
-		programs["previous"], dirs["previous"] = *previous, previousCopy(b, dir)
+	type side struct{ name, program, books, yesterday string }
+	sides := []side{{"juno", ownProgram(b), dir + "/books", dir + "/yesterday"}}
+	if *baseline != "" {
+		sides = append(sides, side{
+			"baseline", *baseline, baselineCopy(b, dir+"/books"), baselineCopy(b, dir+"/yesterday"),
+		})
 	}
-	sides, work := slices.Sorted(maps.Keys(programs)), b.TempDir()+"/"
+	work := b.TempDir() + "/"
 	defer os.RemoveAll(work)
 	for round, total := 0, 0.0; round < *rounds && total < choreSeconds; round++ {
-		for _, side := range sides {
+		for _, s := range sides {
+			run := func(line, out string) (cpu, bytes float64) {
+				words := choreWords(b, line, s.books, s.yesterday, out)
+				return usageOf(b, exec.Command(s.program, words...))
+			}
 			must(b, os.RemoveAll(work+"out"))
 			if c.prepare != "" && round == 0 {
-				seconds(b, programs[side], choreWords(b, c.prepare, dirs[side], work+side)...)
+				run(c.prepare, work+s.name)
 			}
 			if c.prepare != "" {
-				seconds(b, "cp", "-a", work+side, work+"out")
+				seconds(b, "cp", "-a", work+s.name, work+"out")
 			}
-			cpu, bytes := usageOf(b, programs[side], choreWords(b, c.run, dirs[side], work+"out"))
-			fmt.Printf("%-10s %-8s %8.2f s %10.3f MB\n", c.name, side, cpu, bytes/1e6)
-			results.Add(side+"/"+c.name, "s", cpu)
-			results.Add(side+"/"+c.name+"/written", "bytes", bytes)
+			cpu, bytes := run(c.run, work+"out")
+			fmt.Printf("%-10s %-8s %8.2f s %10.3f MB\n", c.name, s.name, cpu, bytes/1e6)
+			results.Add(s.name+"/"+c.name, "s", cpu)
+			results.Add(s.name+"/"+c.name+"/written", "bytes", bytes)
 			total += cpu
 		}
 		slices.Reverse(sides)
 	}
 }
 
-func choreWords(b *testing.B, line, dir, out string) (words []string) {
+func choreWords(b *testing.B, line, books, yesterday, out string) (words []string) {
 	ago := func(days int) string { return time.Now().AddDate(0, 0, -days).Format(time.DateOnly) }
-	values := strings.NewReplacer("BOOKS", dir+"/books", "YESTERDAY", dir+"/yesterday", "OUT", out,
-		"HASH", ledgerOf(b, dir+"/books"), "FIRST", ago(31), "LAST", ago(1),
+	values := strings.NewReplacer("BOOKS", books, "YESTERDAY", yesterday, "OUT", out,
+		"HASH", ledgerOf(b, books), "FIRST", ago(31), "LAST", ago(1),
 		"BALANCE", "SELECT balance FROM accounts WHERE name = '"+shop(7)+"'")
 	for word := range strings.FieldsSeq(line) {
 		words = append(words, values.Replace(word))
 	}
 	return words
-}
-
-// usageOf returns the CPU seconds of a program, and the bytes that its system calls write.
-func usageOf(b *testing.B, program string, args []string) (cpu, bytes float64) {
-	written := func() float64 { // Linux adds the counts of a child that has ended to its parent's
-		n, err := strconv.ParseFloat(stats.Field("/proc/self/io", "wchar"), 64)
-		must(b, err)
-		return n
-	}
-	cmd, before := exec.Command(program, args...), written()
-	if out, err := cmd.CombinedOutput(); err != nil {
-		b.Fatalf("%s: %v\n%s", cmd, err, out)
-	}
-	used := cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
-	return used.Seconds(), written() - before
 }

@@ -1,12 +1,9 @@
 package audit
 
 import (
-	"bytes"
 	"errors"
 	"flag"
 	"fmt"
-	"io"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -16,24 +13,21 @@ import (
 
 	"github.com/jackc/pgx/v5/pgconn"
 
-	"juno"
-	"juno/datadir"
-	"juno/embedded"
 	"juno/internal/bench/stats"
-	"juno/internal/test/oldrules"
 	"juno/internal/test/pgserver"
+	"juno/internal/test/testenv"
 )
 
 var (
-	seed    = flag.Uint64("seed", 1, "seed of the queries")
-	count   = flag.Int("queries", 90, "number of queries")
-	sets    = flag.Int("sets", 1, "equal parts of the queries, each of which gives one sample")
-	out     = flag.String("out", "", "file for the results, as bench/report reads them")
-	entries = flag.Int("entries", 200_000, "journal entries of the books")
-	keep    = flag.String("dir", "", "directory that keeps both databases for the next run")
-	rounds  = flag.Int("rounds", 3, "runs of a query that is not slow, of which the fastest counts")
-	only    = flag.String("only", "", "regular expression for the numbers and shapes of queries")
+	seed   = flag.Uint64("seed", 1, "seed of the first set of queries")
+	sets   = flag.Int("sets", 1, "sets of queries, each with the next seed and a sample of its own")
+	count  = flag.Int("queries", 3, "queries of each shape in a set")
+	out    = flag.String("out", "", "file for the results, as bench/report reads them")
+	rounds = flag.Int("rounds", 3, "runs of a query that is not slow, of which the fastest counts")
+	only   = flag.String("only", "", "regular expression for the names of what is measured")
 )
+
+func wanted(name string) bool { return regexp.MustCompile(*only).MatchString(name) }
 
 const (
 	slow = 300 * time.Millisecond
@@ -43,51 +37,33 @@ const (
 	noticeable = 10
 )
 
-// tables are those that queries read, with the indexes that Juno has.
-var tables = []struct{ name, columns, indexes string }{
-	{"accounts", "name text, currency text, kind text, balance numeric, tags text", "name"},
-	{"commands", "log_index bigint, client text, status text", "log_index"},
-	{
-		"journal", "log_index bigint, entry int, actor text, reference text, date date, " +
-			"memo text, tags text, reversed_by bigint, committed_at timestamptz",
-		"log_index,entry reference date",
-	},
-	{
-		"journal_tags", "log_index bigint, entry int, key text, value text",
-		"log_index,entry key,value",
-	},
-	{
-		"postings", "log_index bigint, op int, entry int, account text, currency text, " +
-			"side text, amount numeric, actor text, date date, reference text, memo text, " +
-			"balance_after numeric",
-		"log_index,op account,log_index reference date",
-	},
-	{
-		"transfers", "log_index bigint, op int, source text, target text, currency text, " +
-			"amount numeric", "log_index,op source target",
-	},
-	{
-		"pending_entries", "log_index bigint, reference text, state text, source text, " +
-			"currency text, amount numeric", "reference source",
-	},
-	{"pending_postings", "state text, account text, currency text, amount numeric", "account"},
+// Each query of the benchmark has the rows of PostgreSQL, which shares no code with Juno.
+func TestRowsEqualThoseOfPostgres(t *testing.T) {
+	testenv.Long(t)
+	testenv.Need(t, filepath.Join(pgserver.Programs, "initdb"))
+	// The books are large enough for column blocks.
+	books := Books{Seed: 1, Entries: 5000, Holds: true, Changes: true}
+	s := openSite(t).sides(mainLedger, books)
+	for i, q := range books.Queries(*seed, 10*len(books.Shapes())) {
+		s.run(t, fmt.Sprint(i, " ", q.Shape), q)
+	}
 }
 
 // BenchmarkAgainstPostgres reports Juno's CPU time over that of PostgreSQL on one core, with equal
-// rows on both sides: the geometric mean, and the worst. A query that an engine does not finish
+// rows on both sides: the geometric mean, and the worst. It also reports the worst growth from
+// books of a tenth of the size, over PostgreSQL's growth. A query that an engine does not finish
 // counts with the time that it took. Run it with -benchtime 1x -v.
 func BenchmarkAgainstPostgres(b *testing.B) {
-	dir, peer := loadBoth(b)
-	ours, duck := serve(b, ownProgram(b), dir), openDuckDB(b, dir, peer)
+	s, small := bothSizes(b)
 	var results stats.Results
-	queries := slices.Collect(slices.Chunk(books().Queries(*seed, *count), *count / *sets))
-	for i, set := range queries {
-		compare(b, sides{ours, peer, duck}, set, i*len(queries[0]), &results)
+	for set := range uint64(*sets) {
+		compare(b, s, small, *seed+set, &results)
 	}
 	b.ReportMetric(0, "ns/op")
-	b.ReportMetric(stats.GeometricMean(results[0].Samples), "mean-ratio")
-	b.ReportMetric(slices.Max(results[1].Samples), "worst-ratio")
-	save(b, results, peer)
+	for _, r := range results {
+		fmt.Printf("%-18s %s\n", r.Name, stats.Within(stats.GeometricMean(r.Samples), r.Samples))
+	}
+	save(b, results, s.peer)
 }
 
 // sides are the engines of a comparison. duck may be nil.
@@ -97,11 +73,25 @@ type sides struct {
 	duck *duckDB
 }
 
+// sides serves some books, beside PostgreSQL's copy of all their tables.
+func (s site) sides(name string, books Books) sides {
+	dir, peer := s.load(name, name, books, wholeSchema())
+	return sides{ours: serve(s.b, ownProgram(s.b), dir), peer: peer}
+}
+
+// bothSizes returns the sides for the books, and those for books of a tenth of the size.
+func bothSizes(b *testing.B) (full, small sides) {
+	at := openSite(b)
+	full = at.sides(mainLedger, books())
+	full.duck = openDuckDB(b, filepath.Join(at.dir, mainLedger), full.peer)
+	return full, at.sides(tenthLedger, books().tenth())
+}
+
 // times are CPU milliseconds of one query.
 type times struct{ ours, peer, duck float64 }
 
 // run measures a query, and reports whether all engines return the same rows.
-func (s sides) run(b *testing.B, name string, q Query) (t times, ok bool) {
+func (s sides) run(b testing.TB, name string, q Query) (t times, ok bool) {
 	peer, want, errPeer := measure(s.peer, q.Shape, q.Peer)
 	if !timedOut(errPeer) {
 		must(b, errPeer)
@@ -124,30 +114,38 @@ func (s sides) run(b *testing.B, name string, q Query) (t times, ok bool) {
 	return t, ok
 }
 
-// compare runs a set of queries, the first of which has a number, and adds its mean and its worst.
-func compare(b *testing.B, s sides, set []Query, first int, results *stats.Results) {
+// compare runs the queries of a seed, and adds their mean, and their worst ratio and growth.
+func compare(b *testing.B, s, small sides, seed uint64, results *stats.Results) {
 	var ratios, ducks []float64
-	var worst, failed float64
-	for i, q := range set {
-		name := fmt.Sprint(first+i, " ", q.Shape)
-		if !regexp.MustCompile(*only).MatchString(name) {
+	var worst, growth, failed float64
+	n := *count * len(books().Shapes())
+	smallQueries := books().tenth().Queries(seed, n) // the same but for their constants
+	for i, q := range books().Queries(seed, n) {
+		name := fmt.Sprint(seed, ".", i, " ", q.Shape)
+		if !wanted(name) {
 			continue
 		}
 		t, ok := s.run(b, name, q)
+		ratios, ducks = append(ratios, t.ours/t.peer), append(ducks, t.duck/t.peer)
+		results.Add("shape/"+q.Shape, "×", t.ours/t.peer)
+		if t.ours >= noticeable {
+			tenth, tenthOK := small.run(b, "  a tenth", smallQueries[i])
+			// PostgreSQL's growth stands for that of the job, which never shrinks.
+			growth = max(growth, t.ours/tenth.ours/max(t.peer/tenth.peer, 1))
+			worst, ok = max(worst, t.ours/t.peer), ok && tenthOK
+		}
 		if !ok {
 			failed++
-		}
-		ratios, ducks = append(ratios, t.ours/t.peer), append(ducks, t.duck/t.peer)
-		if t.ours >= noticeable {
-			worst = max(worst, t.ours/t.peer)
 		}
 	}
 	if len(ratios) == 0 {
 		return
 	}
-	results.Add("juno/mean", "×", stats.GeometricMean(ratios)).Note = fmt.Sprint(*seed)
+	results.Add("juno/mean", "×", stats.GeometricMean(ratios)).Note = fmt.Sprint(seed)
 	results.Add("juno/worst", "×", worst)
+	results.Add("juno/growth", "×", growth)
 	results.Add("juno/failed", "queries", failed)
+	results.Add("juno/queries", "queries", float64(len(ratios)))
 	if s.duck != nil {
 		results.Add("duckdb/mean", "×", stats.GeometricMean(ducks)).Note = s.duck.version
 	}
@@ -159,35 +157,6 @@ func timedOut(err error) bool {
 	return ok && refusal.Code == "57014"
 }
 
-// BenchmarkLoad only fills -dir, so that no other benchmark shares its process with that garbage.
-func BenchmarkLoad(b *testing.B) { openBoth(b) }
-
-func books() Books { return Books{Seed: 1, Entries: *entries, Holds: true} }
-
-// openBoth opens both databases, and fills those that are new.
-func openBoth(b *testing.B) (ledger, postgres) {
-	dir := *keep
-	if dir == "" {
-		var err error
-		dir, err = os.MkdirTemp("", "audit") // which the user of PostgreSQL can reach
-		must(b, err)
-		b.Cleanup(func() { os.RemoveAll(dir) })
-	}
-	must(b, os.MkdirAll(filepath.Join(dir, "postgres"), 0o700))
-	must(b, os.Chmod(dir, 0o755))
-	l := openLedger(b, filepath.Join(dir, "juno"), books())
-	peer := openPostgres(b, filepath.Join(dir, "postgres"), l)
-	l.awaitIdle()
-	return l, peer
-}
-
-// loadBoth is openBoth that closes the ledger, and returns its directory.
-func loadBoth(b *testing.B) (string, postgres) {
-	l, peer := openBoth(b)
-	must(b, l.Close())
-	return l.Directory().Path, peer
-}
-
 // save writes the results to -out, with the size of the books and the version of PostgreSQL.
 func save(b *testing.B, results stats.Results, peer postgres) {
 	if *out != "" {
@@ -197,13 +166,13 @@ func save(b *testing.B, results stats.Results, peer postgres) {
 	}
 }
 
-func must(b *testing.B, err error) {
+func must(b testing.TB, err error) {
 	if b.Helper(); err != nil {
 		b.Fatal(err)
 	}
 }
 
-// engine is one side of the comparison. NULL is the empty text, which no table has.
+// engine is one side of the comparison. NULL is the empty text.
 type engine interface {
 	rows(text string) ([][]string, error)
 	cpuTime() time.Duration
@@ -212,7 +181,7 @@ type engine interface {
 var decimalZeros = regexp.MustCompile(`(\.\d*[1-9])0+$|\.0+$`)
 
 // measure returns the CPU milliseconds of a query, and its sorted rows.
-func measure(e engine, shape, text string) (_ float64, lines []string, err error) {
+func measure(e engine, shape, text string) (_ float64, _ []string, err error) {
 	if shape == Transaction {
 		_, errBegin := e.rows("BEGIN")
 		_, err = e.rows(Write)
@@ -230,107 +199,20 @@ func measure(e engine, shape, text string) (_ float64, lines []string, err error
 			least = took
 		}
 	}
+	return least.Seconds() * 1e3, sortedLines(rows), err
+}
+
+// sortedLines returns rows in a form that is the same for all engines.
+func sortedLines(rows [][]string) (lines []string) {
 	for _, row := range rows {
-		for i := range row {
-			row[i] = decimalZeros.ReplaceAllString(row[i], "$1")
+		for i, cell := range row {
+			if cell == "true" || cell == "false" { // DuckDB's spelling
+				cell = cell[:1]
+			}
+			row[i] = decimalZeros.ReplaceAllString(cell, "$1")
 		}
 		lines = append(lines, strings.Join(row, "|"))
 	}
 	slices.Sort(lines)
-	return least.Seconds() * 1e3, lines, err
-}
-
-type ledger struct {
-	*embedded.Ledger
-	b *testing.B
-}
-
-func openLedger(b *testing.B, dir string, books Books) ledger {
-	_, missing := os.Stat(dir)
-	if missing != nil {
-		const rules = 4 // which the baseline can execute
-		_, err := oldrules.Create(dir, datadir.Options{Clients: []string{"operator"}}, rules)
-		must(b, err)
-	}
-	l, err := embedded.Open(dir, embedded.Options{})
-	must(b, err)
-	b.Cleanup(func() { must(b, l.Close()) })
-	if missing == nil {
-		return ledger{l, b}
-	}
-	ledger{l, b}.apply(books.Commands())
-	return ledger{l, b}
-}
-
-// apply submits commands of the operator in batches.
-func (l ledger) apply(commands []string) {
-	client, err := l.Client("operator")
-	must(l.b, err)
-	for texts := range slices.Chunk(commands, 2000) {
-		outcomes, err := client.SubmitEach(l.b.Context(), texts, juno.Batch, nil)
-		must(l.b, err)
-		for i, o := range outcomes {
-			if o.Err != nil || o.Result.Status != juno.StatusOK {
-				l.b.Fatalf("%s: %v, %s", texts[i], o.Err, o.Result.Message)
-			}
-		}
-	}
-}
-
-func (l ledger) awaitIdle() { process{l.b, os.Getpid()}.awaitIdle() }
-
-// copyText returns the rows of a query in the text format of COPY.
-func (l ledger) copyText(text string) io.Reader {
-	rows, err := l.Query(l.b.Context(), juno.Query{Text: text})
-	must(l.b, err)
-	defer rows.Close()
-	var data []byte
-	for row, more := rows.Next(); more; row, more = rows.Next() {
-		for _, v := range row {
-			data = append(append(data, v.Plain()...), '\t')
-		}
-		data[len(data)-1] = '\n'
-	}
-	must(l.b, rows.Err())
-	return bytes.NewReader(data)
-}
-
-type postgres struct {
-	session
-	server *pgserver.Server
-}
-
-func openPostgres(b *testing.B, dir string, from ledger) postgres {
-	server, err := pgserver.Start(dir, "shared_buffers=1GB", "work_mem=64MB", "jit=off",
-		"max_parallel_workers_per_gather=0", "random_page_cost=1.1", "autovacuum=off",
-		"maintenance_work_mem=512MB", "wal_level=minimal", "max_wal_senders=0")
-	must(b, err)
-	b.Cleanup(func() { must(b, server.Stop()) })
-	conn, err := pgconn.Connect(b.Context(), server.URL("postgres"))
-	must(b, err)
-	p := postgres{session{conn, process{b, int(conn.PID())}}, server}
-	for _, t := range tables {
-		if _, missing := p.rows("SELECT FROM " + t.name + " LIMIT 0"); missing == nil {
-			continue
-		}
-		// Under any other collation, PostgreSQL cannot find a prefix in an index.
-		p.run("CREATE TABLE %s (%s)", t.name,
-			strings.ReplaceAll(t.columns, " text", ` text COLLATE "C"`))
-		names := regexp.MustCompile(` \w+(,|$)`).ReplaceAllString(t.columns, "$1")
-		_, err = p.CopyFrom(b.Context(), from.copyText("SELECT "+names+" FROM "+t.name),
-			"COPY "+t.name+" FROM STDIN NULL ''")
-		must(b, err)
-		for columns := range strings.FieldsSeq(t.indexes) {
-			p.run("CREATE INDEX ON %s (%s)", t.name, columns)
-		}
-		p.run("VACUUM ANALYZE %s", t.name)
-	}
-	p.run("CHECKPOINT")
-	p.run("SET statement_timeout = %d", limit.Milliseconds())
-	return p
-}
-
-func (p postgres) run(format string, args ...any) {
-	_, err := p.rows(fmt.Sprintf(format, args...))
-	must(p.b, err)
+	return lines
 }

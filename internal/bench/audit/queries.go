@@ -5,10 +5,11 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"regexp"
+	"slices"
 	"strings"
 )
 
-// Shapes lists the kinds of queries, through which the generator rotates.
+// Shapes lists the kinds of queries for all books.
 var Shapes = []string{
 	"join", "tags", "prefix", "subquery", "window", "selfJoin", "percentile", "journal", "report",
 	"page", "pending", "statement", Limited, Transaction,
@@ -145,10 +146,9 @@ var grammar = map[string]string{
 	"incomeByMonth": `SELECT first_day, account, currency, amount
 			FROM income_statement_by('month', <from>, <to>) WHERE account IS NOT NULL
 			AND amount IS NOT NULL
-		≡ SELECT <firstDay>, p.account, p.currency, sum(CASE WHEN (p.side = 'D') =
-			(a.kind = 'expense') THEN p.amount ELSE -p.amount END) FROM postings p <accounts>
+		≡ SELECT <firstDay>, p.account, p.currency, <bookAmount> FROM postings p <accounts>
 			WHERE a.kind IN ('income', 'expense') AND p.date BETWEEN <from> AND <to>
-			GROUP BY 1, 2, 3`,
+			AND <notClosing> GROUP BY 1, 2, 3`,
 	"statementPage": `SELECT date, reference, book_balance
 			FROM account_statement('assets:bank:1', <from>, <to>)
 			WHERE line = 'posting' AND currency = 'USD' LIMIT 100
@@ -156,6 +156,10 @@ var grammar = map[string]string{
 			(SELECT sum(<signed>) FROM postings p WHERE <ofBank> AND p.date < <from>)
 			FROM (SELECT * FROM postings p WHERE <ofBank> AND p.date BETWEEN <from> AND <to>
 			ORDER BY p.date, p.log_index, p.op LIMIT 100) p`,
+	"bookAmount": `sum(CASE WHEN (p.side = 'D') = (a.kind IN ('asset', 'expense')) THEN p.amount
+		ELSE -p.amount END)`,
+	"notClosing": `p.log_index NOT IN (SELECT log_index FROM journal_tags WHERE key = 'closing')`,
+
 	"from":     `'2021-07-01' ¦ '2022-01-01' ¦ '2022-04-01'`,
 	"to":       `'2022-06-30' ¦ '2022-12-31'`,
 	"ofBank":   `p.account = 'assets:bank:1' AND p.currency = 'USD'`,
@@ -202,12 +206,20 @@ type Query struct {
 	Peer        string // the text for other databases
 }
 
+// Shapes returns the kinds of queries, through which the generator rotates.
+func (b Books) Shapes() []string {
+	if b.Changes {
+		return slices.Concat(Shapes, historyShapes)
+	}
+	return Shapes
+}
+
 // Queries returns n queries of the books.
 func (b Books) Queries(seed uint64, n int) []Query {
 	g := &generator{Books: b, rng: rand.New(rand.NewPCG(seed, 2))}
-	all := make([]Query, n)
+	all, shapes := make([]Query, n), b.Shapes()
 	for i := range all {
-		shape := Shapes[i%len(Shapes)]
+		shape := shapes[i%len(shapes)]
 		all[i] = g.query(shape, "<"+shape+">")
 	}
 	return all
@@ -236,8 +248,14 @@ func (g *generator) expand(text string) string {
 }
 
 func (g *generator) choose(name string) string {
-	if choices := cmp.Or(g.fixed[name], grammar[name]); choices != "" {
+	if choices := cmp.Or(g.fixed[name], grammar[name], historyGrammar[name]); choices != "" {
 		return g.expand(strings.TrimSpace(pick(g.rng, strings.Split(choices, "¦")...)))
+	}
+	switch name {
+	case "scan":
+		return g.expand(g.scanOfColumn())
+	case "lookup":
+		return g.expand(g.lookupOfColumns())
 	}
 	return g.constant(name)
 }
@@ -250,6 +268,16 @@ func (g *generator) constant(name string) string {
 		return "'" + day(n%days) + "'"
 	case "period":
 		return "'" + day(n%days) + "' AND '" + day(n%days+pick(g.rng, 6, 30, 90, 365)) + "'"
+	case "week":
+		return "'" + day(n%days) + "' AND '" + day(n%days+6) + "'"
+	case "entries": // a log index in the last part of the books
+		return fmt.Sprint(g.Entries)
+	case "index":
+		return fmt.Sprint(g.Entries/4 + n%(g.Entries/2))
+	case "invoice":
+		return "'" + number(n%g.Entries) + "'"
+	case "hold":
+		return fmt.Sprintf("'hold-%07d'", n%g.Entries/10*10+9)
 	case "bank":
 		return "'" + bank(n%banks) + "'"
 	case "customer":
