@@ -27,6 +27,7 @@ var closedReports = []string{
 	"income_statement_by('quarter', '2024-01-01', DAY, 'USD')",
 	"income_statement_by('month', '2024-01-01', DAY)",
 	"balance_sheet_by('quarter', '2024-01-01', DAY, 'USD')",
+	"income_statement('2024-01-01', DAY, 'USD/EUR')", "balance_sheet(DAY, 'USD/EUR')",
 	"trial_balance_for('2024-01-01', DAY)", "account_statement('sales', NULL, DAY)",
 }
 
@@ -137,6 +138,8 @@ func (w *world) runClosing(s script) {
 				handover.Options{Period: period, After: last, Currency: "USD"}))
 		}
 	}
+	w.checkPair("USD", "EUR")
+	w.checkPair("EUR", "USD")
 	w.checkChain(paths)
 	w.checkResults(paths)
 }
