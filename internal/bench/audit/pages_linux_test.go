@@ -117,7 +117,8 @@ var pages = []page{
 }
 
 // BenchmarkPages loads every page once from juno gateway. It then measures the elapsed time of the
-// slowest ones, in turns with PostgreSQL's queries for them.
+// slowest ones, in turns with PostgreSQL's queries for them. With -baseline it compares the CPU time
+// of every page with that release. Last, it saves files of all postings and transfers.
 func BenchmarkPages(b *testing.B) {
 	dir, peer := loadBoth(b)
 	var old *gateway
@@ -151,24 +152,74 @@ func BenchmarkPages(b *testing.B) {
 			results.Add(fmt.Sprint("postgres/", i+1), "s", theirs.Seconds())
 		}
 	}
-	for i := 0; i < len(reports) && old != nil; i++ {
-		results.Add("juno/reports", "×", g.cpuOf(reports[i])/old.cpuOf(reports[i]))
+	if old != nil {
+		g.comparePages(old, &results)
 	}
+	g.saveFiles(&results)
 	save(b, results, peer)
 }
 
-// reports are the pages that are compared with the baseline.
-var reports = []string{
-	"/trial-balance?" + year, "/income-statement?by=month&" + year,
-	"/statement?account=assets:bank:0&" + year,
+// furtherPages have no query in PostgreSQL, and are only compared with the baseline.
+var furtherPages = strings.Fields(`/pending /pending?state=all /journal?reference=none
+	/journal?from=2021-03-01&to=2021-03-01 /balance-sheet?by=quarter /keys /imports /prices /sql
+	/find?q=c000001 /open-items?account=assets:bank:0&to=2021-01-05`)
+
+// comparePages adds the CPU time of each page over the baseline's. The two gateways take turns, and
+// the least time of each counts.
+func (g *gateway) comparePages(old *gateway, results *stats.Results) {
+	paths := slices.Clone(furtherPages)
+	for _, p := range pages {
+		paths = append(paths, p.path)
+	}
+	var worst float64
+	var worstPath string
+	for _, path := range slices.DeleteFunc(paths, func(path string) bool {
+		return !regexp.MustCompile(*only).MatchString(path)
+	}) {
+		ours, theirs := g.cpuOf(path), old.cpuOf(path)
+		for range *rounds {
+			ours, theirs = min(ours, g.cpuOf(path)), min(theirs, old.cpuOf(path))
+		}
+		fmt.Printf("%9.2f ms %9.2f ms %6.2f  %s\n", ours*1e3, theirs*1e3, ours/theirs, path)
+		results.Add("juno/baseline", "×", ours/theirs)
+		if ours/theirs > worst {
+			worst, worstPath = ours/theirs, path
+		}
+	}
+	results.Add("juno/baseline-worst", "×", worst).Note = worstPath
 }
 
-// cpuOf returns the CPU seconds of a page.
+// cpuOf returns the CPU seconds of a page. It loads a quick page repeatedly, so that the garbage
+// collections are counted too.
 func (g *gateway) cpuOf(path string) float64 {
-	before := g.cpuTime()
-	_, err := g.get(path)
-	must(g.b, err)
-	return (g.cpuTime() - before).Seconds()
+	const loadsMax, enough = 20, 50 * time.Millisecond
+	before, start, loads := g.cpuTime(), time.Now(), 0
+	for ; loads < loadsMax && time.Since(start) < enough; loads++ {
+		_, err := g.get(path)
+		must(g.b, err)
+	}
+	return (g.cpuTime() - before).Seconds() / float64(loads)
+}
+
+// saveFiles downloads the largest files from a gateway with the default budget of memory, which
+// would refuse or cut off a file that does not fit. It adds their rows and their CPU time.
+func (g *gateway) saveFiles(results *stats.Results) {
+	for _, path := range []string{"/journal?", "/transfers?", "/statement?account=assets&"} {
+		path += year + "&format="
+		for _, format := range []string{"csv", "xlsx"} {
+			before := g.cpuTime()
+			file, err := g.get(path + format)
+			must(g.b, err)
+			took := (g.cpuTime() - before).Seconds()
+			results.Add("juno/"+format, "s", took).Note = path + format
+			fmt.Printf("%9.2f s %9d bytes  %s\n", took, len(file), path+format)
+			if format == "csv" {
+				rows := strings.Count(file, "\n")
+				results.Add("juno/rows", "rows", float64(rows))
+				fmt.Printf("%21d rows\n", rows)
+			}
+		}
+	}
 }
 
 // get returns a page, or the error that it shows.
