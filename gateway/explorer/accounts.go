@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"net/http"
+	"slices"
 	"strconv"
 
 	"juno"
@@ -39,7 +40,7 @@ const (
 const lastRune = "\U0010ffff"
 
 func buildAccounts(v *visit) (any, error) {
-	p := &registerPage{Rows: Table{Caption: "Accounts and their balances"}}
+	p := &registerPage{Rows: Table{Caption: "Accounts and their balances", Stack: true}}
 	return p, p.run(v, []string{paramPrefix}, func() error { return p.readAccounts(v) })
 }
 
@@ -148,7 +149,7 @@ func buildAccount(v *visit) (any, error) {
 	name := v.values.Get("name")
 	who := juno.TextValue(name)
 	a := &accountPage{
-		Name: juno.Clean(name), Balances: Table{Caption: "Balances"},
+		Name: juno.Clean(name), Balances: Table{Caption: "Balances", Stack: true},
 		History: Table{
 			Caption: "Changes, the newest first", Stack: true,
 			Empty: "The balance has never changed.",
@@ -264,7 +265,7 @@ func (v *visit) bookSign(name string, subaccounts bool) (int64, error) {
 		text, args = firstKindSQL(name), nil
 	}
 	row, err := v.one(text, args...)
-	if row != nil && (row[0].Text == "asset" || row[0].Text == "expense") {
+	if row != nil && slices.Contains(debitKinds, row[0].Text) {
 		return -1, err
 	}
 	return 1, err

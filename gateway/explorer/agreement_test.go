@@ -33,7 +33,9 @@ func generatedBooks(t *testing.T) (r *reader, income map[string]int64) {
 	r = serveCommands(t, gateway.Options{}, "CreateCurrency EUR 2", "Price 2023-01-01 USD 0.9 EUR",
 		opening(accounts...), posting("2023-01-01", "Assets:Bank", "Equity:Capital", "5000 EUR"),
 		`Post ref "hold" pending debit "Assets:Bank" 1234567.89 USD, `+
-			`credit "Equity:Capital" 1234567.89 USD`)
+			`credit "Equity:Capital" 1234567.89 USD`,
+		`Post ref "ended" pending debit "Assets:Bank" 70 USD, credit "Equity:Capital" 70 USD`,
+		`Capture "ended" 30 USD`)
 	random, income := rand.New(rand.NewPCG(1, 2)), map[string]int64{}
 	for first := 0; first < 432; first += 108 {
 		r.site.submit(t, "bank", group(108, func(i int) string {
@@ -215,8 +217,9 @@ func TestBrowserAgreement(t *testing.T) {
 		"sheets":    "/balance-sheet" + years + "&by=month&convert=EUR",
 		"quarters":  "/income-statement?from=2025-01-01&to=2025-12-31&by=quarter",
 		"statement": "/statement?account=Assets:Bank&from=2024-01-01", "cash": "/cash",
-		"journal": "/journal?from=2025-07-01", "transfers": "/transfers?from=2025-07-01",
-		"accounts": "/accounts?prefix=Income", "pending": "/pending",
+		"journal":   "/journal?from=2025-07-01&sums=all",
+		"transfers": "/transfers?from=2025-07-01",
+		"accounts":  "/accounts?prefix=Income", "pending": "/pending?state=all",
 	} {
 		t.Run(name, func(t *testing.T) {
 			parent := b.t

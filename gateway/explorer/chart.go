@@ -49,7 +49,7 @@ func (v *visit) chartOf(report string, f filter, currencies []string) *chartPlac
 		c.Currencies = append(c.Currencies,
 			NavLink{currency, v.here(paramChart, currency), currency == c.Currency})
 	}
-	c.Href = v.Link("/chart", "report", report, paramAccount, f[paramAccount], paramFrom,
+	c.Href = v.Link("/chart", paramReport, report, paramAccount, f[paramAccount], paramFrom,
 		f[paramFrom], paramTo, f[paramTo], paramCurrency, c.Currency)
 	return c
 }
@@ -95,7 +95,7 @@ var measures = map[string][]measure{
 
 // servePlot responds with the points of a report's chart.
 func (v *visit) servePlot(w http.ResponseWriter) error {
-	name := v.values.Get("report")
+	name := v.values.Get(paramReport)
 	shown := slices.Clone(measures[name])
 	if shown == nil {
 		return missing("chart " + juno.Clean(name))

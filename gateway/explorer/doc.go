@@ -57,7 +57,8 @@
 // parameter format chooses (file.go). The screen has a bounded part of the rows: a list is split
 // into pages (paging.go), and a tree adds up the omitted accounts in one row (tree.go). A print has
 // higher bounds, and a file has none. Amounts are computed exactly; only the coordinates of charts
-// are floating-point numbers.
+// are floating-point numbers. The link of an amount leads to a page whose total is that amount
+// (figure.go).
 //
 // # Safety
 //

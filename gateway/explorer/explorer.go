@@ -90,6 +90,7 @@ func pages() []page {
 		{"/balance-sheet", "Balance sheet", "tree", balanceSheet.build, groupBooks},
 		{"/income-statement", "Income statement", "tree", incomeStatement.build, groupBooks},
 		{"/cash", "Cash", "tree", cashAccounts.build, ""},
+		{figurePath, "Figure", "", buildFigure, ""},
 		{"/imports", "Imports", "register", importRegister.build, groupBooks},
 		{"/open-items", "Open items", "register", buildOpenItems, groupBooks},
 		{"/prices", "Prices", "register", priceRegister.build, groupBooks},
@@ -107,7 +108,7 @@ func pages() []page {
 var forLimited = strings.Fields(`/ /entries /entries/{index} /transfers /accounts /account
 	/currencies /contracts /contract /tree /journal /statement /trial-balance /balance-sheet
 	/income-statement /sql /verify /keys /find /chart /pending /imports /open-items /prices
-	/restatements /cash`)
+	/restatements /cash /figure`)
 
 // admit refuses a path that the reader may not open.
 func (v *visit) admit(path string) error {
@@ -173,14 +174,14 @@ const (
 	answerWithin = 30 * time.Second
 )
 
-// timeFor returns how long the page at an address may take. An address with the parameter report
-// asks for the points of a report's chart.
+// timeFor returns how long the page at an address may take. An address with paramReport asks for
+// the points of a report's chart, or for the details of one of its amounts.
 func timeFor(u *url.URL) time.Duration {
 	report := slices.ContainsFunc(pages(), func(p page) bool {
 		return p.path == u.Path && p.group == groupBooks
 	})
 	if report || slices.Contains([]string{"/sql", "/transfers", "/find", "/cash"}, u.Path) ||
-		u.Query().Has("report") || u.Query().Has(paramFormat) {
+		u.Query().Has(paramReport) || u.Query().Has(paramFormat) {
 		return answerWithin
 	}
 	return buildWithin
@@ -218,7 +219,7 @@ func (e *Explorer) Serve(w http.ResponseWriter, r *http.Request) error {
 		http.Redirect(w, r, v.here(), http.StatusSeeOther)
 		return nil
 	}
-	if r.URL.Path == "/chart" && v.values.Has("report") {
+	if r.URL.Path == "/chart" && v.values.Has(paramReport) {
 		return v.servePlot(w)
 	}
 	if r.URL.Path == "/chart" {

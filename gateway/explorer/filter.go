@@ -1,6 +1,7 @@
 package explorer
 
 import (
+	"cmp"
 	"errors"
 	"net/http"
 	"regexp"
@@ -36,7 +37,21 @@ const (
 	paramKind      = "kind"   // of an account
 	// paramSubaccounts has the value without if paramAccount names only the account itself.
 	paramSubaccounts, without = "subaccounts", "without"
+	// paramClosing has the value without if closing entries are left out.
+	paramClosing = "closing"
+	// paramRetained is the day from which only closing entries count, as in the retained earnings.
+	paramRetained = "retained"
 )
+
+// These values of paramKind stand for no kind, and for several.
+const (
+	kindNone              = "unclassified"
+	kindEarnings          = "income and expense"
+	kindEquityAndEarnings = "equity and earnings"
+)
+
+// debitKinds are the kinds of account whose book balance rises with a debit.
+var debitKinds = []string{"asset", "expense"}
 
 const (
 	// separator divides the name of an account into segments, as in assets:bank.
@@ -82,9 +97,19 @@ var fields = map[string]filterField{
 	paramPrefix: {Label: "Name begins with", Type: "search"},
 	paramKind: {
 		Label: "Kind", Placeholder: "any",
-		Choices: []string{"asset", "liability", "equity", "income", "expense"},
+		Choices: []string{
+			"asset", "liability", "equity", "income", "expense", kindNone, kindEarnings,
+			kindEquityAndEarnings,
+		},
 	},
 	paramSubaccounts: {Label: "Subaccounts", Placeholder: "included", Choices: []string{without}},
+	paramClosing:     {Label: "Closing entries", Placeholder: "included", Choices: []string{without}},
+	paramRetained:    {Label: "Only closing entries from", Type: "date"},
+	paramSince:       {Label: "Since", Type: "date"},
+	paramReport: {
+		Label:   "Report",
+		Choices: []string{"tree", cashName, trialName, "balance-sheet", "income-statement"},
+	},
 }
 
 // filter has the validated values of a form, by parameter, such as {"from": "2026-01-01"}.
@@ -170,6 +195,12 @@ func (r *report) Narrowed() (all []filterField) {
 
 // Status returns the HTTP status of the page; 0 is OK.
 func (r *report) Status() int { return r.status }
+
+// ifGiven returns those of some parameters that the address has. Only links set them, so a form
+// shows them only then.
+func (v *visit) ifGiven(params ...string) []string {
+	return slices.DeleteFunc(params, func(name string) bool { return v.values.Get(name) == "" })
+}
 
 // run reads the form and calls build. A value or a statement that is refused is shown below the
 // form, where the reader can correct it.
@@ -362,7 +393,43 @@ func (c conditions) where() string {
 	if len(c) == 0 {
 		return ""
 	}
-	return "\nWHERE " + strings.Join(c, "\n  AND ")
+	return "\nWHERE " + c.and()
+}
+
+func (c conditions) and() string { return strings.Join(c, "\n  AND ") }
+
+// accounts returns the conditions that a column names an account which the filter selects.
+func (f filter) accounts(column string) (c conditions) {
+	if f[paramSubaccounts] == without {
+		c.compare(column+" =", f[paramAccount])
+	} else {
+		c.within(column, f[paramAccount])
+	}
+	if kind := f[paramKind]; kind != "" {
+		c = append(c, column+" IN (SELECT name FROM accounts"+
+			append(filter{paramAccount: f[paramAccount]}.accounts("name"), ofKind(kind)).where()+")")
+	}
+	return c
+}
+
+// ofKind returns the condition that the column kind matches a value of paramKind.
+func ofKind(kind string) string {
+	switch kind {
+	case kindNone:
+		return "kind IS NULL"
+	case kindEarnings:
+		return "kind IN ('income', 'expense')"
+	case kindEquityAndEarnings:
+		return "kind IN ('equity', 'income', 'expense')"
+	}
+	return "kind = " + quoted(kind)
+}
+
+// closingPostings returns the call of the table function that lists the postings of the closing
+// entries in the filter's period.
+func (f filter) closingPostings() string {
+	return "closing_postings(" + quoted(cmp.Or(f[paramFrom], firstDate)) + ", " +
+		quoted(cmp.Or(f[paramTo], lastDate)) + ")"
 }
 
 // within returns the condition that a column names an account or one below it. The range comes

@@ -132,6 +132,19 @@ func TestBrowserFit(t *testing.T) {
 	wantEveryPage(t, visited)
 }
 
+// TestBrowserFitOfLargeAmounts opens the pages whose tables are widest with millions and a hold.
+func TestBrowserFitOfLargeAmounts(t *testing.T) {
+	b, r := openBrowser(t), serveCommands(t, gateway.Options{},
+		opening("asset/assets:bank", "income/income:sales"),
+		posting("2025-01-01", "assets:bank", "income:sales", "27404272.25 USD"),
+		`Post ref "h" pending debit "assets:bank" 1234567.89 USD, `+
+			`credit "income:sales" 1234567.89 USD`)
+	for path := range strings.FieldsSeq(`/accounts /account?name=income:sales /entries/4 /entries/5
+		/journal /pending /trial-balance /transfers`) {
+		b.checkFit("", func() { b.open(r.site.URL + path) })
+	}
+}
+
 // wantEveryPage fails if the site has a page that none of the paths leads to.
 func wantEveryPage(t *testing.T, paths []string) {
 	for _, pattern := range explorer.Patterns() {

@@ -16,6 +16,10 @@ type journalPage struct {
 	report
 	Entries []*journalEntry
 	Pager   Table
+	// Sums has the debits and the credits of all matching postings. If it is nil although there are
+	// entries, AddUp is the address of the page that has it.
+	Sums  *Table
+	AddUp string
 }
 
 // journalEntry is one journal entry of the list, formatted for the template. Captures links to the
@@ -33,15 +37,19 @@ type journalEntry struct {
 	Captures                     Cell
 	Forced                       bool
 	Postings                     []posting
-	omitted                      int // the number of postings that are not shown
+
+	at              place
+	debits, credits int // the numbers of its postings, including those that are not shown
 }
 
 // More says how many postings are not shown, or returns "".
-func (e *journalEntry) More() string {
-	if e.omitted == 0 {
+func (e *journalEntry) More() string { return morePostings(e.debits + e.credits - len(e.Postings)) }
+
+func morePostings(omitted int) string {
+	if omitted == 0 {
 		return ""
 	}
-	return counted(e.omitted, "more posting")
+	return counted(omitted, "more posting")
 }
 
 type posting struct{ Account, Href, Debit, Credit, Currency string }
@@ -53,30 +61,23 @@ const (
 	// entriesPerStatement bounds the entries that one statement names in its text.
 	entriesPerStatement = 500
 
-	// The format argument of both statements is the positions of the journal entries, as VALUES.
-	// shownEntriesSQL has a second one, with four more columns.
-	shownEntriesSQL = "WITH m(log_index, entry) AS (VALUES %s) " +
-		"SELECT j.log_index, j.entry, j.date, j.reference, j.memo, j.actor, j.tags, j.reverses, " +
-		"j.reversed_by, %s FROM m JOIN journal j ON j.log_index = m.log_index AND " +
-		"j.entry = m.entry"
-	shownPostingsSQL = "WITH m(log_index, entry) AS (VALUES %s) " +
-		"SELECT * FROM (SELECT p.log_index, p.entry, p.account, p.side, " +
-		"fixed(p.amount, p.currency) AS amount, p.currency, " +
-		"count(*) OVER (PARTITION BY p.log_index, p.entry) AS postings, " +
-		"p.op, row_number() OVER (PARTITION BY p.log_index, p.entry, p.side ORDER BY p.op) AS n " +
-		"FROM m JOIN postings p ON p.log_index = m.log_index AND p.entry = m.entry) r " +
-		"WHERE n <= ? ORDER BY op, side DESC"
-	// journalSQL is the statement of the downloads, with a row for each posting. It has four
-	// format arguments: the alias of the scanned table, the FROM and WHERE clauses of the matching
-	// entries, optional leading terms of ORDER BY, and optional further columns.
-	journalSQL = "SELECT e.log_index, e.entry, e.date, e.reference, e.memo, e.tags, l.account,\n" +
+	// journalSQL has a row for each posting. The screen groups these rows by entry, and the files
+	// have them as they are. Its format arguments are a statement that returns the positions of the
+	// entries, optional leading terms of ORDER BY, and optional further columns of the entry j.
+	journalSQL = "WITH m(log_index, entry) AS (%[1]s)\n" +
+		"SELECT j.log_index, j.entry, j.date, j.reference, j.memo, j.tags, l.account,\n" +
 		"  iif(l.side = 'D', fixed(l.amount, l.currency), NULL) AS debit,\n" +
 		"  iif(l.side = 'C', fixed(l.amount, l.currency), NULL) AS credit, l.currency, " +
-		"e.actor%[4]s\n" +
-		"FROM (SELECT DISTINCT %[1]s.log_index, %[1]s.entry %[2]s) m\n" +
-		"JOIN journal e ON e.log_index = m.log_index AND e.entry = m.entry\n" +
+		"j.actor%[3]s\n" +
+		"FROM m JOIN journal j ON j.log_index = m.log_index AND j.entry = m.entry\n" +
 		"LEFT JOIN postings l ON l.log_index = m.log_index AND l.entry = m.entry\n" +
-		"ORDER BY %[3]se.log_index DESC, e.entry DESC, l.op, l.side DESC"
+		"ORDER BY %[2]sj.log_index DESC, j.entry DESC, l.op, l.side DESC"
+	// marksSQL has the further columns that the screen shows as badges. Before juno.RulesAtomic,
+	// earlierMarksSQL stands in for it.
+	marksSQL = ", j.reverses, " + reversesPart + " AS in_part, j.reversed_by, " + refundedSoFar +
+		" AS refunded, j.captures_reference AS captures, iif(j.forced, 'yes', NULL) AS forced"
+	earlierMarksSQL = ", j.reverses, NULL AS in_part, j.reversed_by, NULL AS reversed_so_far, " +
+		"NULL AS captures, iif(j.forced, 'yes', NULL) AS forced"
 )
 
 func buildJournal(v *visit) (any, error) {
@@ -85,43 +86,60 @@ func buildJournal(v *visit) (any, error) {
 		return nil, err
 	}
 	p := &journalPage{}
-	params := []string{
+	params := append([]string{
 		paramAccount, paramFrom, paramTo, paramText, paramCurrency, paramMin, paramMax,
 		paramReference, paramTag, paramOrder, paramRows,
-	}
-	// The links of reports set these filters. The form shows them only then.
-	for _, name := range []string{paramKind, paramSubaccounts} {
-		if v.values.Get(name) != "" {
-			params = append(params, name)
-		}
-	}
-	return p, p.run(v, params, func() error {
-		m, err := v.matching(p.filter)
-		if err != nil {
-			return err
-		}
-		order := ""
-		if m.date != "" {
-			order = "e.date DESC, "
-		}
-		// The screen groups the postings by entry, and a file has a row for each.
-		postings := &Table{whole: juno.Query{
-			Text: fmt.Sprintf(journalSQL, m.alias, m.from(), order, ", "+cosignersOf("e")),
-		}}
-		err = p.offer(v, "journal", fmt.Sprintf(journalSQL, m.alias, m.from(), order, ""), postings)
-		if err != nil || isFile(v.format) {
-			return err
-		}
-		p.Empty, err = p.none(v, "journal entries", "There is no journal entry yet.")
-		if err != nil {
-			return err
-		}
-		places, err := m.places(v, before, &p.Pager)
-		for i := 0; i < len(places) && err == nil; i += entriesPerStatement {
-			err = p.read(v, places[i:min(i+entriesPerStatement, len(places))])
-		}
+	}, v.ifGiven(paramKind, paramSubaccounts, paramClosing, paramRetained)...)
+	return p, p.run(v, params, func() error { return p.fill(v, before) })
+}
+
+// fill reads the page of entries before a position, and adds the sums and the downloads.
+func (p *journalPage) fill(v *visit, before place) error {
+	m, err := v.matching(p.filter)
+	if err != nil {
 		return err
-	})
+	}
+	order, marks := "", earlierMarksSQL
+	if m.date != "" {
+		order = "j.date DESC, "
+	}
+	if atomic, err := v.atomicRules(); err != nil {
+		return err
+	} else if atomic {
+		marks = marksSQL
+	}
+	rowsOf := func(positions string) string {
+		return fmt.Sprintf(journalSQL, positions, order, v.inFile(", "+cosignersOf("j"))+marks)
+	}
+	exact := fmt.Sprintf(journalSQL, m.keys(), order, "")
+	if isFile(v.format) {
+		sums, err := v.journalSums(p.filter, nil)
+		if err != nil {
+			return err
+		}
+		return p.offer(v, "journal", exact, &Table{whole: juno.Query{Text: rowsOf(m.keys())}},
+			&Table{whole: juno.Query{Text: sums}})
+	}
+	if err := p.offer(v, "journal", exact); err != nil {
+		return err
+	}
+	if p.Empty, err = p.none(v, "journal entries", "There is no journal entry yet."); err != nil {
+		return err
+	}
+	places, err := m.places(v, before, &p.Pager)
+	if err != nil {
+		return err
+	}
+	sums, err := p.startSums(v, places, p.Pager.Older == "" && before.index > v.At)
+	for part := range slices.Chunk(places, entriesPerStatement) {
+		if err == nil {
+			err = p.read(v, rowsOf(valuesOf(part)), part)
+		}
+	}
+	if err != nil || sums == "" {
+		return err
+	}
+	return v.paged(p.Sums, partsMax, sums)
 }
 
 // match selects journal entries by the rows of one table.
@@ -136,24 +154,22 @@ type match struct {
 // amount and the currency together. The table whose index helps most is scanned, and the others are
 // looked up for each of its rows.
 func (v *visit) matching(f filter) (*match, error) {
-	postings := &match{table: "postings", alias: "p"}
+	postings, err := v.matchingPostings(f)
+	if err != nil {
+		return nil, err
+	}
+	const closing = "(p.log_index, p.entry, p.account, %s) IN (SELECT log_index, entry, account, " +
+		"%s FROM %s)"
+	if f[paramClosing] == without {
+		postings.conditions = append(postings.conditions, "NOT "+fmt.Sprintf(closing,
+			"iif(p.side = 'D', p.amount, -p.amount)", "net_debit", f.closingPostings()))
+	}
+	if year := f[paramRetained]; year != "" {
+		postings.conditions = append(postings.conditions, "(p.date < "+quoted(year)+" OR "+
+			fmt.Sprintf(closing, "p.currency", "currency", f.closingPostings())+")")
+	}
 	tags := &match{table: "journal_tags", alias: "g"}
 	entries := &match{table: "journal", alias: "j"}
-	if account := f[paramAccount]; account != "" {
-		condition, err := v.posts("p.account", account)
-		if err != nil {
-			return nil, err
-		}
-		if f[paramSubaccounts] == without {
-			condition = "p.account = " + quoted(account)
-		}
-		postings.conditions = append(postings.conditions, condition)
-	}
-	if kind := f[paramKind]; kind != "" {
-		postings.conditions = append(postings.conditions, "EXISTS (SELECT 1 FROM accounts k "+
-			"WHERE k.name = p.account AND k.kind = "+quoted(kind)+")")
-	}
-	postings.conditions.amounts("p", f)
 	if key, value, hasValue := strings.Cut(f[paramTag], "="); f[paramTag] != "" {
 		tags.conditions = append(tags.conditions, "g.key = "+quoted(key))
 		if hasValue {
@@ -187,6 +203,25 @@ func (v *visit) matching(f filter) (*match, error) {
 		scanned.orderByDate()
 	}
 	return scanned, nil
+}
+
+// matchingPostings returns the postings that have the filter's accounts, amounts and currency.
+func (v *visit) matchingPostings(f filter) (*match, error) {
+	m := &match{table: "postings", alias: "p", conditions: f.accounts("p.account")}
+	m.conditions.amounts("p", f)
+	account := f[paramAccount]
+	if account == "" || f[paramSubaccounts] == without {
+		return m, nil
+	}
+	// The first condition is on the name, and has a faster form if there are no subaccounts.
+	var err error
+	m.conditions[0], err = v.posts("p.account", account)
+	return m, err
+}
+
+// keys returns a statement that lists the positions of the entries.
+func (m *match) keys() string {
+	return "SELECT DISTINCT " + m.alias + ".log_index, " + m.alias + ".entry " + m.from()
 }
 
 // orderByDate makes the list follow the accounting date. Tags have no date, and need a join.
@@ -280,62 +315,57 @@ func (v *visit) dateOf(at place) (string, error) {
 
 func placeOf(row []juno.Value) place { return place{juno.Index(row[0].Integer), row[1].Integer} }
 
-// read adds the journal entries at the given positions, in their order.
-func (p *journalPage) read(v *visit, places []place) error {
-	values := make([]string, len(places))
-	byPlace, indexes := map[place]*journalEntry{}, make([]juno.Index, len(places))
+// read adds the entries of a statement that has the rows of journalSQL for some positions.
+func (p *journalPage) read(v *visit, statement string, places []place) error {
+	v.prefetch(statement)
+	indexes := make([]juno.Index, len(places))
 	for i, at := range places {
-		values[i], byPlace[at] = fmt.Sprintf("(%d, %d)", at.index, at.number), &journalEntry{}
-		p.Entries, indexes[i] = append(p.Entries, byPlace[at]), at.index
+		indexes[i] = at.index
 	}
-	list := strings.Join(values, ", ")
-	most := juno.IntegerValue(int64(v.shownOfEntry(postingsShownMax)))
-	postings := fmt.Sprintf(shownPostingsSQL, list)
-	v.prefetch(postings, most)
-	atomic, err := v.atomicRules()
-	if err != nil {
-		return err
-	}
-	// Under older rules, NULLs stand in for the columns 9 to 11, which need juno.RulesAtomic.
-	further := "NULL, NULL, NULL"
-	if atomic {
-		further = reversesPart + ", " + refundedSoFar + ", j.captures_reference"
-	}
-	entries := fmt.Sprintf(shownEntriesSQL, list, further+", j.forced")
-	v.prefetch(entries)
 	cosigners, err := v.cosigners(indexes)
 	if err != nil {
 		return err
 	}
-	err = v.each(entries, func(row []juno.Value) {
-		*byPlace[placeOf(row)] = journalEntry{
-			Index: row[0].Integer, Href: toEntry(v, plain(&row[0])), Date: row[2].Text,
-			Reference: oneLine(row[3].Text), Memo: oneLine(row[4].Text),
-			Actor: oneLine(row[5].Text), Tags: v.tags(row[6].Text, plain(&row[0])),
-			Reverses: v.entryCell(&row[7]), ReversedBy: v.entryCell(&row[8]),
-			Partial: row[9].Integer != 0, Refunded: grouped(row[10].Text),
-			Captures: Cell{Text: oneLine(row[11].Text), Href: toPending(v, row[11].Text)},
-			Forced:   row[12].Integer != 0, Cosigners: cosigners[plain(&row[0])],
+	var e *journalEntry
+	return v.scan(statement, func(row []juno.Value) error {
+		if index := plain(&row[0]); e == nil || e.at != placeOf(row) {
+			e = &journalEntry{
+				at: placeOf(row), Index: row[0].Integer, Href: toEntry(v, index), Date: row[2].Text,
+				Reference: oneLine(row[3].Text), Memo: oneLine(row[4].Text),
+				Tags: v.tags(row[5].Text, index), Actor: oneLine(row[10].Text),
+				Cosigners: cosigners[index], Reverses: v.entryCell(&row[11]),
+				Partial: row[12].Integer != 0, ReversedBy: v.entryCell(&row[13]),
+				Refunded: grouped(row[14].Text), Forced: row[16].Text != "",
+			}
+			if captures := row[15].Text; captures != "" {
+				e.Captures = Cell{Text: oneLine(captures), Href: toPending(v, captures)}
+			}
+			p.Entries = append(p.Entries, e)
 		}
+		return e.add(v, row[6:10])
 	})
-	if err != nil {
-		return err
+}
+
+// add adds a posting, given as its account, debit, credit and currency. An entry without postings
+// has one row in which these are NULL.
+func (e *journalEntry) add(v *visit, row []juno.Value) error {
+	if row[0].Kind == juno.Null {
+		return nil
 	}
-	err = v.scan(postings, func(row []juno.Value) error {
-		e := byPlace[placeOf(row)]
-		line := posting{
-			Account: oneLine(row[2].Text), Href: v.dated("/statement", paramAccount, row[2].Text),
-			Credit: grouped(row[4].Text), Currency: oneLine(row[5].Text),
-		}
-		if row[3].Text == "D" {
-			line.Debit, line.Credit = line.Credit, ""
-		}
-		e.Postings, e.omitted = append(e.Postings, line), int(row[6].Integer)-len(e.Postings)-1
-		return v.keep(cellBytes + len(line.Account) + len(line.Href))
-	}, most)
-	cut := func(e *journalEntry) bool { return e.omitted > 0 }
-	v.needsPrintView = v.needsPrintView || slices.ContainsFunc(p.Entries, cut)
-	return err
+	ofSide := &e.debits
+	if row[1].Kind == juno.Null {
+		ofSide = &e.credits
+	}
+	if *ofSide++; *ofSide > v.shownOfEntry(postingsShownMax) {
+		v.needsPrintView = true
+		return nil
+	}
+	line := posting{
+		oneLine(row[0].Text), v.dated("/statement", paramAccount, row[0].Text),
+		grouped(row[1].Text), grouped(row[2].Text), oneLine(row[3].Text),
+	}
+	e.Postings = append(e.Postings, line)
+	return v.keep(cellBytes + len(line.Account) + len(line.Href))
 }
 
 // shownOfEntry returns how many postings or tags of one entry a list shows. A print has all.

@@ -101,5 +101,5 @@ func (r *treeRow) writeName(b *strings.Builder) {
 			`aria-label="Subaccounts of %[2]s"></button>`, html.EscapeString(r.Section),
 			html.EscapeString(r.Full))
 	}
-	b.WriteString(linked(r.Href, isolated(r.Text)) + "</th>")
+	b.WriteString(linked(r.Href, string(nameHTML(r.Text))) + "</th>")
 }

@@ -2,6 +2,7 @@ package explorer
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -22,7 +23,8 @@ type moneyLine struct{ Amount, Currency string }
 type bookFigure struct {
 	Name, Href, Note string
 	Lines            []moneyLine
-	accounts         []string // that have a balance, if the statement names them
+	// counted and doubtful are the accounts of the cash, and those that may be cash too.
+	counted, doubtful []string
 }
 
 const (
@@ -33,8 +35,6 @@ const (
 	// kindsSQL counts the balances up to a limit, and those among them that have a kind.
 	kindsSQL = "SELECT count(*), count(kind) FROM " +
 		"(SELECT kind FROM accounts WHERE name > '' LIMIT ?) a"
-	// cashSQL lists the balances that count as cash.
-	cashSQL = "SELECT currency, book_balance, account FROM balances(?1) WHERE " + isCash
 	// resultSQL returns the net income from the day ?2 to the day ?1, in each currency.
 	// convertedResultSQL takes the first day, the last day and the currency to convert to.
 	resultSQL = "SELECT currency, total FROM income_statement(?2, ?1) " +
@@ -83,9 +83,9 @@ func (v *visit) bookkeeping() (*bookkeeping, error) {
 		return nil, err
 	}
 	b, today := &bookkeeping{}, v.today()
-	b.Reconciled = Table{Caption: "Last reconciliation", Stack: true, Empty: notReconciled}
+	b.Reconciled = Table{Caption: "Last balance assertions", Stack: true}
 	year := yearStart(today)
-	suspenseSQL := "SELECT currency, sum(net_debit) FROM balances(?1) WHERE " +
+	suspenseSQL := "SELECT currency, sum(book_balance) FROM balances(?1) WHERE " +
 		within("account", journal.Suspense) + " GROUP BY currency"
 	figures := []struct {
 		bookFigure
@@ -94,7 +94,8 @@ func (v *visit) bookkeeping() (*bookkeeping, error) {
 	}{
 		{
 			bookFigure{Name: "Cash", Href: v.Link("/cash", paramTo, today), Note: "on " + today},
-			cashSQL,
+			"SELECT currency, book_balance, account, section FROM " + fmt.Sprintf(cashSQL, "?1") +
+				" WHERE section IS NOT NULL",
 			[]juno.Value{juno.TextValue(today)},
 		},
 		{
@@ -107,8 +108,8 @@ func (v *visit) bookkeeping() (*bookkeeping, error) {
 		},
 		{
 			bookFigure{
-				Name: "Suspense", Href: v.Link("/journal", paramAccount, journal.Suspense),
-				Note: "still to be assigned to accounts, as debits less credits",
+				Name: "Suspense", Note: "still to be assigned to accounts",
+				Href: v.Link("/journal", paramAccount, journal.Suspense, paramSums, allPages),
 			},
 			suspenseSQL,
 			[]juno.Value{juno.TextValue(lastDate)},
@@ -117,6 +118,7 @@ func (v *visit) bookkeeping() (*bookkeeping, error) {
 	// Assertions are shown from the beginning of last year. A date is the number YYYYMMDD, so the
 	// subtraction goes back one year.
 	since := juno.TextValue(yearStart((journal.DateOf(v.Time) - 1_00_00).String()))
+	v.prefetch(limitedSQL)
 	v.prefetch(reconciledSQL+v.limit(&b.Reconciled, overviewRows), since)
 	for _, f := range figures {
 		v.prefetch(f.text, f.args...)
@@ -133,10 +135,14 @@ func (v *visit) bookkeeping() (*bookkeeping, error) {
 			return nil, err
 		}
 	}
+	var err error
+	if b.Reconciled.Empty, err = v.none("balance assertions", notAsserted); err != nil {
+		return nil, err
+	}
 	return b, unlessRefused(v.paged(&b.Reconciled, overviewRows, reconciledSQL, since))
 }
 
-const notReconciled = "No balance was reconciled this year or last year. The command Assert " +
+const notAsserted = "No balance was asserted this year or last year. The command Assert " +
 	"records that an account agrees with the bank's balance."
 
 // convertResult replaces the net incomes in several currencies by one amount, in the currency that
@@ -149,17 +155,17 @@ func (v *visit) convertResult(f *bookFigure, from, to string) error {
 	var converted bookFigure
 	err = converted.read(v, convertedResultSQL,
 		[]juno.Value{juno.TextValue(from), juno.TextValue(to), row[0]})
-	f.Href = v.Link("/income-statement", paramFrom, from, paramTo, to, paramConvert, row[0].Text)
 	if err != nil {
-		f.Note += ", not converted" // the linked page says why
+		f.Note += ", not converted"
 		return unlessRefused(err)
 	}
+	f.Href = v.Link("/income-statement", paramFrom, from, paramTo, to, paramConvert, row[0].Text)
 	f.Lines, f.Note = converted.Lines, f.Note+", converted to "+juno.Clean(row[0].Text)
 	return nil
 }
 
-// read adds up the rows of a statement that selects a currency, an amount and optionally an
-// account. The note then names the accounts.
+// read adds up the rows of a statement that selects a currency and an amount. For the cash, an
+// account and its section follow, and the note names the accounts.
 func (f *bookFigure) read(v *visit, text string, args []juno.Value) error {
 	var all sums
 	err := v.scan(text, func(row []juno.Value) error {
@@ -167,20 +173,29 @@ func (f *bookFigure) read(v *visit, text string, args []juno.Value) error {
 		if err != nil {
 			return err
 		}
-		if len(row) > 2 {
-			f.accounts = append(f.accounts, juno.Clean(row[2].Text))
+		if len(row) > 2 && row[3].Text == sectionMaybeCash {
+			f.doubtful = append(f.doubtful, juno.Clean(row[2].Text))
+			return nil
+		} else if len(row) > 2 {
+			f.counted = append(f.counted, juno.Clean(row[2].Text))
 		}
 		return all.add(sum{row[0].Text, []juno.Amount{amount}})
 	}, args...)
-	if len(all) == 0 || err != nil {
-		// There is nothing to show, and the account suspense need not even exist.
-		f.Lines, f.Href = []moneyLine{{Amount: "0"}}, ""
+	if err != nil {
 		return err
 	}
-	if names := slices.Compact(f.accounts); len(names) > namesMax {
-		f.Note += ", in " + counted(len(names), "account")
-	} else if names != nil {
-		f.Note += ", in " + strings.Join(names, ", ")
+	if f.counted != nil {
+		f.Note += ", in " + someAccounts(f.counted)
+	}
+	if f.doubtful != nil {
+		f.Note += ", without " + someAccounts(f.doubtful) + ", which may be cash"
+	}
+	switch {
+	case len(all) > 0:
+	case f.doubtful != nil:
+		f.Lines = []moneyLine{{Amount: "Not known"}}
+	default: // there is nothing to show, and the account suspense need not even exist
+		f.Lines, f.Href = []moneyLine{{Amount: "0"}}, ""
 	}
 	for i, s := range all {
 		if i == currenciesMax {
@@ -194,4 +209,12 @@ func (f *bookFigure) read(v *visit, text string, args []juno.Value) error {
 		f.Lines = append(f.Lines, moneyLine{amount, juno.Clean(s.currency)})
 	}
 	return nil
+}
+
+// someAccounts names the accounts of some balances, or counts them if they are many.
+func someAccounts(names []string) string {
+	if names = slices.Compact(names); len(names) > namesMax {
+		return counted(len(names), "account")
+	}
+	return strings.Join(names, ", ")
 }

@@ -43,6 +43,8 @@ var sights = []struct {
 	{"", "/statement", 200, "Enter an account"},
 	{"", "/journal?account=alice&tag=a&text=b&min=1", 200, "No journal entries match"},
 	{"filter", "/journal?from=x", 400, "x is not a date"},
+	{"", "/figure?report=tree&account=alice", 200, "Rent for March"},
+	{"", "/figure?report=/x", 400, "/x is not one of"},
 	{"", "/cash", 200, "No account of these kinds"},
 	{"", "/trial-balance", 200, "1,250.00"},
 	{"", "/balance-sheet", 200, "Liabilities and equity"},

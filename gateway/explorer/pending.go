@@ -41,8 +41,13 @@ type pendingEntry struct {
 	Placed, Ended, Deadline        Cell
 	Scheduled                      bool
 	Postings                       []pendingPosting
-	More                           string // the number of postings that are not shown, as text
+
+	name     pendingName
+	postings int // their number, including those that are not shown
 }
+
+// More says how many postings are not shown, or returns "".
+func (e *pendingEntry) More() string { return morePostings(e.postings - len(e.Postings)) }
 
 type pendingPosting struct{ Account, Href, Side, Pending, Captured, Released, Currency string }
 
@@ -51,34 +56,28 @@ const (
 	// A list without paramState has the open entries; anyState asks for all.
 	openState, anyState = "pending", "all"
 
-	// The next three statements have a WHERE clause on the table e as a format argument.
-	// pendingReferencesSQL has the name of that table before it.
+	// pendingReferencesSQL has two format arguments: a table, and a WHERE clause on it as e.
 	pendingReferencesSQL = "SELECT DISTINCT e.reference FROM %s e%s ORDER BY e.reference LIMIT ?3"
 
-	pendingEntriesSQL = "SELECT e.reference, e.log_index, e.actor, e.holder, e.memo, e.state, " +
-		"e.error_code, e.ended_index, e.expires_at, e.scheduled FROM pending_entries e%s " +
-		"ORDER BY e.reference, e.log_index LIMIT ?3"
-	pendingExportSQL = "SELECT e.reference, e.log_index, e.actor, e.holder, e.memo, e.state,\n" +
-		"  e.expires_at, e.scheduled, e.ended_index, p.account, p.side, p.currency,\n" +
-		"  fixed(p.amount, p.currency) AS amount, fixed(p.captured, p.currency) AS captured,\n" +
-		"  fixed(p.released, p.currency) AS released\nFROM pending_entries e\n" +
+	// pendingSQL has a row for each posting. Its format arguments are a select list, and a WHERE
+	// clause on the entries e.
+	pendingSQL = "SELECT %s\nFROM pending_entries e\n" +
 		"LEFT JOIN pending_postings p ON " + samePending + "%s\n" +
 		"ORDER BY e.reference, e.log_index, p.side DESC, p.account, p.currency"
-	// savedPendingSQL reads that statement for a file, with the headings of the screen.
-	savedPendingSQL = "SELECT reference, log_index, actor AS placed_by, holder, memo, state, " +
-		"expires_at, scheduled, ended_index, account, " +
-		"iif(side = 'D', 'debit', 'credit') AS side, amount AS pending, captured, released, " +
-		"currency FROM "
 	samePending = "p.reference = e.reference AND p.log_index = e.log_index"
-
-	// pendingPostingsSQL has the references and log indexes of pending entries as its format
-	// argument, written as VALUES.
-	pendingPostingsSQL = "WITH m(reference, log_index) AS (VALUES %s) " +
-		"SELECT p.reference, p.log_index, p.account, p.side, fixed(p.amount, p.currency), " +
-		"fixed(nullif(p.captured, 0), p.currency), fixed(nullif(p.released, 0), p.currency), " +
-		"p.currency FROM m CROSS JOIN pending_postings p " +
-		"WHERE p.reference = m.reference AND p.log_index = m.log_index " +
-		"ORDER BY p.side DESC, p.account, p.currency"
+	// exactPendingColumns is the select list of the exact downloads.
+	exactPendingColumns = "e.reference, e.log_index, e.actor, e.holder, e.memo, e.state,\n" +
+		"  e.expires_at, e.scheduled, e.ended_index, p.account, p.side, p.currency,\n" +
+		"  fixed(p.amount, p.currency) AS amount, fixed(p.captured, p.currency) AS captured,\n" +
+		"  fixed(p.released, p.currency) AS released"
+	// shownPendingColumns is the select list of the screen, which groups the rows by entry, and of
+	// the files for spreadsheets.
+	shownPendingColumns = "e.reference, e.log_index, e.actor AS placed_by, e.holder, e.memo, " +
+		"e.state, e.error_code, e.expires_at, e.scheduled, e.ended_index, p.account, " +
+		"CASE p.side WHEN 'D' THEN 'debit' WHEN 'C' THEN 'credit' END AS side, " +
+		"iif(e.state = 'pending', fixed(p.amount, p.currency), NULL) AS pending, " +
+		"fixed(nullif(p.captured, 0), p.currency) AS captured, " +
+		"fixed(nullif(p.released, 0), p.currency) AS released, p.currency"
 )
 
 var pendingStates = []string{openState, "captured", "voided", "expired", anyState}
@@ -137,10 +136,8 @@ func buildPending(v *visit) (any, error) {
 			c = append(c, contains("e.memo", text))
 			table, search = "pending_entries", slices.Clone(c)
 		}
-		// The screen groups the postings by entry, and a file has a row for each.
-		text := fmt.Sprintf(pendingExportSQL, c.where())
-		postings := &Table{whole: juno.Query{Text: savedPendingSQL + "(" + text + ") r"}}
-		err = p.offer(v, "pending", text, postings)
+		all := &Table{whole: juno.Query{Text: fmt.Sprintf(pendingSQL, shownPendingColumns, c.where())}}
+		err = p.offer(v, "pending", fmt.Sprintf(pendingSQL, exactPendingColumns, c.where()), all)
 		if err != nil || isFile(v.format) {
 			return err
 		}
@@ -194,25 +191,31 @@ func (p *pendingPage) read(
 		return last, err
 	}
 	c = append(c, "e.reference IN ("+strings.Join(references, ", ")+")", later)
-	var names []pendingName
-	err = v.each(fmt.Sprintf(pendingEntriesSQL, c.where()), func(row []juno.Value) {
-		if len(names) == count {
-			last = names[count-1]
-			return
+	var e *pendingEntry
+	err = v.scan(fmt.Sprintf(pendingSQL, shownPendingColumns, c.where()), func(row []juno.Value) error {
+		switch name := (pendingName{row[0].Text, row[1].Integer}); {
+		case e != nil && e.name == name:
+		case count == 0:
+			last = e.name
+			return nil
+		default:
+			e, count = newPendingEntry(v, name, row), count-1
+			p.Entries = append(p.Entries, e)
 		}
-		names = append(names, pendingName{row[0].Text, row[1].Integer})
-		p.Entries = append(p.Entries, &pendingEntry{
-			Reference: oneLine(row[0].Text), Placed: v.entryCell(&row[1]),
-			Actor: oneLine(row[2].Text), Holder: oneLine(row[3].Text), Memo: oneLine(row[4].Text),
-			State: row[5].Text, Code: row[6].Text, Ended: v.entryCell(&row[7]),
-			Deadline:  cellOf(&juno.Column{Kind: juno.Instant}, &row[8]),
-			Scheduled: row[9].Integer != 0,
-		})
-	}, args...)
-	if err != nil || names == nil {
-		return last, err
+		return e.add(v, row[10:])
+	}, args[:2]...)
+	return last, err
+}
+
+// newPendingEntry returns the entry of a row of shownPendingColumns, without its postings.
+func newPendingEntry(v *visit, name pendingName, row []juno.Value) *pendingEntry {
+	return &pendingEntry{
+		name: name, Reference: oneLine(row[0].Text), Placed: v.entryCell(&row[1]),
+		Actor: oneLine(row[2].Text), Holder: oneLine(row[3].Text), Memo: oneLine(row[4].Text),
+		State: row[5].Text, Code: row[6].Text,
+		Deadline:  cellOf(&juno.Column{Kind: juno.Instant}, &row[7]),
+		Scheduled: row[8].Integer != 0, Ended: v.entryCell(&row[9]),
 	}
-	return last, p.readPostings(v, names)
 }
 
 // pendingName identifies a pending entry without its client, which a limited reader may not see.
@@ -221,38 +224,20 @@ type pendingName struct {
 	index     int64 // the log entry that placed it
 }
 
-// readPostings adds the postings to the last of p.Entries, which names identifies in their order.
-func (p *pendingPage) readPostings(v *visit, names []pendingName) error {
-	values := make([]string, len(names))
-	for i, name := range names {
-		values[i] = fmt.Sprintf("(%s, %d)", quoted(name.reference), name.index)
+// add adds a posting, given as the last columns of shownPendingColumns. An entry without postings
+// has one row in which these are NULL.
+func (e *pendingEntry) add(v *visit, row []juno.Value) error {
+	if row[0].Kind == juno.Null {
+		return nil
 	}
-	counts := make([]int, len(names))
-	text := fmt.Sprintf(pendingPostingsSQL, strings.Join(values, ", "))
-	entries, most := p.Entries[len(p.Entries)-len(names):], v.shownOfEntry(postingsShownMax)
-	return v.scan(text, func(row []juno.Value) error {
-		i := slices.Index(names, pendingName{row[0].Text, row[1].Integer})
-		if i < 0 {
-			return nil
-		}
-		e := entries[i]
-		counts[i]++
-		if counts[i] > most {
-			e.More, v.needsPrintView = counted(counts[i]-most, "more posting"), true
-			return nil
-		}
-		line := pendingPosting{
-			Account: oneLine(row[2].Text), Href: toAccount(v, row[2].Text), Side: "credit",
-			Captured: grouped(row[5].Text), Released: grouped(row[6].Text),
-			Currency: oneLine(row[7].Text),
-		}
-		if row[3].Text == "D" {
-			line.Side = "debit"
-		}
-		if e.State == openState {
-			line.Pending = grouped(row[4].Text)
-		}
-		e.Postings = append(e.Postings, line)
-		return v.keep(cellBytes + len(line.Account) + len(line.Href))
-	})
+	if e.postings++; e.postings > v.shownOfEntry(postingsShownMax) {
+		v.needsPrintView = true
+		return nil
+	}
+	line := pendingPosting{
+		oneLine(row[0].Text), toAccount(v, row[0].Text), row[1].Text, grouped(row[2].Text),
+		grouped(row[3].Text), grouped(row[4].Text), oneLine(row[5].Text),
+	}
+	e.Postings = append(e.Postings, line)
+	return v.keep(cellBytes + len(line.Account) + len(line.Href))
 }

@@ -53,8 +53,21 @@ func (l *layout) yearOf(s span) string {
 	return max(addDate(l.year, years, 0), firstDate)
 }
 
-// span is the accounting dates of a column, such as {"2026-01-01", "2026-03-31"}.
-type span struct{ from, to string }
+// span is the accounting dates of a column and the postings that its amounts add up, such as
+// {"2026-01-01", "2026-03-31", sumOfPeriod}.
+type span struct {
+	from, to string
+	sum      summed
+}
+
+// summed says which postings the amounts of a column add up.
+type summed int
+
+const (
+	sumOfPeriod summed = iota // those of its days
+	sumOfSide                 // only the debits of its days, or only the credits
+	sumOfAll                  // also the earlier ones, so the amounts are balances
+)
 
 // today returns the commit day of the entry that is shown.
 func (v *visit) today() string { return journal.DateOf(v.Time).String() }
@@ -83,6 +96,10 @@ func (v *visit) periodLayout(f filter, ofDays bool) (l layout, _ error) {
 		return l, err
 	}
 	l.year = f[paramYear]
+	sum := sumOfPeriod
+	if ofDays {
+		sum = sumOfAll
+	}
 	f[paramTo] = cmp.Or(f[paramTo], max(cmp.Or(row[1].Text, v.today()), f[paramFrom]))
 	if f[paramBy] == "year" && f[paramFrom] == "" && row[0].Text != "" {
 		f[paramFrom] = yearStart(min(row[0].Text, f[paramTo]))
@@ -94,7 +111,8 @@ func (v *visit) periodLayout(f filter, ofDays bool) (l layout, _ error) {
 			headings = []string{yearBefore(f[paramFrom]) + " to " + headings[0], f.period()}
 		}
 		l.spans = []span{
-			{yearBefore(f[paramFrom]), yearBefore(f[paramTo])}, {f[paramFrom], f[paramTo]},
+			{yearBefore(f[paramFrom]), yearBefore(f[paramTo]), sum},
+			{f[paramFrom], f[paramTo], sum},
 		}
 		l.headings, l.periods = headings, []string{byPriorYear, "current"}
 		return l, nil
@@ -109,8 +127,8 @@ func (v *visit) periodLayout(f filter, ofDays bool) (l layout, _ error) {
 				periodColumnsMax, f[paramBy])
 		}
 		p := periodUpTo(last, monthsOf[f[paramBy]])
-		l.spans = append(l.spans,
-			span{max(p.first.Format(time.DateOnly), f[paramFrom]), last.Format(time.DateOnly)})
+		first := max(p.first.Format(time.DateOnly), f[paramFrom])
+		l.spans = append(l.spans, span{first, last.Format(time.DateOnly), sum})
 		l.periods, last = append(l.periods, p.label), p.first.AddDate(0, 0, -1)
 	}
 	slices.Reverse(l.periods)
@@ -118,7 +136,7 @@ func (v *visit) periodLayout(f filter, ofDays bool) (l layout, _ error) {
 	l.headings = l.periods
 	if !ofDays && len(l.periods) > 1 { // balances of several days have no meaningful sum
 		l.headings, l.totaled = slices.Concat(l.periods, []string{"Total"}), true
-		l.spans = append(l.spans, span{f[paramFrom], f[paramTo]})
+		l.spans = append(l.spans, span{f[paramFrom], f[paramTo], sum})
 	}
 	return l, err
 }

@@ -66,8 +66,8 @@ func (e *entryPage) journal(v *visit, atomic bool) error {
 	}
 	cut := len(places) > postedMax
 	for _, place := range places[:min(len(places), postedMax)] {
-		p := posted{Postings: Table{Caption: "Postings", Empty: "It has no postings."}}
-		p.place = place.Integer
+		p := posted{place: place.Integer}
+		p.Postings = Table{Caption: "Postings", Empty: "It has no postings.", Stack: true}
 		if p.Facts, err = v.facts(facts, at, place); err != nil {
 			return err
 		}

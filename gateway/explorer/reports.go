@@ -15,6 +15,7 @@ type treeReport struct {
 	name    string // the name of its downloads
 	params  []string
 	columns []string // the headings of the amounts
+	intro   string
 	charted bool
 	// turnover is the report that is shown instead if the filter has a first date.
 	turnover *treeReport
@@ -34,6 +35,8 @@ const (
 	sectionEarnings  = "current year earnings"
 	sectionExchange  = "exchange difference"
 	sectionNetIncome = "net income"
+
+	sectionLiabilitiesAndEquity = "liabilities and equity"
 )
 
 // sections has the name and the title of the sections of all reports, in their order. The name is
@@ -45,11 +48,12 @@ var sections = [][2]string{
 	{"equity", "Equity"},
 	{"income", "Income"},
 	{"expense", "Expenses"},
-	{"unclassified", "Accounts without a kind"},
+	{kindNone, "Accounts without a kind"},
+	{sectionMaybeCash, "Not counted, but may be cash"},
 	{sectionRetained, "Retained earnings"},
 	{sectionEarnings, "Current year earnings"},
 	{sectionExchange, "Exchange difference"},
-	{"liabilities and equity", "Liabilities and equity"},
+	{sectionLiabilitiesAndEquity, "Liabilities and equity"},
 	{sectionNetIncome, "Net income"},
 }
 
@@ -62,24 +66,6 @@ var accountTree = treeReport{
 			"\nORDER BY name, currency"
 	},
 	read: "SELECT section, account, currency, balance",
-}
-
-// isCash recognizes the assets that count as cash by the words in their names. The word current
-// counts only in "current account" or at the end, since current assets include the inventory.
-const isCash = "kind = 'asset'\n" +
-	"  AND regexp('(?i)(^|[^a-z])((cash|bank|checking|cheque|savings?|current.account)([^a-z]|$)" +
-	"|current$)', account)\n" +
-	"  AND NOT regexp('(?i)receivable|inventory|loan|advance|guarantee', account)"
-
-// cashAccounts lists the accounts that the overview adds up as cash.
-var cashAccounts = treeReport{
-	name: "cash", params: []string{paramAccount, paramTo, paramCurrency},
-	columns: []string{"Balance"}, read: accountTree.read,
-	statement: func(f filter, _ layout) string {
-		return "SELECT kind AS section, account, currency, fixed(book_balance, currency) AS " +
-			"balance\nFROM balances(" + quoted(cmp.Or(f[paramTo], lastDate)) + ")" +
-			f.ofTree("account", "kind", isCash)
-	},
 }
 
 const (
@@ -98,7 +84,7 @@ var financialParams = []string{
 var balanceSheet = treeReport{
 	name: "balance-sheet", params: slices.Concat(financialParams, []string{paramYear}),
 	columns: []string{"Balance"}, charted: true, read: financialRead,
-	total: "liabilities and equity",
+	total: sectionLiabilitiesAndEquity,
 	statement: func(f filter, l layout) string {
 		switch {
 		case f[paramBy] != "" && f[paramYear] != "":
@@ -137,8 +123,7 @@ func (f filter) sheet(day, year string) string {
 // ofTree returns the WHERE clause of a treeReport, given the expressions for its account and its
 // section, and further conditions.
 func (f filter) ofTree(account, section string, further ...string) string {
-	c := conditions(further)
-	c.within(account, f[paramAccount])
+	c := append(f.accounts(account), further...)
 	if f[paramConvert] == "" {
 		c.compare("currency =", f[paramCurrency])
 	}
@@ -150,13 +135,14 @@ func (f filter) ofTree(account, section string, further ...string) string {
 const closedSQL = "SELECT value FROM settings WHERE name = 'closed_through'"
 
 func (r *treeReport) build(v *visit) (any, error) {
-	p, params := &treePage{}, r.params
+	p, params := &treePage{Intro: r.intro}, r.params
 	if r.name == "balance-sheet" && v.values.Get(paramBy) == "" { // it has one date, and no period
 		params = []string{paramAccount, paramTo, paramYear, paramCurrency, paramConvert, paramBy}
 	}
+	params = slices.Concat(params, v.ifGiven(paramSubaccounts))
 	v.prefetch(closedSQL)
 	return p, p.run(v, params, func() error {
-		for _, s := range sections[1:] { // only the link "more accounts" sets this parameter
+		for _, s := range sections[1:] { // only links set this parameter
 			if s[0] == v.values.Get(paramSection) {
 				p.filter[paramSection], p.Filtered = s[0], true
 				p.Fields = append(p.Fields,
@@ -184,15 +170,25 @@ func (r *treeReport) layout(v *visit, f filter, closedThrough string) (layout, e
 	switch r.name {
 	case "balance-sheet":
 		f[paramYear] = cmp.Or(f[paramYear], yearStart(cmp.Or(f[paramTo], v.today())))
-	case "trial-balance":
+	case trialName:
 		err = f.chooseTrialYear(closedThrough)
 		l.since = f[paramYear]
 	}
-	for range r.columns {
-		l.spans = append(l.spans, span{cmp.Or(f[paramFrom], l.since), f[paramTo]})
-	}
-	l.year = f[paramYear]
+	l.year, l.spans = f[paramYear], r.spans(f, l.since)
 	return l, err
+}
+
+// spans describes the columns of a report that is not by period. since is as in layout.
+func (r *treeReport) spans(f filter, since string) []span {
+	whole := span{since, f[paramTo], sumOfAll}
+	switch {
+	case r.total == sectionNetIncome:
+		return []span{{f[paramFrom], f[paramTo], sumOfPeriod}}
+	case f[paramFrom] != "": // the columns of the turnover
+		side := span{f[paramFrom], f[paramTo], sumOfSide}
+		return []span{{since, addDate(f[paramFrom], 0, -1), sumOfAll}, side, side, whole}
+	}
+	return slices.Repeat([]span{whole}, len(r.columns))
 }
 
 // fill reads the report for the page's filter, and adds its sections, subtitle, chart and downloads
@@ -215,7 +211,7 @@ func (r *treeReport) fill(v *visit, p *treePage) error {
 	refused := err != nil && unlessRefused(err) == nil
 	if refused && f[paramYear] != chosenYear && f[paramConvert] == "" {
 		delete(f, paramYear) // the ledger may lack the history of the year
-		l.year = ""
+		l.year, l.since, l.spans = "", "", r.spans(f, "")
 		trees, err = r.sum(v, f, l)
 	}
 	if err == nil && r.name == "balance-sheet" {
@@ -247,7 +243,7 @@ func (r *treeReport) fill(v *visit, p *treePage) error {
 
 func (r *treeReport) subtitle(f filter, closedThrough string) string {
 	text := f.period()
-	ofDay := r.name == "balance-sheet" || r.name == "cash"
+	ofDay := r.name == "balance-sheet" || r.name == cashName
 	if ofDay && f[paramTo] != "" && monthsOf[f[paramBy]] == 0 {
 		text = "At the end of " + f[paramTo]
 	}
@@ -257,7 +253,7 @@ func (r *treeReport) subtitle(f filter, closedThrough string) string {
 	if f[paramConvert] != "" {
 		text += ", converted to " + juno.Clean(f[paramConvert])
 	}
-	if r.name == "trial-balance" && f[paramYear] != "" {
+	if r.name == trialName && f[paramYear] != "" {
 		text += "; income and expenses since " + f[paramYear]
 	}
 	if closedThrough != "" {

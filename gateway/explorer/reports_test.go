@@ -8,7 +8,6 @@ import (
 	"html"
 	"net/http"
 	"net/url"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -16,7 +15,6 @@ import (
 
 	"juno"
 	"juno/contracts"
-	"juno/embedded"
 	"juno/gateway"
 	"juno/internal/test/testenv"
 	"juno/verify"
@@ -391,18 +389,7 @@ func TestStatementSummaryAgreesWithLines(t *testing.T) {
 	// A copy from a snapshot has only the sums of the postings that were dated ahead.
 	r.site.submit(t, "bank",
 		`Post date 2026-01-20 debit "assets:bank" 3 USD, credit "income:sales" 3 USD`)
-	export, copied := filepath.Join(t.TempDir(), "export"), filepath.Join(t.TempDir(), "copy")
-	if _, err := r.site.ledger.Export(t.Context(), export, false); err != nil {
-		t.Fatal(err)
-	}
-	_, err := embedded.Import(t.Context(), export, copied, embedded.ImportOptions{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	shortened := &site{}
-	shortened.clock.Store(r.site.clock.Load())
-	shortened.serve(t, copied, gateway.Options{})
-	r = &reader{t: t, site: shortened}
+	r = r.shortened()
 	checkSummaries(t, r, "&from=2026-01-15")
 	if got := r.text("/statement?account=income&from=2026-01-15"); !strings.Contains(got,
 		"USD 1,000.00 0.00 3.00 1,003.00") || !strings.Contains(got, "not retained") {

@@ -102,8 +102,7 @@ func (s *statementPage) read(v *visit, account string) (err error) {
 	if s.bank.hides {
 		s.Subtitle += ", without reversed pairs"
 	}
-	source := s.bank.source("account_statement(" + quoted(account) + ", " +
-		quotedOrNull(s.filter[paramFrom]) + ", " + quotedOrNull(s.filter[paramTo]) + ")")
+	source := s.bank.source(s.filter.accountStatement())
 	if err := s.summary(v, account, source+c.where()); err != nil {
 		return err
 	}
@@ -186,6 +185,12 @@ func (s *statementPage) lines(v *visit, source string) error {
 	s.Lines.Warnings = slices.DeleteFunc(s.Lines.Warnings,
 		func(text string) bool { return slices.Contains(s.Summary.Warnings, text) })
 	return err
+}
+
+// accountStatement returns the call of the table function that has the lines of the statement.
+func (f filter) accountStatement() string {
+	return "account_statement(" + quoted(f[paramAccount]) + ", " + quotedOrNull(f[paramFrom]) +
+		", " + quotedOrNull(f[paramTo]) + ")"
 }
 
 func quotedOrNull(s string) string {

@@ -1,6 +1,7 @@
 package explorer
 
 import (
+	"cmp"
 	"fmt"
 
 	"juno"
@@ -27,10 +28,20 @@ const unreversedSQL = `(WITH lines AS (SELECT row_number() OVER () AS n, * FROM 
     sum(delta) OVER (PARTITION BY currency ORDER BY n) AS book_balance
   FROM paired WHERE net <> 0 OR reversals = 0 ORDER BY n)`
 
+// reversedSQL is the condition that the journal entry j of the line s is wholly reversed by a day,
+// which is the format argument, or reverses an entry or a group that is. A refund of only a part is
+// an ordinary payment.
+const reversedSQL = `EXISTS (SELECT 1 FROM journal j
+  WHERE j.log_index = s.log_index AND j.entry = s.entry
+    AND (EXISTS (SELECT 1 FROM journal r WHERE r.log_index = j.reversed_by AND r.date <= %s)
+      OR EXISTS (SELECT 1 FROM journal o WHERE o.log_index = j.reverses AND (o.reversed_by =
+        j.log_index OR o.reversed_by IS NOT NULL AND o.reference IS j.reverses_reference))))`
+
 // bankView says how a statement shows an account whose bank statements are imported. A line is
-// cleared if an imported bank statement has shown it, and open otherwise.
+// open while only the books have it. An entry and its reversal cancel each other, and are marked
+// as reversed, because the bank need not have seen either. Any other line is cleared.
 type bankView struct {
-	imported bool // an import is in effect, so each line is marked open or cleared
+	imported bool // an import is in effect, so each line is marked
 	hides    bool // reversed entries and their reversals are hidden
 }
 
@@ -57,13 +68,15 @@ func (b bankView) source(call string) string {
 	return call + " s"
 }
 
-// clearedColumn returns the column that marks each line as open or cleared, or "" if the account
-// has no import that is still in effect. The column is NULL for subaccounts.
+// clearedColumn returns the column that marks each line, or "" if the account has no import that is
+// still in effect. The column is NULL for subaccounts.
 func (b bankView) clearedColumn(f filter) string {
 	if !b.imported {
 		return ""
 	}
 	return ", CASE WHEN s.account <> " + quoted(f[paramAccount]) + " THEN NULL " +
 		"WHEN (s.log_index, s.entry, s.currency) IN (SELECT log_index, entry, currency FROM " +
-		f.openItems() + ") THEN 'open' ELSE 'cleared' END AS cleared"
+		f.openItems() + ") THEN 'open' WHEN " +
+		fmt.Sprintf(reversedSQL, quoted(cmp.Or(f[paramTo], lastDate))) +
+		" THEN 'reversed' ELSE 'cleared' END AS cleared"
 }

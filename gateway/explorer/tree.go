@@ -150,7 +150,7 @@ func (t *tree) addTo(s *sums, b *balance) error {
 // kind, such as assets, would only repeat the section's title and total.
 func (t *tree) top() *node {
 	root := &t.root
-	ofKind := t.section != "" && t.section != "unclassified"
+	ofKind := t.section != "" && t.section != kindNone
 	if ofKind && root.name == "" && len(root.children) == 1 && t.earlier.count == 0 &&
 		len(root.children[0].children) > 0 {
 		return root.children[0]

@@ -2,7 +2,6 @@ package explorer
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"juno"
@@ -74,7 +73,7 @@ func (w *treeWriter) write() error {
 	if t.section == "" && t.root.name == "" && t.root.own != nil {
 		w.computed(sectionRetained, t.root.own)
 	}
-	w.add(treeRow{Text: "Total", Full: "Total", Role: roleTotal}, t.root.total, w.totalLink)
+	w.add(treeRow{Text: "Total", Full: "Total", Role: roleTotal}, t.root.total, w.totalLink())
 	return w.err
 }
 
@@ -83,13 +82,10 @@ func (w *treeWriter) below(n *node, depth int) {
 	// A parent can have a balance of its own, which gets a row so that the rows add up to its
 	// total.
 	if n.own != nil && n.name != "" {
-		link := func(s span) string {
-			return w.during(s, "/journal", paramAccount, n.name, paramSubaccounts, without)
-		}
 		w.add(treeRow{
 			Text: juno.Clean(n.name) + " itself", Full: n.name, Depth: depth, Role: roleAccount,
-			Note: true, Href: link(span{w.filter[paramFrom], w.filter[paramTo]}),
-		}, n.own, link)
+			Note: true, Href: w.dated("/journal", paramAccount, n.name, paramSubaccounts, without),
+		}, n.own, w.accountLink(n.name, true))
 	}
 	last := ""
 	for _, child := range n.children {
@@ -109,9 +105,7 @@ func (w *treeWriter) below(n *node, depth int) {
 		if w.linked() {
 			row.Href = w.dated("/statement", paramAccount, child.name, paramFrom, w.layout.since)
 		}
-		w.add(row, child.total, func(s span) string {
-			return w.during(s, "/statement", paramAccount, child.name)
-		})
+		w.add(row, child.total, w.accountLink(child.name, !row.Parent()))
 		if row.Parent() {
 			w.below(child, depth+1)
 		}
@@ -127,52 +121,22 @@ func (w *treeWriter) omitted(o *omitted, noun, href string, depth int) {
 	w.needsPrintView = true
 	w.add(treeRow{
 		Text: counted(o.count, noun), Href: href, Depth: depth, Role: roleAccount, Note: true,
-	}, o.sums, func(span) string { return href })
+	}, o.sums, nil)
 }
 
-// computed emits a row of earnings, whose amounts link to the income statement that explains them.
+// computed emits a row of earnings.
 func (w *treeWriter) computed(section string, amounts sums) {
-	link := func(s span) string {
-		start := w.layout.yearOf(s)
-		if section != sectionRetained {
-			s.from = start
-		} else if start > firstDate {
-			s = span{to: addDate(start, 0, -1)}
-		}
-		return w.during(s, "/income-statement", paramCurrency, w.filter[paramCurrency],
-			paramConvert, w.filter[paramConvert])
-	}
+	href, link := w.computedLinks(section)
 	title := capital(section)
-	w.add(treeRow{Text: title, Full: title, Role: roleComputed}, amounts, link)
-}
-
-// totalLink returns the address of the details of the section's total in a column.
-func (w *treeWriter) totalLink(s span) string {
-	section, currency := w.tree.section, w.filter[paramCurrency]
-	switch {
-	case section == sectionExchange:
-		return w.during(s, "/prices")
-	case section == sectionNetIncome && w.layout.periods != nil:
-		return w.during(s, "/income-statement", paramCurrency, currency, paramConvert,
-			w.filter[paramConvert])
-	case !slices.Contains(fields[paramKind].Choices, section):
-		section = ""
-	}
-	return w.during(s, "/journal", paramKind, section, paramAccount, w.filter[paramAccount],
-		paramCurrency, currency)
+	w.add(treeRow{Text: title, Href: href, Full: title, Role: roleComputed}, amounts, link)
 }
 
 // linked reports whether the rows get links. Making them would be most of the work of a file.
 func (w *treeWriter) linked() bool { return w.format == "" }
 
-// during is Link for a page of some accounting dates.
-func (w *treeWriter) during(s span, path string, pairs ...string) string {
-	return w.Link(path, append(pairs, paramFrom, s.from, paramTo, s.to)...)
-}
-
 // add emits a row with a line for each currency, and with one empty line if it has no amount. link
-// returns the target of the amount in the column of a span.
-func (w *treeWriter) add(row treeRow, amounts sums, link func(span) string) {
+// is nil if the amounts are no links.
+func (w *treeWriter) add(row treeRow, amounts sums, link amountLink) {
 	columns := len(w.layout.headings)
 	row.Section = w.title
 	for i, s := range amounts {
@@ -197,7 +161,7 @@ func (w *treeWriter) add(row treeRow, amounts sums, link func(span) string) {
 
 // line formats the amounts in one currency. A zero is left empty, unless it is the only amount of
 // a report without periods.
-func (w *treeWriter) line(s sum, link func(span) string) (_ treeLine, filled bool) {
+func (w *treeWriter) line(s sum, link amountLink) (_ treeLine, filled bool) {
 	scale, err := w.scale(s.currency)
 	w.err = cmp.Or(w.err, err)
 	cells := make([]amountCell, len(s.amounts))
@@ -207,8 +171,8 @@ func (w *treeWriter) line(s sum, link func(span) string) (_ treeLine, filled boo
 		}
 		number := padded(amount.String(), scale)
 		cells[i], filled = amountCell{Text: grouped(number), number: number}, true
-		if w.linked() {
-			cells[i].Href = link(w.layout.spans[i])
+		if link != nil && w.linked() {
+			cells[i].Href = link(w.layout.spans[i], s.currency)
 		}
 	}
 	return treeLine{juno.Clean(s.currency), cells}, filled

@@ -11,6 +11,8 @@ import (
 // its year into one row, the retained earnings.
 
 const (
+	trialName = "trial-balance"
+
 	// retainedName is the text in the column account of that row, in the downloads.
 	retainedName = "'(retained earnings)'"
 	// carriedSQL begins a subquery, and defines its table carried: the amounts that cancel the
@@ -43,7 +45,7 @@ const (
 // credits and closing balance of the period. A trial balance has no sections, so both pass the
 // empty SQL string to ofTree, which writes the WHERE clause.
 var trialBalance = treeReport{
-	name:    "trial-balance",
+	name:    trialName,
 	params:  []string{paramAccount, paramFrom, paramTo, paramYear, paramCurrency},
 	columns: []string{"Debit", "Credit"},
 	statement: func(f filter, _ layout) string {
@@ -56,7 +58,7 @@ var trialBalance = treeReport{
 	},
 	read: trialRead + "debit, credit",
 	turnover: &treeReport{
-		name: "trial-balance", columns: []string{"Opening", "Debits", "Credits", "Closing"},
+		name: trialName, columns: []string{"Opening", "Debits", "Credits", "Closing"},
 		statement: func(f filter, _ layout) string {
 			function := "trial_balance_for(" + quoted(f[paramFrom]) + ", " +
 				quoted(cmp.Or(f[paramTo], lastDate)) + ")"

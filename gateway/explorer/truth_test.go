@@ -105,6 +105,51 @@ func TestCashNamesItsAccounts(t *testing.T) {
 	r.reads(r.link("/", "Cash"), "Checking -610.00 USD Petty Cash 50.00 USD Total -560.00 USD")
 }
 
+func TestCashCountsNothingElse(t *testing.T) {
+	names := []string{"Bank shares", "Loans:Bank", "assets:bank:giro", "Cashew stock", "paypal"}
+	r := serveCommands(t, gateway.Options{}, opening("equity/capital"))
+	for i, name := range names {
+		r.site.submit(t, "bank", opening("asset/"+name))
+		r.site.submit(t, "bank", posting("2025-01-01", name, "capital", fmt.Sprint(1<<i, " USD")))
+	}
+	r.reads("/", "Cash Not known…without 4 accounts, which may be cash")
+	for name, cash := range map[string]string{
+		"assets:bank:giro": "yes", "paypal": "Yes", "Loans:Bank": "no", "Cashew stock": "perhaps",
+	} {
+		r.site.submit(t, "bank", fmt.Sprintf(`SetAccount %q tag "cash" %q`, name, cash))
+	}
+	r.reads("/", "Cash 20.00 USD…in assets:bank:giro, paypal, without Bank shares, Cashew stock,")
+	r.reads("/cash", `tag "cash" "yes"…Total 20.00 USD Not counted, but may be cash…Total 9.00 USD`)
+}
+
+func TestReversedPairIsNotCleared(t *testing.T) {
+	testenv.Slow(t)
+	r := serveWorkshop(t)
+	r.site.sent = 1 << 40 // beyond the request numbers of the commands so far
+	cheque := func(ref, amount string) string {
+		return fmt.Sprintf(`Post ref %q debit "expenses:wages" %s, credit "assets:bank" %[2]s`, ref,
+			amount)
+	}
+	for _, text := range []string{
+		cheque("void", "31 EUR"), `Reverse "void"`, cheque("kept", "32 EUR"),
+		`Group ref "g" { ` + cheque("g1", "33 EUR") + "; " + cheque("g2", "34 EUR") + " }",
+		`Reverse "g"`, cheque("part", "35 EUR"), `Reverse "part" amount 5 EUR`,
+	} {
+		r.site.submit(t, "bank", text)
+	}
+	var marks []string
+	for _, row := range r.csvRows("/statement?account=assets:bank&from=2026-01-01&reversed=shown") {
+		if strings.HasPrefix(row[0], "20") {
+			marks = append(marks, row[6]+row[7]+" "+row[len(row)-1])
+		}
+	}
+	const want = "31.00 reversed, 31.00 reversed, 32.00 open, 33.00 reversed, 34.00 reversed, " +
+		"33.00 reversed, 34.00 reversed, 35.00 open, 5.00 open"
+	if got := strings.Join(marks, ", "); got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
 func TestHiddenMissingAndEmpty(t *testing.T) {
 	testenv.Slow(t)
 	r := servePending(t, gateway.Options{})
