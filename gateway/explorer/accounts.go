@@ -87,14 +87,12 @@ func (p *registerPage) readAccounts(v *visit) error {
 
 // accountPage is the data of the page of one account, with its history.
 type accountPage struct {
-	Name       string
-	Currency   string // the currency of the chart
-	Balances   Table
-	Facts      []Fact
-	History    Table
-	Tabs       []NavLink
-	Chart      string // the address of the chart's points
-	Currencies []NavLink
+	Name     string
+	Balances Table
+	Facts    []Fact
+	History  Table
+	Tabs     []NavLink
+	Chart    *chartPlace
 }
 
 // Heading returns the title of the page.
@@ -286,8 +284,8 @@ func (a *accountPage) chart(v *visit, name string) error {
 	if err != nil || row == nil {
 		return err
 	}
-	a.Currency = row[0].Text
-	a.Chart = v.Link("/chart", "name", name, "currency", a.Currency, "from",
+	c := &chartPlace{Currency: row[0].Text}
+	a.Chart, c.Href = c, v.Link("/chart", "name", name, "currency", c.Currency, "from",
 		strconv.FormatInt(row[1].Integer, 10))
 	parent, err := v.isParent(name)
 	if err != nil {
@@ -297,12 +295,12 @@ func (a *accountPage) chart(v *visit, name string) error {
 	// accounting date instead of commit time. A parent is not, because that chart would include its
 	// subaccounts.
 	if row[2].Kind != juno.Null && !parent {
-		a.Chart = v.chartOf("statement", filter{paramAccount: name}, []string{a.Currency}).Href
+		c.Href = v.chartOf("statement", filter{paramAccount: name}, []string{c.Currency}).Href
 	}
 	for _, row := range a.Balances.Rows {
 		if currency := row[0].Text; currency != "" {
-			a.Currencies = append(a.Currencies,
-				NavLink{currency, v.here("currency", currency), currency == a.Currency})
+			c.Currencies = append(c.Currencies,
+				NavLink{currency, v.here("currency", currency), currency == c.Currency})
 		}
 	}
 	return nil

@@ -11,7 +11,7 @@ import (
 	"juno"
 )
 
-// chartPlace is the placeholder of a chart by accounting date. The browser fetches the points from
+// chartPlace is the placeholder of a chart. The browser fetches the points from
 // Href after it has shown the page.
 type chartPlace struct {
 	Href       string

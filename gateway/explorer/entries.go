@@ -30,12 +30,6 @@ const dueSQL = "coalesce(CASE WHEN l.kind IN ('noop', 'term-start') THEN coalesc
 	"(SELECT ': expired ' || iif(count(*) > 1, count(*) || ' pending entries', min(o.name)) " +
 	"FROM operations o WHERE o.log_index = l.log_index)) END, '')"
 
-// entriesPage lists the entries of the log.
-type entriesPage struct {
-	Table
-	Live bool // the page is reloaded when an entry commits
-}
-
 // entries fills t with at most count entries before an index, newest first. idle includes the
 // term-start entries that did nothing.
 func (v *visit) entries(t *Table, before juno.Index, count int, idle bool) error {
@@ -66,9 +60,12 @@ func buildEntries(v *visit) (any, error) {
 		}
 		before = min(n, before)
 	}
-	l := &entriesPage{Table{Caption: "Entries, the newest first"}, !v.Past && before > v.At}
+	l := &Table{Caption: "Entries, the newest first"}
+	if !v.Past && before > v.At {
+		l.Follows = v.At
+	}
 	// This list includes every entry, so the links to other pages can be computed from the indexes.
-	if err := v.entries(&l.Table, before, listRows, true); err != nil {
+	if err := v.entries(l, before, listRows, true); err != nil {
 		return nil, err
 	}
 	if before <= v.At {

@@ -141,6 +141,7 @@ var templates = sync.OnceValue(parseTemplates)
 func parseTemplates() map[string]*template.Template {
 	shared := template.Must(template.New("").Funcs(template.FuncMap{
 		"name":      nameHTML,
+		"options":   optionsHTML,
 		"shortTime": func(t juno.Millis) string { return shortTime(t.String()) },
 	}).ParseFS(files, "templates/frame.html", "templates/table.html", "templates/report.html"))
 	all := map[string]*template.Template{}

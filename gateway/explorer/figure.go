@@ -56,15 +56,27 @@ func (g figure) details() (string, error) {
 	if err := g.applySince(); err != nil {
 		return "", err
 	}
-	address, probe, err := g.postings()
-	if err == nil {
-		err = g.each("SELECT 1 FROM "+probe+" LIMIT 1", func([]juno.Value) {})
-	}
-	// A ledger that begins with a snapshot may lack postings, and then only has the accounts.
-	if err != nil || g.lacks > 0 {
+	address, statement, err := g.postings()
+	if err != nil {
 		return narrowed, unlessRefused(err)
 	}
-	return address, nil
+	// A ledger that begins with a snapshot lacks postings. It may still have the statement's, and
+	// otherwise can only show the amount's accounts.
+	retained, err := g.hasHistory("postings WHERE log_index = 1")
+	if !retained && err == nil && statement {
+		retained, err = g.hasHistory(f.accountStatement())
+	}
+	if !retained {
+		return narrowed, err
+	}
+	return address, err
+}
+
+// hasHistory reports whether the ledger has all entries that the rows of a table need.
+func (g figure) hasHistory(table string) (bool, error) {
+	g.lacks = 0
+	err := g.each("SELECT 1 FROM "+table+" LIMIT 1", func([]juno.Value) {})
+	return err == nil && g.lacks == 0, unlessRefused(err)
 }
 
 // applySince sets the first day of a balance if its account is income or an expense.
@@ -81,10 +93,9 @@ func (g figure) applySince() error {
 	return err
 }
 
-// postings returns the address of a page that adds up the amount's postings. probe is a table that
-// needs the same history as that page.
-func (g figure) postings() (address, probe string, _ error) {
-	const firstEntry = "postings WHERE log_index = 1"
+// postings returns the address of a page that adds up the amount's postings, and whether that page
+// is a statement.
+func (g figure) postings() (address string, statement bool, _ error) {
 	f := g.filter
 	// The income statement leaves out closing entries, and the retained earnings deduct them.
 	ofIncome := f[paramReport] == incomeStatement.name
@@ -95,18 +106,18 @@ func (g figure) postings() (address, probe string, _ error) {
 			f[paramClosing] = without
 		}
 		if row != nil || err != nil {
-			return g.journal(), firstEntry, err
+			return g.journal(), false, err
 		}
 		if !ofIncome {
-			return g.earlierIncome(), firstEntry, nil
+			return g.earlierIncome(), false, nil
 		}
 	}
 	if fits, err := g.fitsStatement(); !fits {
-		return g.journal(), firstEntry, err
+		return g.journal(), false, err
 	}
 	f[paramFrom] = cmp.Or(f[paramFrom], f[paramSince])
 	return g.with("/statement", paramAccount, paramFrom, paramTo, paramCurrency, paramReversed),
-		f.accountStatement(), nil
+		true, nil
 }
 
 // converts reports whether the conversion may have changed the amount. It can change equity even in

@@ -103,9 +103,11 @@ var fields = map[string]filterField{
 		},
 	},
 	paramSubaccounts: {Label: "Subaccounts", Placeholder: "included", Choices: []string{without}},
-	paramClosing:     {Label: "Closing entries", Placeholder: "included", Choices: []string{without}},
-	paramRetained:    {Label: "Only closing entries from", Type: "date"},
-	paramSince:       {Label: "Since", Type: "date"},
+	paramClosing: {
+		Label: "Closing entries", Placeholder: "included", Choices: []string{without},
+	},
+	paramRetained: {Label: "Only closing entries from", Type: "date"},
+	paramSince:    {Label: "Since", Type: "date"},
 	paramReport: {
 		Label:   "Report",
 		Choices: []string{"tree", cashName, trialName, "balance-sheet", "income-statement"},
@@ -120,6 +122,7 @@ type filter map[string]string
 // report has the fields that all pages with filters share.
 type report struct {
 	Subtitle string
+	Intro    string // explains the page
 	Fields   []filterField
 	Accounts []string // the names that the account field suggests
 	Filtered bool
@@ -196,8 +199,8 @@ func (r *report) Narrowed() (all []filterField) {
 // Status returns the HTTP status of the page; 0 is OK.
 func (r *report) Status() int { return r.status }
 
-// ifGiven returns those of some parameters that the address has. Only links set them, so a form
-// shows them only then.
+// ifGiven returns the given parameters that the address has. Only links set them, so a form shows
+// them only then.
 func (v *visit) ifGiven(params ...string) []string {
 	return slices.DeleteFunc(params, func(name string) bool { return v.values.Get(name) == "" })
 }
@@ -406,8 +409,9 @@ func (f filter) accounts(column string) (c conditions) {
 		c.within(column, f[paramAccount])
 	}
 	if kind := f[paramKind]; kind != "" {
-		c = append(c, column+" IN (SELECT name FROM accounts"+
-			append(filter{paramAccount: f[paramAccount]}.accounts("name"), ofKind(kind)).where()+")")
+		names := conditions{ofKind(kind)}
+		names.within("name", f[paramAccount])
+		c = append(c, column+" IN (SELECT name FROM accounts"+names.where()+")")
 	}
 	return c
 }

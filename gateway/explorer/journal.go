@@ -356,7 +356,8 @@ func (e *journalEntry) add(v *visit, row []juno.Value) error {
 	if row[1].Kind == juno.Null {
 		ofSide = &e.credits
 	}
-	if *ofSide++; *ofSide > v.shownOfEntry(postingsShownMax) {
+	*ofSide++
+	if *ofSide > v.shownOfEntry(postingsShownMax) {
 		v.needsPrintView = true
 		return nil
 	}

@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// A page can have thousands of cells, and a template takes several microseconds for each. So cells
-// and the rows of trees are written here. Every text goes through html.EscapeString, and every
+// A page can have thousands of cells, and a template takes several microseconds for each. So cells,
+// rows and other long lists are written here. Every text goes through html.EscapeString, and every
 // address comes from visit.address.
 
 // nameHTML returns the name of an account, which may wrap after each separator.
@@ -27,6 +27,53 @@ func linked(href, markup string) string {
 
 // isolated returns a text whose writing direction does not affect its surroundings.
 func isolated(text string) string { return "<bdi>" + html.EscapeString(text) + "</bdi>" }
+
+// optionsHTML returns the values that an input suggests.
+func optionsHTML(values []string) template.HTML {
+	var b strings.Builder
+	for _, value := range values {
+		b.WriteString(`<option value="` + html.EscapeString(value) + `">`)
+	}
+	return template.HTML(b.String())
+}
+
+// HTML returns the links as items of a list.
+func (g navGroup) HTML() template.HTML {
+	var b strings.Builder
+	for _, link := range g.Links {
+		b.WriteString(`<li><a href="` + html.EscapeString(link.Href) + `"`)
+		if link.Here {
+			b.WriteString(` aria-current="page"`)
+		}
+		b.WriteString(">" + html.EscapeString(link.Title) + "</a></li>\n")
+	}
+	return template.HTML(b.String())
+}
+
+// attribute writes an attribute of an element, unless its value is empty.
+func attribute(b *strings.Builder, name, value string) {
+	if value != "" {
+		b.WriteString(" " + name + `="` + html.EscapeString(value) + `"`)
+	}
+}
+
+// Body returns the rows of the table.
+func (t Table) Body() template.HTML {
+	var b strings.Builder
+	for _, row := range t.Rows {
+		b.WriteString("<tr>")
+		for i, c := range row {
+			b.WriteString("<td")
+			attribute(&b, "class", c.Class)
+			if t.Stack {
+				attribute(&b, "data-label", t.Columns[i].Text)
+			}
+			b.WriteString(">" + string(c.HTML()) + "</td>")
+		}
+		b.WriteString("</tr>\n")
+	}
+	return template.HTML(b.String())
+}
 
 // HTML returns the content of the cell.
 func (c Cell) HTML() template.HTML {
@@ -78,9 +125,7 @@ func (r *treeRow) HTML() template.HTML {
 		}
 		for _, c := range line.Cells {
 			b.WriteString(`<td class="num"`)
-			if c.Label != "" {
-				b.WriteString(` data-label="` + html.EscapeString(c.Label) + `"`)
-			}
+			attribute(&b, "data-label", c.Label)
 			b.WriteString(">" + string(c.HTML()) + "</td>")
 		}
 		b.WriteString("</tr>\n")

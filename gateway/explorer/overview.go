@@ -17,7 +17,6 @@ type overview struct {
 	Nodes    Table
 	Supply   Table
 	Entries  Table
-	Live     bool
 	Machine  *machine // nil unless the reader is an operator
 }
 
@@ -35,9 +34,11 @@ const overviewRows = 12
 
 func buildOverview(v *visit) (any, error) {
 	o := &overview{
-		Live:    !v.Past && v.skip == 0,
 		Supply:  Table{Caption: "Money in circulation", Empty: "There is no currency yet."},
 		Entries: Table{Caption: "Newest entries", Empty: "There is no command yet."},
+	}
+	if !v.Past && v.skip == 0 {
+		o.Entries.Follows = v.At
 	}
 	// These statements are run below, by bookkeeping and readSupply.
 	v.prefetch(kindsSQL, juno.IntegerValue(overviewBalancesMax+1))
@@ -151,7 +152,10 @@ func (o *overview) readLimited(v *visit) error {
 		{"Entries", grouped(indexText(v.At)), "your access is limited to some accounts"},
 	}
 	o.Supply = Table{Caption: "Your accounts", Empty: "You have no account yet."}
-	o.Entries = Table{Caption: "Newest postings", Empty: "You have no postings.", Stack: true}
+	o.Entries = Table{
+		Caption: "Newest postings", Empty: "You have no postings.", Stack: true,
+		Follows: o.Entries.Follows,
+	}
 	most := juno.IntegerValue(overviewRows)
 	err := v.paged(&o.Supply, overviewRows, "SELECT name, currency, fixed(book_balance, "+
 		"currency) AS balance FROM accounts ORDER BY name, currency")

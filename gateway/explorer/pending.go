@@ -59,11 +59,6 @@ const (
 	// pendingReferencesSQL has two format arguments: a table, and a WHERE clause on it as e.
 	pendingReferencesSQL = "SELECT DISTINCT e.reference FROM %s e%s ORDER BY e.reference LIMIT ?3"
 
-	// pendingSQL has a row for each posting. Its format arguments are a select list, and a WHERE
-	// clause on the entries e.
-	pendingSQL = "SELECT %s\nFROM pending_entries e\n" +
-		"LEFT JOIN pending_postings p ON " + samePending + "%s\n" +
-		"ORDER BY e.reference, e.log_index, p.side DESC, p.account, p.currency"
 	samePending = "p.reference = e.reference AND p.log_index = e.log_index"
 	// exactPendingColumns is the select list of the exact downloads.
 	exactPendingColumns = "e.reference, e.log_index, e.actor, e.holder, e.memo, e.state,\n" +
@@ -81,6 +76,14 @@ const (
 )
 
 var pendingStates = []string{openState, "captured", "voided", "expired", anyState}
+
+// pendingRows returns a statement with a row for each posting p of the pending entries e that meet
+// some conditions.
+func pendingRows(columns string, c conditions) string {
+	return "SELECT " + columns + "\nFROM pending_entries e\n" +
+		"LEFT JOIN pending_postings p ON " + samePending + c.where() +
+		"\nORDER BY e.reference, e.log_index, p.side DESC, p.account, p.currency"
+}
 
 func buildPending(v *visit) (any, error) {
 	state := cmp.Or(v.values.Get(paramState), openState)
@@ -136,8 +139,8 @@ func buildPending(v *visit) (any, error) {
 			c = append(c, contains("e.memo", text))
 			table, search = "pending_entries", slices.Clone(c)
 		}
-		all := &Table{whole: juno.Query{Text: fmt.Sprintf(pendingSQL, shownPendingColumns, c.where())}}
-		err = p.offer(v, "pending", fmt.Sprintf(pendingSQL, exactPendingColumns, c.where()), all)
+		err = p.offer(v, "pending", pendingRows(exactPendingColumns, c),
+			&Table{whole: juno.Query{Text: pendingRows(shownPendingColumns, c)}})
 		if err != nil || isFile(v.format) {
 			return err
 		}
@@ -192,7 +195,7 @@ func (p *pendingPage) read(
 	}
 	c = append(c, "e.reference IN ("+strings.Join(references, ", ")+")", later)
 	var e *pendingEntry
-	err = v.scan(fmt.Sprintf(pendingSQL, shownPendingColumns, c.where()), func(row []juno.Value) error {
+	err = v.scan(pendingRows(shownPendingColumns, c), func(row []juno.Value) error {
 		switch name := (pendingName{row[0].Text, row[1].Integer}); {
 		case e != nil && e.name == name:
 		case count == 0:
@@ -230,7 +233,8 @@ func (e *pendingEntry) add(v *visit, row []juno.Value) error {
 	if row[0].Kind == juno.Null {
 		return nil
 	}
-	if e.postings++; e.postings > v.shownOfEntry(postingsShownMax) {
+	e.postings++
+	if e.postings > v.shownOfEntry(postingsShownMax) {
 		v.needsPrintView = true
 		return nil
 	}

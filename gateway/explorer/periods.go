@@ -64,7 +64,7 @@ type span struct {
 type summed int
 
 const (
-	sumOfPeriod summed = iota // those of its days
+	sumOfPeriod summed = iota // the postings of its days
 	sumOfSide                 // only the debits of its days, or only the credits
 	sumOfAll                  // also the earlier ones, so the amounts are balances
 )

@@ -21,7 +21,6 @@ type register struct {
 // registerPage is the data of a page that is one list with filters, and possibly a summary.
 type registerPage struct {
 	report
-	Intro   string
 	Tabs    []NavLink
 	Summary *Table
 	Rows    Table
@@ -98,7 +97,7 @@ func (f filter) openItems() string {
 }
 
 func (r *register) build(v *visit) (any, error) {
-	p := &registerPage{Intro: r.intro}
+	p := &registerPage{report: report{Intro: r.intro}}
 	return p, p.run(v, r.params, func() error { return r.fill(v, p, r.statement(p.filter)) })
 }
 
@@ -149,7 +148,7 @@ const (
 // buildOpenItems shows the chosen account, or else the first for which a statement was imported.
 func buildOpenItems(v *visit) (any, error) {
 	r := &openItemRegister
-	p := &registerPage{Intro: r.intro}
+	p := &registerPage{report: report{Intro: r.intro}}
 	return p, p.run(v, r.params, func() error {
 		f := p.filter
 		err := v.each(bankAccountsSQL, func(row []juno.Value) {

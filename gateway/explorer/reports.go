@@ -135,7 +135,7 @@ func (f filter) ofTree(account, section string, further ...string) string {
 const closedSQL = "SELECT value FROM settings WHERE name = 'closed_through'"
 
 func (r *treeReport) build(v *visit) (any, error) {
-	p, params := &treePage{Intro: r.intro}, r.params
+	p, params := &treePage{report: report{Intro: r.intro}}, r.params
 	if r.name == "balance-sheet" && v.values.Get(paramBy) == "" { // it has one date, and no period
 		params = []string{paramAccount, paramTo, paramYear, paramCurrency, paramConvert, paramBy}
 	}

@@ -27,6 +27,8 @@ type Table struct {
 	Lacks juno.Index
 	// Warnings are the statement's warnings about its result.
 	Warnings []string
+	// Follows is the newest entry if the page is reloaded when another one commits; otherwise 0.
+	Follows juno.Index
 
 	last  []juno.Value // the unformatted values of the last row that is shown
 	whole juno.Query   // the statement of all rows, for a file

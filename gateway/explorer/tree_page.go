@@ -11,7 +11,6 @@ import (
 // treePage is the data of a treeReport's template.
 type treePage struct {
 	report
-	Intro    string
 	Chart    *chartPlace
 	Sections []shownTree
 	Results  []shownTree // sections without accounts, such as the net income

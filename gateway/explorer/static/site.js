@@ -204,6 +204,15 @@ function fold() {
 	}
 }
 
+// toggle folds or unfolds the account of a button, or all accounts.
+function toggle(button) {
+	if (button.dataset.fold === "none") folded.clear();
+	else if (button.dataset.fold === "all") {
+		for (const {value} of document.querySelectorAll(".fold")) folded.add(value);
+	} else if (!folded.delete(button.value)) folded.add(button.value);
+	fold();
+}
+
 // save fetches a file, and saves it only if it is complete. It tells the reader the outcome beside
 // the control that was used. If name is empty, the response names the file.
 async function save(control, name, address, options) {
@@ -280,12 +289,7 @@ document.addEventListener("click", (event) => {
 		save(button, button.dataset.receipt, `${prefix}/v1/query/receipt`,
 			{method: "POST", headers: {"Content-Type": "application/json"}, body: button.value});
 	}
-	if (button.matches(".fold") && !folded.delete(button.value)) folded.add(button.value);
-	if (button.dataset.fold === "none") folded.clear();
-	if (button.dataset.fold === "all") {
-		for (const {value} of document.querySelectorAll(".fold")) folded.add(value);
-	}
-	if (button.matches(".fold, [data-fold]")) fold();
+	if (button.matches(".fold, [data-fold]")) toggle(button);
 });
 document.addEventListener("keydown", (event) => {
 	if (event.key === "Enter" && (event.ctrlKey || event.metaKey) && event.target.form) {

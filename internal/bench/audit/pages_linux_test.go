@@ -117,8 +117,8 @@ var pages = []page{
 }
 
 // BenchmarkPages loads every page once from juno gateway. It then measures the elapsed time of the
-// slowest ones, in turns with PostgreSQL's queries for them. With -baseline it compares the CPU time
-// of every page with that release. Last, it saves files of all postings and transfers.
+// slowest ones, in turns with PostgreSQL's queries for them. With -baseline it compares the CPU
+// time of every page with that release. Last, it saves files of a year of postings and transfers.
 func BenchmarkPages(b *testing.B) {
 	dir, peer := loadBoth(b)
 	var old *gateway
