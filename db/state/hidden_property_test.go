@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 // hiddenTwins has the accounts of an entry, and its amounts in two ledgers. The amounts differ only
@@ -78,6 +79,7 @@ func (w *hiddenTwins) drawCommand(t *rapid.T) string {
 }
 
 func TestPartsRevealNoHiddenAmount(t *testing.T) {
+	testenv.Slow(t)
 	rapid.Check(t, func(t *rapid.T) {
 		w := drawTwins(t)
 		text := w.drawCommand(t)

@@ -76,6 +76,20 @@ func TestDoIsAsVariableAsItsCommand(t *testing.T) {
 	}
 }
 
+func TestPostIsVariableOnlyWithAProgram(t *testing.T) {
+	for text, want := range map[string]bool{ // order: independent checks
+		`Post debit "owner" 1 USD, credit "b" 1 USD`:            false,
+		`Post memo "(x)" debit "a" 1 USD, credit "b" 1 USD`:     false,
+		`Post ref "r" run (transfer! "a" "b" "USD" 1)`:          true,
+		"Post run ; comment\n(transfer! \"a\" \"b\" \"USD\" 1)": true,
+	} {
+		c := juno.Command{Language: juno.LanguageJournal, Text: text}
+		if got := cost.Variable(&c); got != want {
+			t.Errorf("%s: variable is %v, want %v", text, got, want)
+		}
+	}
+}
+
 // Snapshots and restores accept only elements that parse.
 func TestKeyIsAnElement(t *testing.T) {
 	l := books(t, juno.RulesJournal)

@@ -88,6 +88,11 @@ var variableWords = []string{
 // variableJournal reports whether a journal command has one of variableWords outside of strings, or
 // a Do whose command is variable.
 func variableJournal(text string) bool {
+	// Most commands are a single Post, in which only a program can be variable. The search below
+	// would be a noticeable part of their cost.
+	if strings.HasPrefix(text, "Post ") && !strings.Contains(text, "(") {
+		return false
+	}
 	for i := nextCandidate(text, 0); i < len(text); i = nextCandidate(text, i+1) {
 		switch c := text[i]; {
 		case c == '"':
