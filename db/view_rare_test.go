@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	"juno"
@@ -14,7 +15,7 @@ import (
 )
 
 // rareBooks returns an open ledger of payments, among which a few commands make or change an
-// account in every possible way, or have a cosigner.
+// account in every possible way, have a cosigner, or emit an event.
 func rareBooks(t *testing.T, entries int) *writer {
 	w, r := newBookWriter(), rand.New(rand.NewPCG(1, 0))
 	cosigner := juno.NewPrivateKey([juno.SeedBytes]byte{77})
@@ -48,6 +49,9 @@ func rareBooks(t *testing.T, entries int) *writer {
 				t.Fatal(err)
 			}
 			w.log.append(w.entry(juno.EntryCommand, c.Payload()))
+		case 7:
+			emit := fmt.Sprintf(`(emit! "seen" %d)`, i)
+			w.text("%s", []string{emit, inGroup(emit)}[r.IntN(2)])
 		default:
 			w.text(pay)
 		}
@@ -85,6 +89,7 @@ func TestRareEntriesAreIndexed(t *testing.T) {
 		"SELECT * FROM account_changes %s WHERE true %s",
 		"SELECT * FROM account_changes %s WHERE field = 'guard' AND old_value IS NOT NULL %s",
 		"SELECT *, cosigners FROM commands %s WHERE cosigners IS NOT NULL %s",
+		"SELECT * FROM events %s WHERE true %s",
 	}
 	// The index is first behind the range, then ends within it, and at last is ahead of the view.
 	for _, c := range [][2]string{
@@ -106,6 +111,67 @@ func TestRareEntriesAreIndexed(t *testing.T) {
 	for _, format := range queries {
 		text := fmt.Sprintf(format, "", "")
 		if n := entriesRead(t, e, &log.readLog, text, false); n > entries/30 {
+			t.Errorf("%s reads %d entries", text, n)
+		}
+	}
+}
+
+// Results that are too large to search leave their entries to be read.
+func TestEventsAmongLargeResults(t *testing.T) {
+	testenv.Slow(t)
+	w := rareBooks(t, 1500)
+	for i := range 40 {
+		w.text(`(emit! "large" "%d%s")`, i, strings.Repeat("x", 4000))
+	}
+	_, e, _ := countedLedger(t, w)
+	if rows := rowsFrom(t, e, "SELECT op FROM events WHERE name = 'large'", false); len(rows) != 40 {
+		t.Errorf("got %d events, want 40", len(rows))
+	}
+}
+
+// The open items of an account do not depend on the reversals of other accounts.
+func TestOpenItemsReadOnlyTheirAccount(t *testing.T) {
+	testenv.Slow(t)
+	const rounds = 1500
+	w := rareBooks(t, 0)
+	w.text(`Open "bank" kind asset floor none`)
+	for _, name := range []string{"cheque", "mistake"} {
+		w.text(`Post ref %q date 2020-01-01 debit "a" 5 USD, credit "bank" 5 USD`, name)
+	}
+	for i := range rounds {
+		w.text(`Post ref "c%d" debit "a" 1 USD, credit "b" 1 USD`, i)
+		w.text(`Reverse "c%d" ref "r%[1]d"`, i)
+	}
+	w.text(`Reverse "mistake" ref "undone" date 2020-01-02`)
+	l, e, log := countedLedger(t, w)
+	l.columns.stop()
+	const text = "SELECT reference FROM open_items('bank', '2020-12-31')"
+	if rows := rowsFrom(t, e, text, false); len(rows) != 1 || !strings.Contains(rows[0], "cheque") {
+		t.Errorf("got %q, want only the cheque", rows)
+	}
+	if n := entriesRead(t, e, &log.readLog, text, false); n > rounds/10 {
+		t.Errorf("it reads %d entries", n)
+	}
+}
+
+func TestCallersSkipEarlierRules(t *testing.T) {
+	testenv.Slow(t)
+	const entries = 7500 // the last part that is searched begins shortly before
+	w := rareBooks(t, entries)
+	upgrade := juno.ModeChange{Rules: juno.RulesShares, Nonce: 1}
+	w.log.append(w.entry(juno.EntryMode, upgrade.Payload()))
+	for _, name := range []string{"ann", "ben"} {
+		w.text(`Post by %q debit "a" 1 USD, credit "b" 1 USD`, name)
+	}
+	l, e, log := countedLedger(t, w)
+	l.columns.stop()
+	for _, order := range []string{"", " ORDER BY 1 DESC"} {
+		text := "SELECT * FROM callers" + order
+		got, want := rowsFrom(t, e, text, false), rowsFrom(t, e, text, true)
+		if len(got) != 2 || !slices.Equal(got, want) {
+			t.Errorf("%s\n got %q\nwant %q", text, got, want)
+		}
+		if n := entriesRead(t, e, &log.readLog, text, false); n > entries/4 {
 			t.Errorf("%s reads %d entries", text, n)
 		}
 	}

@@ -104,11 +104,10 @@ func CellOf(v Value) juno.Value {
 // exactCell formats a number like a juno.Amount, or as a decimal or ratio if it is too large for
 // one.
 func exactCell(r Rat) juno.Value {
-	v := juno.Value{Kind: juno.Exact, Text: r.decimal()}
-	if a, err := juno.AmountFromRat(r.Big()); err == nil {
-		v.Text = a.String()
+	if a, err := r.Amount(); err == nil {
+		return juno.Value{Kind: juno.Exact, Text: a.String()}
 	}
-	return v
+	return juno.Value{Kind: juno.Exact, Text: r.decimal()}
 }
 
 func floorMillis(t Time) int64 {

@@ -139,10 +139,14 @@ func (c *clearing) retained() Range {
 }
 
 // readReversals fills c.reversals, which tells eachItem which entries were wholly reversed. It
-// first reads all held reversals, and then the held commands that they reverse.
+// first reads the held reversals, and then the held commands that they reverse. Reversals that do
+// not post to the account can be left out, because they take back nothing of an item's amount.
 func (c *clearing) readReversals() error {
 	var targets []juno.Index
-	entries, err := c.Source.Journal(c.retained(), EntryScan{NoReversedBy: true, NoTags: true})
+	entries, err := c.Source.Journal(c.retained(), EntryScan{
+		NoReversedBy: true, NoTags: true, NoCaptures: true,
+		Lists: &Lists{Accounts: []string{c.account}},
+	})
 	err = ForEach(entries, err, func(e *Entry) error {
 		if e.Reverses == 0 {
 			return nil

@@ -26,6 +26,16 @@ func (d *decoder) cutCaller(e *decoded) error {
 	return nil
 }
 
+// calledEntries returns a superset of the entries of a range that name a caller. That leaves out
+// the history from before the ledger had rules that know callers.
+func (v *View) calledEntries(in span) (spans, error) {
+	rules, err := state.Rules(v.l.store.StateAt(min(in.to-1, v.at)))
+	if rules < juno.RulesShares {
+		return nil, err
+	}
+	return spans{in}, err
+}
+
 // callerRows is commandRows for the commands that name a caller.
 func callerRows(rows []sql.CommandRow, e *decoded) ([]sql.CommandRow, error) {
 	if e.caller == "" {

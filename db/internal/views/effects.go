@@ -1,8 +1,10 @@
 package views
 
 import (
+	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"juno"
 	"juno/db/hopper"
@@ -47,7 +49,35 @@ func (v *View) operations(
 		}
 		return rows, nil
 	}
+	if kind == string(hopper.OpEvent) {
+		return rowsOfRare(v, scan, depthOps, v.emittingEntries, make)
+	}
 	return rowsOfRange(v, scan, depthOps, make)
+}
+
+// emittingEntries returns a superset of the entries of a range that have emitted an event. Only a
+// program can do so, and its result then spells out the operation. Searching the results is cheap,
+// because the store has none for plain payments.
+func (v *View) emittingEntries(in span) (found spans, _ error) {
+	for from := in.from; from < in.to && v.ctx.Err() == nil; from += chunkEntries {
+		chunk, d := span{from, min(from+chunkEntries, in.to)}, v.newDecoder(depthResult)
+		d.bytesMax = chunkBytesScarce
+		results, err := d.results(chunk.from, chunk.to)
+		// Such long results are mostly those of programs, so the search would save little.
+		if errors.Is(err, errChunkTooLong) {
+			found = append(found, chunk)
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		for index, r := range results { // order: the caller sorts the spans
+			if strings.Contains(r.Program, string(hopper.OpEvent)) {
+				found = append(found, span{index, index + 1})
+			}
+		}
+	}
+	return found, v.ctx.Err()
 }
 
 // effects returns what a program did, nil for every other entry.
