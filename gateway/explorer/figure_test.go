@@ -28,7 +28,7 @@ func serveAwkwardBooks(t *testing.T, o gateway.Options) *reader {
 		opening("asset/bank", "expense/bank:fees", "asset/bank:euros", "asset/cash",
 			"asset/shop:till", "asset/shop:stock", "income/shop:sales", "expense/Staff",
 			"expense/Staff:Wages", "expense/rent", "equity/capital", "equity/equity:conversion",
-			"liability/loan"),
+			"liability/loan", "asset/cash:2", "asset/cash:advance"),
 		posting("2024-01-10", "bank", "capital", "5000 USD"),
 		posting("2024-03-10", "shop:till", "shop:sales", "900 USD"),
 		posting("2024-04-10", "bank:euros", "shop:sales", "70 EUR"),
@@ -48,6 +48,7 @@ func serveAwkwardBooks(t *testing.T, o gateway.Options) *reader {
 			posting("2025-04-01", "shop:till", "shop:sales", "45 USD")+" }",
 		`Reverse "both" date 2025-05-01`,
 		posting("2025-05-10", "shop:till", "shop:sales", "2000 USD"),
+		posting("2025-05-11", "cash:2", "cash:advance", "9 USD"),
 		posting("2026-01-02", "cash", "shop:sales", "64 USD"))
 }
 
@@ -58,6 +59,7 @@ var reportsWithLinks = strings.Fields(`/tree /cash /tree?account=shop /trial-bal
 	/balance-sheet /balance-sheet?to=2024-06-30 /balance-sheet?to=2025-04-30
 	/balance-sheet?to=2025-06-30&convert=USD /balance-sheet?by=year
 	/balance-sheet?by=prior+year&to=2025-12-31&year=2024-04-01 /balance-sheet?by=year&convert=EUR
+	/balance-sheet?section=equity /balance-sheet?section=retained+earnings
 	/income-statement /income-statement?from=2025-01-01&to=2025-03-30
 	/income-statement?by=quarter&from=2024-10-01&to=2025-06-30 /income-statement?account=Staff
 	/income-statement?by=year&convert=USD /income-statement?currency=EUR&convert=USD

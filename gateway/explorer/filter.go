@@ -73,7 +73,7 @@ type filterField struct {
 
 // fields has the input of each parameter that a form can show.
 var fields = map[string]filterField{
-	paramAccount:   {Label: "Account", Type: "search", Placeholder: "with its subaccounts"},
+	paramAccount:   {Label: "Account", Type: "search", Placeholder: "with subaccounts"},
 	paramFrom:      {Label: "From", Type: "date"},
 	paramTo:        {Label: "To", Type: "date"},
 	paramCurrency:  {Label: "Currency", Type: "search"},

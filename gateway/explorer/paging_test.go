@@ -101,6 +101,13 @@ func TestShortLists(t *testing.T) {
 	r.checkPages("/?", `\bQ[A-Z]{2} holds`, 12, 1)
 	r.checkPages("/entries/4?", `/Q[A-Z]{2}\b`, 200, 1)
 
+	var postings []string
+	for i := range 201 {
+		postings = append(postings, fmt.Sprintf(`debit "x" 7 %s, credit "y" 7 %[1]s`, code(i)))
+	}
+	r.site.submit(t, "bank", `Post ref "all" `+strings.Join(postings, ", "))
+	r.checkPages("/journal?reference=all", `\bQ[A-Z]{2} 7 7`, 200, 1)
+
 	var functions string
 	for i := range 201 {
 		r.site.submit(t, "bank",

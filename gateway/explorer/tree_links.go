@@ -1,7 +1,5 @@
 package explorer
 
-import "slices"
-
 // amountLink returns the target of a row's amount in the column of a span, or "" if no page has
 // that amount as its total. See figurePath.
 type amountLink func(s span, currency string) string
@@ -10,19 +8,20 @@ type amountLink func(s span, currency string) string
 // accounts of the section below it. The empty name stands for the whole section.
 func (w *treeWriter) accountLink(name string, alone bool) amountLink {
 	f, section := w.filter, w.tree.section
+	subaccounts := f[paramSubaccounts]
 	if alone {
-		return w.figureLink(name, without, section)
+		subaccounts = without
 	}
-	// Two reports add up accounts by a rule that neither a statement nor the journal has: the cash,
-	// and the trial balance with its columns for debit and credit balances.
 	if w.report() != cashName && w.report() != trialName {
-		return w.figureLink(name, f[paramSubaccounts], section)
+		return w.figureLink(name, subaccounts, section)
 	}
-	turnover := w.figureLink(name, f[paramSubaccounts], "")
+	// The sections of these two reports are no kinds, and they add up accounts by a rule that
+	// neither a statement nor the journal has: only cash, or debit and credit balances apart.
+	postings := w.figureLink(name, subaccounts, "")
 	return func(s span, currency string) string {
 		switch {
-		case s.sum == sumOfSide:
-			return turnover(s, currency)
+		case alone || s.sum == sumOfSide:
+			return postings(s, currency)
 		case name == f[paramAccount]: // this page is the list of its accounts
 			return ""
 		}
@@ -36,9 +35,6 @@ func (w *treeWriter) figureLink(account, subaccounts, kind string, pairs ...stri
 	converted := f[paramConvert] != ""
 	if converted && f[paramSection] != "" && w.layout.periods == nil && account == f[paramAccount] {
 		return nil // the link would lead back to this page
-	}
-	if kind == sectionMaybeCash {
-		kind = "asset"
 	}
 	// A row can have dozens of columns, so the part that they share is made once.
 	var row, rowCurrency string
@@ -79,11 +75,12 @@ func (w *treeWriter) totalLink() amountLink {
 	switch {
 	case section == sectionNetIncome && w.layout.periods != nil:
 		return func(s span, _ string) string { return w.incomeOf(s, f[paramCurrency]) }
-	case w.tree.computed != nil:
+	case w.tree.computed != nil && f[paramSection] == "":
 		return w.earningsLink(kindEquityAndEarnings)
 	case section == sectionNetIncome:
 		return w.earningsLink(kindEarnings)
-	case section == sectionExchange || section == sectionLiabilitiesAndEquity:
+	case w.tree.computed != nil, section == sectionExchange,
+		section == sectionLiabilitiesAndEquity:
 		return nil
 	}
 	return w.accountLink(f[paramAccount], false)
@@ -108,7 +105,7 @@ func (w *treeWriter) earningsLink(kind string, pairs ...string) amountLink {
 // The name leads to the page that explains the last column.
 func (w *treeWriter) computedLinks(section string) (string, amountLink) {
 	last := w.layout.spans[len(w.layout.spans)-1]
-	year, currency := w.yearOf(last), w.filter[paramCurrency]
+	year, currency := w.layout.yearOf(last), w.filter[paramCurrency]
 	switch {
 	case section == sectionExchange || section == sectionEarnings:
 		href := w.incomeOf(span{from: year, to: last.to}, currency)
@@ -116,32 +113,24 @@ func (w *treeWriter) computedLinks(section string) (string, amountLink) {
 			return href, nil
 		}
 		return href, func(s span, currency string) string {
-			return w.incomeOf(span{from: w.yearOf(s), to: s.to}, currency)
+			return w.incomeOf(span{from: w.layout.yearOf(s), to: s.to}, currency)
 		}
 	case year == firstDate: // there are no earlier years
 		return "", nil
 	case year != "":
 		last.to = addDate(year, 0, -1)
 	}
-	return w.incomeOf(span{to: last.to}, currency), func(s span, currency string) string {
+	href := w.incomeOf(span{to: last.to}, currency)
+	if w.filter[paramConvert] != "" {
+		return href, nil
+	}
+	return href, func(s span, currency string) string {
 		// A trial balance keeps the closing entries of its year in the accounts.
 		if w.report() == trialName {
 			return w.earningsLink(kindEarnings)(span{to: last.to}, currency)
 		}
-		if link := w.earningsLink(kindEarnings, paramRetained, w.yearOf(s)); link != nil {
-			return link(s, currency)
-		}
-		return ""
+		return w.earningsLink(kindEarnings, paramRetained, w.layout.yearOf(s))(s, currency)
 	}
-}
-
-// yearOf is layout.yearOf, but returns "" if a balance sheet has all earnings in one row.
-func (w *treeWriter) yearOf(s span) string {
-	apart := func(t *tree) bool { return t.section == sectionEarnings }
-	if w.tree.computed != nil && !slices.ContainsFunc(w.tree.computed, apart) {
-		return ""
-	}
-	return w.layout.yearOf(s)
 }
 
 // incomeOf returns the address of the income statement of a span.
