@@ -13,6 +13,8 @@ import (
 	"golang.org/x/text/encoding/ianaindex"
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
+
+	"juno/internal/text/textfile"
 )
 
 // textFile is a file that is read as text. Its encoding is never guessed, because a wrong guess
@@ -50,26 +52,9 @@ func (o *Options) textOf(data *io.SectionReader) *textFile {
 // open returns the text as UTF-8, with LF for every line end. The reader fails with an [*Error] at
 // a zero byte, and at bytes that are not in the encoding.
 func (t *textFile) open() io.Reader {
-	named := transform.Nop.(transform.Transformer)
-	if t.encoding != nil {
-		named = t.encoding.NewDecoder()
-	}
 	r := transform.NewReader(io.NewSectionReader(t.data, 0, t.data.Size()),
-		transform.Chain(unicode.BOMOverride(named), encoding.UTF8Validator))
-	return &textLines{r: bufio.NewReader(r), remedy: t.remedy, converted: t.isConverted()}
-}
-
-// isConverted reports whether the text is in another encoding than UTF-8.
-func (t *textFile) isConverted() bool {
-	var mark [2]byte
-	_, _ = t.data.ReadAt(mark[:], 0) // reading the text reports any error
-	switch string(mark[:]) {
-	case "\xff\xfe", "\xfe\xff":
-		return true
-	case "\xef\xbb":
-		return false
-	}
-	return t.encoding != nil && t.encoding != unicode.UTF8
+		transform.Chain(textfile.NewDecoder(t.encoding), encoding.UTF8Validator))
+	return &textLines{r: bufio.NewReader(r), remedy: t.remedy}
 }
 
 // readAll returns the whole text.
@@ -83,22 +68,16 @@ func (t *textFile) readAll() (string, error) {
 // endOfFile is the Ctrl-Z with which DOS programs end a file.
 const endOfFile = 0x1a
 
-// replacementBytes is U+FFFD in UTF-8.
-const replacementBytes = 0xefbfbd
-
 // textLines is a reader that turns CR and CRLF into LF, and counts the lines for its errors. It
 // drops a Ctrl-Z after the last line. In a file with CR it drops every Ctrl-Z, because the stored
 // references of such files' rows were derived from their texts without it.
 type textLines struct {
 	r      *bufio.Reader
 	remedy string
-	ended  int    // the number of lines that have ended
-	last   uint32 // the last bytes that were read
+	ended  int  // the number of lines that have ended
+	last   byte // the last byte that was read
 	hasCR  bool
-	// converted says that the text comes from one of the library's decoders. They report no errors,
-	// but write the replacement character for bytes that they cannot read.
-	converted bool
-	err       error
+	err    error
 }
 
 func (l *textLines) Read(p []byte) (n int, _ error) {
@@ -108,6 +87,8 @@ func (l *textLines) Read(p []byte) (n int, _ error) {
 	}
 	if errors.Is(l.err, encoding.ErrInvalidUTF8) {
 		l.err = &Error{Line: l.ended + 1, Cause: "the text is not UTF-8: " + l.remedy}
+	} else if errors.Is(l.err, textfile.ErrDamaged) {
+		l.err = &Error{Line: l.ended + 1, Cause: l.err.Error()}
 	}
 	return n, l.err
 }
@@ -115,13 +96,8 @@ func (l *textLines) Read(p []byte) (n int, _ error) {
 // convert rewrites a chunk in place, and returns its new length.
 func (l *textLines) convert(p []byte) (n int) {
 	for i, c := range p {
-		before := byte(l.last)
-		l.last = l.last<<8 | uint32(c)
-		switch {
-		case l.last&0xffffff == replacementBytes && l.converted:
-			l.err = &Error{Line: l.ended + 1, Cause: "the text is damaged, or is in another " +
-				"encoding: export it again, or save it as UTF-8"}
-			return n
+		before := l.last
+		switch l.last = c; {
 		case c > endOfFile:
 		case c == 0:
 			l.err = &Error{Line: l.ended + 1, Cause: "the text has a zero byte, so the file is " +

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 )
@@ -14,10 +15,46 @@ import (
 // ErrZeroBytes is returned for binary data, for UTF-32, and for UTF-16 without a byte order mark.
 var ErrZeroBytes = errors.New("the text has zero bytes, as UTF-16 has: save it as UTF-8")
 
-// decoded removes a byte order mark, and converts the UTF-16 that one announces to UTF-8.
-func decoded(r io.Reader) io.Reader {
-	return transform.NewReader(r, unicode.BOMOverride(transform.Nop))
+// ErrDamaged is returned for bytes that the text's encoding does not have, such as half a
+// character of UTF-16.
+var ErrDamaged = errors.New("the text is damaged, or is in another encoding: export it again, " +
+	"or save it as UTF-8")
+
+// NewDecoder returns a transformer that converts a text to UTF-8, and removes its byte order mark.
+// A text without a mark is in the encoding named, or passes unchanged if that is nil. If it is
+// unicode.UTF8, invalid bytes become U+FFFD without an error.
+func NewDecoder(named encoding.Encoding) transform.Transformer {
+	if named == nil {
+		return &decoder{Transformer: unicode.BOMOverride(transform.Nop)}
+	}
+	convert := unicode.BOMOverride(named.NewDecoder())
+	return &decoder{Transformer: convert, named: named != unicode.UTF8}
 }
+
+// decoder fails with ErrDamaged where a conversion yields U+FFFD. The library reports no errors,
+// and writes that character for the bytes that it cannot read.
+type decoder struct {
+	transform.Transformer
+	named             bool // a text without a mark is converted too
+	started, converts bool
+}
+
+func (d *decoder) Transform(dst, src []byte, atEOF bool) (written, read int, err error) {
+	if !d.started {
+		begins := func(mark string) bool { return bytes.HasPrefix(src, []byte(mark)) }
+		d.converts = begins("\xff\xfe") || begins("\xfe\xff") || d.named && !begins("\ufeff")
+	}
+	written, read, err = d.Transformer.Transform(dst, src, atEOF)
+	d.started = d.started || read > 0
+	if d.converts {
+		if at := bytes.Index(dst[:written], []byte("\ufffd")); at >= 0 {
+			return at, read, ErrDamaged
+		}
+	}
+	return written, read, err
+}
+
+func decoded(r io.Reader) io.Reader { return transform.NewReader(r, NewDecoder(nil)) }
 
 // Decode returns a file's text without the byte order mark. Line ends stay as they are.
 func Decode(data []byte) (string, error) {

@@ -26,7 +26,7 @@ func inUTF32(order binary.AppendByteOrder, text string) (data []byte) {
 }
 
 func TestEverySavedFormHasTheSameLines(t *testing.T) {
-	want := []string{"# Größe", "", "a = 😀\ufffd"}
+	want := []string{"# Größe", "", "a = 😀"}
 	for _, end := range []string{"\n", "\r\n", "\r"} {
 		for _, last := range []string{"", end, end + " " + end} {
 			text := strings.Join(want, end) + last
@@ -44,7 +44,9 @@ func TestEverySavedFormHasTheSameLines(t *testing.T) {
 			}
 		}
 	}
-	for data, want := range map[string]string{"": "", "\xff\xfe": "", "\xef\xbb": "\xef\xbb"} {
+	for data, want := range map[string]string{
+		"": "", "\xff\xfe": "", "\xef\xbb": "\xef\xbb", "\ufeff\ufffd": "\ufffd",
+	} {
 		if got, err := Decode([]byte(data)); err != nil || got != want {
 			t.Errorf("Decode(%q) = %q, %v", data, got, err)
 		}
@@ -53,13 +55,23 @@ func TestEverySavedFormHasTheSameLines(t *testing.T) {
 
 func TestUnreadableTextIsRefused(t *testing.T) {
 	for data, want := range map[string]string{
-		"#\x00\n\x00":      "zero bytes",
-		"a\n\xff\xfeb\x00": "line 2: the text has zero bytes",
+		"\xff\xfea\x00\n\x00b":                          "line 2: the text is damaged",
+		"\xff\xfe\x3d\xd8a\x00\n\x00":                   "line 1: the text is damaged",
+		"\xfe\xff\x00\n\xde\x00":                        "line 2: the text is damaged",
+		"#\x00\n\x00":                                   "zero bytes",
+		"a\n\xff\xfeb\x00":                              "line 2: the text has zero bytes",
 		string(inUTF32(binary.LittleEndian, "\ufeffa")): "zero bytes",
 		string(inUTF32(binary.BigEndian, "\ufeffa")):    "zero bytes",
 	} {
 		if _, err := Lines([]byte(data)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %v, want %s", data, err, want)
+		}
+		if text, err := Decode([]byte(data)); err == nil {
+			t.Errorf("%q is decoded as %q", data, text)
+		}
+		if _, err := io.ReadAll(decoded(iotest.OneByteReader(strings.NewReader(data)))); errors.Is(
+			err, ErrDamaged) != strings.Contains(want, "damaged") {
+			t.Errorf("%q, byte by byte: %v", data, err)
 		}
 	}
 }
