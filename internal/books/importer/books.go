@@ -98,19 +98,27 @@ const inList = " IN (SELECT value FROM json_each(?))"
 func eachIn[T any](
 	b *books, query string, values []T, visit func([]juno.Value) error, before ...string,
 ) error {
+	return eachList(values, func(_ []T, list string) error {
+		return b.each(query, visit, append(before, list)...)
+	})
+}
+
+// eachList calls visit with the parts of values that fit into a request, and their JSON arrays.
+func eachList[T any](values []T, visit func(part []T, list string) error) error {
 	for len(values) > 0 {
-		list := []byte{'['}
-		for ; len(values) > 0 && len(list) < listBytesMax; values = values[1:] {
-			item, err := json.Marshal(values[0])
+		list, n := []byte{'['}, 0
+		for ; n < len(values) && len(list) < listBytesMax; n++ {
+			item, err := json.Marshal(values[n])
 			if err != nil {
 				return err
 			}
 			list = append(append(list, item...), ',')
 		}
 		list[len(list)-1] = ']'
-		if err := b.each(query, visit, append(before, string(list))...); err != nil {
+		if err := visit(values[:n], string(list)); err != nil {
 			return err
 		}
+		values = values[n:]
 	}
 	return nil
 }

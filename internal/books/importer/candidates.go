@@ -228,9 +228,14 @@ func (c *checker) usesOf(references []string) (map[string][]use, error) {
 	references = slices.DeleteFunc(references, c.isUnused)
 	slices.Sort(references)
 	references = slices.Compact(references)
-	err := eachIn(c.books, usesWhere+"reference"+inList, references, func(row []juno.Value) error {
-		uses[row[0].Text] = append(uses[row[0].Text], c.useOf(row))
-		return nil
+	// For a long list, the ledger hashes the table instead of looking up each reference. The bounds
+	// keep it from reading the whole table for every list.
+	const query = usesWhere + "reference BETWEEN ? AND ? AND reference" + inList
+	err := eachList(references, func(part []string, list string) error {
+		return c.books.each(query, func(row []juno.Value) error {
+			uses[row[0].Text] = append(uses[row[0].Text], c.useOf(row))
+			return nil
+		}, part[0], part[len(part)-1], list)
 	})
 	return uses, err
 }
