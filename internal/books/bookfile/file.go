@@ -141,6 +141,8 @@ type File struct {
 	idsCount    bool     // the ids count up from 0 or 1
 	rowNumbers  bool     // the ids are taken for row numbers, and give no references
 	checked     []string // what was checked, for Interpretation
+	// unlessBalanced refuses a row that may be a total, unless the balances confirm the rows.
+	unlessBalanced error
 
 	scales  map[string]int // the ledger's decimal places by currency, under MinorUnit
 	factors memoized[factor]
@@ -246,6 +248,9 @@ func (f *File) classifyRows() (err error) {
 		if err = step(); err != nil {
 			break
 		}
+	}
+	if err != nil {
+		err = cmp.Or(f.unlessBalanced, err)
 	}
 	return cmp.Or(f.checkCells(), err)
 }

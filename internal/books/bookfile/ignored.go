@@ -149,6 +149,9 @@ func (f *File) adoptColumns() error {
 // vetReading orders the rows, and refuses the reading if something in the file contradicts it.
 func (f *File) vetReading() error {
 	err := f.orderRows()
+	if err != nil || !f.isBalanced() {
+		err = cmp.Or(f.unlessBalanced, err)
+	}
 	if f.Exported || f.source != nil || len(f.order) == 0 { // these formats are unambiguous
 		return err
 	}
@@ -158,7 +161,7 @@ func (f *File) vetReading() error {
 		return refusal
 	}
 	for _, step := range []func() error{
-		f.vetStatuses, f.vetAmounts, f.vetCurrencies, f.vetLastRows, f.findFeeRows, f.vetCard,
+		f.vetStatuses, f.vetAmounts, f.vetCurrencies, f.findFeeRows, f.vetCard,
 		f.findContinuations, f.vetAccountColumn, f.vetRefunds,
 	} {
 		if err == nil {

@@ -10,11 +10,13 @@ import (
 // This file handles labelled rows: rows with a date whose text names a balance, such as
 // "2026-01-01, Opening balance, 500.00". Posting such a row would count money that never moved.
 
-// labelStarts holds the first three letters of every name that balanceLabel accepts. It rules out
+// labelStarts holds the first three letters of every name that balanceName accepts. It rules out
 // most texts before they are folded, which is slow.
 var labelStarts = func() map[[3]byte]bool {
 	all := map[[3]byte]bool{}
-	for _, names := range []map[string]bool{openingWords, closingWords, dayBalanceWords} {
+	for _, names := range []map[string]bool{
+		openingWords, closingWords, dayBalanceWords, balanceWords,
+	} {
 		for name := range names {
 			all[[3]byte{name[0], name[1], name[2]}] = true
 		}
@@ -29,30 +31,42 @@ type label struct {
 	daily  bool // it names the balance of a day, which cannot be a shop's name
 }
 
-// balanceLabel looks for a text in r that is the name of a balance, perhaps followed by a date.
+// balanceLabel looks for a text in r that names an opening or a closing balance.
 func (f *File) balanceLabel(r *row) (label, bool) {
 	for _, of := range [...]role{roleMemo, rolePayee, roleType} {
-		s := r.raw(f.at[of])
-		// Setting the bit of ' ' makes an ASCII letter lower case.
-		if len(s) < 3 || len(s) > 80 || !labelStarts[[3]byte{s[0] | ' ', s[1] | ' ', s[2] | ' '}] {
-			continue
-		}
-		all := words(s)
-		// The name has up to three words. The next word, if there is one, must begin with a digit,
-		// name a month, or be a word such as "as" in "as of".
-		for n := min(len(all), 3); n > 0; n-- {
-			if n < len(all) && !isDigit(all[n][0]) && !asOfWords[all[n]] && months[all[n]] == 0 {
-				continue
-			}
-			switch name := fold(strings.Join(all[:n], "")); {
-			case openingWords[name]:
-				return label{openingRow, f.at[of], false}, true
-			case closingWords[name], dayBalanceWords[name]:
-				return label{closingRow, f.at[of], dayBalanceWords[name]}, true
-			}
+		if kind, daily := balanceName(r.raw(f.at[of])); kind == openingRow || kind == closingRow {
+			return label{kind, f.at[of], daily}, true
 		}
 	}
 	return label{}, false
+}
+
+// balanceName reads the name of a balance, perhaps followed by a date, for an import and for
+// read_csv. kind is openingRow, closingRow, textRow for another balance, or else dataRow. daily
+// says that it is the balance of a day.
+func balanceName(s string) (kind rowKind, daily bool) {
+	// Setting the bit of ' ' makes an ASCII letter lower case.
+	if len(s) < 3 || len(s) > 80 ||
+		isASCII(s[:3]) && !labelStarts[[3]byte{s[0] | ' ', s[1] | ' ', s[2] | ' '}] {
+		return dataRow, false
+	}
+	all := words(s)
+	// The name has up to three words. The next word, if there is one, must begin with a digit, name
+	// a month, or be a word such as "as" in "as of".
+	for n := min(len(all), 3); n > 0; n-- {
+		if n < len(all) && !isDigit(all[n][0]) && !asOfWords[all[n]] && months[all[n]] == 0 {
+			continue
+		}
+		switch name := fold(strings.Join(all[:n], "")); {
+		case openingWords[name]:
+			return openingRow, false
+		case closingWords[name], dayBalanceWords[name]:
+			return closingRow, dayBalanceWords[name]
+		case balanceWords[name]:
+			return textRow, false
+		}
+	}
+	return dataRow, false
 }
 
 // surveyLabelled surveys a row that may be a balance. It leaves the row out of the counts of signs,

@@ -218,15 +218,20 @@ var (
 		previous balance, balance brought forward, brought forward, balance forward, anfangssaldo,
 		anfangsbestand, alter kontostand, alter saldo, startsaldo, solde initial, ancien solde,
 		solde précédent, saldo inicial, saldo anterior, beginsaldo, vorig saldo,
-		saldo iniziale, saldo początkowe, ingående saldo, likutis pradžiai, algsaldo`)
+		saldo iniziale, saldo początkowe, ingående saldo, likutis pradžiai, algsaldo,
+		vortrag, saldovortrag, à nouveau, report à nouveau, brought down, balance brought down,
+		balance b/f, balance b/d, bal b/f, bal b/d`)
 	closingWords = keywords(`closing balance, ending balance, end balance, final balance,
 		new balance, balance carried forward, carried forward, endsaldo, endbestand, schlusssaldo,
 		neuer kontostand, neuer saldo, solde final, nouveau solde, saldo final, eindsaldo,
-		nieuw saldo, saldo finale, saldo końcowe, utgående saldo, likutis pabaigai`)
+		nieuw saldo, saldo finale, saldo końcowe, utgående saldo, likutis pabaigai,
+		carried down, balance carried down, balance c/f, balance c/d, bal c/f, bal c/d`)
 	dayBalanceWords = keywords(`daily balance, day end balance, eod balance, tagessaldo,
 		tagesendsaldo, solde du jour, saldo del día, saldo do dia, saldo dia, saldo diario,
 		dagsaldo`)
-	// balanceWords name a balance without saying whether it opens or closes the period.
-	balanceWords = keywords(`balance, current balance, available balance, saldo, kontostand, solde`)
-	asOfWords    = keywords(`as, at, on, vom, am, zum, per, au, le, al, a, en, op`)
+	// balanceWords name a balance without saying whether it opens or closes the period. A dated
+	// row with such a name can be a transaction: "Übertrag" also means a transfer.
+	balanceWords = keywords(`balance, current balance, available balance, saldo, kontostand, solde,
+		übertrag, riporto`)
+	asOfWords = keywords(`as, at, on, vom, am, zum, per, au, le, al, a, en, op`)
 )

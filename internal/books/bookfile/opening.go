@@ -24,7 +24,7 @@ type Opening struct {
 	// balance whatever the rows are, so that agreement proves nothing.
 	Derived bool
 	// Late says that the balance may include transactions after the file's last row. If the books
-	// agree with it, that confirms them, but a difference is not an error. Late implies Derived.
+	// agree with it, that confirms them, but a difference need not be an error. It implies Derived.
 	Late bool
 	// Unproven, if not empty, says why Amount may not be the booked balance, and names the flags
 	// that confirm it. It is set for a late balance, and for a column such as "Available balance".

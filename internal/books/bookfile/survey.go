@@ -178,6 +178,12 @@ func (f *File) classify(r *row) (rowKind, error) {
 			r.raw(f.at[roleStatus]) == "" && namesTotal(r.cells) {
 			return totalRow, nil
 		}
+		// The user says that such a row is a total. checkTotals still compares it with the rows, so
+		// that no transaction is lost for lack of its date.
+		if kind, err := f.statusKind(r); kind == dataRow && err == nil &&
+			f.options.balanceRows == "skip" {
+			return totalRow, nil
+		}
 	}
 	return f.statusKind(r)
 }
@@ -240,6 +246,9 @@ func (f *File) surveyData(r *row) error {
 // timeAlone matches a time without a date. Excel saves 2026-11-25 20:42:42.401 as 42:42.4.
 var timeAlone = regexp.MustCompile(`^\d\d?(:\d\d){1,2}([.,]\d+)?$`)
 
+const undatedHint = "; give the row a date if it is a transaction, or --balance-rows skip if it " +
+	"is a total"
+
 // surveyRow adds the date, the numbers and the possible directions of a row to the surveys of their
 // columns. It fails for a cell that cannot be a date or a number. A row may lack its date only if
 // it names an account, as a further posting of a journal's entry does.
@@ -257,9 +266,13 @@ func (f *File) surveyRow(r *row) error {
 			"export the file again, and do not save it in a spreadsheet%s",
 			f.roleHint(f.at[roleDate]))
 	} else if cell != "" {
-		return f.fault(r, f.at[roleDate], "not a date%s", f.roleHint(f.at[roleDate]))
+		hint := f.roleHint(f.at[roleDate])
+		if len(f.order) > 1 && !isDigit(r.text(f.at[roleDate])[0]) {
+			hint = undatedHint
+		}
+		return f.fault(r, f.at[roleDate], "not a date%s", hint)
 	} else if f.undated = true; r.raw(f.at[roleAccount]) == "" {
-		return f.fault(r, f.at[roleDate], "the date is missing")
+		return f.fault(r, f.at[roleDate], "the date is missing"+undatedHint)
 	}
 	for _, i := range f.money {
 		if cell := r.raw(i); !isBlank(cell) {

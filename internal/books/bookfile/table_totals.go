@@ -10,15 +10,6 @@ import (
 // it. This file says what each row of a Table is named like. The totalSearch, which an import uses
 // too, then compares those rows with the sums.
 
-// These folded words label a balance that is carried to the next page or period, and one that is
-// brought from an earlier one.
-var (
-	carriedWords = keywords(`übertrag, riporto, carried down, balance carried down, balance c/f,
-		balance c/d, bal c/f, bal c/d`)
-	broughtWords = keywords(`vortrag, saldovortrag, à nouveau, report à nouveau, brought down,
-		balance brought down, balance b/f, balance b/d, bal b/f, bal b/d`)
-)
-
 // totalNamer names the rows of a Table for a totalSearch.
 type totalNamer struct {
 	*tableReader
@@ -159,9 +150,6 @@ func (n *totalNamer) nameOf(k int) (name totalName) {
 			return noTotal
 		}
 	}
-	if name == noTotal && k > 1 && n.isBare(k) {
-		return unnamedTotal
-	}
 	return name
 }
 
@@ -188,27 +176,13 @@ func (n *totalNamer) reportBalance(r *row, closes bool) {
 // cellLabel is what a text says about its row.
 type cellLabel struct {
 	totalLabel
-	// balance is openingRow, closingRow, textRow for another balance, or else dataRow.
-	balance rowKind
+	balance rowKind // see balanceName
 }
 
 // labelOf reads a text. It is called for most cells.
 func labelOf(text string) cellLabel {
-	label, all := cellLabel{totalLabelOf(text), dataRow}, words(text)
-	key := umlauts.Replace(strings.Join(all, ""))
-	switch {
-	case openingWords[key] || broughtWords[key]:
-		label.balance = openingRow
-	case closingWords[key] || carriedWords[key] || dayBalanceWords[key]:
-		label.balance = closingRow
-	case balanceWords[key]:
-		label.balance = textRow
-	// The name of a balance may be followed by its date.
-	case len(all) > 1 && allDigits(all[len(all)-1]):
-		if kind := labelKind([]string{text}); kind == openingRow || kind == closingRow {
-			label.balance = kind
-		}
-	}
+	label := cellLabel{totalLabel: totalLabelOf(text)}
+	label.balance, _ = balanceName(text)
 	// In a list of figures, turnover is an ordinary item.
 	if label.name == turnover {
 		label.name = noTotal
@@ -231,19 +205,6 @@ func (n *totalNamer) namesGroup(k, i int, group string) bool {
 		return strings.EqualFold(cell, group)
 	})
 	return n.cells[group] && !own || k > 0 && isValue(n.data[0].raw(i))
-}
-
-// isBare reports whether row k has nothing but amounts, although the first row begins with a cell
-// that would name it.
-func (n *totalNamer) isBare(k int) bool {
-	r := &n.data[k]
-	begins := slices.IndexFunc(n.data[0].cells, func(cell string) bool { return cell != "" })
-	if r.raw(begins) != "" {
-		return false
-	}
-	return !slices.ContainsFunc(r.cells, func(cell string) bool {
-		return cell != "" && kindOfCell(cell) != numberCell && !isKnownUnit(cell)
-	})
 }
 
 // sumColumns returns the columns in which a total would have its sums. Among the columns where the

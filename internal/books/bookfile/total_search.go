@@ -1,8 +1,6 @@
 package bookfile
 
 import (
-	"fmt"
-	"maps"
 	"slices"
 
 	"juno"
@@ -11,7 +9,7 @@ import (
 // An import and read_csv tell totals from data by one rule. A row is a total if it has both the
 // label of one and the sum of other rows. A label without the sum is unclear, unless it may be the
 // name of a shop. A sum without a label is data, unless it would hardly be chance; see
-// unnamedCause.
+// unnamed_totals.go and subtotals.go.
 
 // isUnlikelySum reports whether some rows would hardly add up to an amount by chance. Round amounts
 // such as 20 + 30 = 50 often do. Three or more rows rarely add up to the cent.
@@ -36,6 +34,10 @@ type totalSearch struct {
 	section, whole tallies // the sums of the rows since the last total, and of all rows
 	inSection, all int     // the numbers of rows in section and in whole
 	closed         bool    // a total ended the section
+	// cells has the amounts of the current row. undatedDiffers says that a total without a date,
+	// which the search does not decide about, differs from the rows.
+	cells          []cellTally
+	undatedDiffers bool
 	sumEvidence
 }
 
@@ -55,7 +57,7 @@ func newTotalSearch(f *File) *totalSearch {
 // run finds the totals. It first goes by the labels alone. If all those totals agree with the rows,
 // they confirm that the rows above them are data, whatever sums these happen to have.
 func (t *totalSearch) run() error {
-	if len(t.names) > 0 {
+	if len(t.names) > 0 || slices.Contains(t.kinds, totalRow) {
 		unclear, lastTotal, err := t.rehearse(len(t.kinds))
 		if err != nil {
 			return err
@@ -87,6 +89,9 @@ func (t *totalSearch) rehearse(confirmed int) (unclear []unclearTotal, lastTotal
 			lastTotal = i
 		}
 	}
+	if other.undatedDiffers {
+		lastTotal = 0
+	}
 	copy(t.kinds, kinds)
 	return other.unclear, lastTotal, err
 }
@@ -95,9 +100,7 @@ func (t *totalSearch) rehearse(confirmed int) (unclear []unclearTotal, lastTotal
 // transactions that seems to be their total comes last, when their sum is known.
 func (t *totalSearch) pass() error {
 	t.section, t.whole = tallies{}, tallies{}
-	t.sumEvidence = sumEvidence{
-		common: everyCell, terms: map[int]int{}, sectionTerms: map[int]int{},
-	}
+	t.sumEvidence = sumEvidence{common: everyCell, listed: t.newListedRows()}
 	var r row
 	var above []int // the totals that precede all rows
 	balance := ""
@@ -112,6 +115,8 @@ func (t *totalSearch) pass() error {
 		_, labelled := t.labels[i]
 		switch kind := t.kinds[i]; {
 		case kind == totalRow:
+			t.undatedDiffers = t.undatedDiffers ||
+				t.checkTotal(&r, t.section) != nil && t.checkTotal(&r, t.whole) != nil
 			t.seeTotal(&r)
 		case labelled || kind != dataRow && kind != skippedRow:
 		case t.names[i] >= turnover && t.all == 0 && !moves:
@@ -124,19 +129,26 @@ func (t *totalSearch) pass() error {
 	// turns out to be no total to t.whole, so each call gets a fresh copy.
 	whole, all := t.whole, t.all
 	for _, i := range above {
-		t.whole, t.all = maps.Clone(whole), all
+		t.whole, t.all = whole.with(nil), all
 		if err := t.rows.read(i, &r); err != nil {
 			return err
 		}
 		t.settleRow(&r, false)
 	}
-	return nil
+	err := t.findSubtotals()
+	// A row that is unclear for several reasons keeps the first.
+	slices.SortStableFunc(t.unclear, func(a, b unclearTotal) int { return a.index - b.index })
+	t.unclear = slices.CompactFunc(t.unclear, func(a, b unclearTotal) bool {
+		return a.index == b.index
+	})
+	return err
 }
 
 // settleRow decides whether r is a total, is unclear, or is data, which it adds to the sums. moves
 // says that the running balance changes in r.
 func (t *totalSearch) settleRow(r *row, moves bool) {
 	name := t.names[r.index]
+	t.cells = t.tallyRow(r, t.cells[:0])
 	// last says that no ordinary transaction in the row's currency follows. Ordinary transactions
 	// are the rows that are not named like a total or a balance. sure says that the name cannot be
 	// a shop's.
@@ -164,7 +176,8 @@ func (t *totalSearch) settleRow(r *row, moves bool) {
 		(fits(t.section, t.inSection) || fits(t.whole, t.all)):
 		t.seeTotal(r)
 		if name == unnamedTotal {
-			t.unclear = append(t.unclear, unclearTotal{r.index, r.line, sumOfRows})
+			t.list(r)
+			t.flag(r, sumOfRows)
 			return
 		}
 		t.kinds[r.index], t.totals = totalRow, append(t.totals, row{index: r.index, line: r.line})
@@ -175,56 +188,30 @@ func (t *totalSearch) settleRow(r *row, moves bool) {
 	// A row whose name may be a shop's is a transaction too, unless it has other signs of a total.
 	case !sure:
 		if r.index > t.confirmed && t.flagUnnamed(r) {
+			t.list(r)
 			return
 		}
-	case t.flagGroups(r, 1):
-		return
 	default:
-		t.unclear = append(t.unclear, unclearTotal{
-			r.index, r.line,
-			"the row is named like a total, but " + t.mismatch(r),
-		})
+		t.flag(r, "the row is named like a total, but "+t.mismatch(r))
 		// Unless the user skips such rows, the search goes on as if the row were data.
 		if t.options.balanceRows == "skip" {
+			t.list(r)
 			return
 		}
 	}
 	// The row is a transaction. After a total, it begins a new section.
 	if t.closed {
 		t.section, t.inSection, t.closed = tallies{}, 0, false
-		clear(t.sectionTerms)
 	}
 	t.seeData(r)
-	skipped := t.kinds[r.index] == skippedRow
-	t.tallyRow(r, t.section, skipped)
-	t.tallyRow(r, t.whole, skipped)
+	t.list(r)
+	t.section.add(t.cells...)
+	t.whole.add(t.cells...)
 	t.inSection, t.all = t.inSection+1, t.all+1
 }
 
-// flagUnnamed reports whether r, which has no sure label, seems to be a total, and records that.
-func (t *totalSearch) flagUnnamed(r *row) bool {
-	cause := t.unnamedCause(r)
-	if cause == "" {
-		return t.isFinal(r) && t.flagGroups(r, 2)
-	}
+func (t *totalSearch) flag(r *row, cause string) {
 	t.unclear = append(t.unclear, unclearTotal{r.index, r.line, cause})
-	t.seeTotal(r)
-	return true
-}
-
-// flagGroups reports whether r is the total of at least some groups whose subtotals have no
-// label, and records all those rows.
-func (t *totalSearch) flagGroups(r *row, least int) bool {
-	heads := t.groupRows(r)
-	if len(heads) < least {
-		return false
-	}
-	for _, head := range append(heads, rowAmount{index: r.index, line: r.line}) {
-		t.unclear = append(t.unclear, unclearTotal{head.index, head.line, fmt.Sprintf("the row "+
-			"may be the subtotal of a group, since line %d is the sum of such rows", r.line)})
-	}
-	t.seeTotal(r)
-	return true
 }
 
 // mismatch says how the rows so far differ from r. It gives their sum if r has only one.
@@ -236,7 +223,7 @@ func (t *totalSearch) mismatch(r *row) string {
 	byCurrency := map[string]juno.Amount{}
 	for key, x := range t.whole {
 		if key.column == columns[0] {
-			byCurrency[key.currency] = plus(x.in, x.out)
+			byCurrency[key.currency] = x.sum()
 		}
 	}
 	return "the rows add up to " + spellSums(byCurrency)

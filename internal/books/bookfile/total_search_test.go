@@ -2,7 +2,9 @@ package bookfile
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -51,6 +53,26 @@ func TestSummariesAreNeverData(t *testing.T) {
 		{"a,debit,credit\nx,120,\ny,,15\nTotal,120,15\nNet,105,\n", "x 120 |y  15"},
 		{pivot + "Grand Total,220\n", members},
 		{pivot + "Kopā,220\n", members},
+		{pivot, members},
+		{pivot + "Ed,5\nFay,-5\n", members + "|Ed 5|Fay -5"},
+		{"who,amount\nAnn,100\nBob,50\nNorth,150\nCy,30\nDi,40\nSouth,70\n", members},
+		{"who,amount\nAll,220\n" + pivot[11:], members},
+		{"who,amount\nAll,220\nAnn,100\nBob,50\nCy,30\nDi,40\n", members},
+		{"who,amount\nNorth,150\nAnn,100\nBob,50\nSouth,70\nCy,70\n", "Ann 100|Bob 50|Cy 70"},
+		{"a,b,amount\nNorth,,30\n,x,10\n,y,20\n", " x 10| y 20"},
+		{
+			"who,Jan,Feb\nNorth,150,\nAnn,100,\nBob,50,\nSouth,30,40\nCy,30,\nDi,,40\n",
+			"Ann 100 |Bob 50 |Cy 30 |Di  40",
+		},
+		{
+			"who,sum,mean\nNorth,150,75\nAnn,100,100\nBob,50,50\nSouth,70,35\nCy,30,30\nDi,40,40\n",
+			"Ann 100 100|Bob 50 50|Cy 30 30|Di 40 40",
+		},
+		{
+			"a,amount\nx,1.1\ny,2\nz,4\nKopā,7.1\nt,1\nu,2\nv,5\nw,6\n",
+			"x 1.1|y 2|z 4|t 1|u 2|v 5|w 6",
+		},
+		{"a,amount\nx,1\ny,2\nKopā I,3\nz,5\nKopā II,5\nw,6\n", "x 1|y 2|z 5|w 6"},
 		{"who,amount\nAnn,100\nBob,50\nNorth,150\nCy,30\nDi,40\nSouth,70\nTotal,220\n", members},
 		{"who,amount\nAll,220\n" + pivot[11:] + "Grand Total,220\n", members},
 		{
@@ -62,6 +84,7 @@ func TestSummariesAreNeverData(t *testing.T) {
 		{"a,amount\nx,100\ny,50\nTotal,150\nof which VAT,25\n", "x 100|y 50"},
 		{"a,amount\nx,100\ny,50\nCount,2\nMin,50\n", "x 100|y 50"},
 		{"a,amount\nx,5\nCarried forward,5\nBrought forward,5\ny,7\n", "x 5|y 7"},
+		{"a,amount\nx,5\ny,7\nÜbertrag,112\n", "x 5|y 7"},
 		{"a,amount\nx,5\ny,7\nEnding balance as of 01/31/2026,112\n", "x 5|y 7"},
 	} {
 		got, refusal := rowsOf(t, c[0], "")
@@ -77,12 +100,18 @@ func TestSummariesAreNeverData(t *testing.T) {
 
 func TestSumsByChanceAreData(t *testing.T) {
 	for text, want := range map[string]string{
-		"a,amount\nx,100\ny,200\nz,300\n":              "x 100|y 200|z 300",
-		"a,amount\nAll,\nx,100\ny,200\nz,300\n":        "All |x 100|y 200|z 300",
-		"a,amount\nw,10\nx,-10\ny,10\nz,10\n":          "w 10|x -10|y 10|z 10",
-		"a,b,amount\nx,p,1\ny,q,2\nz,,3\nTotal,,6\n":   "x p 1|y q 2|z  3",
-		"a,amount\nAnn,1\nBob,5\nMax,9\n":              "Ann 1|Bob 5|Max 9",
-		"a,amount\nTop,1\nGood,5\nAverage,9\nPoor,2\n": "Top 1|Good 5|Average 9|Poor 2",
+		"a,amount\nx,100\ny,200\nz,300\n":               "x 100|y 200|z 300",
+		"a,amount\nAll,\nx,100\ny,200\nz,300\n":         "All |x 100|y 200|z 300",
+		"a,amount\nw,10\nx,-10\ny,10\nz,10\n":           "w 10|x -10|y 10|z 10",
+		"a,b,amount\nx,p,1\ny,q,2\nz,,3\nTotal,,6\n":    "x p 1|y q 2|z  3",
+		"a,amount\nx,300\ny,100\nz,200\n":               "x 300|y 100|z 200",
+		"a,amount\nw,5\nx,5\ny,7\nz,7\n":                "w 5|x 5|y 7|z 7",
+		"a,n\nv,2\nw,1\nx,1\ny,1\nz,1\n":                "v 2|w 1|x 1|y 1|z 1",
+		"a,n\nx,1\ny,2\nz,3\nx,1\ny,2\nz,3\n":           "x 1|y 2|z 3|x 1|y 2|z 3",
+		"a,side,n\nv,D,9\nw,C,7\nx,C,2\ny,D,5\nz,C,5\n": "v D 9|w C 7|x C 2|y D 5|z C 5",
+		"date,a,n\n2026-01-05,Übertrag,5\n":             "2026-01-05 Übertrag 5",
+		"a,amount\nAnn,1\nBob,5\nMax,9\n":               "Ann 1|Bob 5|Max 9",
+		"a,amount\nTop,1\nGood,5\nAverage,9\nPoor,2\n":  "Top 1|Good 5|Average 9|Poor 2",
 		twoMonths + "2026-03-01,A,23\n2026-03-02,B,1\n": twoMonthsRows +
 			"|2026-03-01 A 23|2026-03-02 B 1",
 	} {
@@ -117,6 +146,96 @@ func TestImportsPostNoSummary(t *testing.T) {
 	entries, _, err := entriesOf([]byte(two+"2026-01-31,C,z,300\n"), optionsOf(t, options))
 	if len(entries) != 3 {
 		t.Errorf("100, 200, 300 gives %d entries, %v", len(entries), err)
+	}
+}
+
+// Each file has rows that begin with "Kopā", and are totals of the others.
+func TestImportsAndTablesFindTheSameUnnamedTotals(t *testing.T) {
+	const options = bank + "; currency EUR"
+	omit := regexp.MustCompile(`omit => ('[^']*'|\d+)`)
+	for _, rows := range []string{
+		"A,-1.10;B,-2.20;C,9;Kopā,5.70;D,-4;E,-1;F,-6;G,-2",
+		"A,10;B,25;Kopā,35;C,7;D,5;Kopā,12;E,4",
+		"A,10;Kopā,10;C,7;D,5;Kopā,12;E,4;Kopā,4",
+		"A,10;A,10;B,5;Kopā,25;C,7;D,5;Kopā,12;E,4",
+		"A,10;B,25;Kopā,35;C,7;D,5;Kopā,47;E,4",
+		"Kopā,35;A,10;B,25;Kopā,12;C,7;D,5",
+		"A,-1;B,-2;C,9;Kopā,-3;Kopā,9",
+		"A,10;B,25;Kopā,35;C,7;D,5;Kopā,12;Kopā viss,47",
+	} {
+		text, want := "Date,Payee,Amount\n", 0
+		for i, r := range strings.Split(rows, ";") {
+			text += fmt.Sprintf("2026-01-%02d,%s\n", i+1, r)
+			if !strings.HasPrefix(r, "Kopā") {
+				want++
+			}
+		}
+		if got := describe(t, []byte(text), options); !strings.Contains(got, postOrSkip) {
+			t.Errorf("%s is imported as\n%s", rows, got)
+		}
+		entries, _, err := entriesOf([]byte(text), optionsOf(t, options+"; balance-rows skip"))
+		isTotal := func(e Entry) bool { return strings.HasPrefix(e.Memo, "Kopā") }
+		if len(entries) != want || slices.ContainsFunc(entries, isTotal) {
+			t.Errorf("%s with skip: %d entries, %v", rows, len(entries), err)
+		}
+		_, refusal := rowsOf(t, text, "")
+		got, err := rowsOf(t, text, omit.FindString(fmt.Sprint(refusal)))
+		if strings.Count(got, "|") != want-1 || strings.Contains(got, "Kopā") {
+			t.Errorf("read_csv of %s after %v: %q, %v", rows, refusal, got, err)
+		}
+	}
+}
+
+func TestBalancesDecideAboutUnnamedTotals(t *testing.T) {
+	const rows = "Date,Payee,Amount,Balance\n2026-01-05,A,1.10,101.10\n2026-01-06,B,2,103.10\n" +
+		"2026-01-07,C,4,107.10\n2026-01-31,Kopā,7.10,"
+	for end, refused := range map[string]bool{
+		"\n": true, "\n2026-02-01,D,1,108.10\n,Total,8.10,\n": true,
+		"114.20\n": false, "\n2026-02-01,D,1,115.20\n": false,
+	} {
+		got := describe(t, []byte(rows+end), bank+"; currency EUR")
+		if strings.Contains(got, postOrSkip) != refused ||
+			strings.Contains(got, "refused") != refused {
+			t.Errorf("%q: %s", end, got)
+		}
+	}
+}
+
+func TestAnUndatedRowHasARemedy(t *testing.T) {
+	const options = bank + "; currency EUR"
+	const two = "Date,Payee,Amount\n2026-01-05,A,100\n2026-01-09,B,200\n"
+	for _, c := range [][3]string{
+		{two + ",Kopā,300\n", "", "--balance-rows skip if it is a total"},
+		{two + "Kopā,,300\n", "", "--balance-rows skip if it is a total"},
+		{two + ",Kopā,300\n", "; balance-rows skip", `"B"`},
+		{two + "Kopā,,300\n2026-01-10,C,7\n", "; balance-rows skip", `"C"`},
+		{two + ",Tea,5\n", "; balance-rows skip", `give it a date, or add a line "skip PATTERN"`},
+		{two + ",Tea,5\n", "; skip ^Tea$", "line 4 is skipped by a rule"},
+	} {
+		if got := describe(t, []byte(c[0]), options+c[1]); !strings.Contains(got, c[2]) {
+			t.Errorf("%q%s: %s", c[0], c[1], got)
+		}
+	}
+}
+
+// Amounts as a bank has them are not taken for totals, however short or long the file is.
+func TestRandomStatementsHaveNoTotals(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 200 {
+		text := "Date,Payee,Amount\n"
+		for day := range 1 + random.IntN(28) {
+			for range random.IntN(3) {
+				amount := []string{
+					"-2.80", "-2.80", "1500", fmt.Sprint(-10 * (1 + random.IntN(20))),
+					fmt.Sprintf("-%d.%02d", random.IntN(90), random.IntN(100)),
+				}[random.IntN(5)]
+				text += fmt.Sprintf("2026-01-%02d,Shop %c,%s\n", day+1, 'A'+random.IntN(9), amount)
+			}
+		}
+		_, _, err := entriesOf([]byte(text), optionsOf(t, bank+"; currency EUR"))
+		if _, other := rowsOf(t, text, ""); err != nil || other != nil {
+			t.Errorf("%v, %v:\n%s", err, other, text)
+		}
 	}
 }
 

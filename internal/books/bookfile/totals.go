@@ -2,6 +2,7 @@ package bookfile
 
 import (
 	"cmp"
+	"errors"
 	"maps"
 	"slices"
 	"strings"
@@ -19,17 +20,52 @@ type tallyKey struct {
 }
 
 // tally holds the sum of the amounts that come in, and the sum of the amounts that go out, which is
-// negative.
-type tally struct{ in, out juno.Amount }
+// negative. ins and outs count those amounts, apart from zeros.
+type tally struct {
+	in, out   juno.Amount
+	ins, outs int
+}
 
-type tallies map[tallyKey]tally
-
-func (t tallies) add(key tallyKey, x tally) {
-	old, ok := t[key]
-	if !ok {
-		key.currency = strings.Clone(key.currency)
+func (x tally) plus(y tally) tally {
+	if y.ins > 0 {
+		x.in, x.ins = plus(x.in, y.in), x.ins+y.ins
 	}
-	t[key] = tally{plus(old.in, x.in), plus(old.out, x.out)}
+	if y.outs > 0 {
+		x.out, x.outs = plus(x.out, y.out), x.outs+y.outs
+	}
+	return x
+}
+
+func (x tally) sum() juno.Amount { return plus(x.in, x.out) }
+
+// cellTally is the tally of a single cell.
+type cellTally struct {
+	key tallyKey
+	tally
+}
+
+type tallies map[tallyKey]*tally
+
+func (t tallies) add(cells ...cellTally) {
+	for _, c := range cells {
+		if old := t[c.key]; old != nil {
+			*old = old.plus(c.tally)
+		} else {
+			c.key.currency = strings.Clone(c.key.currency)
+			t[c.key] = new(c.tally)
+		}
+	}
+}
+
+// with returns new tallies that have the sums of both t and other.
+func (t tallies) with(other tallies) tallies {
+	both := tallies{}
+	for _, part := range [...]tallies{t, other} {
+		for key, x := range part {
+			both.add(cellTally{key, *x})
+		}
+	}
+	return both
 }
 
 // checkTotals checks the rows that state a total. Each must equal the sum of the rows since the
@@ -44,44 +80,52 @@ func (f *File) checkTotals() error {
 	section, whole := tallies{}, tallies{}
 	var r row
 	var above []int
+	var cells []cellTally
 	for i := f.first; i < f.rows.count(); i++ {
 		if err := f.rows.read(i, &r); err != nil {
 			return err
 		}
 		switch kind := f.kinds[i]; {
 		case kind == dataRow || kind == skippedRow:
-			f.tallyRow(&r, section, kind == skippedRow)
+			cells = f.tallyRow(&r, cells[:0])
+			section.add(cells...)
 		case kind == totalRow && len(section)+len(whole) == 0:
 			above = append(above, i)
 		case kind == totalRow:
-			for key, x := range section {
-				whole.add(key, x)
-			}
+			whole = whole.with(section)
 			if f.checkTotal(&r, section) != nil {
 				if err := f.checkTotal(&r, whole); err != nil {
-					return err
+					return f.withSkipRemedy(err)
 				}
 			}
 			clear(section)
 		}
 	}
-	for key, x := range section {
-		whole.add(key, x)
-	}
+	whole = whole.with(section)
 	for _, i := range above {
 		if err := f.rows.read(i, &r); err != nil {
 			return err
 		}
 		if err := f.checkTotal(&r, whole); err != nil {
-			return err
+			return f.withSkipRemedy(err)
 		}
 	}
 	f.noteChecked("totals")
 	return nil
 }
 
-// tallyRow adds the amounts of a row, apart from its balance, to into.
-func (f *File) tallyRow(r *row, into tallies, skipped bool) {
+// withSkipRemedy completes the error of a wrong total, if --balance-rows skip may be what has made
+// the row a total.
+func (f *File) withSkipRemedy(err error) error {
+	if fault, ok := errors.AsType[*Error](err); ok && f.options.balanceRows == "skip" {
+		fault.Cause += `; if the row is no total, give it a date, or add a line "skip PATTERN" ` +
+			"to --rules"
+	}
+	return err
+}
+
+// tallyRow appends the amounts of a row, apart from its balance, to into.
+func (f *File) tallyRow(r *row, into []cellTally) []cellTally {
 	for _, column := range f.money {
 		a, err := f.amountAt(r, column, column)
 		if err != nil || column == f.at[roleBalance] {
@@ -89,15 +133,21 @@ func (f *File) tallyRow(r *row, into tallies, skipped bool) {
 		}
 		// An amount goes out if it has a minus, or if the direction column says so. That column
 		// does not apply to a fee.
-		x := tally{in: a.Amount}
-		if a.Sign() < 0 {
-			x = tally{out: a.Amount}
-		} else if f.has(roleDirection) && column != f.at[roleFee] &&
-			f.lowers(f.direction(r.text(f.at[roleDirection]))) {
-			x = tally{out: a.Neg()}
+		var x tally
+		switch {
+		case a.Sign() == 0:
+		case a.Sign() < 0:
+			x = tally{out: a.Amount, outs: 1}
+		case f.has(roleDirection) && column != f.at[roleFee] &&
+			f.lowers(f.direction(r.text(f.at[roleDirection]))):
+			x = tally{out: a.Neg(), outs: 1}
+		default:
+			x = tally{in: a.Amount, ins: 1}
 		}
-		into.add(tallyKey{column, r.text(f.at[roleCurrency]), skipped}, x)
+		key := tallyKey{column, r.text(f.at[roleCurrency]), f.kinds[r.index] == skippedRow}
+		into = append(into, cellTally{key, x})
 	}
+	return into
 }
 
 // checkTotal is compareTotal for a row whose label says whether it may be the total of one side.
@@ -131,10 +181,11 @@ func (f *File) compareTotal(r *row, columns []int, of tallies, oneSide bool) err
 		for key, x := range of {
 			if key.column == column &&
 				(currency == "" || strings.EqualFold(key.currency, currency)) {
-				if all = (tally{plus(all.in, x.in), plus(all.out, x.out)}); !key.skipped {
-					posted = tally{plus(posted.in, x.in), plus(posted.out, x.out)}
+				all = all.plus(*x)
+				if !key.skipped {
+					posted = posted.plus(*x)
 					unit := strings.ToUpper(key.currency)
-					byCurrency[unit] = plus(byCurrency[unit], plus(x.in, x.out))
+					byCurrency[unit] = plus(byCurrency[unit], x.sum())
 				}
 			}
 		}
@@ -160,7 +211,7 @@ func spellSums(byCurrency map[string]juno.Amount) string {
 
 // isTotalOf reports whether stated is a total of t. oneSide is as in compareTotal.
 func (f *File) isTotalOf(stated amount, t tally, oneSide bool) bool {
-	sum, size := plus(t.in, t.out), stated.Abs()
+	sum, size := t.sum(), stated.Abs()
 	switch {
 	// Outside the main amount column, such as in a column of fees, the sign does not count. A
 	// table of read_csv has no main column.

@@ -10,6 +10,10 @@ import (
 	"juno"
 )
 
+// StatementGapDaysMax is how many days may lie between two statements, before one is taken to be
+// missing there. It applies only where no balance decides that.
+const StatementGapDaysMax = 21
+
 // union joins the parts of a file, which are downloads that may overlap. It finds the entries that
 // several parts share, so that each is posted once, and checks that the parts' balances agree. The
 // parts are added in order.
@@ -177,11 +181,12 @@ func (u *union) joinBalances(p *part, flows map[*span]flow) error {
 		}
 		// implied is the opening balance of the whole: p's closing balance less all entries so far.
 		implied := minus(plus(o.Amount, flows[s].moved), s.moved)
+		// A late balance (Opening.Late) may include rows after the end of its part. So it may
+		// differ, unless a statement may be missing between the parts.
+		adjoins := !p.from.Time().After(s.to.Time().AddDate(0, 0, StatementGapDaysMax))
 		switch {
-		// The first balance sets the opening balance. A late balance (Opening.Late) may include
-		// rows after the end of its part, so the next balance replaces it, and it is no error if it
-		// differs.
-		case !s.known || s.late:
+		// The first balance sets the opening balance, and the next one replaces it if it is late.
+		case !s.known || s.late && (adjoins || implied.Equal(s.opening)):
 			s.opening, s.known, s.derived, s.late = implied, true, o.Derived, o.Late
 			s.through, s.source, s.unproven = o.Through, p, o.Unproven
 			if s.to == 0 {
@@ -193,7 +198,7 @@ func (u *union) joinBalances(p *part, flows map[*span]flow) error {
 		case implied.Equal(s.opening):
 			s.through, s.source, s.derived = o.Through, p, s.derived && o.Derived
 			s.confirmedBy = p
-		case !o.Late:
+		case !o.Late || !adjoins:
 			return fmt.Errorf("the balance of %s differs by %s from that of %s and the rows "+
 				"since: add the file that is missing between them, or %s", p.name,
 				Money(minus(implied, s.opening).Abs(), s.currency), s.source.name, hintApart)

@@ -3,6 +3,8 @@ package bookfile
 import (
 	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"juno"
 )
@@ -36,33 +38,37 @@ const recentTotalsMax = 6
 // sumEvidence is what a totalSearch has seen of the rows above the current one.
 type sumEvidence struct {
 	common rowShape // the cells that every row of data fills
-	// terms and sectionTerms count, by column, the amounts other than zero in the rows of data: in
-	// all of them, and in those since the last total.
-	terms, sectionTerms map[int]int
+	listed listedRows
+	// lastSum is the last row that had the sum of the rows above it, perhaps by chance, or nil.
+	lastSum *sumRow
 
 	recent     [][]juno.Amount // the sizes of the amounts of the last totals
 	remainder  juno.Amount     // the first total less all later ones
 	totalShape rowShape        // of the last total
 }
 
-// filledColumns returns the money columns in which r has an amount other than zero.
-func (t *totalSearch) filledColumns(r *row) (columns []int) {
-	for _, i := range t.money {
-		if i != t.at[roleBalance] && strings.ContainsAny(r.raw(i), "123456789") {
-			columns = append(columns, i)
-		}
-	}
-	return columns
+// sumRow is a row that has the sum of the rows above it.
+type sumRow struct {
+	row
+	label   string
+	terms   int  // the number of rows that add up to it
+	flagged bool // it is unclear already
+	// above and below add up the rows of data before it and after it.
+	above, below tallies
 }
 
-// seeData adds a row of data to the evidence. A row without amounts is only a heading.
+// seeData adds the current row, which is data, to the evidence.
 func (t *totalSearch) seeData(r *row) {
-	for _, i := range t.filledColumns(r) {
+	// A row without amounts is only a heading.
+	if slices.ContainsFunc(t.cells, cellTally.isFilled) {
 		t.common &= shapeOf(r)
-		t.terms[i]++
-		t.sectionTerms[i]++
+	}
+	if s := t.lastSum; s != nil && s.index != r.index {
+		s.below.add(t.cells...)
 	}
 }
+
+func (c cellTally) isFilled() bool { return c.ins+c.outs > 0 }
 
 // seeTotal adds a total to the evidence, and ends the section.
 func (t *totalSearch) seeTotal(r *row) {
@@ -80,42 +86,55 @@ func (t *totalSearch) seeTotal(r *row) {
 }
 
 func (t *totalSearch) sizesOf(r *row) (sizes []juno.Amount) {
-	for _, i := range t.filledColumns(r) {
-		if a, err := t.amountAt(r, i, i); err == nil {
-			sizes = append(sizes, a.Abs())
+	for _, c := range t.tallyRow(r, nil) {
+		if c.isFilled() {
+			sizes = append(sizes, c.sum().Abs())
 		}
 	}
 	return sizes
 }
 
-func (t *totalSearch) isFinal(r *row) bool {
-	return len(t.tail) > 0 && r.index == t.tail[len(t.tail)-1]
+// flagUnnamed reports whether r, which has no sure label, seems to be a total, and records that.
+func (t *totalSearch) flagUnnamed(r *row) bool {
+	terms := max(t.rowsInSum(r, t.section), t.rowsInSum(r, t.whole))
+	cause := t.unnamedCause(r, terms)
+	if again := t.repeatsSumRow(r); again > 0 {
+		terms, cause = again, sumOfRows
+	}
+	// An amount that merely equals the row above does not displace an earlier sum.
+	if cause != "" || terms > 1 || terms == 1 && t.lastSum == nil {
+		t.lastSum = &sumRow{
+			row: row{index: r.index, line: r.line, cells: slices.Clone(r.cells)}, terms: terms,
+			label: firstWord(r), flagged: cause != "", above: t.whole.with(nil), below: tallies{},
+		}
+	}
+	if cause != "" {
+		t.flag(r, cause)
+		t.seeTotal(r)
+	}
+	return cause != ""
 }
 
-// unnamedCause says why r, which has no label of a total, seems to be one. It returns "" if r is
+// unnamedCause says why r, to which terms rows add up, seems to be a total. It returns "" if r is
 // data. The less r looks like the rows of data, the fewer rows need to add up to it.
-func (t *totalSearch) unnamedCause(r *row) string {
-	shape, final := shapeOf(r), t.isFinal(r)
-	// A result can also stand between the sections of a report, where it looks like their totals.
-	result := t.closed && (final || len(t.recent) > 1 && shape == t.totalShape &&
-		!slices.ContainsFunc(r.cells, isWrittenDate))
-	odd := t.common != everyCell && shape.lacks(t.common)
-	// An import leaves the rows that follow no total to vetLastRows, which knows by then whether
-	// balances confirm them.
-	if !result && (!t.options.inSQL || !odd && !slices.Contains(t.tail, r.index)) {
+func (t *totalSearch) unnamedCause(r *row, terms int) string {
+	if terms == 0 && !t.closed {
 		return ""
 	}
-	filled, sizes := t.filledColumns(r), t.sizesOf(r)
+	sizes := t.sizesOf(r)
 	if len(sizes) == 0 {
 		return ""
 	}
-	columns := slices.DeleteFunc(slices.Clone(t.columnsOf(r)),
-		func(i int) bool { return !slices.Contains(filled, i) })
-	rows := max(t.rowsInSum(r, columns, t.section, t.sectionTerms),
-		t.rowsInSum(r, columns, t.whole, t.terms))
+	shape, final := shapeOf(r), len(t.tail) > 0 && r.index == t.tail[len(t.tail)-1]
+	// A result can also stand between the sections of a report, where it looks like their totals.
+	result := t.closed && (final || len(t.recent) > 1 && shape == t.totalShape &&
+		!slices.ContainsFunc(r.cells, isWrittenDate))
+	// A transaction rarely has both a debit and a credit.
+	odd := t.common != everyCell && shape.lacks(t.common) ||
+		t.hasAmountIn(t.at[roleDebit]) && t.hasAmountIn(t.at[roleCredit])
 	switch {
-	case rows > 1 && (result || odd), rows == 1 && odd && shape == t.totalShape,
-		(final && rows > 2 || isUnlikelySum(sizes[0], rows)) && !t.repeatsAmounts(r, columns):
+	case terms > 1 && (result || odd), terms == 1 && odd && shape == t.totalShape,
+		(final && terms > 2 || isUnlikelySum(sizes[0], terms)) && !t.repeatsAmounts():
 		return sumOfRows
 	case result && t.combinesTotals(sizes[0]):
 		return "the amount follows from the totals above, so the row may be their result"
@@ -123,25 +142,108 @@ func (t *totalSearch) unnamedCause(r *row) string {
 	return ""
 }
 
-// rowsInSum returns how many rows add up to the amounts of r in some columns, or 0 if they do not.
-func (t *totalSearch) rowsInSum(r *row, columns []int, of tallies, terms map[int]int) (n int) {
-	if t.compareTotal(r, columns, of, false) != nil {
+func (t *totalSearch) hasAmountIn(column int) bool {
+	return slices.ContainsFunc(t.cells, func(c cellTally) bool {
+		return c.key.column == column && c.isFilled()
+	})
+}
+
+// repeatsSumRow returns the number of rows that add up to r, if r begins with the same word as
+// t.lastSum and is a sum too: of the rows since, or of the other side of the rows before. Two such
+// rows are hardly chance, so it flags the earlier one. Otherwise it returns 0.
+func (t *totalSearch) repeatsSumRow(r *row) int {
+	s := t.lastSum
+	if s == nil || firstWord(r) != s.label {
 		return 0
 	}
-	for _, i := range columns {
-		n = max(n, terms[i])
+	t.lastSum = nil
+	terms := max(t.rowsInSum(r, s.below), t.rowsInSum(r, s.above.with(s.below)))
+	switch {
+	case s.flagged:
+		return terms
+	// With the same amount, the two rows are more likely a repeated payment.
+	case terms == 0 || s.label == "" || s.terms+terms < 3 ||
+		slices.EqualFunc(t.sizesOf(r), t.sizesOf(&s.row), juno.Amount.Equal):
+		return 0
+	}
+	t.flag(&s.row, sumOfRows)
+	t.seeTotal(&s.row)
+	t.whole = s.above.with(s.below)
+	return terms
+}
+
+// firstWord returns the first word of the first text of a row.
+func firstWord(r *row) string {
+	for _, cell := range r.cells {
+		if first, _ := utf8.DecodeRuneInString(cell); unicode.IsLetter(first) {
+			word, _, _ := strings.Cut(cell, " ")
+			return word
+		}
+	}
+	return ""
+}
+
+// mixedTermsMax is the most rows of both signs whose sum counts as evidence before the end of a
+// file. Such a sum stays as small as the amounts, so among thousands of rows some would equal it.
+const mixedTermsMax = 100
+
+// rowsInSum returns how many rows of some tallies add up to the current row r, or 0 if they do not.
+// It is enough that only the incoming or only the outgoing rows do.
+func (t *totalSearch) rowsInSum(r *row, of tallies) (n int) {
+	for _, c := range t.cells {
+		if c.isFilled() {
+			n = max(n, t.termsOf(r, c, of))
+		}
+	}
+	// Most rows end here, without the slow choice of the columns.
+	if n == 0 {
+		return 0
+	}
+	columns := t.columnsOf(r)
+	n = 0
+	for _, c := range t.cells {
+		if c.isFilled() && slices.Contains(columns, c.key.column) {
+			terms := t.termsOf(r, c, of)
+			if terms == 0 {
+				return 0
+			}
+			n = max(n, terms)
+		}
 	}
 	return n
 }
 
-// repeatsAmounts reports whether a row above has the amounts of r. In 10, -10, 10, 10 the sum
-// matches by chance.
-func (t *totalSearch) repeatsAmounts(r *row, columns []int) bool {
-	var other row
-	differs := func(i int) bool { return other.raw(i) != r.raw(i) }
-	for i := t.first; i < r.index; i++ {
-		if t.kinds[i] == dataRow && t.rows.read(i, &other) == nil &&
-			!slices.ContainsFunc(columns, differs) {
+// termsOf is rowsInSum for the cell c of r.
+func (t *totalSearch) termsOf(r *row, c cellTally, of tallies) int {
+	var x tally
+	if own := of[c.key]; own != nil {
+		x = *own
+	} else if c.key.currency == "" {
+		// A total need not name the currency of its rows.
+		for key, other := range of {
+			if key.column == c.key.column && !key.skipped {
+				x = x.plus(*other)
+			}
+		}
+	}
+	switch a := c.sum(); {
+	case a.Equal(x.in):
+		return x.ins
+	case a.Equal(x.out):
+		return x.outs
+	case t.isTotalOf(amount{Amount: a, column: c.key.column}, x, false) &&
+		(x.ins+x.outs <= mixedTermsMax || slices.Contains(t.tail, r.index)):
+		return x.ins + x.outs
+	}
+	return 0
+}
+
+// repeatsAmounts reports whether a row above has the amounts of the current one. In 10, -10, 10, 10
+// the sum matches by chance.
+func (t *totalSearch) repeatsAmounts() bool {
+	own := t.fingerprint(noColumn)
+	for _, other := range slices.Backward(t.listed.prints[0]) {
+		if other == own {
 			return true
 		}
 	}
@@ -164,79 +266,4 @@ func (t *totalSearch) combinesTotals(size juno.Amount) bool {
 		}
 	}
 	return len(t.recent) > 2 && size.Equal(t.remainder.Abs())
-}
-
-// groupLevelsMax is how many levels of subtotals groupRows looks for.
-const groupLevelsMax = 4
-
-// rowAmount is the amount of a row in one column.
-type rowAmount struct {
-	juno.Amount
-	index, line int
-}
-
-// groupRows returns the subtotals without a label that make the rows above add up to a multiple of
-// r. A pivot table has them, above or below the members of each group.
-func (t *totalSearch) groupRows(r *row) []rowAmount {
-	columns := t.columnsOf(r)
-	if !t.options.inSQL || len(columns) == 0 {
-		return nil
-	}
-	column := columns[0]
-	total, err := t.amountAt(r, column, column)
-	if err != nil || total.Sign() == 0 {
-		return nil
-	}
-	var sum juno.Amount
-	for key, x := range t.whole {
-		if key.column == column {
-			sum = plus(sum, plus(x.in, x.out))
-		}
-	}
-	levels := 0
-	for ; !sum.Equal(total.Amount); levels++ {
-		if levels == groupLevelsMax {
-			return nil
-		}
-		sum = minus(sum, total.Amount)
-	}
-	var rows []rowAmount
-	var other row
-	for i := t.first; i < r.index; i++ {
-		if t.kinds[i] != dataRow || t.rows.read(i, &other) != nil {
-			continue
-		}
-		if a, err := t.amountAt(&other, column, column); err == nil && a.Sign() != 0 {
-			rows = append(rows, rowAmount{a.Amount, i, other.line})
-		}
-	}
-	for range 2 {
-		// If every group has one member, the rows are just pairs of equal amounts.
-		heads, rest, ok := cutGroups(rows, total.Amount, levels)
-		if ok && len(rest) == 0 && len(rows)-len(heads) > len(heads)/max(levels, 1) {
-			return heads
-		}
-		slices.Reverse(rows)
-	}
-	return nil
-}
-
-// cutGroups takes from rows the groups that add up to total. Each has some levels of subtotals,
-// which precede their members. It returns those subtotals, and the rows after the groups.
-func cutGroups(rows []rowAmount, total juno.Amount, levels int) (heads, rest []rowAmount, ok bool) {
-	for total.Sign() != 0 {
-		if len(rows) == 0 {
-			return nil, nil, false
-		}
-		head := rows[0]
-		total, rows = minus(total, head.Amount), rows[1:]
-		if levels > 0 {
-			var inner []rowAmount
-			if inner, rows, ok = cutGroups(rows, head.Amount, levels-1); !ok {
-				return nil, nil, false
-			}
-			heads = append(append(heads, head), inner...)
-		}
-	}
-	return heads, rows, true
 }

@@ -2,6 +2,7 @@ package bookfile
 
 import (
 	"hash/maphash"
+	"slices"
 	"strings"
 )
 
@@ -19,6 +20,19 @@ func (u *union) datedTextOf(s *span, e *Entry) datedText {
 	return datedText{e.Date, s, maphash.String(u.seed, strings.ToLower(e.Description()))}
 }
 
+// undatedRow is what stays of a row whose date the bank changes.
+type undatedRow struct {
+	of     *span
+	amount string
+	text   uint64
+}
+
+func (l *listed) undated() undatedRow { return undatedRow{l.of, l.amount, l.text.text} }
+
+// redatedDaysMax is how far a row is taken to move from before a download into it. It is the
+// default of --match-days.
+const redatedDaysMax = 5
+
 // findWithdrawn records an ambiguity if the part p covers the day of an earlier part's row, lacks
 // that row, and may have it in another form. added lists the new entries of p, and overlaps says
 // that p has some row of an earlier part.
@@ -27,15 +41,32 @@ func (u *union) findWithdrawn(p *part, added []*listed, overlaps bool) {
 		return
 	}
 	texts, amounts := map[datedText]bool{}, map[string]bool{}
-	for _, l := range added {
+	// first has the first new row with each amount and text.
+	first := map[undatedRow]*listed{}
+	for _, l := range slices.Backward(added) {
 		amounts[l.amount] = true
+		if overlaps {
+			first[l.undated()] = l
+		}
 		if l.derived {
 			texts[l.text] = true
 		}
 	}
 	for _, l := range u.all[:len(u.all)-len(added)] {
-		if l.last == p || l.date < p.from || l.date > p.to || !p.spans[l.of] ||
-			l.of.confirmedBy == p {
+		if l.last == p || l.date > p.to || !p.spans[l.of] || l.of.confirmedBy == p {
+			continue
+		}
+		// The bank may have given the row another date. That shows if the downloads overlap, and
+		// one of them covers both dates.
+		if other := first[l.undated()]; other != nil && other.date != l.date &&
+			(l.date >= p.from || other.date < l.last.to &&
+				!other.date.Time().After(l.date.Time().AddDate(0, 0, redatedDaysMax))) {
+			u.recordAmbiguity(l.part.Errorf(l.cell, "%s lacks this row, and has its amount and "+
+				"text on %s: remove the row if the bank has changed its date, or else %s", p.name,
+				other.date, hintApart))
+			return
+		}
+		if l.date < p.from {
 			continue
 		}
 		// A download can begin or end within a day, and a card's statement can begin with a

@@ -151,3 +151,45 @@ func TestTheBooksEqualTheBankAfterAnyOrderOfImports(t *testing.T) {
 		})
 	}
 }
+
+// The customer follows each remedy, and the books end with the bank's balance.
+func TestTheBooksEqualABankWithoutRunningBalances(t *testing.T) {
+	for seed := range testenv.Size(t, 1, *banks/4) {
+		random := rand.New(rand.NewPCG(uint64(seed), 2))
+		b, bank, moved := newShop(t), generateBank(random), map[int]bool{}
+		for from, known := 0, 0; from < bankDays-5; from += 11 {
+			x := bank.extract(from, min(from+16, bankDays-1), "")
+			// remedies has the options that must be needed, by a part of the refusal that names
+			// them.
+			remedies, subtotals := map[string]string{}, random.IntN(2) == 0
+			if subtotals {
+				remedies["--balance-rows skip"] = "; balance-rows skip"
+			}
+			if from == 0 {
+				remedies["may include later rows"] = "; post-opening; balance " +
+					centsText(bank.before(x.hi)) + "; on " + bankDate(x.through, time.DateOnly)
+			}
+			// The first row of the overlap stays, so that the file has a known row.
+			if i := x.lo + 1 + random.IntN(4); i < known && bank.rows[i].text != "Tram fare" {
+				moved[i], remedies["--match all if"] = true, "; match all"
+			}
+			text, options := x.bare(subtotals, moved), ofBank
+			for said := b.run(text, options); !strings.Contains(said, " added, "); {
+				before := len(remedies)
+				for part, option := range remedies {
+					if strings.Contains(said, part) {
+						options += option
+						delete(remedies, part)
+					}
+				}
+				if len(remedies) == before {
+					t.Fatalf("seed %d: %s\n%s", seed, said, text)
+				}
+				said = b.run(text, options)
+			}
+			known = x.hi
+			b.wantCells("SELECT 100 * net_debit FROM balances('2025-12-31') "+
+				"WHERE account = 'assets:bank'", fmt.Sprint(bank.before(x.hi)))
+		}
+	}
+}

@@ -18,11 +18,27 @@ import (
 const assumedNote = "the opening balance was derived from it, so it confirms nothing without " +
 	"another statement"
 
-// lateNote says why a late balance that differs from the books is not compared.
-func (g *register) lateNote() string {
-	return fmt.Sprintf("the file's balance is %s away from the books, which is no error and gives "+
-		"no opening balance, because %s", bookfile.Money(g.excess.Abs(), g.currency),
-		g.balance.Unproven)
+// findLateBalances returns the late balances that differ from the books and are set aside, each
+// with its note. The difference must be the later rows if the file continues books that the bank
+// has confirmed. Otherwise it may as well be a missing statement or opening balance, so an import
+// that adds rows keeps the balance, and compareBalances refuses the file.
+func (c *checker) findLateBalances() map[flowKey]string {
+	notes := map[flowKey]string{}
+	for _, g := range c.registerList {
+		if g.balance == nil || !g.balance.Late || g.excess.Sign() == 0 {
+			continue
+		}
+		precedes := func(s imports.Statement) bool {
+			return s.From <= g.from && !c.lacksStatement(s.Through, g.from)
+		}
+		if g.missing == 0 || c.options.purpose == reconciling ||
+			c.books.wasConfirmed(g.flowKey) && slices.ContainsFunc(g.book.Statements, precedes) {
+			notes[g.flowKey] = fmt.Sprintf("the file's balance is %s away from the books, and is "+
+				"not compared, because %s", bookfile.Money(g.excess.Abs(), g.currency),
+				g.balance.Unproven)
+		}
+	}
+	return notes
 }
 
 // settleEarlier decides which entries the statements before the file have cleared. A statement that
@@ -106,9 +122,9 @@ func (c *checker) settleOpening(g *register) {
 }
 
 // lacksStatement reports whether a statement is missing between the last day of one (through) and
-// the first day of the next (from). That needs a gap of more than transferDays.
+// the first day of the next (from). A larger --match-days allows a larger gap.
 func (c *checker) lacksStatement(through, from journal.Date) bool {
-	return from > addDays(through, c.transferDays())
+	return from > addDays(through, max(bookfile.StatementGapDaysMax, c.options.days()))
 }
 
 // settle computes g.excess: the amount by which the cleared balance would exceed the bank's, if the
@@ -365,6 +381,10 @@ func (c *checker) likelyCause(g *register) (journal.Date, string) {
 	text := fmt.Sprintf("before that day the file has %s and the books have %s",
 		bookfile.Money(g.balance.Amount, g.currency), bookfile.Money(books, g.currency))
 	switch {
+	case g.balance.Late:
+		text += ", so a statement or the opening balance may be missing; but " +
+			g.balance.Unproven + "; if it does, give the bank's balance of the last day in those " +
+			"flags, or " + c.file.ColumnsFlag("balance=-") + " to import only the rows"
 	case g.balance.Unproven != "":
 		text += "; " + g.balance.Unproven
 	case g.opened:

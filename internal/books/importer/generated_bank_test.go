@@ -195,3 +195,24 @@ func (x extract) coveredDays() (days []int) {
 	}
 	return days
 }
+
+// bare is a table without running balances. Its title has the bank's balance of a much later day.
+// With subtotals, each week ends with its sum, under a label that the importer does not know. moved
+// has the rows that the bank has dated a day later.
+func (x extract) bare(subtotals bool, moved map[int]bool) string {
+	text := fmt.Sprintf("Balance as of 2025-06-09,%s\nDate,Description,Amount\n",
+		centsText(x.before(len(x.rows))+777))
+	sum := 0
+	for i := x.lo; i < x.hi; i++ {
+		r, day := x.rows[i], x.rows[i].day
+		if moved[i] {
+			day++
+		}
+		text += fmt.Sprintf("%s,%s,%s\n", bankDate(day, time.DateOnly), r.text, centsText(r.cents))
+		if sum += r.cents; subtotals && (i == x.hi-1 || x.rows[i+1].day/7 != r.day/7) {
+			text += fmt.Sprintf("%s,Kopā,%s\n", bankDate(r.day, time.DateOnly), centsText(sum))
+			sum = 0
+		}
+	}
+	return text
+}

@@ -61,6 +61,8 @@ type Options struct {
 	// that an opening balance includes (earlier_transfers.go).
 	outside map[usedAt]bool
 	arrived map[flowKey]juno.Amount
+	// uncompared has the balances that the file is read without (findLateBalances).
+	uncompared map[flowKey]string
 	// givesBalance says that the user has given the bank's balance, and namesBankAccount that the
 	// user has given the bank's number for the account.
 	givesBalance, namesBankAccount bool
@@ -309,6 +311,7 @@ func decideVerdicts(
 	// again.
 	c.options.reposted, c.options.renewed, c.options.pages = nil, nil, nil
 	c.options.retried, c.options.outside, c.options.arrived = nil, nil, nil
+	c.options.uncompared = nil
 	if err := c.applyVerdicts(); err != nil {
 		return nil, cmp.Or(c.ambiguity, err)
 	}
@@ -323,6 +326,11 @@ func decideVerdicts(
 // learnFromBalances records in o what the balances show about the assumptions of this round, and
 // reports whether another round is needed.
 func (c *checker) learnFromBalances(o *Options) (again bool, err error) {
+	if len(o.uncompared) == 0 {
+		if o.uncompared = c.findLateBalances(); len(o.uncompared) > 0 {
+			return true, nil
+		}
+	}
 	if len(o.outside) == 0 {
 		if o.outside, err = c.findOutside(); err != nil || len(o.outside) > 0 {
 			o.retried = nil

@@ -83,7 +83,10 @@ func (b *bench) do(texts ...string) {
 // It fails the test if a refused check, or an import of known entries, wrote to the log.
 func (b *bench) run(text, options string) string {
 	b.t.Helper()
-	file, o := b.read(text, options)
+	file, o, err := b.open(text, options)
+	if err != nil {
+		return err.Error()
+	}
 	defer file.Close()
 	const commands = "SELECT count(*) FROM commands"
 	before := b.cells(commands)
@@ -300,6 +303,15 @@ func TestApplyRetries(t *testing.T) {
 // read reads a text with options that are written as for run.
 func (b *bench) read(text, options string) (*bookfile.File, Options) {
 	b.t.Helper()
+	file, o, err := b.open(text, options)
+	if err != nil {
+		b.t.Fatal(err)
+	}
+	return file, o
+}
+
+func (b *bench) open(text, options string) (*bookfile.File, Options, error) {
+	b.t.Helper()
 	o := Options{As: "bank", Name: b.name}
 	for item := range strings.SplitSeq("currency USD; "+options, "; ") {
 		if name, value, _ := strings.Cut(item, " "); name != "" && o.Set(name, value) != nil {
@@ -313,8 +325,5 @@ func (b *bench) read(text, options string) (*bookfile.File, Options) {
 	if err == nil && b.decisions != "" {
 		o.Decisions, err = ReadDecisions("plan.csv", strings.NewReader(b.decisions))
 	}
-	if err != nil {
-		b.t.Fatal(err)
-	}
-	return file, o
+	return file, o, err
 }

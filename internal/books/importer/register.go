@@ -199,6 +199,10 @@ func (c *checker) readRegisters() error {
 	}
 	for _, o := range c.file.Openings() {
 		g := c.registerOf(o.Account, o.Currency)
+		if g.uncompared = c.options.uncompared[g.flowKey]; g.uncompared != "" {
+			c.Notes = append(c.Notes, g.uncompared)
+			continue
+		}
 		g.balance, g.closing, g.first = &o, o.Amount, cmp.Or(journal.Date(o.From), g.first)
 		if !o.Late {
 			g.last = journal.Date(o.Through)

@@ -143,3 +143,58 @@ func TestEqualFaresAtTheEdgeOfTwoFormatsCanBeDecided(t *testing.T) {
 		b.wantOn("31", "194")
 	}
 }
+
+func TestARedatedRowIsNotBookedTwice(t *testing.T) {
+	for _, files := range [][2]string{
+		// The old date is the first day of the second file, its last day, or long before the new
+		// one.
+		{"02,Pay,100;10,Tea,-2;10,Shop,-20", "10,Tea,-2;11,Shop,-20"},
+		{"02,Pay,100;10,Tea,-2;11,Shop,-20;11,Bus,-1", "10,Tea,-2;10,Shop,-20;11,Bus,-1"},
+		{"02,Pay,100;09,Tea,-2;10,Shop,-20", "09,Tea,-2;20,Shop,-20"},
+		// The old date is before the second file, but the first file covers the new one.
+		{"02,Pay,100;10,Shop,-20;12,Tea,-2", "11,Shop,-20;12,Tea,-2"},
+	} {
+		old, moved := march(files[0]), march(files[1])
+		for flag, want := range map[string]string{"all": "0 added", "none": "1 added"} {
+			b := newShop(t)
+			b.want(old, ofBank, " added")
+			b.want(moved, ofBank, `may be entry…"Shop"…--match all if…--match none if`)
+			b.want(moved, ofBank+"; match "+flag, want)
+			b.want(moved, ofBank, "0 added")
+			b.want(old, ofBank, "0 added")
+		}
+	}
+	// Fares at the ends of two downloads are different payments.
+	for _, files := range [][2]string{
+		{"02,Pay,100;10,Metro,-3", "11,Metro,-3"},
+		{"02,Pay,100;10,Metro,-3", "10,Tea,-2;11,Metro,-3"},
+		{"09,Metro,-3;10,Tea,-2", "10,Tea,-2;10,Metro,-3"},
+		{"02,Pay,100;10,Metro,-3", "10,Metro,-3;11,Metro,-3"},
+	} {
+		b := newShop(t)
+		b.want(march(files[0]), ofBank, "2 added")
+		b.want(march(files[1]), ofBank, " added")
+	}
+}
+
+func TestALateBalanceHidesNoMissingMoney(t *testing.T) {
+	titled := func(balance, rows string) string {
+		return "Balance as of 2025-04-09," + balance + "\n" + march(rows)
+	}
+	b, first := newShop(t), titled("700", "02,Pay,100")
+	b.want(first, ofBank, "opening balance may be missing…line 1 may include later rows…"+
+		"--balance 700 --on 2025-04-09 --post-opening…--columns balance=-")
+	b.want(first, ofBank+"; balance 600; on 2025-03-02; post-opening", "2 added")
+	b.wantOn("02", "600")
+	b.want(first, ofBank, "0 added")
+	b.want(titled("700", "28,Tea,-5"), ofBank, "a statement or the opening balance may be missing")
+	b.want(titled("700", "02,Pay,100;09,Shop,-20"), ofBank, "1 added…is not compared")
+	// The file is then examined like any other without a balance.
+	b.want(titled("700", "02,Pay,100;09,Shop,-25"), ofBank, "may be…another date, account, amount")
+	b.want(titled("575", "28,Tea,-5"), ofBank, "1 added…books agree")
+
+	b = newShop(t)
+	b.want(first, ofBank+"; balance 700; on 2025-04-09; post-opening", "2 added")
+	b.wantOn("02", "700")
+	newShop(t).want(first, ofBank+"; columns balance=-", "1 added")
+}

@@ -214,6 +214,7 @@ func (s *search) pairEqual(lines []*line) error {
 func (s *search) pairLate(lines []*line) {
 	for _, b := range s.buckets(lines) {
 		b.pairNamed(s.account, namedDaysMax, lateAmount)
+		s.pairRedated(b)
 		// pairNext gives each free line the earliest free item that fits. It considers only the
 		// lines that takes accepts, and the items from before days before the line to after days
 		// after it.

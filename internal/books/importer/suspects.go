@@ -60,8 +60,13 @@ func (c *checker) refuseSuspects() error {
 	if len(refused) > 1 {
 		more = fmt.Sprintf(" (further doubts: %d)", len(refused)-1)
 	}
+	remedy := planRemedy
+	if e.reason == otherDownload {
+		remedy = "give --match all if the bank has changed that row, or --match none if it is " +
+			"another payment; to decide row by row, " + remedy
+	}
 	return cmp.Or(e.fault, fmt.Errorf("line %s may be %s%s: %s", c.lineOf(e.rows[0].cell),
-		e.claim(), more, planRemedy))
+		e.claim(), more, remedy))
 }
 
 // noteVerdicts adds the notes about the verdicts. It names the posted rows that may be duplicates

@@ -274,13 +274,6 @@ func (c *checker) applyVerdicts() error {
 		if g.book.Err != nil {
 			return fmt.Errorf("add the postings of %s: %w", g.account, g.book.Err)
 		}
-		// A late balance may include rows that the file lacks. If it disagrees, it is dropped with
-		// a note.
-		if g.balance != nil && g.balance.Late && g.excess.Sign() != 0 {
-			c.Notes = append(c.Notes, g.lateNote())
-			g.uncompared = g.lateNote()
-			g.balance, g.excess = nil, zero
-		}
 	}
 	// A refusal that waited for matching applies if its row is still missing.
 	for _, clash := range c.clashes {
