@@ -92,7 +92,7 @@ state/. The restore fails if DIR would lack that history, as it would with --to 
 history with a wrong client signature or checkpoint, and a copy that lacks entries of the log in the
 directory of --keys. For a ledger with administrators, it accepts an archive that cannot show
 whether the ledger is halted. A key that cannot sign needs --accept-unusable-keys. An update
-appends its entries before it fails for such a key, and --follow only warns.
+appends its entries before it fails for such an archive or key. Such a key also ends --follow.
 `,
 	Args:  "[SOURCE] DIR",
 	Setup: setupRestore,

@@ -15,6 +15,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/keys/inventory"
 	"juno/internal/known"
 	"juno/internal/recovery/restore"
 	"juno/internal/recovery/salvage"
@@ -130,10 +131,7 @@ func (f *follower) step(ctx context.Context) error {
 	if f.current.Truncate(day).Equal(began.Truncate(day)) {
 		f.options.KnownEnd = f.last
 	}
-	// A standby must go on following without a valid key, and juno promote refuses it meanwhile.
-	o := f.options
-	o.AcceptUnusableKeys = o.AcceptUnusableKeys || backend.IsCopy(f.path)
-	r, err := restoreOnce(ctx, f.c, f.path, o)
+	r, err := restoreOnce(ctx, f.c, f.path, f.options)
 	// A promotion can come at any moment, so both cases below must have the same answer.
 	switch tookOver := f.hasTakenOver(); {
 	case err == nil:
@@ -151,13 +149,15 @@ func (f *follower) step(ctx context.Context) error {
 		return f.checkSetting()
 	case ctx.Err() != nil, tookOver && f.isPrimary(ctx):
 		return nil // the caller ends the command
-	// An error ends the command in three cases:
+	// An error ends the command in four cases:
 	//
 	//   - The directory has taken over, but is not the primary, so it is no standby.
 	//   - The archive's history was refused, for a reason that is not transient.
 	//   - No update has succeeded yet, and the error is not transient. It is then most likely a
 	//     mistake in the command.
-	case tookOver, !f.isTransient(err) && (first || isRefusal(err)):
+	//   - A key cannot sign, so the standby could not replace the primary.
+	case tookOver, !f.isTransient(err) && (first || isRefusal(err)),
+		errors.Is(err, inventory.ErrUnusable):
 		if abandoned, ok := errors.AsType[*abandonedError](err); ok {
 			abandoned.follows = true
 		}
@@ -184,7 +184,7 @@ func (f *follower) isTransient(err error) bool {
 	}
 	passing := []error{
 		salvage.ErrUnread, salvage.ErrKind, archive.ErrNone, archive.ErrGap, archive.ErrDamaged,
-		datadir.ErrLocked,
+		datadir.ErrLocked, restore.ErrHaltUnread,
 	}
 	return isUndecided(err) || archivefile.IsUndelivered(err) ||
 		salvage.KindOf(f.source) == salvage.Unknown ||

@@ -192,3 +192,26 @@ func TestFollowerWarnsOfLogKept(t *testing.T) {
 	}
 	s.must(west.serve("gateway", "west", "--archive", "vault", "--standby").Stop())
 }
+
+func TestFollowerEndsAtAKeyThatCannotSign(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	s.run("init", "east", "--clients", "bank,alice")
+	s.run("shell", "east", "--as", "bank", "-c", `Open "first"`)
+	s.run("backup", "east", "saved")
+	s.run("archive", "east", "--to", "vault")
+	standby := s.follow("west", "--keys", "saved", "--every", "20ms")
+	s.awaitOutput(standby, "has the whole archive")
+	s.run("key", "rotate", "east", "--as", "alice")
+	s.run("archive", "east", "--to", "vault")
+	s.awaitOutput(standby, "add --accept-unusable-keys")
+	wantExitCode(t, standby.Wait(), 1)
+
+	standby = s.follow("west", "--keys", "saved", "--accept-unusable-keys")
+	s.awaitOutput(standby, "has the whole archive")
+	s.must(standby.Stop())
+	key, err := os.ReadFile(s.path("east/keys/alice.key"))
+	s.must(err)
+	s.must(os.WriteFile(s.path("saved/keys/alice.key"), key, 0o600))
+	s.awaitOutput(s.follow("west", "--keys", "saved"), "has the whole archive")
+}
