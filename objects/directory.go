@@ -8,9 +8,11 @@ import (
 	"io"
 	"io/fs"
 	"path/filepath"
+	"strings"
 	"sync"
 
 	"juno/internal/storage/storefault"
+	"juno/internal/sys/owner"
 	"juno/vfs"
 )
 
@@ -49,6 +51,9 @@ func (l *dirLock) acquire(d *directory) error {
 		if err != nil {
 			return err
 		}
+		if err := d.inherit("LOCK"); err != nil {
+			return errors.Join(err, l.held.Close())
+		}
 	}
 	l.writers++
 	return nil
@@ -61,6 +66,22 @@ func (l *dirLock) release() {
 		// An error does not matter, because the lock ends with the process at the latest.
 		_ = l.held.Close()
 	}
+}
+
+// inherit gives each element of a name to the owner of the directory, if root has created it.
+// Otherwise one command with sudo would lock out the service that uses the store.
+func (d *directory) inherit(name string) error {
+	if _, onDisk := d.fsys.(vfs.OS); !onDisk {
+		return nil
+	}
+	made := d.path
+	for element := range strings.SplitSeq(name, "/") {
+		made = filepath.Join(made, element)
+		if err := owner.InheritInArchive(made); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // String implements Store.

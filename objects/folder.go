@@ -148,7 +148,12 @@ func (f linkFolder) explain(err error) error {
 }
 
 // Make implements Folder.
-func (f linkFolder) Make() error { return vfs.MkdirAllSync(f.dir.fsys, f.path()) }
+func (f linkFolder) Make() error {
+	if err := vfs.MkdirAllSync(f.dir.fsys, f.path()); err != nil {
+		return err
+	}
+	return f.dir.inherit(f.name)
+}
 
 // CreateOnce implements Folder.
 func (f linkFolder) CreateOnce(_ context.Context, name string, data []byte) error {

@@ -7,3 +7,6 @@ func Inherit(string) error { return nil }
 
 // InheritAll does nothing, as Inherit.
 func InheritAll(string) error { return nil }
+
+// InheritInArchive does nothing, as Inherit.
+func InheritInArchive(string) error { return nil }

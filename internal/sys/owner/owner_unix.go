@@ -38,15 +38,29 @@ func InheritAll(dir string) error {
 	return inherit(dir, nil)
 }
 
+// InheritInArchive is Inherit for a path that the caller knows to be part of an archive.
+func InheritInArchive(path string) error {
+	if os.Geteuid() != 0 {
+		return nil
+	}
+	return giveAll(filepath.Dir(path), []string{filepath.Base(path)})
+}
+
 // inherit changes the owner of the named files in a directory, or of all its files if names is nil.
 func inherit(dir string, names []string) error {
 	if info, err := os.Stat(dir); err != nil || stat(info).Uid == 0 {
 		return err
 	}
-	inArchive := isLedgerFolder(dir) || slices.ContainsFunc(names, isLedgerFolder)
+	inArchive := isLedgerFolder(dir) || slices.ContainsFunc(names, isLedgerFolder) ||
+		isNamesFolder(dir)
 	if !inArchive && !inDataDirectory(dir) {
 		return nil
 	}
+	return giveAll(dir, names)
+}
+
+// giveAll is inherit for any directory.
+func giveAll(dir string, names []string) error {
 	// The owner can rename things meanwhile, so everything is relative to one open directory.
 	root, err := os.OpenRoot(dir)
 	if err != nil {
@@ -104,6 +118,15 @@ func isLedgerFolder(path string) bool {
 	const hashDigits = 64
 	name := filepath.Base(path)
 	return len(name) == hashDigits && strings.Trim(name, "0123456789abcdef") == ""
+}
+
+// isNamesFolder reports whether dir is the folder in which an archive names its books.
+func isNamesFolder(dir string) bool {
+	if filepath.Base(dir) != "books" {
+		return false
+	}
+	beside, _ := os.ReadDir(filepath.Dir(dir)) // what cannot be read is no archive
+	return slices.ContainsFunc(beside, func(e fs.DirEntry) bool { return isLedgerFolder(e.Name()) })
 }
 
 // inDataDirectory reports whether dir or a near ancestor has one of the files in marks.
