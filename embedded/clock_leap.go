@@ -30,7 +30,8 @@ var (
 	// runningLeapLimits allow the corrections of NTP, and a virtual machine that was paused.
 	runningLeapLimits = leapLimits{5 * 60_000, 30 * dayMillis}
 	// startLeapLimits are wide, because a start cannot tell a leap from a ledger that was closed.
-	startLeapLimits = leapLimits{clockForwardMax, 3650 * dayMillis}
+	// The first is below a year, so that a clock with the wrong year ends no pending entry.
+	startLeapLimits = leapLimits{360 * dayMillis, 3650 * dayMillis}
 )
 
 // leapCheckEvery is how far the clock advances between two comparisons with the elapsed time, which

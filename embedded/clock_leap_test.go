@@ -132,8 +132,9 @@ func TestLeapBeforeAStart(t *testing.T) {
 		scheduled, refused bool
 		closed             juno.Millis
 	}{
-		"a year":                    {true, false, startLeapLimits.withDeadline},
-		"more than a year":          {true, true, startLeapLimits.withDeadline + 1},
+		"a wrong year":              {true, true, 365 * day},
+		"almost a year":             {true, false, startLeapLimits.withDeadline},
+		"beyond the limit":          {true, true, startLeapLimits.withDeadline + 1},
 		"a decade without deadline": {false, false, startLeapLimits.withoutDeadline},
 		"more than a decade":        {false, true, startLeapLimits.withoutDeadline + 1},
 	} {
