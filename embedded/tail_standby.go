@@ -16,6 +16,7 @@ import (
 	"juno/internal/keys/keyfile"
 	"juno/internal/storage/archivefile"
 	"juno/internal/storage/copymark"
+	"juno/internal/storage/halt"
 	"juno/internal/storage/tail"
 	"juno/internal/storage/takeover"
 	"juno/objects"
@@ -25,6 +26,8 @@ const (
 	// partsEvery is how often a standby reads the parts of an archive that has no tail, and
 	// tidyEvery how often it looks for new keys and shortens its log.
 	partsEvery, tidyEvery = 10 * time.Second, 5 * time.Second
+	// haltsEvery is how often a standby looks for a halt, which takes a listing.
+	haltsEvery = time.Minute
 	// syncEntries is the number of entries after which a standby makes its state durable. Readers
 	// of the directory, and the start after a crash, execute the entries since then.
 	syncEntries = 10_000
@@ -43,9 +46,10 @@ type Standby struct {
 	l        *Ledger
 	follower *tail.Follower
 	log      *followedLog
-	// readParts and tidied are when those tasks last ran, and synced is the entry of the last sync.
-	readParts, tidied time.Time
-	synced            juno.Index
+	// readParts, readHalts and tidied are when those tasks last ran.
+	readParts, readHalts, tidied time.Time
+	// synced is the entry of the last sync.
+	synced juno.Index
 	// snapshot is the entry of the newest snapshot that shorten has taken, or 0.
 	snapshot juno.Index
 	// signer is the last result of checkSigner.
@@ -90,9 +94,35 @@ func (s *Standby) Poll(ctx context.Context) (silent bool, _ error) {
 		}
 		s.signer = s.checkSigner()
 	}
+	if time.Since(s.readHalts) >= haltsEvery && err == nil {
+		s.noteHalt(ctx)
+	}
 	silent = problem == nil && !news
 	s.note(began, err, cmp.Or(problem, s.l.Internal().CheckVoterKey(), s.signer))
 	return silent, err
+}
+
+// noteHalt records the archive's halt in a copy, which then keeps it if the archive is lost. A halt
+// is no entry, so the tail does not have it. As in a restore, an unsigned halt counts too, because
+// the administrators may have been replaced since.
+func (s *Standby) noteHalt(ctx context.Context) {
+	l, members := s.l, s.l.Membership()
+	s.readHalts = time.Now()
+	if members.AdminThreshold == 0 || !copymark.IsSet(l.fsys, l.dir.Path) {
+		return
+	}
+	// A poll reports an outage, and the start of a primary looks for a signed halt again.
+	archive, _ := halt.OpenArchive(ctx, l.guard.Archive, l.cluster)
+	newest := archive.Restored(ctx, members)
+	if _, known, err := l.Halted(ctx); err != nil || !newest.Halted || newest.Number <= known {
+		return
+	}
+	if warning := newest.Warning(); warning != "" {
+		l.warn(warning)
+	}
+	if err := halt.Note(l.fsys, l.dir.Path, newest.Number, nil); err != nil {
+		l.warn(fmt.Sprintf("record the halt of the ledger: %v", err))
+	}
 }
 
 func lacksPrimary(err error) bool {
@@ -231,6 +261,7 @@ func (s *Standby) TakeOver(ctx context.Context) error {
 	if err := s.checkHidden(ctx); err != nil {
 		return err
 	}
+	s.noteHalt(ctx)
 	polled := s.follower.Number()
 	_, err := s.follower.Claim(ctx, func() error {
 		if s.follower.Number() != polled {
@@ -255,6 +286,7 @@ func (s *Standby) Promote(ctx context.Context) error {
 	if archivefile.MayBeAltered(err) {
 		return err
 	} else if err == nil {
+		s.noteHalt(ctx)
 		_, err = s.follower.Insist(ctx, func() error {
 			err := cmp.Or(s.prepareClaim(), s.checkSigner())
 			// Without the voter's key, the claim fails with a remedy of its own.

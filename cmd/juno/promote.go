@@ -45,7 +45,8 @@ and stop the gateway of DIR too. DIR leaves the archive for good, unless that is
 DIR continues. Give its next gateway a new, empty --archive.
 
 Lost entries may have voided a scheduled payment. So --accept-loss holds deadlines if any entry is
-pending. Send the lost commands again, and then end the hold with juno resume.
+pending. Send the lost commands again, and then end the hold with juno resume. A halt or the
+revocation of a token is lost too, unless DIR has heard of it. Repeat those before you serve DIR.
 
 The command also refuses if DIR has a key that cannot sign, such as one from before a rotation.
 --accept-unusable-keys promotes it all the same.

@@ -106,6 +106,9 @@ func (p *promotion) takeRole(ctx context.Context, l *embedded.Ledger) (plan star
 		if err := l.Internal().CheckVoterKey(); err != nil {
 			return plan, err
 		}
+		if err := p.inheritHalt(ctx, l); err != nil {
+			return plan, err
+		}
 	}
 	// A claim has checked the keys already, and cannot be undone.
 	if err := checkTakeoverKeys(p.c, l, p.acceptKeys || refusal == nil); err != nil {
@@ -130,7 +133,7 @@ func (p *promotion) claim(ctx context.Context, l *embedded.Ledger) (*embedded.St
 	if l.Internal().Guard().Archive == "" {
 		return nil, fmt.Errorf("%s has no setting archive, so it can neither catch up nor stop "+
 			"the old primary: add --archive ARCHIVE. To go on without one: juno promote %[1]s "+
-			"--accept-loss", p.path)
+			"--accept-loss\n%s", p.path, tail.AcceptedLoss)
 	}
 	standby, err := l.Internal().Standby()
 	if err != nil {
@@ -144,6 +147,30 @@ func (p *promotion) claim(ctx context.Context, l *embedded.Ledger) (*embedded.St
 			"committing in another one. %s", salvage.NameOf(guard.Archive), tail.LostRemedy(p.path))
 	}
 	return standby, err
+}
+
+// inheritHalt is for a directory that is about to leave its archive, where its start would have
+// found a halt. It takes one from what is left of that archive, and from the directory of its keys,
+// which may be the old primary or a newer backup.
+func (p *promotion) inheritHalt(ctx context.Context, l *embedded.Ledger) error {
+	if l.Membership().AdminThreshold == 0 {
+		return nil
+	}
+	// A source that cannot be read is part of the loss that the operator has accepted.
+	g, keys := l.Directory().Genesis, tail.ReadState(vfs.OS{}, p.path).Keys
+	var marks salvage.Marks
+	if keys != "" {
+		if source, err := salvage.Open(ctx, keys, g.ID(), func(string) {}); err == nil {
+			marks, _ = salvage.MarksOf(ctx, source)
+		}
+	}
+	if err := marks.Consult(ctx, l.Internal().Guard().Archive, g); err != nil {
+		warnTo(p.c)(fmt.Sprintf("%v. If it was, run juno freeze again", err))
+	}
+	if s := marks.Halt(ctx, l.Membership()); s.Halted {
+		return halt.Note(vfs.OS{}, p.path, s.Number, nil)
+	}
+	return nil
 }
 
 // leaveArchive prepares the takeover of a directory that cannot claim a tail. The directory stays

@@ -53,10 +53,14 @@ const UnfitStore = "Choose a store that " +
 	"docs/operate/FAILOVER.md lists as fit, or keep only a backup in " +
 	"this one, with juno archive --follow"
 
+// AcceptedLoss tells the reader of a refusal what juno promote --accept-loss gives up.
+const AcceptedLoss = "That gives up the entries, the halt and the revocations of tokens that " +
+	"only the archive had"
+
 // LostRemedy is the remedy for an ErrLost in the archive of a directory.
 func LostRemedy(dir string) string {
 	return "Correct the address, or put the files back. If they are lost, stop every gateway of " +
-		"this ledger, and run: juno promote " + dir + " --accept-loss"
+		"this ledger, and run: juno promote " + dir + " --accept-loss\n" + AcceptedLoss
 }
 
 // Tail is the tail of one ledger in one archive.
