@@ -64,7 +64,8 @@ func endedBy(ctx context.Context) error {
 	}
 	cause := context.Cause(ctx)
 	_, evicted := cause.(*budget.Refusal)
-	if evicted || cause == caller.ErrRevoked || cause == errReadCanceled ||
+	_, suspended := cause.(*problem)
+	if evicted || suspended || cause == caller.ErrRevoked || cause == errReadCanceled ||
 		cause == errWriteCanceled {
 		return cause
 	}

@@ -99,11 +99,14 @@ func (g *Gateway) ready(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	reasons := []string{}
+	suspended := g.options.Tokens.checkSuspended()
 	switch verdict := health.Of(g.ledger); {
 	case want.writes && verdict.Copy:
 		reasons = append(reasons, health.ErrCopy.Error())
 	case want.writes && g.isReplacedBook(r.Context()):
 		reasons = append(reasons, health.ErrReplaced.Error())
+	case want.reads && suspended != nil:
+		reasons = append(reasons, suspended.Error())
 	case want.reads && verdict.Reads != nil:
 		reasons = append(reasons, verdict.Reads.Error())
 	case want.reads || want.writes || want.vote:

@@ -46,6 +46,8 @@ type Tokens struct {
 	sessions map[[sha256.Size]byte]*session
 	signedIn map[[sha256.Size]byte][]*session
 	invalid  bool // their file is missing, unreadable or has an invalid line
+	// suspended is the cause that was passed to Suspend.
+	suspended error
 }
 
 // token is a line of the token file; see ReadTokens. A monitor may see and end the sessions of all
@@ -247,7 +249,7 @@ func (g *Gateway) admit(r *http.Request, needs Role) error {
 	role := found.role
 	switch {
 	case role >= needs:
-		return nil
+		return g.options.Tokens.checkSuspended()
 	case role == RoleNone:
 		return given.reject(r, found)
 	}
@@ -264,7 +266,7 @@ func (g *Gateway) mayRead(r *http.Request) bool {
 	if g.options.Tokens == nil {
 		return admitWithoutTokens(r) == nil
 	}
-	return g.checkHost(r) == nil &&
+	return g.checkHost(r) == nil && g.options.Tokens.checkSuspended() == nil &&
 		g.credentialOf(r).lookup(g.options.Tokens.current()).role >= RoleRead
 }
 

@@ -35,6 +35,39 @@ func (t *Tokens) Replace(next *Tokens) {
 	}
 }
 
+// Suspend refuses every token with status 503, until it is called with nil. It ends the running
+// reads. Callers with a valid token are shown the cause, and so is a probe of readiness.
+func (t *Tokens) Suspend(cause error) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.suspended = cause
+	if cause == nil {
+		return
+	}
+	for r := range t.running {
+		if writing := r.caller.Revoke(); !writing {
+			r.cancel(suspension(cause))
+		}
+	}
+}
+
+// checkSuspended returns a problem while the tokens are suspended. t may be nil.
+func (t *Tokens) checkSuspended() error {
+	if t == nil {
+		return nil
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return suspension(t.suspended)
+}
+
+func suspension(cause error) error {
+	if cause == nil {
+		return nil
+	}
+	return &problem{Status: http.StatusServiceUnavailable, Title: cause.Error()}
+}
+
 // revoke ends a read. A write is refused if it has not begun, and is answered if it has.
 func (r *running) revoke() {
 	if writing := r.caller.Revoke(); !writing {
@@ -61,6 +94,9 @@ func (g *Gateway) identify(r *http.Request, needs Role) (_ *http.Request, done f
 	// The token may have been replaced, or the session ended, since the request was admitted.
 	if found.role < needs || given.session != nil && t.sessions[given.session.key] == nil {
 		return r, func() {}, caller.ErrRevoked
+	}
+	if t.suspended != nil {
+		return r, func() {}, suspension(t.suspended)
 	}
 	who.Token, this.sees = found.name, found.accounts
 	who.Rights = caller.Rights{

@@ -42,6 +42,21 @@ func (s *Server) SetLoginLists(logins map[string][]Login) {
 	}
 }
 
+// Suspend ends all sessions, and refuses every login for a cause, until it is called with nil. A
+// driver with several hosts then tries the next one.
+func (s *Server) Suspend(cause error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.suspended = nil
+	if cause == nil {
+		return
+	}
+	s.suspended = fail("57P03", "%v", cause)
+	for _, of := range s.sessions { // order: each by itself
+		of.terminate(s.suspended)
+	}
+}
+
 // terminate ends the session. If its current request has begun a write, that request is not
 // canceled, so that the client learns the outcome. Any goroutine may call it.
 func (s *session) terminate(cause error) {

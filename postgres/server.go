@@ -50,6 +50,7 @@ type Server struct {
 	conns     map[net.Conn]struct{}
 	sessions  map[uint32]*session // by the number that clients cancel them with
 	closing   bool
+	suspended error // refuses every login; see Suspend
 }
 
 // New returns a server of a ledger.
@@ -182,6 +183,9 @@ func (s *Server) enter(of *session) error {
 	defer s.mu.Unlock()
 	if s.closing || s.draining.Load() {
 		return errClosing
+	}
+	if s.suspended != nil {
+		return s.suspended
 	}
 	if !of.stillAdmitted() { // the logins were replaced during authentication
 		return errRevoked

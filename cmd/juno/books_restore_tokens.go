@@ -159,7 +159,7 @@ func (t *restoredTokens) mergeInCopy() error {
 			continue
 		}
 		revoked, err := book.Merge(list)
-		t.printRevoked(revoked)
+		printRevoked(t.c, revoked)
 		if err != nil {
 			return err
 		}
@@ -180,13 +180,13 @@ func (t *restoredTokens) withoutRevoked(tokens []byte) []byte {
 	}
 	tokens, names := bookroot.Revoke(tokens,
 		func(hash string) bool { return listings[hash] < len(t.lists) })
-	t.printRevoked(names)
+	printRevoked(t.c, names)
 	return tokens
 }
 
-func (t *restoredTokens) printRevoked(names []string) {
+func printRevoked(c cli.Console, names []string) {
 	if names != nil {
-		fmt.Fprintf(t.c.Out, "the archive no longer lists these tokens, so they stay revoked: %s\n",
+		fmt.Fprintf(c.Out, "the archive no longer lists these tokens, so they stay revoked: %s\n",
 			juno.Clean(strings.Join(names, ", ")))
 	}
 }

@@ -81,6 +81,63 @@ func TestTokenThatThePrimaryHasRevokedStaysRevoked(t *testing.T) {
 	north.with("app").mustPay(t, "b")
 }
 
+func TestStandbyWithoutItsArchiveAdmitsNobody(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	s.create("east")
+	serve := func(dir string, flags ...string) served {
+		return s.serve("gateway", append(flags, dir, "--archive=vault", "--standby", "--tokens",
+			dir+".tokens")...)
+	}
+	for _, dir := range []string{"east", "west", "north"} {
+		s.writeTokens(dir+".tokens", "app", "leaked", "late")
+	}
+	east := serve("east")
+	s.run("restore", "vault", "west", "--keys", "east")
+	s.run("restore", "vault", "north", "--keys", "east")
+	revoke := func(name, file, dir string) []string {
+		return []string{"token", name, "revoke", "--tokens", file, "--dir", dir}
+	}
+	s.writeTokens("other.tokens", "stranger")
+	s.fails(1, "check both paths", revoke("stranger", "other.tokens", "east")...)
+	s.fails(1, "on the primary", revoke("leaked", "west.tokens", "west")...)
+	s.fails(1, "no token of leked", revoke("leked", "east.tokens", "east")...)
+
+	s.must(os.Rename(s.path("vault"), s.path("away")))
+	s.fails(1, "a standby may admit them", revoke("leaked", "east.tokens", "east")...)
+	s.awaitStatus(east.with("leaked"), "/v1/head", http.StatusUnauthorized)
+	west := serve("west")
+	s.awaitStatus(west.with("leaked"), "/v1/head", http.StatusServiceUnavailable)
+	s.awaitStatus(serve("north", "--accept-old-tokens").with("app"), "/v1/head", http.StatusOK)
+
+	s.must(os.Rename(s.path("away"), s.path("vault")))
+	s.run(revoke("leaked", "east.tokens", "east")...)
+	s.awaitStatus(west.with("app"), "/v1/head", http.StatusOK)
+
+	// The command needs no gateway, so its success does not depend on the machine's survival.
+	east.Kill()
+	s.run(revoke("late", "east.tokens", "east")...)
+	s.run("promote", "west")
+	s.awaitStatus(west, "/readyz", http.StatusOK)
+	s.wantRevoked(west, "leaked")
+	s.wantRevoked(west, "late")
+}
+
+func TestRevocationInTheShellOfABook(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	p := s.serveManaged("tenants")
+	s.signUp(p, "acme")
+	p.Kill()
+	s.run("token", "web", "revoke", "--tokens", "tenants/acme/tokens")
+	s.run("restore", "--books", "vault", "new", "--master-key", "saved.key")
+	for _, root := range []string{"tenants", "new"} {
+		if valid, err := readLogins(s.path(root + "/acme/tokens")); err != nil || len(valid) > 0 {
+			t.Errorf("the book in %s admits %v, %v", root, valid, err)
+		}
+	}
+}
+
 func TestPromotionOfAStandbyWithAnOutdatedKey(t *testing.T) {
 	testenv.Slow(t)
 	s := newSite(t)

@@ -75,14 +75,7 @@ func (s servedDirectory) openStandby(
 		s.log.Info(s.path+" is a standby, and accepts no writes until it is promoted", "event",
 			"standby")
 	}
-	if !s.options.Book {
-		return standby, standby.Close, nil
-	}
-	unfollow := s.followTokens(ctx, standby.Directory())
-	return standby, func() error {
-		unfollow()
-		return standby.Close()
-	}, nil
+	return standby, standby.Close, nil
 }
 
 // openCopy serves a copy that follows no archive. Its node starts once juno promote or juno resume

@@ -7,27 +7,45 @@ import (
 	"os"
 
 	"juno/internal/serve/backend"
+	"juno/internal/serve/bookarchive"
 	"juno/internal/serve/bookroot"
+	"juno/internal/serve/revocations"
+	"juno/internal/storage/archivefile"
+	"juno/internal/storage/tail"
+	"juno/objects"
+	"juno/vfs"
 )
 
-// revokeTokens gives a standby book the tokens of its primary. It must precede the promotion, after
-// which the book keeps every token that it has not seen in the archive.
+// revokeTokens gives a standby the revocations of its primary. It must precede the promotion, after
+// which a book keeps every token that it has not seen in the archive, and after which the directory
+// may have left that archive.
 func (p *promotion) revokeTokens(ctx context.Context) error {
 	dir := p.party.Dir
-	tokens, err := bookroot.ReadTokens(p.path)
-	if err != nil || !backend.IsCopy(p.path) {
-		return nil // the directory admits nobody by a file of its own, or that file is the newest
-	}
 	settings, err := dir.Settings(os.LookupEnv)
-	if err != nil {
+	if err != nil || settings.Archive == "" || !backend.IsCopy(p.path) {
 		return err
 	}
-	t := &restoredTokens{
-		c: p.c, path: p.path, backup: bookroot.Book{Genesis: dir.Genesis, Tokens: tokens},
+	store, err := objects.Open(settings.Archive, vfs.OS{})
+	if err != nil {
+		return nil // the promotion reports an address that cannot be used
 	}
-	err = t.findLists(ctx, []string{settings.Archive})
-	if err != nil && !errors.Is(err, errNoTokenList) && !p.acceptLoss {
-		return fmt.Errorf("nothing was promoted, because a revoked token might work again: %w", err)
+	ctx, cancel := context.WithTimeout(ctx, 2*archivefile.AnswerWithin)
+	defer cancel()
+	tokens, err := bookroot.ReadTokens(p.path)
+	if err != nil || revocations.HasOtherFile(p.path) {
+		// The promotion reports an outage, and the gateway does not start without the newest list.
+		_, _ = revocations.OfLedger(p.path).Pull(ctx,
+			revocations.Archive{Store: store, Ledger: dir.Genesis.ID()})
+		return nil
 	}
-	return t.mergeInCopy()
+	revoked, err := bookarchive.Open(dir).Pull(ctx, store)
+	printRevoked(p.c, revoked)
+	// After a rollback of the archive, the book knows more than any list there.
+	if err == nil || p.acceptLoss || errors.Is(err, revocations.ErrRolledBack) ||
+		len(bookroot.LineHashes(tokens)) == 0 {
+		return nil
+	}
+	return fmt.Errorf("nothing was promoted, because a revoked token might work again: %w\nIf the "+
+		"archive is lost, stop every gateway of this ledger, and add --accept-loss. %s", err,
+		tail.AcceptedLoss)
 }

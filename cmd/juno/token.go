@@ -17,19 +17,24 @@ import (
 
 var tokenVerb = cli.Verb{
 	Name:    "token",
-	Summary: "create an authentication token for a gateway",
+	Summary: "create or revoke an authentication token for a gateway",
 	Help: `  juno token alice read >> tokens
   juno token report read --accounts shop --accounts 'Accounts payable:shop' >> tokens
   juno token till submit --accounts shop --client shop >> tokens
   juno token ops read --monitor >> tokens
   juno token signup read --manage >> operators
   juno token auditor read --until 2031-03-31 >> tokens
+  juno token alice revoke --tokens tokens --dir books
   juno gateway books --listen 0.0.0.0:7180 --tokens tokens --tls-cert juno.crt --tls-key juno.key
 
 The token is printed once, on standard error. Standard output gets the line for the tokens file,
 which contains no secret. HTTP callers send the token with each request. On the --pg port, alice is
 the user name and the token is the password. To rotate a token, add a second one with the same name
 and rights, and delete the first line once no program uses it.
+
+To revoke a token, delete its line. If the ledger has a standby, use revoke on the primary instead.
+It exits with 0 only when the archive has the revocation, so that no failover can undo it. --dir is
+the ledger's directory, unless the file is in there.
 
 With --accounts, the token sees only the accounts with that name and those below it: shop covers
 shop and shop:eu, but not shop2. With --client it also sees all commands of that client, and
@@ -41,7 +46,7 @@ revoke their tokens, below /-/books. It cannot read a book itself. See docs/oper
 If standard output is the file tokens in a ledger's directory, that file also gets a comment with
 the ledger's hash. juno gateway --books then serves no other ledger with these tokens.
 `,
-	Args: "NAME read|submit",
+	Args: "NAME read|submit|revoke",
 	Setup: func(set *flag.FlagSet) cli.Action {
 		var t tokenFlags
 		set.Func("accounts", "limit the token to the accounts under this `prefix`; may be repeated",
@@ -58,12 +63,24 @@ the ledger's hash. juno gateway --books then serves no other ledger with these t
 			"let the token expire at this `time`, or at the end of this date in UTC")
 		set.StringVar(&t.file, "tokens", "",
 			"`file` that the line is for, if standard output is not appended to it")
-		return func(_ context.Context, c cli.Console, words []string) error {
+		set.StringVar(&t.dir, "dir", "", "with revoke, the `directory` of the gateway's ledger")
+		return func(ctx context.Context, c cli.Console, words []string) error {
 			if err := refuseEmpty(set, "until"); err != nil {
 				return err
 			}
 			t.Name, t.Role = words[0], words[1]
-			return t.create(c)
+			given := cli.GivenFlags(set)
+			if t.Role != "revoke" && given["dir"] {
+				return cli.Usagef("--dir applies only with revoke")
+			} else if t.Role != "revoke" {
+				return t.create(c)
+			}
+			for _, name := range []string{"accounts", "client", "monitor", "manage", "until"} {
+				if given[name] {
+					return cli.Usagef("revoke takes all tokens of a name: leave out --%s", name)
+				}
+			}
+			return t.revoke(ctx, c)
 		}
 	},
 }
@@ -71,7 +88,7 @@ the ledger's hash. juno gateway --books then serves no other ledger with these t
 // tokenFlags are the arguments of juno token.
 type tokenFlags struct {
 	manage.Token
-	file string
+	file, dir string
 }
 
 // create generates a token, and prints it on standard error. On standard output it prints the line

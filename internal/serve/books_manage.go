@@ -22,6 +22,7 @@ import (
 	"juno/internal/serve/backend"
 	"juno/internal/serve/bookarchive"
 	"juno/internal/serve/bookroot"
+	"juno/internal/serve/revocations"
 	"juno/objects"
 	"juno/postgres"
 	"juno/vfs"
@@ -265,7 +266,7 @@ func (h *heldBook) archive(ctx context.Context) error {
 // editTokens changes the book's token file, and puts the result into effect and into the archive.
 // The archive comes last, so that its outage does not delay a revocation.
 func (h *heldBook) editTokens(ctx context.Context, edit func([]byte) ([]byte, error)) error {
-	err := bookroot.ReplaceToken(h.dir.Path, func(tokens []byte) ([]byte, error) {
+	err := revocations.OfBook(h.dir.Path).Edit(func(tokens []byte) ([]byte, error) {
 		if err := bookroot.ReadBinding(tokens).Check(h.dir.Genesis, h.options.Tokens); err != nil {
 			return nil, manage.Errorf(manage.Conflict, "%v", err)
 		}
@@ -296,7 +297,7 @@ func (s *bookSet) Tokens(ctx context.Context, name string) ([]manage.Token, erro
 	if err != nil {
 		return nil, manage.Errorf(manage.Unavailable, "%v", err)
 	}
-	text, _ = bookroot.WithoutRevoked(h.dir.Path, text)
+	text, _ = revocations.OfBook(h.dir.Path).Filter(text)
 	tokens, _ := gateway.ReadTokens(bytes.NewReader(text)) // an invalid line admits nobody
 	return tokens.Describe(), nil
 }

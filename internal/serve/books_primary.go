@@ -83,13 +83,18 @@ var errStandby = errors.New("it has only a standby or a copy, so call the primar
 // checkPrimary asks the archive whether the open book is still the primary. It does not rely on the
 // lease of reads, because a new primary takes the tokens from the archive without a pause.
 func (b *book) checkPrimary(ctx context.Context) error {
-	if backend.IsCopy(b.size.disk.Directory().Path) {
+	return checkPrimary(ctx, b.backend, b.size.disk.Directory().Path)
+}
+
+// checkPrimary is book.checkPrimary for the open ledger in a directory.
+func checkPrimary(ctx context.Context, ledger backend.Backend, path string) error {
+	if backend.IsCopy(path) {
 		return errStandby
 	}
 	// A backend of another type waits for its archive, or has taken over without one.
-	node, runs := b.backend.(*backend.Local)
+	node, runs := ledger.(*backend.Local)
 	if !runs {
-		return b.backend.Verdict().Writes
+		return ledger.Verdict().Writes
 	}
 	err := node.Internal().Guard().CheckTail(ctx)
 	if errors.Is(err, tail.ErrTaken) {

@@ -15,6 +15,9 @@ type Flags struct {
 	// Tokens is the path of the token file. If it is empty, Start serves only its own system user
 	// and root, and only on loopback addresses. With StartBooks each book has its own file.
 	Tokens string
+	// AcceptOldTokens lets a copy admit tokens while it cannot read the revocations in its archive.
+	// Only juno gateway has this flag.
+	AcceptOldTokens bool
 	// Cert and Key are the paths of the TLS certificate and its key. Both are empty without TLS.
 	Cert, Key string
 	// Hosts lists the host names that the HTTP port accepts besides IP addresses and localhost,

@@ -5,12 +5,12 @@ import (
 	"cmp"
 	"fmt"
 	"log/slog"
-	"strings"
 	"time"
 
 	"juno"
 	"juno/gateway"
 	"juno/internal/serve/bookroot"
+	"juno/internal/serve/revocations"
 	"juno/postgres"
 )
 
@@ -22,10 +22,17 @@ type tokenFile struct {
 	tokens   *gateway.Tokens
 	expiry   time.Time        // when the next token expires; zero if none will
 	sessions *postgres.Server // nil until attach is called
-	shared   *sharedTokens    // nil until share is called
+	shared   *sharedTokens    // nil unless share has found an archive
 
-	// book is the directory of the file, if that is a book.
-	book string
+	// isBook says that the file is in the directory of a book.
+	isBook bool
+	// revocations is nil until the ledger's directory is known.
+	revocations *revocations.Directory
+	// applied is the content that was last put into effect, and refused names its revoked tokens.
+	applied []byte
+	refused string
+	// suspended is why no token is admitted, or nil.
+	suspended error
 	// binding has the ledger hashes that the file named when its tokens were put into effect.
 	binding bookroot.Binding
 	// ledger is the genesis that was passed to bind. While it is nil, no binding is checked.
@@ -53,7 +60,11 @@ func (f *tokenFile) setTokens(contents [][]byte) error {
 			return err
 		}
 	}
-	valid := f.withoutRevokedElsewhere(f.withoutRevoked(contents[0]))
+	if f.shared != nil && !bytes.Equal(f.applied, contents[0]) {
+		f.shared.noteContent(contents[0])
+	}
+	f.applied = contents[0]
+	valid := f.withoutRevoked(contents[0])
 	tokens, err := gateway.ReadTokens(bytes.NewReader(valid))
 	if f.options.Postgres != "" {
 		var errVerifiers error
@@ -69,20 +80,20 @@ func (f *tokenFile) setTokens(contents [][]byte) error {
 	return nil
 }
 
-// withoutRevoked leaves out the lines that a managing call has revoked, and that an editor has
-// written back. It corrects the file too, which may be handed over or copied to a standby.
-func (f *tokenFile) withoutRevoked(tokens []byte) []byte {
-	if f.book == "" {
-		return tokens
+// applyAgain puts the revocations into effect, if they have changed.
+func (f *tokenFile) applyAgain() {
+	if f.revocations != nil && f.revocations.Changed() && f.handled.contents != nil {
+		_ = f.setTokens(f.handled.contents) // the reload has reported an invalid line
 	}
-	tokens, names := bookroot.WithoutRevoked(f.book, tokens)
-	if names != nil {
-		fmt.Fprintf(f.options.Err, "warning: an older version of %s was written back. These "+
-			"tokens stay revoked: %s\n", f.paths[0], juno.Clean(strings.Join(names, ", ")))
-		// After a failure, the lines are left out again at each reload.
-		_ = bookroot.EditTokens(f.book, func(valid []byte) ([]byte, error) { return valid, nil })
+}
+
+// suspend makes both ports refuse every token for a cause, or ends that if cause is nil.
+func (f *tokenFile) suspend(cause error) {
+	f.suspended = cause
+	f.tokens.Suspend(cause)
+	if f.sessions != nil {
+		f.sessions.Suspend(cause)
 	}
-	return tokens
 }
 
 func (f *tokenFile) admitNobody() { f.admit(&gateway.Tokens{}) }
@@ -146,12 +157,14 @@ func (f *tokenFile) admit(tokens *gateway.Tokens) {
 func (f *tokenFile) attach(sessions *postgres.Server) {
 	f.sessions = sessions
 	f.admit(f.tokens)
+	f.suspend(f.suspended)
 }
 
 // poll runs after every check of the file. It records for the metrics whether the last reload has
 // failed, and revokes the tokens that have expired or that another machine has revoked.
 func (f *tokenFile) poll(log *slog.Logger) {
 	f.applyAgain()
+	f.checkShared()
 	f.tokens.NoteInvalid(f.failed)
 	if expiry := f.expiry; !expiry.IsZero() && !time.Now().Before(expiry) {
 		f.admit(f.tokens)

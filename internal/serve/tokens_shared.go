@@ -1,119 +1,278 @@
 package serve
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"strings"
+	"sync"
+	"sync/atomic"
 	"time"
 
 	"juno"
 	"juno/datadir"
 	"juno/internal/serve/backend"
+	"juno/internal/serve/bookarchive"
 	"juno/internal/serve/revocations"
+	"juno/internal/storage/takeover"
 	"juno/objects"
+	"juno/vfs"
 )
 
 const (
-	// exchangeEvery is how often a gateway looks for tokens that another machine has revoked.
-	exchangeEvery = 5 * time.Second
+	// A copy looks for a new list of tokens with one read. A gateway may have thousands of books,
+	// and a primary expects only the last list of the one that it has replaced.
+	lookEvery, lookSlowlyEvery = time.Second, 5 * time.Second
+	// listEvery is how often a look is a listing, which also notices lists that were lost.
+	listEvery = time.Minute
 	// exchangeWithin is how long a start or a stop waits for the archive.
 	exchangeWithin = 10 * time.Second
+	// uncheckedMax is how long a copy admits tokens while it cannot read its archive. That outlasts
+	// a restart of the store. The copy gets no entries from there meanwhile, so a revoked token can
+	// read only what it could read before.
+	uncheckedMax = 5 * time.Minute
 )
 
-// sharedTokens is the goroutine that exchanges the revocations of a token file with the archive. It
-// is apart from the one that watches the file, which an archive that hangs must not delay.
+// errUnchecked is what the callers of a copy are told. Only the log may name the archive.
+var errUnchecked = errors.New("this standby admits no token, because it cannot read from its " +
+	"archive which tokens the primary has revoked. Call the primary. An operator can bring the " +
+	"archive back, or start this gateway with --accept-old-tokens")
+
+// sharedTokens is the goroutine that exchanges the lists of a token file with the archive. It is
+// apart from the one that watches the file, which an archive that hangs must not delay.
 type sharedTokens struct {
-	*revocations.Shared
+	*revocations.Directory
+	ledger backend.Backend
+	dir    *datadir.Directory
+	store  objects.Store
+	isBook bool
+	warn   func(string)
+
+	// content is the token file, as it was last put into effect.
+	content atomic.Pointer[[]byte]
+	// checked is when the last exchange began that has read the newest list, or nil.
+	checked atomic.Pointer[time.Time]
 	// wake asks for an exchange. If its value is not nil, that receives the result.
 	wake chan chan error
+
+	// wasPrimary stays true after a standby has taken over, so that a last revocation still counts.
+	wasPrimary bool
+	// listed is when the last successful listing began.
+	listed time.Time
 }
 
 // share makes the file's revocations count in the other directories of a single-node ledger, and
-// theirs in this one. It must run before the ports open, and stop after the file's last check.
+// theirs in this one. It must run before the ledger is served, and stop after the last check.
 func (f *tokenFile) share(b backend.Backend) (stop func(), _ error) {
 	local, ok := b.(interface{ Directory() *datadir.Directory })
 	// A generated token has no file, and ends with its process.
 	if f == nil || !ok || f.options.Tokens == "" {
 		return func() {}, nil
 	}
-	shared, err := revocations.Open(local.Directory())
+	dir := local.Directory()
+	f.revocations = cmp.Or(f.revocations, revocations.OfLedger(dir.Path))
+	settings, err := dir.Settings(os.LookupEnv)
 	if err != nil {
 		return nil, err
 	}
-	f.shared = &sharedTokens{shared, make(chan chan error, 1)}
-	// The first load did not know the directory, and so neither its stored revocations.
-	if err := f.setTokens(f.handled.contents); err != nil {
-		return nil, err
+	if settings.Archive == "" {
+		f.applyAgain()
+		return func() {}, nil
 	}
-	ctx, cancel := context.WithCancel(context.Background())
-	go f.shared.run(ctx, f.warn)
-	// A standby serves reads while its archive is down, with the revocations that it knows.
+	s := &sharedTokens{
+		Directory: f.revocations, ledger: b, dir: dir, isBook: f.isBook, warn: f.warn,
+		store: f.options.Archive.Store(), wake: make(chan chan error, 1),
+	}
+	if s.store == nil {
+		if s.store, err = objects.Open(settings.Archive, vfs.OS{}); err != nil {
+			return nil, err
+		}
+	}
+	s.content.Store(new(f.applied))
+	cancel := s.start()
+	// A standby starts while its archive is down, and checkShared then refuses its callers.
 	_, passive := b.(*backend.Standby)
-	if err := f.shared.await(); errors.Is(err, revocations.ErrUnread) && !passive {
+	if err := s.await(); errors.Is(err, revocations.ErrUnread) && !passive {
 		cancel()
 		return nil, err
 	}
+	// The exchange may have changed the file of a book, or the revocations.
+	f.shared = s
+	f.checkNow(f.options.Log)
 	f.applyAgain()
-	return func() {
+	f.checkShared()
+	return sync.OnceFunc(func() {
 		defer cancel()
-		// A switch-over may follow a revocation sooner than the next check of the file.
-		if !passive {
+		// A switch-over may follow a revocation sooner than the next check of the file. The last
+		// list of a book is left to its archiver, because the book may have been closed.
+		if !passive && !f.isBook {
 			f.checkNow(f.options.Log)
-			_ = f.shared.await() // run has logged a failure
+			_ = s.await() // run has logged a failure
 		}
-	}, nil
+		f.shared = nil
+	}), nil
 }
 
-// withoutRevokedElsewhere returns the content of the file without the lines that another machine
-// has revoked, and asks for an exchange.
-func (f *tokenFile) withoutRevokedElsewhere(content []byte) []byte {
-	if f.shared == nil {
+// withoutRevoked returns the content of the file without its revoked lines.
+func (f *tokenFile) withoutRevoked(content []byte) []byte {
+	if f.revocations == nil {
 		return content
 	}
-	content, names := f.shared.Filter(content)
-	if names != nil {
-		f.warn(fmt.Sprintf("these tokens were revoked on another machine, and are refused: %s. "+
-			"Delete their lines from %s", strings.Join(names, ", "), f.paths[0]))
+	valid, names := f.revocations.Filter(content)
+	if listed := strings.Join(names, ", "); listed != f.refused {
+		f.refused = listed
+		if names != nil {
+			f.warn(fmt.Sprintf("these tokens were revoked, and are refused: %s. Delete their "+
+				"lines from %s", listed, f.paths[0]))
+		}
 	}
-	select {
-	case f.shared.wake <- nil:
-	default:
+	if names != nil && f.isBook {
+		_ = f.revocations.Correct() // after a failure, each reload leaves the lines out again
 	}
-	return content
+	return valid
 }
 
-// applyAgain puts the revocations of other machines into effect, if they have changed.
-func (f *tokenFile) applyAgain() {
-	if f.shared != nil && f.shared.Changed() && f.handled.err == nil {
-		_ = f.setTokens(f.handled.contents) // the reload has reported an invalid line
+// noteContent asks for an exchange, because the token file has changed.
+func (s *sharedTokens) noteContent(content []byte) {
+	s.content.Store(&content)
+	select {
+	case s.wake <- nil:
+	default:
 	}
+}
+
+// checkShared suspends the tokens of a copy that has not read its archive for too long.
+func (f *tokenFile) checkShared() {
+	var cause error
+	if s := f.shared; s != nil && !f.options.AcceptOldTokens && isOutdated(s.checked.Load()) &&
+		backend.IsCopy(s.dir.Path) {
+		cause = errUnchecked
+	}
+	if (cause == nil) == (f.suspended == nil) {
+		return
+	}
+	f.suspend(cause)
+	if cause != nil {
+		f.warn(cause.Error())
+	} else {
+		f.options.Log.Info("tokens are admitted again", "event", "message")
+	}
+}
+
+// isOutdated reports whether a check of the tokens, which may be nil, is too old. The monotonic
+// clock stands still while a machine is suspended, so the other one counts too.
+func isOutdated(checked *time.Time) bool {
+	return checked == nil ||
+		max(time.Since(*checked), time.Since(checked.Round(0))) > uncheckedMax
 }
 
 func (f *tokenFile) warn(text string) { f.options.Log.Warn(juno.Clean(text), "event", "warning") }
 
-// run exchanges revocations until ctx ends. It warns of the first failure in a row.
-func (s *sharedTokens) run(ctx context.Context, warn func(string)) {
-	for failing, tick := false, time.Tick(exchangeEvery); ; {
+// start runs the exchanges until stop is called, after which they do not change the directory.
+func (s *sharedTokens) start() (stop func()) {
+	ctx, cancel := context.WithCancel(context.Background())
+	ended := make(chan struct{})
+	go func() {
+		defer close(ended)
+		s.run(ctx)
+	}()
+	return func() {
+		cancel()
+		select {
+		case <-ended:
+		case <-time.After(time.Second): // a read of a folder hangs, and its result will be dropped
+		}
+	}
+}
+
+// run exchanges lists until ctx ends. It warns of the first failure in a row.
+func (s *sharedTokens) run(ctx context.Context) {
+	for failing := false; ; {
+		pause := lookSlowlyEvery
+		if !s.isBook && backend.IsCopy(s.dir.Path) {
+			pause = lookEvery
+		}
 		var result chan error
+		changed := true
 		select {
 		case <-ctx.Done():
 			return
-		case <-tick:
+		case <-time.After(pause):
+			changed = failing
 		case result = <-s.wake:
 		}
 		limited, cancel := context.WithTimeout(ctx, exchangeWithin)
-		err := s.Exchange(limited)
+		began := time.Now()
+		err := s.exchange(limited, changed)
 		cancel()
-		// An archive that is only a backup has no such folder, and a lost one has other warnings.
-		if err != nil && !failing && ctx.Err() == nil && !errors.Is(err, objects.ErrNoFolder) {
-			warn(err.Error())
+		if !errors.Is(err, revocations.ErrUnread) {
+			s.checked.Store(&began)
+		}
+		if err != nil && !failing && ctx.Err() == nil {
+			s.warn(err.Error())
 		}
 		failing = err != nil
 		if result != nil {
 			result <- err
 		}
 	}
+}
+
+// exchange merges the newest list. The primary also stores a new one if its file has changed.
+func (s *sharedTokens) exchange(ctx context.Context, changed bool) error {
+	isCopy, content := backend.IsCopy(s.dir.Path), *s.content.Load()
+	// An archive that is only a backup gets no lists from a gateway. Nobody but the primary of a
+	// book adds one, so that has nothing to look for.
+	if !isCopy && (!takeover.IsBound(vfs.OS{}, s.dir.Path) || s.isBook && !changed) {
+		return nil
+	}
+	lists := revocations.Archive{Store: s.store, Ledger: s.dir.Genesis.ID()}
+	if !changed && time.Since(s.listed) < listEvery && s.IsCurrent(ctx, lists) {
+		return nil
+	}
+	opens := s.listed.IsZero()
+	s.listed, s.wasPrimary = time.Now(), s.wasPrimary || !isCopy
+	if s.isBook {
+		return s.exchangeOfBook(ctx, isCopy || opens)
+	}
+	errNote := s.Note(content)
+	if !s.wasPrimary {
+		_, err := s.Pull(ctx, lists)
+		return errors.Join(err, errNote)
+	}
+	err := s.Push(ctx, lists,
+		func() (revocations.File, error) { return revocations.File{Tokens: content}, nil })
+	if changed {
+		err = unarchived(err)
+	}
+	return errors.Join(err, errNote)
+}
+
+// exchangeOfBook is exchange for a book. The archiver stores the first list of a primary.
+func (s *sharedTokens) exchangeOfBook(ctx context.Context, onlyPull bool) error {
+	book := bookarchive.Open(s.dir)
+	if onlyPull {
+		revoked, err := book.Pull(ctx, s.store)
+		if revoked != nil {
+			s.warn("the archive no longer lists these tokens: " + strings.Join(revoked, ", "))
+		}
+		return err
+	}
+	// An idle book may not know yet that it was replaced. Its list would revoke the new tokens.
+	if err := checkPrimary(ctx, s.ledger, s.dir.Path); err != nil {
+		return unarchived(err)
+	}
+	return unarchived(book.Push(ctx, s.store))
+}
+
+func unarchived(err error) error {
+	if err == nil {
+		return nil
+	}
+	return fmt.Errorf("the archive may lack the last change of the token file, so a standby may "+
+		"admit a revoked token: %w", err)
 }
 
 // await returns the result of a new exchange. A read of a folder that hangs ignores its context, so

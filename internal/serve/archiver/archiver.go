@@ -20,6 +20,7 @@ package archiver
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
@@ -78,8 +79,10 @@ type Archiver struct {
 	// warned says that the warning about an archive that is not the regular one has been printed.
 	warned bool
 
-	inService bool        // Options.inService
-	tokens    *bookTokens // nil unless the ledger is a book
+	inService bool // Options.inService
+	isBook    bool
+	// archivedTokens is the book's fingerprint before the last successful upload of its tokens.
+	archivedTokens [sha256.Size]byte
 
 	tracker *coverage.Tracker // nil until a round finds the regular archive, or Lacking sets it
 	accept  bool              // Options.AcceptLoss
@@ -104,7 +107,7 @@ func New(ledger *embedded.Ledger, o Options) (*Archiver, error) {
 		store:  o.Store,
 		o:      &archive.Options{To: o.Store, ID: dir.Genesis.ID()},
 		record: roundRecorder(dir.Path, o.Output.Warn),
-		tokens: newBookTokens(dir.Path, o.Book),
+		isBook: isBook(dir.Path, o),
 	}
 	a.to = destination{address: archivefile.Absolute(o.Address), dir: dir, settings: &settings}
 	a.readFrom(ledger)

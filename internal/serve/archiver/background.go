@@ -44,9 +44,6 @@ func (f *Flags) Start(
 	if err != nil {
 		return nil, errors.Join(err, closeLedger())
 	}
-	if err := a.pullTokens(ctx); err != nil {
-		return nil, errors.Join(err, closeLedger())
-	}
 	ledger.Internal().RequireTail()
 	if err := a.beginTail(ctx); err != nil {
 		return nil, errors.Join(err, closeLedger())
@@ -64,6 +61,7 @@ func (f *Flags) Start(
 // repeat runs rounds until ctx ends. A cluster that has shrunk to one voter gets one at once.
 func (a *Archiver) repeat(ctx context.Context, every time.Duration) {
 	for ctx.Err() == nil {
+		halted := a.ledger.Status().Halted
 		err := a.beginTail(ctx)
 		if err == nil {
 			err = a.Round(ctx)
@@ -74,13 +72,13 @@ func (a *Archiver) repeat(ctx context.Context, every time.Duration) {
 			a.output.Warn(fmt.Sprintf("an archive round failed, and is tried again: %s",
 				juno.Clean(err.Error())))
 		}
-		a.pause(ctx, every)
+		a.pause(ctx, every, halted)
 	}
 }
 
-// pause waits for the next round. A change of a book's tokens ends it early, so that a revocation
-// reaches the archive within about a second.
-func (a *Archiver) pause(ctx context.Context, every time.Duration) {
+// pause waits for the next round. halted says that the ledger was halted before the last one. A
+// new halt ends the pause, because it is no entry, and reaches a standby only through a round.
+func (a *Archiver) pause(ctx context.Context, every time.Duration, halted bool) {
 	for due, poll := time.After(every), time.Tick(time.Second); ; {
 		select {
 		case <-ctx.Done():
@@ -88,7 +86,7 @@ func (a *Archiver) pause(ctx context.Context, every time.Duration) {
 		case <-due:
 			return
 		case <-poll:
-			if a.ledger.Internal().LacksTail() || a.tokensChanged() {
+			if a.ledger.Internal().LacksTail() || !halted && a.ledger.Status().Halted {
 				return
 			}
 		}

@@ -174,8 +174,13 @@ func (k MasterKey) newestRecord(
 	number, err := archivefile.LastTokenList(ctx, store, ledger)
 	for ; err == nil && number > 0; number-- {
 		var list *archivefile.TokenList
-		if list, err = archivefile.ReadTokenList(ctx, store, ledger, number); err != nil {
-			break
+		// The numbers have a gap where the archive was moved or rolled back.
+		list, err = archivefile.ReadTokenList(ctx, store, ledger, number)
+		if errors.Is(err, fs.ErrNotExist) {
+			err = nil
+		}
+		if list == nil {
+			continue
 		}
 		if r := k.decrypt(list.Encrypted, ledger, number); r != nil {
 			return r, nil

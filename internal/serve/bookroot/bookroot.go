@@ -26,7 +26,7 @@ import (
 const (
 	// TokensName is the file without which a book is not served.
 	TokensName = "tokens"
-	// SeenName is the file that says which of the archive's lists of tokens a book has seen.
+	// SeenName is the file in which package revocations records what a directory knows.
 	SeenName = "tokens.seen"
 	// GenesisName is the file that makes a directory a ledger.
 	GenesisName = "genesis"
@@ -137,7 +137,6 @@ func read(root, name string) (b Book, isBook bool) {
 	if errors.Is(b.Problem, fs.ErrNotExist) {
 		b.Closed, b.Problem = true, nil
 	}
-	b.Tokens, _ = WithoutRevoked(b.Path, b.Tokens)
 	dir, err := datadir.Open(b.Path)
 	if err != nil {
 		_, errGenesis := os.Stat(filepath.Join(b.Path, GenesisName))

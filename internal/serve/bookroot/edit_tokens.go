@@ -10,7 +10,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 
 	"juno/internal/sys/owner"
@@ -21,55 +20,11 @@ import (
 // Juno shares a book's token file with the operator's shell and editor, which take no lock. Either
 // side can read the file before the other has written it, and so undo a revocation. If Juno has
 // read too early, replaceTokens finds the other change in the file that it has displaced. If the
-// editor has, the file revokedName shows which of its lines are outdated.
-
-const (
-	// revokedName is the file of a book with the hashes of the lines that ReplaceToken has removed.
-	// No token that is issued later has such a line, because its verifier has a random salt.
-	revokedName = "tokens.revoked"
-	// revokedMax is how many of the newest hashes that file keeps. They need to last only as long
-	// as an editor is open.
-	revokedMax = 10_000
-)
+// editor has, package revocations knows which of its lines are outdated.
 
 // EditTokens passes the content of a book's token file to edit, and replaces the file atomically if
 // the result differs. It may call edit twice. For a closed book the error is an fs.ErrNotExist.
 func EditTokens(book string, edit func(tokens []byte) ([]byte, error)) error {
-	return editTokens(book, edit, func(_, _ []byte) error { return nil })
-}
-
-// ReplaceToken is EditTokens for a managing call. The lines that edit removes stay invalid, even if
-// an older version of the file is written back.
-func ReplaceToken(book string, edit func(tokens []byte) ([]byte, error)) error {
-	return editTokens(book, edit, func(before, after []byte) error {
-		hashes, removed := readRevoked(book), difference(LineHashes(before), LineHashes(after))
-		if len(removed) == 0 {
-			return nil
-		}
-		hashes = append(difference(hashes, removed), removed...)
-		return vfs.WriteFile(vfs.OS{}, filepath.Join(book, revokedName),
-			joinLines(hashes[max(0, len(hashes)-revokedMax):]))
-	})
-}
-
-// WithoutRevoked turns the lines of a book's token file into comments that ReplaceToken has removed
-// before, and returns the names of their tokens.
-func WithoutRevoked(book string, tokens []byte) (_ []byte, names []string) {
-	revoked := SetOf(readRevoked(book))
-	return Revoke(tokens, func(hash string) bool { return revoked[hash] })
-}
-
-// readRevoked returns the hashes of the file revokedName, oldest first. A failure is ignored,
-// because the token file lacks those lines too.
-func readRevoked(book string) []string {
-	text, _ := readRegular(filepath.Join(book, revokedName))
-	return strings.Fields(string(text))
-}
-
-// editTokens is EditTokens, and calls prepare with both versions before it replaces the file.
-func editTokens(
-	book string, edit func([]byte) ([]byte, error), prepare func(before, after []byte) error,
-) error {
 	// The first pass takes no lock, because a process that changes nothing needs no write access.
 	if before, after, err := edited(book, edit); err != nil || bytes.Equal(before, after) {
 		return err
@@ -77,9 +32,6 @@ func editTokens(
 	return WithTokensLocked(book, func() error {
 		before, after, err := edited(book, edit)
 		if err != nil || bytes.Equal(before, after) {
-			return err
-		}
-		if err := prepare(before, after); err != nil {
 			return err
 		}
 		return replaceTokens(book, before, after)
@@ -92,8 +44,7 @@ func edited(book string, edit func([]byte) ([]byte, error)) (before, after []byt
 	if before, err = readRegular(path); err != nil {
 		return nil, nil, err
 	}
-	valid, _ := WithoutRevoked(book, before)
-	if after, err = edit(valid); err != nil || bytes.Equal(before, after) {
+	if after, err = edit(before); err != nil || bytes.Equal(before, after) {
 		return nil, nil, err
 	}
 	// A file that cannot be decoded seems to have no lines, which an edit would then drop.
@@ -121,8 +72,8 @@ func replaceTokens(book string, expected, next []byte) error {
 			return vfs.OS{}.SyncDir(book)
 		}
 		old, changed := terminatedLines(expected), terminatedLines(displaced)
-		kept := difference(terminatedLines(next), difference(old, changed))
-		added := difference(difference(changed, old), kept)
+		kept := Difference(terminatedLines(next), Difference(old, changed))
+		added := Difference(Difference(changed, old), kept)
 		expected, next = next, joinLines(append(kept, added...))
 	}
 }
@@ -140,8 +91,8 @@ func readAndRename(staged, path string) (displaced []byte, err error) {
 // terminatedLines is linesOf, with a line end also after the last line.
 func terminatedLines(tokens []byte) []string { return linesOf(joinLines(linesOf(tokens))) }
 
-// difference returns the texts of a list that another list lacks.
-func difference(list, other []string) []string {
+// Difference returns the texts of a list that another list lacks.
+func Difference(list, other []string) []string {
 	has := SetOf(other)
 	return slices.DeleteFunc(slices.Clone(list), func(text string) bool { return has[text] })
 }
@@ -155,7 +106,7 @@ func SetOf(texts []string) map[string]bool {
 	return set
 }
 
-// tokensLockName is a folder in a book. A gateway and juno promote may both change its tokens.
+// tokensLockName is a folder beside SeenName. A gateway and a subcommand may both revoke tokens.
 const tokensLockName = "tokens.lock"
 
 // WithTokensLocked calls write while no other caller, in any process, changes a book's token file

@@ -2,12 +2,10 @@ package bookroot
 
 import (
 	"errors"
-	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"runtime"
-	"slices"
 	"strings"
 	"testing"
 )
@@ -45,7 +43,7 @@ func (f tokenFile) want(text string) {
 // lock.
 func (f tokenFile) replaceDuring(shell func() error) error {
 	pass := 0
-	return ReplaceToken(f.book, func(tokens []byte) ([]byte, error) {
+	return EditTokens(f.book, func(tokens []byte) ([]byte, error) {
 		if pass++; pass == 2 {
 			f.must(shell())
 		}
@@ -101,30 +99,4 @@ func TestLateAppendIsKept(t *testing.T) {
 	}))
 	f.must(<-appended)
 	f.want("a 1\nc 3\nd 4\n")
-}
-
-func TestRevokedLinesBoundary(t *testing.T) {
-	var lines []string
-	for i := range revokedMax + 1 {
-		lines = append(lines, fmt.Sprintln("t", i))
-	}
-	all := []byte(strings.Join(lines, ""))
-	f := newTokenFile(t, string(all))
-	for _, step := range []struct{ removed, valid int }{
-		{1, revokedMax},
-		{revokedMax, 1},
-		{revokedMax + 1, 1},
-	} {
-		f.must(ReplaceToken(f.book, func([]byte) ([]byte, error) {
-			return joinLines(lines[step.removed:]), nil
-		}))
-		valid, _ := WithoutRevoked(f.book, all)
-		if got := len(LineHashes(valid)); got != step.valid {
-			t.Errorf("after %d revocations, %d old lines are valid", step.removed, got)
-		}
-		oldest := step.removed > revokedMax
-		if oldest != slices.Contains(linesOf(valid), lines[0]) {
-			t.Errorf("after %d revocations, the oldest is forgotten: %t", step.removed, !oldest)
-		}
-	}
 }

@@ -1,194 +1,199 @@
-// Package revocations makes a token that was revoked on the primary of a single-node ledger invalid
-// on its standbys and restored copies, each of which reads a token file of its own.
+// Package revocations keeps a revoked token revoked: when an editor saves an older version of the
+// token file, and in the standbys and restored copies of a single-node ledger.
 //
-// The primary keeps a list of revoked lines in the archive, beside its tail. Every gateway refuses
-// the lines that another directory has put on that list. Only the directory that has revoked a line
-// takes it off again, when the line returns to its file. The list has only hashes, and can only
-// take rights away, so the archive need not be trusted to admit anybody.
+// A token is known by the hash of its line. The primary stores a new list (archivefile.TokenList)
+// in the archive after each change of its token file. Every directory merges the newest list into
+// its record, and its gateway refuses the lines that the record names, whatever the file says.
+// Without the master key, a list can only decide about lines that a directory has already, so the
+// archive need not be trusted to admit anybody.
 //
-// The books of a root have their token files in their directories; see package bookarchive.
+// The lists of a book are complete: its directories share one token file, so a line that the list
+// lacks is revoked. Any other gateway has a file of its own, which may have further tokens. Its
+// lists therefore name the revoked lines.
+//
+// Read revocations.go first, then merge.go and exchange.go.
 package revocations
 
 import (
-	"context"
-	"errors"
-	"fmt"
+	"bytes"
+	"encoding/json"
 	"os"
 	"path/filepath"
-	"reflect"
 	"slices"
 	"sync"
 
-	"juno/datadir"
 	"juno/internal/serve/bookroot"
-	"juno/internal/storage/archivefile"
 	"juno/internal/storage/controlfile"
-	"juno/internal/storage/copymark"
-	"juno/internal/storage/tail"
-	"juno/internal/storage/takeover"
 	"juno/vfs"
 )
 
-// FileName is the control file of a ledger's directory that holds its record, as JSON.
-const FileName = "tokens.revoked"
+const (
+	// recordBytesMax suffices for half a million tokens.
+	recordBytesMax = 64 << 20
+	// revokedMax is how many of its newest revocations a book remembers. Its complete lists need
+	// none of them, so they only protect it from an older version of its own file.
+	revokedMax = 10_000
+)
 
-// bytesMax bounds a record and a list. It suffices for half a million tokens.
-const bytesMax = 64 << 20
-
-// record is what a directory knows of revocations. Each slice has sorted hashes of lines. For
-// example, after alice's line was deleted here and bob's on another machine, Own has alice's hash,
-// Others has bob's, and Had has both.
+// record is the control file bookroot.SeenName. Each slice has hashes of lines. For example, after
+// another machine has revoked bob in list 3, Number is 3, Lines has alice, and Revoked has bob.
 type record struct {
-	// Number is the newest list that was read or written.
+	// Number is the newest list that was merged or stored.
 	Number uint64 `json:"number"`
-	// Had has every line that the token file is known to have had.
+	// Lines has the lines of that list, and those that were uploaded or revoked here since. A later
+	// list adds only other lines, so it cannot undo a revocation that it does not know yet.
+	Lines []string `json:"lines,omitempty"`
+	// Revoked has the lines that are refused even if they are in the file, oldest first. A line
+	// that an operator has deleted on the primary is not among them, and can be put back.
+	Revoked []string `json:"revoked,omitempty"`
+	// Had has every line that was ever in the token file. It is empty in a book.
 	Had []string `json:"had,omitempty"`
-	// Own has the lines that this directory may have put on the list, and Others the rest of it.
-	Own    []string `json:"own,omitempty"`
-	Others []string `json:"others,omitempty"`
+	// Uploading is the digest of a list whose upload may have succeeded.
+	Uploading string `json:"uploading,omitempty"`
 }
 
-// ErrUnread is wrapped by the error of an exchange after which a revoked line may still be valid.
-var ErrUnread = errors.New("cannot look for tokens that were revoked on another machine")
-
-// Shared is the revocations of one directory. Filter and Changed may run beside Exchange.
-type Shared struct {
-	dir *datadir.Directory
-	// lists is nil if the directory has no archive.
-	lists *lists
-	// primary stays true after a standby has taken over, so that a last revocation still counts.
-	primary bool
-	// record is the present knowledge, and stored is the content of the file.
-	record, stored record
+// Directory is the revocations of a ledger's directory. It is safe for concurrent use, also beside
+// other processes.
+type Directory struct {
+	path string
+	// book says that the token file is the directory's file bookroot.TokensName, which Juno edits.
+	book bool
 
 	mu sync.Mutex
-	// lines has the hashes of the token file.
-	lines []string
-	// refused is record.Others, and filtered is its value at the last call of Filter.
-	refused, filtered []string
+	// unsaved is the last record that could not be stored. A full disk must not undo a revocation.
+	unsaved record
+	// polled is the record's file at the last call of Changed, or nil.
+	polled os.FileInfo
+	// edited says that this process has changed the record since that call.
+	edited bool
 }
 
-// Open returns the revocations of a directory.
-func Open(dir *datadir.Directory) (*Shared, error) {
-	s := &Shared{dir: dir}
-	// Without the record, every line on the list counts as revoked by another directory.
-	s.record, _ = controlfile.ReadJSON[record](vfs.OS{}, s.path(), bytesMax)
-	s.stored, s.refused = s.record, s.record.Others
-	settings, err := dir.Settings(os.LookupEnv)
-	if err != nil || settings.Archive == "" {
-		return s, err
+// OfBook returns the revocations of a book.
+func OfBook(path string) *Directory { return &Directory{path: path, book: true} }
+
+// OfLedger returns the revocations of a ledger whose gateway has the flag --tokens.
+func OfLedger(path string) *Directory { return &Directory{path: path} }
+
+// HasOtherFile reports whether the lists of a directory describe a file of --tokens. They must
+// then not be replaced by the lists of a book.
+func HasOtherFile(path string) bool { return len(OfLedger(path).read().Had) > 0 }
+
+// Knows reports whether the directory's gateway has had a line of a token file; see Note.
+func (d *Directory) Knows(tokens []byte) bool {
+	lines := bookroot.LineHashes(tokens)
+	return len(bookroot.Difference(lines, d.read().Had)) < len(lines)
+}
+
+// Filter turns the revoked lines of a token file into comments, and returns their tokens' names.
+func (d *Directory) Filter(tokens []byte) (_ []byte, names []string) {
+	revoked := bookroot.SetOf(d.read().Revoked)
+	return bookroot.Revoke(tokens, func(hash string) bool { return revoked[hash] })
+}
+
+// Changed reports whether Filter may give another result than at the previous call of Changed.
+func (d *Directory) Changed() bool {
+	now, _ := os.Stat(d.file())
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	before, edited := d.polled, d.edited
+	d.polled, d.edited = now, false
+	if now == nil || before == nil {
+		return edited || now != before
 	}
-	store, err := archivefile.Open(settings.Archive)
-	if err != nil {
-		return nil, err
+	return edited || !os.SameFile(before, now) || !before.ModTime().Equal(now.ModTime())
+}
+
+// Revoke refuses some lines from now on, even if they stay in the token file or return to it.
+func (d *Directory) Revoke(lines []string) error {
+	return d.update(func(r *record) {
+		r.Revoked, r.Lines = appendNew(r.Revoked, lines), union(r.Lines, lines)
+	})
+}
+
+// Edit is bookroot.EditTokens for a book's valid lines. It revokes the lines that edit removes.
+func (d *Directory) Edit(edit func(tokens []byte) ([]byte, error)) error {
+	var removed []string
+	err := bookroot.EditTokens(d.path, func(tokens []byte) ([]byte, error) {
+		before, _ := d.Filter(tokens)
+		after, err := edit(before)
+		removed = bookroot.Difference(bookroot.LineHashes(before), bookroot.LineHashes(after))
+		return after, err
+	})
+	if err != nil || len(removed) == 0 {
+		return err
 	}
-	s.lists = &lists{folder: tail.In(store, dir.Genesis.ID()).Folder}
-	return s, nil
+	return d.Revoke(removed)
 }
 
-func (s *Shared) path() string { return filepath.Join(s.dir.Path, FileName) }
-
-// Filter takes the present content of the token file. It returns that without the lines which
-// another directory has revoked, and the names of their tokens.
-func (s *Shared) Filter(tokens []byte) (_ []byte, revoked []string) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.lines, s.filtered = bookroot.LineHashes(tokens), s.refused
-	return bookroot.Revoke(tokens, func(hash string) bool { return has(s.refused, hash) })
+// Correct turns the revoked lines in a book's token file into comments, because the file may be
+// handed over or copied.
+func (d *Directory) Correct() error {
+	return d.Edit(func(valid []byte) ([]byte, error) { return valid, nil })
 }
 
-// Changed reports whether Filter may give another result than at its last call.
-func (s *Shared) Changed() bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return !slices.Equal(s.refused, s.filtered)
+func (d *Directory) file() string { return filepath.Join(d.path, bookroot.SeenName) }
+
+// stored returns the zero record if the file is missing or damaged. The next merge then treats
+// every revocation of the list as another directory's.
+func (d *Directory) stored() record {
+	r, _ := controlfile.ReadJSON[record](vfs.OS{}, d.file(), recordBytesMax)
+	return r
 }
 
-// Exchange reads the archive's newest list. A primary also adds the lines that have left its token
-// file. Filter must have been called before, and calls of Exchange must not overlap.
-func (s *Shared) Exchange(ctx context.Context) error {
-	bound, copied := takeover.IsBound(vfs.OS{}, s.dir.Path), copymark.IsSet(vfs.OS{}, s.dir.Path)
-	if s.lists == nil || !bound && !copied {
-		return nil
-	}
-	s.primary = s.primary || !copied
-	s.mu.Lock()
-	lines := s.lines
-	s.mu.Unlock()
-	s.record.Had = union(s.record.Had, lines)
-	err := errListTaken
-	for errors.Is(err, errListTaken) && ctx.Err() == nil {
-		if err = s.pull(ctx); err == nil && s.primary {
-			err = s.push(ctx, lines)
+func (d *Directory) read() record { return d.withUnsaved(d.stored()) }
+
+func (d *Directory) withUnsaved(r record) record {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	r.Revoked, r.Had = appendNew(r.Revoked, d.unsaved.Revoked), union(r.Had, d.unsaved.Had)
+	return r
+}
+
+// update changes the record, and may call edit twice. After an error, the revocations still count
+// for this Directory.
+func (d *Directory) update(edit func(*record)) error {
+	var next record
+	changes := func() bool {
+		stored := d.stored()
+		before, _ := json.Marshal(stored) // its types cannot fail
+		next = d.withUnsaved(stored)
+		edit(&next)
+		if d.book {
+			next.Had, next.Revoked = nil, next.Revoked[max(0, len(next.Revoked)-revokedMax):]
 		}
+		after, _ := json.Marshal(next)
+		return !bytes.Equal(before, after)
 	}
-	// After the end of ctx, the directory may have been opened again.
-	if ctx.Err() != nil {
-		return fmt.Errorf("%w: %w", ErrUnread, ctx.Err())
+	// The first pass takes no lock, because a process that changes nothing needs no write access.
+	var err error
+	changed := changes()
+	if changed {
+		err = bookroot.WithTokensLocked(d.path, func() error {
+			changes()
+			return controlfile.WriteJSON(vfs.OS{}, d.file(), next)
+		})
 	}
-	return errors.Join(err, s.store())
-}
-
-func (s *Shared) pull(ctx context.Context) error {
-	if err := s.lists.update(ctx); err != nil {
-		return fmt.Errorf("%w: %w", ErrUnread, err)
-	}
-	r, others := &s.record, without(s.lists.newest, s.record.Own)
-	// Only a later list can take a line off. An earlier one is of a new or a rolled-back archive.
-	if s.lists.number <= r.Number {
-		others = union(others, r.Others)
-	}
-	r.Number, r.Others = s.lists.number, others
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.refused = others
-	return nil
-}
-
-func (s *Shared) push(ctx context.Context, lines []string) error {
-	r := &s.record
-	own := without(without(r.Had, lines), r.Others)
-	if all := union(own, r.Others); !slices.Equal(all, s.lists.newest) {
-		// The lines are recorded first, so that they can be taken off after an upload whose outcome
-		// is unknown. A full disk must not delay a revocation, and Exchange reports it.
-		r.Own = union(r.Own, own)
-		_ = s.store()
-		if err := s.lists.add(ctx, all); err != nil {
-			return fmt.Errorf("the archive lacks the revoked tokens, so a standby may still admit "+
-				"them: %w", err)
-		}
-	}
-	r.Number, r.Own = s.lists.number, own
-	return nil
-}
-
-func (s *Shared) store() error {
-	if reflect.DeepEqual(s.record, s.stored) {
-		return nil
-	}
-	err := controlfile.WriteJSON(vfs.OS{}, s.path(), s.record)
 	if err == nil {
-		s.stored = s.record
+		next = record{}
 	}
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.edited = d.edited || changed || len(d.unsaved.Revoked) > 0
+	d.unsaved = next
 	return err
 }
 
-func has(sorted []string, hash string) bool {
-	_, found := slices.BinarySearch(sorted, hash)
-	return found
+// union returns the sorted hashes of some lists. The result is not nil.
+func union(lists ...[]string) []string {
+	all := append([]string{}, slices.Concat(lists...)...)
+	slices.Sort(all)
+	return slices.Compact(all)
 }
 
-// union returns the sorted hashes that are in a or in b, or nil if there are none.
-func union(a, b []string) []string {
-	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(a, b))))
-}
-
-// without returns the hashes of a that the sorted slice b lacks, or nil if there are none.
-func without(a, b []string) (rest []string) {
-	for _, hash := range a {
-		if !has(b, hash) {
-			rest = append(rest, hash)
-		}
+// appendNew returns a list, followed by the other hashes that it lacks.
+func appendNew(list, others []string) []string {
+	if len(others) == 0 {
+		return list
 	}
-	return rest
+	return slices.Concat(list, bookroot.Difference(others, list))
 }

@@ -2,22 +2,25 @@ package revocations
 
 import (
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
-	"juno/datadir"
+	"juno/internal/serve/bookroot"
 	"juno/internal/storage/copymark"
-	"juno/internal/storage/tail"
+	"juno/internal/storage/storefault"
+	"juno/objects"
 	"juno/vfs"
 )
 
-// machine is a directory that commits in the archive vault, or is a copy of one that does.
+// machine is a directory of a ledger with the archive vault.
 type machine struct {
 	*testing.T
-	*Shared
+	*Directory
+	archive Archive
 }
 
 func (m *machine) must(err error) {
@@ -28,94 +31,193 @@ func (m *machine) must(err error) {
 }
 
 // newPair returns a primary and its standby. Both have had the tokens a, b and c.
-func newPair(t *testing.T) (east, west *machine) {
-	top := t.TempDir()
-	east, west = &machine{T: t}, &machine{T: t}
-	dir, err := datadir.Create(filepath.Join(top, "east"), datadir.Options{Clients: []string{"c"}})
-	east.must(err)
-	east.must(dir.SetArchive(filepath.Join(top, "vault")))
-	east.must(tail.State{Number: 1}.Write(vfs.OS{}, dir.Path))
-	east.must(os.CopyFS(filepath.Join(top, "west"), os.DirFS(dir.Path)))
-	east.open(dir.Path)
-	east.must(east.lists.folder.Make())
-	west.open(filepath.Join(top, "west"))
-	west.must(copymark.Write(vfs.OS{}, west.dir.Path, copymark.Notes{}))
+func newPair(t *testing.T, open func(string) *Directory) (east, west *machine) {
+	east, west = &machine{T: t, Directory: open(t.TempDir())}, &machine{T: t}
+	var err error
+	east.archive.Store, err = objects.Open(t.TempDir(), vfs.OS{})
+	east.must(errors.Join(err, os.Mkdir(east.inArchive(""), 0o700)))
+	west.Directory, west.archive = open(t.TempDir()), east.archive
+	west.must(copymark.Write(vfs.OS{}, west.path, copymark.Notes{}))
 	east.wantRefused("a b c", "")
 	west.wantRefused("a b c", "")
 	return east, west
 }
 
-func (m *machine) open(path string) {
-	dir, err := datadir.Open(path)
-	m.must(err)
-	m.Shared, err = Open(dir)
-	m.must(err)
+func (m *machine) inArchive(name string) string {
+	return filepath.Join(m.archive.Store.String(), m.archive.Ledger.String(), name)
 }
 
-func (m *machine) filter(names string) []string {
-	_, refused := m.Filter([]byte(strings.ReplaceAll(names, " ", " hash read\n") + " hash read\n"))
-	return refused
+func (m *machine) promote() { m.must(copymark.Clear(vfs.OS{}, m.path)) }
+
+func fileOf(names string) (tokens []byte) {
+	for name := range strings.FieldsSeq(names) {
+		tokens = fmt.Appendln(tokens, name, "hash read")
+	}
+	return tokens
 }
 
-// wantRefused gives the machine a token file with some names, and runs an exchange.
+// exchange gives the machine a token file with some names, and does what its gateway would.
+func (m *machine) exchange(names string) error {
+	file := File{Tokens: fileOf(names), Closed: m.book && names == ""}
+	if m.book {
+		m.must(os.WriteFile(filepath.Join(m.path, bookroot.TokensName), file.Tokens, 0o600))
+	} else {
+		_ = m.Note(file.Tokens) // one test has an unwritable directory
+	}
+	if copymark.IsSet(vfs.OS{}, m.path) {
+		_, err := m.Pull(m.Context(), m.archive)
+		return err
+	}
+	return m.Push(m.Context(), m.archive, func() (File, error) { return file, nil })
+}
+
 func (m *machine) wantRefused(names, want string) {
 	m.Helper()
-	m.filter(names)
-	m.must(m.Exchange(m.Context()))
-	if got := m.filter(names); !slices.Equal(got, strings.Fields(want)) {
-		m.Errorf("%s refuses %q of %q, want %q", filepath.Base(m.dir.Path), got, names, want)
+	m.must(m.exchange(names))
+	if _, got := m.Filter(fileOf(names)); !slices.Equal(got, strings.Fields(want)) {
+		m.Errorf("the directory refuses %q of %q, want %q", got, names, want)
 	}
+}
+
+// forBothKinds runs a test for a ledger with a file of --tokens, and for a book.
+func forBothKinds(t *testing.T, test func(east, west *machine)) {
+	t.Run("ledger", func(t *testing.T) { test(newPair(t, OfLedger)) })
+	t.Run("book", func(t *testing.T) { test(newPair(t, OfBook)) })
 }
 
 func TestStandbyRevokesOnlyOnceItIsThePrimary(t *testing.T) {
-	east, west := newPair(t)
-	west.wantRefused("a b", "")
-	east.wantRefused("a b c", "")
-	west.primary = true
-	west.wantRefused("a b", "")
-	east.wantRefused("a b c", "c")
+	forBothKinds(t, func(east, west *machine) {
+		west.wantRefused("a b", "")
+		east.wantRefused("a b c", "")
+		west.promote()
+		west.wantRefused("a b", "")
+		east.wantRefused("a b c", "c")
+	})
 }
 
 func TestOnlyItsAuthorReversesARevocation(t *testing.T) {
-	east, west := newPair(t)
-	east.wantRefused("a c", "")
-	west.primary = true
-	west.wantRefused("a", "")
-	west.wantRefused("a b", "b")
-	east.open(east.dir.Path)
-	east.wantRefused("a b c", "c")
-	west.wantRefused("a b", "")
+	forBothKinds(t, func(east, west *machine) {
+		east.wantRefused("a", "")
+		west.wantRefused("a b c", "b c")
+		east.wantRefused("a c", "")
+		west.wantRefused("a b c", "b")
+		west.promote()
+		west.wantRefused("a c", "")
+		west.wantRefused("a b c", "b")
+	})
 }
 
-func TestRevocationWhileThePrimaryIsStopped(t *testing.T) {
-	east, west := newPair(t)
-	east.open(east.dir.Path)
-	east.wantRefused("a", "")
-	west.wantRefused("a b c", "b c")
+func TestRevocationOfUnknownOutcomeCanBeReversed(t *testing.T) {
+	forBothKinds(t, func(east, west *machine) {
+		created := false
+		undo := storefault.Set(east.archive.Store.String(), func(call, _ string) error {
+			if created {
+				return errors.New("the connection is lost")
+			}
+			created = call == "create"
+			return nil
+		})
+		if east.exchange("a b") == nil {
+			east.Error("the upload has not failed")
+		}
+		undo()
+		west.wantRefused("a b c", "c")
+		east.wantRefused("a b c", "")
+		west.wantRefused("a b c", "")
+	})
+}
+
+func TestRevokedLineCannotBePutBack(t *testing.T) {
+	forBothKinds(t, func(east, west *machine) {
+		east.must(east.Revoke(bookroot.LineHashes(fileOf("b"))))
+		east.wantRefused("a b c", "b")
+		east.wantRefused("a c", "")
+		east.wantRefused("a b c", "b")
+		west.wantRefused("a b c", "b")
+	})
 }
 
 func TestLostListRevivesNoToken(t *testing.T) {
-	east, west := newPair(t)
-	east.wantRefused("a b", "")
-	west.wantRefused("a b c", "c")
-	west.must(west.lists.folder.Remove(t.Context(), listName(1)))
-	west.open(west.dir.Path)
-	west.wantRefused("a b c", "c")
+	forBothKinds(t, func(east, west *machine) {
+		east.wantRefused("a b", "")
+		west.wantRefused("a b c", "c")
+		west.must(os.Remove(west.inArchive("tokens-000000000002")))
+		if err := west.exchange("a b c"); !errors.Is(err, ErrRolledBack) {
+			west.Errorf("got %v, want ErrRolledBack", err)
+		}
+		// The standby must not take the next list for the one that it has seen.
+		east.wantRefused("a", "")
+		west.wantRefused("a b c", "b c")
+	})
+}
 
-	// The primary stores the list again, for a copy that knows nothing yet.
-	east.open(east.dir.Path)
+func TestMissingFolderIsNoAnswer(t *testing.T) {
+	forBothKinds(t, func(_, west *machine) {
+		west.must(errors.Join(os.RemoveAll(west.inArchive("")), os.Remove(west.file())))
+		err := west.exchange("a b c")
+		if !errors.Is(err, ErrUnread) || west.IsCurrent(west.Context(), west.archive) {
+			west.Errorf("a standby trusts an archive that is not mounted: %v", err)
+		}
+	})
+}
+
+func TestEachMachineMayHaveFurtherTokens(t *testing.T) {
+	east, west := newPair(t, OfLedger)
+	east.wantRefused("a b c x", "")
+	west.wantRefused("a b c y", "")
+	west.promote()
+	west.wantRefused("a b c y", "")
+	east.wantRefused("a b c x", "")
+}
+
+func TestClosedBookCanBeOpenedAfterAFailover(t *testing.T) {
+	east, west := newPair(t, OfBook)
+	east.wantRefused("", "")
+	west.must(west.exchange("a b c"))
+	if tokens, _ := bookroot.ReadTokens(west.path); len(bookroot.LineHashes(tokens)) > 0 {
+		t.Errorf("the standby of a closed book has the tokens %s", tokens)
+	}
+	west.promote()
+	west.wantRefused("a b c", "")
+}
+
+func TestRecordThatCannotBeStoredStillCounts(t *testing.T) {
+	east, west := newPair(t, OfLedger)
 	east.wantRefused("a b", "")
-	west.must(os.Remove(west.path()))
-	west.open(west.dir.Path)
-	west.wantRefused("a b c", "c")
+	lock := filepath.Join(west.path, "tokens.lock")
+	west.must(errors.Join(os.RemoveAll(lock), os.WriteFile(lock, nil, 0o600)))
+	err := west.exchange("a b c")
+	if _, got := west.Filter(fileOf("a b c")); err == nil || errors.Is(err, ErrUnread) ||
+		len(got) != 1 {
+		t.Errorf("the standby refuses %q, with the error %v", got, err)
+	}
 }
 
 func TestDamagedListIsAnError(t *testing.T) {
-	east, _ := newPair(t)
-	east.must(east.lists.folder.CreateOnce(t.Context(), listName(1), []byte("x")))
-	if err := east.Exchange(t.Context()); !errors.Is(err, ErrUnread) {
+	east, _ := newPair(t, OfLedger)
+	list := east.inArchive("tokens-000000000002")
+	east.must(os.WriteFile(list, []byte("x"), 0o600))
+	if err := east.exchange("a b c"); !errors.Is(err, ErrUnread) {
 		t.Fatalf("got %v, want ErrUnread", err)
 	}
-	east.must(east.lists.folder.Remove(t.Context(), listName(1)))
+	east.must(os.Remove(list))
 	east.wantRefused("a b c", "")
+}
+
+func TestRevokedLinesBoundary(t *testing.T) {
+	m := &machine{T: t, Directory: OfBook(t.TempDir())}
+	var names []string
+	for i := range revokedMax + 1 {
+		names = append(names, fmt.Sprint("t", i))
+	}
+	all := fileOf(strings.Join(names, " "))
+	m.must(os.WriteFile(filepath.Join(m.path, bookroot.TokensName), all, 0o600))
+	for _, removed := range []int{1, revokedMax, revokedMax + 1} {
+		m.must(m.Edit(func([]byte) ([]byte, error) {
+			return fileOf(strings.Join(names[removed:], " ")), nil
+		}))
+		if _, got := m.Filter(all); !slices.Equal(got, names[max(0, removed-revokedMax):removed]) {
+			t.Errorf("after %d revocations, %d old lines are refused", removed, len(got))
+		}
+	}
 }

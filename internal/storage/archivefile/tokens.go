@@ -1,11 +1,13 @@
 package archivefile
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"slices"
+	"io/fs"
+	"path"
 	"strconv"
 	"strings"
 
@@ -13,12 +15,17 @@ import (
 	"juno/objects"
 )
 
-// TokenList says which lines a book's token file had at one time. Each change of the file adds a
-// list with the next number, as in LEDGER/tokens-000000000003, and only the newest one counts.
+// TokenList says which lines the primary's token file had at one time. Each change adds a list with
+// a higher number, as in LEDGER/tokens-000000000003, and only the newest one counts.
 type TokenList struct {
 	Number uint64 `json:"-"`
 	// Lines has only the hashes of the lines, so it reveals neither a name nor a secret.
 	Lines []string `json:"lines"`
+	// Complete says that every other line is revoked. Otherwise Revoked has the revoked lines.
+	Complete bool     `json:"complete,omitempty"`
+	Revoked  []string `json:"revoked,omitempty"`
+	// Closed says that a book has no token file that it can use.
+	Closed bool `json:"closed,omitempty"`
 	// Encrypted has the file itself, if the book's root has a master key; see package bookarchive.
 	Encrypted []byte `json:"encrypted,omitempty"`
 }
@@ -60,9 +67,8 @@ func PutTokenList(
 	if err := put(ctx, at, tokenListName(ledger, l.Number), content); err != nil {
 		return err
 	}
-	stored, err := ReadTokenList(ctx, at, ledger, l.Number)
-	if err == nil && !(slices.Equal(stored.Lines, l.Lines) &&
-		slices.Equal(stored.Encrypted, l.Encrypted)) {
+	stored, err := objects.ReadFile(ctx, at, tokenListName(ledger, l.Number), tokenListBytesMax)
+	if err == nil && !bytes.Equal(stored, content) {
 		return ErrListTaken
 	}
 	return err
@@ -82,6 +88,19 @@ func LastTokenList(
 		return isList
 	})
 	return last, err
+}
+
+// HasTokenList reports whether a ledger has the list with a number. It fails if the folder of the
+// ledger is missing, as it is in an archive that is not mounted.
+func HasTokenList(
+	ctx context.Context, at objects.Store, ledger juno.ClusterID, number uint64,
+) (bool, error) {
+	folder := objects.FolderOf(unwrap(at), ledger.String())
+	_, err := folder.Read(ctx, path.Base(tokenListName(ledger, number)), tokenListBytesMax)
+	if errors.Is(err, fs.ErrNotExist) {
+		return false, nil
+	}
+	return err == nil, err
 }
 
 // ErrListDamaged is wrapped by the error for a list that was read, and cannot be decoded.
