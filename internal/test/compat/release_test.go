@@ -198,7 +198,7 @@ func (r release) unpack(t *testing.T, name string) string {
 	return filepath.Join(to, name)
 }
 
-// The fixtures age, and a start after more than 400 days would take that for a leap of the clock.
+// The fixtures age, and a start after more than 360 days would take that for a leap of the clock.
 func init() { _ = os.Setenv("JUNO_CLOCK_TRUSTED_UNTIL", "9999-01-01") }
 
 // onlyFile returns the one file that matches a pattern in an unpacked fixture.
