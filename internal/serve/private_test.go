@@ -99,6 +99,10 @@ GET /trial-balance
 GET /balance-sheet
 GET /income-statement
 GET /cash
+GET /figure?report=tree&account=shop
+GET /figure?report=tree&account=zebraone&subaccounts=without
+GET /figure?report=income-statement&kind=income&convert=USD
+GET /journal?sums=all&closing=without
 GET /balance-sheet?format=csv
 GET /journal?format=print
 GET /imports
