@@ -45,9 +45,6 @@
 // Thrift's encoding. The "bounds" of a column are the minimum and maximum in a row group's
 // statistics.
 //
-// An atomic batch is a run of entries that apply all or not at all. The rules version selects the
-// behavior of a ledger, and a release cannot run a ledger whose rules version is newer than its
-// own. The genesis is the file that lists the first nodes and clients of a ledger with their keys.
 // A ledger that "begins with a snapshot" has the state after some entry, but not the entries up to
-// there.
+// there. docs/GLOSSARY.md defines the terms of the product.
 package dataset

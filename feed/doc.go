@@ -1,19 +1,17 @@
 // Package feed carries the entries of a ledger to another system, such as a webhook or a stream of
 // NATS, each at least once and in order.
 //
+// Read feed.go first, which has the loop, and then cursor.go.
+//
 // This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // # Terms
 //
-//   - An entry is one record of a ledger's log. It has an index, and a chain hash that covers it
-//     and all earlier entries. The head is the newest entry.
-//   - A gateway is the HTTP server of a ledger, and reads the entries from its nodes. A token
-//     authenticates the feed there. A token with a scope is limited to some accounts.
-//   - A posting is one debit or credit of an account. The member "journal" of an entry's line lists
-//     its postings. A journal command is a command such as Post, which states them itself.
-//   - A pending entry reserves money, which moves when it is captured. A scheduled payment is a
-//     pending entry that the ledger captures at its deadline, in an entry without a command.
-//   - A standby is a copy of a ledger that can take over from the original.
+// docs/GLOSSARY.md defines the terms of the product. This package also uses these:
+//
+//   - A token is called limited if it has a scope.
+//   - The member "journal" of an entry's line lists its postings. A journal command is a command
+//     such as Post, which states them itself.
 //
 // # What it reads and sends
 //

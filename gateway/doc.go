@@ -9,40 +9,26 @@
 //
 // # Terms
 //
-//   - The genesis is the record with which a ledger begins. Its hash is the ledger's id, until a
-//     recovery gives the ledger a new one.
-//   - A node stores the ledger. A gateway serves either one node, or a cluster as its client. The
-//     voters are the nodes whose signatures commit entries. An epoch is a period with one fixed
-//     membership. A node's report is its own account of its status, which no other node confirms.
-//   - A receipt is a document that proves a log entry or a query result to a third party.
-//   - A client is an identity in the ledger, whose key signs commands. Each command has a request
-//     number, under which it is executed at most once.
-//   - A caller is the sender of an HTTP request. Its token gives it a role, and may have a scope,
-//     which limits it to some accounts. Such a token is called limited.
-//   - A log entry has an index, and the head is the newest one. A journal entry is a payment, with
-//     postings that debit and credit accounts. A pending entry reserves money until it is captured,
-//     voided or expires. The bare word "entry" also names one element of a batch.
-//   - A reference is a client's name for a journal entry. An idempotency key is a caller's name for
-//     a request, in the header Idempotency-Key. Either one makes a retry safe.
-//   - A payment id also names a journal entry, but is unique among all clients.
+// docs/GLOSSARY.md defines the terms of the product. This package also uses these:
+//
+//   - A gateway serves either one node, or a cluster as its client. A node's report is its own
+//     account of its status, which no other node confirms.
+//   - A token is called limited if it has a scope.
+//   - The bare word "entry" can name a log entry, a journal entry or one element of a batch.
 //   - A submission is a write on its way to the ledger: one command or one batch, with the
 //     request's idempotency key or request number.
-//   - An outcome says whether the ledger applied or refused a command. A replayed outcome is the
-//     stored outcome of an earlier attempt.
 //   - A problem is an error response in the format of RFC 9457.
-//   - A typed route takes or returns JSON objects, such as journal entries, instead of command
-//     text or SQL.
-//   - A group is one command that wraps other commands, and can carry an idempotency key. A batch
-//     is several commands that are signed together. An atomic batch is applied whole or not at all.
-//   - The feed is the log as a stream of JSON lines. A follower is a caller that keeps it open.
+//   - A typed route takes or returns JSON objects, such as journal entries, instead of command text
+//     or SQL.
+//   - A follower is a caller that keeps the change feed open.
 //   - A place is one slot of a limit on concurrent requests; see queryPlaces.
-//   - A book is one of several ledgers that one process serves. A tenant is a caller of a book who
-//     does not operate the host, and must learn nothing about the other books.
-//   - The read consistency says how many nodes must confirm a query's result; see [Reading]. The
-//     URL parameter read chooses it, and Gateway.read returns the ledger with that setting.
+//   - A tenant is a caller of a book who does not operate the host, and must learn nothing about
+//     the other books.
+//   - The URL parameter read chooses the read consistency (see [Reading]), and Gateway.read returns
+//     the ledger with that setting.
 //   - A server is unfit if clients should try another one; see health.Verdict.
-//   - The rules are the version of the ledger's command language. Until a ledger with old rules
-//     is upgraded, the only writes are command texts without a key, and what clients have signed.
+//   - The rules are the version of the ledger's command language. Until a ledger with old rules is
+//     upgraded, the only writes are command texts without a key, and what clients have signed.
 //   - A result lacks history if the ledger no longer retains log entries that the query needs.
 //   - The budget limits the memory and the connections that all books and tokens of a process
 //     share. A handler that builds a large response reserves its memory there first; see

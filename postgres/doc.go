@@ -7,34 +7,29 @@
 //
 // # Terms
 //
+// docs/GLOSSARY.md defines the terms of the product. This package also uses these:
+//
 //   - A session is one connection after its startup message.
 //   - A portal is a statement bound to its arguments. A cursor is a portal that DECLARE has made.
 //   - An answer is the result of a portal's query.
-//   - A block is a transaction that the client has begun with BEGIN. Outside a block, statements
-//     of one simple query, or before one Sync, form an implicit transaction.
-//   - A command is a signed text that asks the ledger for a change. Once it is accepted, it becomes
-//     an entry of the ledger's log. The number of that entry, its index, is also called a position
-//     here.
-//   - The mode is the setting juno.transactions. In the mode strict, the default, a
-//     transaction's writes are buffered and applied atomically. The mode immediate sends each row
-//     at once, and refuses writes in a block.
-//   - A request number identifies a command, which is executed at most once under it. A client
-//     chooses one with SET juno.request, so that it can retry a write safely. A repeated command is
-//     replayed: it gets its first result again.
+//   - A block is a transaction that the client has begun with BEGIN. Outside a block, statements of
+//     one simple query, or before one Sync, form an implicit transaction.
+//   - The index of a log entry is also called a position here.
+//   - The mode is the setting juno.transactions. In the mode strict, the default, a transaction's
+//     writes are buffered and applied atomically. The mode immediate sends each row at once, and
+//     refuses writes in a block.
+//   - A client chooses a request number with SET juno.request, so that it can retry a write safely.
 //   - The catalog is pg_catalog and information_schema, as opposed to the tables of the ledger.
 //   - A limited login may see only some accounts, which are its scope; see Login.Limit.
-//   - A book is one of several ledgers that one process serves. The budget is the memory that the
-//     sessions of all books share (package budget); a session reserves memory there before use.
+//   - The budget is the memory that the sessions of all books share (package budget); a session
+//     reserves memory there before use.
 //   - A server is unfit if clients should try another one; see health.Verdict.
-//   - A quorum is enough nodes of a cluster to commit an entry. The setting juno.read says whether
-//     a query trusts one node or asks several; see Reading.
-//   - A token is a named password from the operator's token file. Its name is the user name.
+//   - The setting juno.read chooses the read consistency; see Reading.
+//   - The name of a token is the user name, and its secret is the password.
 //   - The caller (package caller) stands for a session in the access log, and can revoke it. The
 //     registry (package activity) lists the sessions for pg_stat_activity.
-//   - A contract is a program that a client has deployed in the ledger. It may have tables.
 //   - A kind is the type of a value in the ledger (juno.ValueKind). An oid is the number of a type
 //     in PostgreSQL.
-//   - The rules version says which commands and SQL semantics a ledger has. An upgrade raises it.
 //   - The dialect of a query is postgres, or juno, which follows SQLite.
 //   - The prefix of a query is SET STATEMENT … FOR, which this package puts before the client's
 //     text to pass on the session's settings, such as the dialect and the time zone.

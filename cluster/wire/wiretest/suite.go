@@ -1,6 +1,8 @@
 // Package wiretest is the conformance test suite for transports; see package wire. Every transport
 // runs the same tests, by calling Run.
 //
+// Read suite.go first, which lists the tests, and then world.go.
+//
 // This package is not for applications (docs/develop/GO.md#go-packages).
 //
 // The tests create worlds, which are groups of endpoints in one process. The endpoints exchange

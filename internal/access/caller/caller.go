@@ -1,6 +1,8 @@
 // Package caller carries, in a context, the identity and rights of whoever sent a request to a
 // server's HTTP, PostgreSQL or client port.
 //
+// Read caller.go first.
+//
 // A port creates a [Caller] for each session or request, and revokes it when its token loses a
 // permission that the caller needs. Package serve calls [Caller.BeginWrite] before it submits
 // commands, so a request that was admitted before the revocation cannot write after it. A write

@@ -1,5 +1,7 @@
 // Package scope limits a reader to the accounts under some prefixes (docs/operate/PRIVACY.md).
 //
+// Read scope.go first, and then context.go.
+//
 // A front end puts the scope of its caller into the context with [With]. Every read of
 // embedded.Ledger, db, db/sql and client.Client that has a context takes the scope from there, and
 // either filters its answer or fails with an error that wraps [ErrForbidden]. A dry run (the table

@@ -5,11 +5,10 @@
 //
 // # Terms
 //
-// The ledger has no transactions of its own. It executes signed commands, each in an entry of its
-// log, and either applies or refuses each. An entry, where it is a juno.Index, is an entry of the
-// log; a journal entry is a set of postings that balance. A Group is one command with several
-// statements, and an atomic batch is several commands; both apply atomically. A group can have
-// preconditions, such as "this account is unchanged". A program is a command in the contract
+// docs/GLOSSARY.md defines the terms of the product. The ledger has no transactions of its own. It
+// executes signed commands, each in an entry of its log, and either applies or refuses each. An
+// entry, where it is a juno.Index, is an entry of the log, and not a journal entry. A Group can
+// have preconditions, such as "this account is unchanged". A program is a command in the contract
 // language, whose payments may depend on the state.
 //
 // A block is the statements between BEGIN and COMMIT. An implicit block is one that the front end
@@ -29,15 +28,12 @@
 // "expect moves" does that with a digest of its payments.
 //
 // A key is a statekey.Key, which names a part of the ledger's state, such as one balance. A query
-// is confined if package reach can list the keys that its result depends on. A limited session has
-// a scope, and sees only the accounts in it. A pending entry reserves money until it is captured,
-// which pays the money, or is released.
+// is confined if package reach can list the keys that its result depends on. A limited session is
+// one with a scope.
 //
-// Three things keep a retry from paying twice. A reference is a name that the application gives to
-// a journal entry, such as an invoice number. A payment id also names a payment, and can be used
-// once. A request number identifies a signed command of one client. The application may choose it,
-// and can then send the same writes again, which is called a resend. A replay is a command that
-// repeats a used reference or request number with the same content, and gets the first outcome.
+// The application may choose a request number, and can then send the same writes again, which is
+// called a resend. A replay is a command that repeats a used reference or request number with the
+// same content, and gets the first outcome.
 //
 // # Blocks
 //

@@ -1,6 +1,8 @@
 // Package diagnosis compares the status reports of a cluster's nodes and lists what is wrong, with
 // the exit codes of juno status. Whether writes can commit is decided by package health.
 //
+// Read diagnosis.go first. Each other file looks for one kind of problem.
+//
 // Reports are unverified claims, so a diagnosis proves nothing. The package asks no node itself and
 // prints nothing.
 package diagnosis

@@ -10,11 +10,11 @@
 //
 // # Terms
 //
+// docs/GLOSSARY.md defines the terms of the product. This package also uses these:
+//
 //   - A port is the HTTP or the PostgreSQL interface of a server. A service is a long-running
 //     server, such as juno gateway.
-//   - A client is a named identity whose key signs commands. A token is the password with which a
-//     caller authenticates to a port.
-//   - A scope limits a token or a client to some accounts. Such a caller is called limited.
+//   - A caller is called limited if its token or its client has a scope.
 //   - A reader is a ledger that is opened read-only, without a running node.
 //   - The holder is the process that has a directory's lock and runs its node. Other processes
 //     submit their commands to it through the directory's socket, if it has opened one; see
@@ -23,24 +23,14 @@
 //     in which no node has started since; see [IsCopy].
 //   - A copy is passive, and refuses writes, until juno promote or juno resume makes it take over.
 //     It then starts its node and continues the ledger; see [IsPassive].
-//   - The archive is a copy of the log in a folder or a bucket. It may have entries that a backup
-//     lacks, which the backup normally appends when it takes over.
 //   - The head is the newest log entry that queries see. Its chain hash covers all entries up to
 //     it, and is hidden from limited callers.
-//   - A voter is a node whose votes commit entries. A certificate is the signed votes of a quorum,
-//     which prove that an entry is committed. A cluster tolerates f faulty voters, so a result
-//     that f+1 voters have signed can be trusted.
-//   - A receipt is a document that proves an entry or a query result to a third party.
-//   - A request number identifies a command of a client, which is executed at most once under it.
-//     The outcome of a command that was executed before is called replayed.
-//   - A batch is several commands under one signature.
 //   - A proposal is a signed command or batch on its way into the log. A flight is a proposal or a
 //     batch that has been sent and has no outcome yet.
 //   - An observation is a command that only reads balances, such as ObserveAccount.
 //   - A trial executes a command without committing it.
-//   - A query decides a write if its result determines what is signed or refused, as in
-//     INSERT … SELECT. The context of such a query is marked by nearby.Deciding.
-//   - A pending entry reserves money. At its deadline it expires, or is captured, which pays it.
+//   - A query decides a write if its result determines what is signed or refused, as in INSERT …
+//     SELECT. The context of such a query is marked by nearby.Deciding.
 //   - A client directory has the genesis and the clients' keys of a cluster, but no log.
 //   - The tracker of a Remote follows the head of the cluster's log in the background.
 //   - A node is stale if it may lack acknowledged writes. For a quorum read it first asks the other

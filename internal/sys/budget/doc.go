@@ -1,5 +1,7 @@
 // Package budget divides the memory and the CPU time of a process among queries and writes.
 //
+// Read shares.go first, and then account.go.
+//
 // [Divide] splits a node's memory into shares, one of which is for queries.
 //
 // An [Account] counts the memory of one statement, in SQLite (see package heap) and in Go. Every

@@ -2,6 +2,8 @@
 // and requires the same results. It is for tests only, and has ordinary source files because the
 // module of the CometBFT engine runs it too.
 //
+// Read script.go first, and then run.go and check.go.
+//
 // A script is a seeded list of steps: commands of several clients, imports, an upgrade, and events
 // such as a restart, a backup or a node's absence. A configuration chooses the front end, the
 // grouping of commands, the topology, the log retention, the cache and the first rules version.

@@ -1,5 +1,7 @@
 // Package reference is a second query executor, against which tests check the product's.
 //
+// Read compare.go first, and then interpreter.go.
+//
 // It interprets the resolved tree as it is written: whole scans of the log, every column computed,
 // nested loops in the written order, and a subquery run anew for each row. It shares the resolver,
 // the scalar functions and the reading of a whole table with the product, and no code of packages
