@@ -111,10 +111,7 @@ func partnerJoin(rng *rand.Rand) string {
 
 func TestPartnersKeepRows(t *testing.T) {
 	testenv.Slow(t)
-	w, rng := auditBooks(1, 300), rand.New(rand.NewSource(*auditSeed))
-	l := mustOpen(t, w.smallBlocks(t.TempDir(), 40))
-	mustApply(t, l, w.log.entries...)
-	engines := eagerEngines(t, l)
+	engines, rng := eagerEngines(t, smallBooks(t)), rand.New(rand.NewSource(*auditSeed))
 	failed, n := 0, testenv.Size(t, *auditQueries/40, *auditQueries/4)
 	for range n {
 		ctx, writes := someReader(t.Context(), rng)

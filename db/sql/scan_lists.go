@@ -106,6 +106,10 @@ func (s *scan) postings(v View, postings PostingScan) (Cursor[PostingRow], error
 
 // transfers opens the scan of transfers.
 func (s *scan) transfers(v View, transfers TransferScan) (Cursor[TransferRow], error) {
+	// A range of references is not worth listing beside another index.
+	if s.looksUp() {
+		s.references = keyRange{}
+	}
 	lists, err := s.listsFor(v)
 	switch {
 	case err != nil:

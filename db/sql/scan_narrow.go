@@ -313,11 +313,11 @@ func (s *keyRange) narrowName(op byte, text string) {
 	}
 }
 
-// looksUp reports whether a scan uses an index.
+// looksUp reports whether a scan uses an index, apart from one for a range of references.
 func (s *scan) looksUp() bool {
 	return s.source != "" || s.target != "" || s.account != "" || s.transfer != "" ||
 		s.payment != "" || s.entries.Reference != "" || s.entries.Captures != "" ||
-		s.entries.TagKey != "" || s.request != 0 || s.references.isBounded() ||
+		s.entries.TagKey != "" || s.request != 0 ||
 		s.entries.Reverses != 0 || s.accounts.isBounded() ||
 		s.entries.DateFrom != "" && s.entries.DateTo != ""
 }

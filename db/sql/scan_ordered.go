@@ -16,12 +16,18 @@ import (
 //     remaining rows in one full scan.
 //   - Once the page is full, it returns a few more rows, called witnesses, so that the sort can
 //     warn that text order differs from numeric order (see skipToWitness).
+//
+// It also reads a descending page of a table with an ordered key, such as accounts, which can only
+// be scanned forward. The table is then its own index, and its keys stand for the references.
 type orderedRows struct {
 	// reader reads the rows of the reference in the field last. It may be nil.
 	reader
 	table *tableInfo
 	scan  scan
 	page  *execute.Page
+	// keys is the range of scan that bounds the references, and place is their column.
+	keys  *keyRange
+	place int
 	// rest is set once reader is the full scan.
 	rest  bool
 	view  *openView
@@ -29,25 +35,35 @@ type orderedRows struct {
 	ahead *books.Reference // the next reference of the index; nil at its end
 	last  string           // the reference that was opened last
 	left  int              // how many more references may be opened before a full scan is faster
+	// forward counts down the rows that nextForward may return. before is how many of them have met
+	// the query's conditions; they do not count for the page.
+	forward int
+	before  int64
 	// These fields serve the witnesses. series is the page's last reference without its trailing
 	// digits, such as "INV-". witnessed is page.Found at the last skip, and 0 before the first.
 	series    string
 	witnessed int64
 }
 
-// openOrdered returns nil unless a scan should be read along the index of references.
-func (r *run) openOrdered(t *tableInfo, s *scan, page *execute.Page) (reader, error) {
-	// The index serves only a page of a long range of the log. It lacks the rows without a
-	// reference, so those must not come first.
-	if page == nil || page.Wanted == 0 || !t.ofLog() || r.limits.ListMin == 0 ||
-		s.To < s.From+r.limits.EntriesMin ||
-		page.NullsFirst && s.references == (keyRange{}) {
-		return nil, nil
+// followsIndex reports whether a page of a scan should be read as orderedRows.
+func (s *scan) followsIndex(t *tableInfo, page *execute.Page) bool {
+	if page == nil || page.Wanted == 0 || s.run.limits.ListMin == 0 {
+		return false
 	}
-	// If another condition has an index, that is used instead.
-	others := *s
-	others.references = keyRange{}
-	if others.looksUp() {
+	// If history is missing, any row may show that, and so all are read.
+	if t.pagesByKey {
+		return page.Descending && s.name == "" && s.run.first <= 1
+	}
+	// The index serves only a page of a long range of the log. It lacks the rows without a
+	// reference, so those must not come first. If another condition has an index, that is used
+	// instead.
+	return t.ofLog() && s.To >= s.From+s.run.limits.EntriesMin &&
+		(!page.NullsFirst || s.references != keyRange{}) && !s.looksUp()
+}
+
+// openOrdered returns nil unless a scan should be read along an index.
+func (r *run) openOrdered(t *tableInfo, s *scan, page *execute.Page) (reader, error) {
+	if !s.followsIndex(t, page) {
 		return nil, nil
 	}
 	v, err := r.view(s.at)
@@ -59,12 +75,18 @@ func (r *run) openOrdered(t *tableInfo, s *scan, page *execute.Page) (reader, er
 		return nil, nil
 	}
 	c := &orderedRows{table: t, scan: *s, page: page, view: v}
+	c.keys, c.place = &c.scan.references, t.column("reference")
 	c.left = r.limits.ListMin + int(s.To-s.From)/entriesPerReference
-	if page.Descending {
-		c.index = &backwardReferences{open: c.openIndex, ranges: []keyRange{s.references}}
-		c.ahead, err = c.index.Next()
+	if t.pagesByKey {
+		c.keys, c.place = &c.scan.keyRange, t.column(t.order[0])
+		// Finding the end of the table takes about as long as reading this many rows.
+		c.forward = 4 * r.limits.RowsMin
+		if !s.omits(needDetails) {
+			c.forward = 1 + r.limits.RowsMin/2
+		}
+		c.reader, err = r.openTable(t, s)
 	} else {
-		err = c.seek("")
+		err = c.start()
 	}
 	if err != nil {
 		c.close()
@@ -73,13 +95,77 @@ func (r *run) openOrdered(t *tableInfo, s *scan, page *execute.Page) (reader, er
 	return c, nil
 }
 
-func (c *orderedRows) openIndex(keys keyRange) (Cursor[books.Reference], error) {
-	return c.scan.referencesIn(c.view.View.(listView), keys)
+// start opens the index at the beginning of the page.
+func (c *orderedRows) start() (err error) {
+	if !c.page.Descending {
+		return c.seek("")
+	}
+	c.index = &backwardReferences{open: c.openIndex, ranges: []unreadRange{{keyRange: *c.keys}}}
+	c.ahead, err = c.index.Next()
+	return err
 }
+
+// nextForward is next for the first rows of a table with an ordered key. A short table is faster to
+// read whole than from its end, and the sort drops the rows that are read in vain.
+func (c *orderedRows) nextForward() (bool, error) {
+	if more, err := c.reader.next(); !more || err != nil {
+		return false, err
+	}
+	cell := &c.scan.run.cell
+	c.reader.column(c.place, cell)
+	if c.forward > 0 || cell.Text == c.last {
+		c.forward, c.last = c.forward-1, cell.Text
+		return true, nil
+	}
+	// The keys from this one on are left to the index.
+	c.keys.narrowName('g', cell.Text)
+	c.reader.close()
+	c.reader, c.last, c.before = nil, "", c.page.Found
+	if err := c.start(); err != nil {
+		return false, err
+	}
+	return c.next()
+}
+
+func (c *orderedRows) openIndex(keys keyRange) (Cursor[books.Reference], error) {
+	if !c.table.pagesByKey {
+		return c.scan.referencesIn(c.view.View.(listView), keys)
+	}
+	s := c.scan
+	s.keyRange, s.needs, s.RowsHint = keys, 0, shortRows+1
+	// A stored key has a zero byte after the name, so a scan must not begin behind one.
+	s.nameFrom, _, _ = strings.Cut(keys.nameFrom, "\x00")
+	rows, err := s.run.openTable(c.table, &s)
+	return &tableKeys{reader: rows, place: c.place, keys: books.Keys{To: keys.nameTo}}, err
+}
+
+// tableKeys returns a column of a table's rows as references.
+type tableKeys struct {
+	reader
+	place int
+	keys  books.Keys // the range at whose end the rows end
+	cell  result
+	row   books.Reference
+}
+
+// Next implements Cursor.
+func (c *tableKeys) Next() (*books.Reference, error) {
+	if more, err := c.next(); !more || err != nil {
+		return nil, err
+	}
+	c.column(c.place, &c.cell)
+	if c.row.Reference = c.cell.Text; c.keys.EndsBefore(c.row.Reference) {
+		return nil, nil
+	}
+	return &c.row, nil
+}
+
+// Close implements Cursor.
+func (c *tableKeys) Close() { c.close() }
 
 // seek continues the index at the first reference that is not before from.
 func (c *orderedRows) seek(from string) error {
-	keys := c.scan.references
+	keys := *c.keys
 	keys.narrowName('g', from)
 	index, err := c.openIndex(keys)
 	if err != nil {
@@ -94,6 +180,9 @@ func (c *orderedRows) seek(from string) error {
 }
 
 func (c *orderedRows) next() (bool, error) {
+	if c.index == nil {
+		return c.nextForward()
+	}
 	for !c.rest {
 		if c.reader != nil {
 			if more, err := c.reader.next(); more || err != nil {
@@ -106,14 +195,14 @@ func (c *orderedRows) next() (bool, error) {
 			return false, err
 		}
 	}
-	cell, column := &c.scan.run.cell, c.table.column("reference")
+	cell := &c.scan.run.cell
 	for {
 		if more, err := c.reader.next(); !more || err != nil {
 			return false, err
 		}
 		// Skip the references that the index has already supplied, which are those up to c.last in
 		// the direction of the page.
-		c.reader.column(column, cell)
+		c.reader.column(c.place, cell)
 		if cell.IsNull() || c.last == "" ||
 			cell.Text != c.last && cell.Text < c.last == c.page.Descending {
 			return true, nil
@@ -126,7 +215,7 @@ func (c *orderedRows) goOn() (more bool, err error) {
 	c.left--
 	// Once the page has enough rows, only witnesses are still read (see skipToWitness), and only as
 	// long as c.left allows. After that, the empty first case ends the scan.
-	switch enough := c.page.Found >= c.page.Wanted; {
+	switch enough := c.page.Found-c.before >= c.page.Wanted; {
 	case enough && c.left < 0:
 	case enough && c.page.Descending:
 		more, err = c.skipToLonger()
@@ -134,7 +223,7 @@ func (c *orderedRows) goOn() (more bool, err error) {
 		more, err = c.skipToWitness()
 	// Switch to a full scan if that is faster, or if the index is used up and only the rows without
 	// a reference are left.
-	case c.left < 0, c.ahead == nil && c.scan.references == (keyRange{}):
+	case c.left < 0, c.ahead == nil && *c.keys == (keyRange{}) && c.table.ofLog():
 		c.rest = true
 		c.reader, err = c.scan.run.openTable(c.table, &c.scan)
 		return true, err
@@ -173,7 +262,7 @@ func (c *orderedRows) skipToWitness() (_ bool, err error) {
 func (c *orderedRows) skipToLonger() (_ bool, err error) {
 	if c.witnessed == 0 {
 		c.series, c.witnessed = strings.TrimRight(c.last, "0123456789"), c.page.Found
-		c.scan.references.narrowName('<', c.last)
+		c.keys.narrowName('<', c.last)
 		err = c.seek(c.series + "1" + strings.Repeat("0", len(c.last)-len(c.series)))
 	}
 	return c.ahead != nil && c.page.Found == c.witnessed, err
@@ -189,8 +278,12 @@ func (c *orderedRows) openNext() (err error) {
 			return err
 		}
 	}
-	s.entries.Reference, s.From, s.To = c.last, max(s.From, from), min(s.To, to)
-	if s.From < s.To {
+	if c.table.pagesByKey {
+		s.name, s.keyRange = c.last, keyRange{}
+	} else {
+		s.entries.Reference, s.From, s.To = c.last, max(s.From, from), min(s.To, to)
+	}
+	if s.From < s.To || c.table.pagesByKey {
 		c.reader, err = s.run.openTable(c.table, &s)
 	}
 	return err

@@ -40,10 +40,10 @@ func (t *tableInfo) isOrderedKey(column int) bool {
 	return c.push == pushName && len(t.order) > 0 && t.order[0] == c.name
 }
 
-// takesPrefix reports whether a prefix of a column narrows a scan. If it does, so does a range. The
-// column reference of transfers does not qualify. It may show a label, which programs and the
-// prototype's commands give to a single transfer, and the ordered index of references has no
-// labels.
+// takesPrefix reports whether the planner can count on a prefix of a column to narrow a scan. If it
+// does, so does a range. The column reference of transfers does not qualify. It may show a label,
+// which programs and the prototype's commands give to a single transfer. The ordered index of
+// references has no labels, so a range narrows that scan only if the ledger has few.
 func (t *tableInfo) takesPrefix(column int) bool {
 	push := t.columns[column].push
 	return t.isOrderedKey(column) || push == pushAccount && t.name == "postings" ||

@@ -40,6 +40,8 @@ type tableInfo struct {
 	// reorders is set if a scan for one name returns the rows of one entry in order of currency,
 	// unlike a scan of all names.
 	reorders bool
+	// pagesByKey is set if a descending page by the ordered key is read key by key (orderedRows).
+	pagesByKey bool
 	// indexesTags is set if the index of tags narrows a scan by the column tags.
 	indexesTags bool
 	// described is what the executor knows of it.

@@ -47,8 +47,12 @@ func (t *tableInfo) describe() *tableInfo {
 			Required:        t.name == "trial" && (c.push == pushAccount || c.push == pushClient),
 			Historic:        slices.Contains(changeColumns, c.name),
 			Costly:          c.needs&(needEntry|needDetails) != 0,
-			Pages:           c.push == pushReference && t.takesPrefix(i) || c.push == pushPlaced,
 			KeepsTableOrder: c.push == pushParty || c.push == pushState || c.push == pushPlaced,
+		}
+		column.Pages = c.push == pushReference && t.takesPrefix(i) || c.push == pushPlaced ||
+			c.push == pushRequest || t.pagesByKey && t.isOrderedKey(i)
+		if c.push == pushReference && t.name == "transfers" {
+			column.ExtraOperators = "<>lg^"
 		}
 		// In a table of the log, one name has a row for each of its changes.
 		if c.push == pushName && t.ofLog() {

@@ -89,7 +89,7 @@ func accountsTable() *tableInfo {
 		name: "accounts", doc: "balances, one row per account and currency",
 		key:   accountKeyColumn + ", as_of",
 		order: []string{"name", "currency"}, unique: [][]string{{"name", "currency"}},
-		costly: "owner_key",
+		costly: "owner_key", pagesByKey: true,
 	}, fields,
 		func(v View, s *scan) (Cursor[AccountRow], error) {
 			scan := AccountScan{

@@ -234,7 +234,7 @@ func referencesTable() *tableInfo {
 	return table(tableInfo{
 		name: "entry_references", doc: "every reference that a client has used, from the state",
 		key: "reference, actor, as_of", order: []string{"reference", "actor"},
-		unique: [][]string{{"reference", "actor"}},
+		unique: [][]string{{"reference", "actor"}}, pagesByKey: true,
 	}, []field[row]{
 		f("actor", kindText, pushNone, "client whose reference it is",
 			func(o *result, r *row) { o.string(r.Actor) }),

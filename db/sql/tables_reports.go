@@ -18,7 +18,8 @@ func trialBalanceTable() *tableInfo {
 	return table(tableInfo{
 		name: "trial_balance", doc: "balances as debits and credits; their sums are equal",
 		key: accountKeyColumn + ", as_of", order: []string{"account", "currency"},
-		unique: [][]string{{"account", "currency"}},
+		pagesByKey: true,
+		unique:     [][]string{{"account", "currency"}},
 	}, []field[row]{
 		f("currency", kindText, pushCurrency, "what the balance is in",
 			func(o *result, r *row) { o.text(r.Currency) }),

@@ -184,7 +184,8 @@ type RowFilter interface {
 type Cursor interface {
 	// Narrow declares that the caller uses only the columns in read, and only the rows that pass
 	// the filter that newFilter creates. newFilter may be nil, and may return nil. Call Narrow at
-	// most once, before the first row.
+	// most once, before the first row. If the cursor carries running balances, the filter must keep
+	// or drop all postings of an account in a currency.
 	Narrow(read Set, newFilter func(Scan) RowFilter)
 }
 

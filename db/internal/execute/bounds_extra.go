@@ -17,6 +17,12 @@ func (c *compiler) extraBound(t *side, e *tree.Expr) (bound, bool) {
 	if e.Op == tree.OpOr {
 		return c.optionalBound(t, e)
 	}
+	// The index of an extra operator is read before the first row, which does not pay for a scan
+	// that may end early.
+	extra := side{source: t.source, parts: t.parts, table: t.table, extra: true}
+	if b, ok := c.boundOf(&extra, e); ok && c.level.query.Limit == nil {
+		return b, true
+	}
 	return c.tagBound(t, e)
 }
 

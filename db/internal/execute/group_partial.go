@@ -52,14 +52,6 @@ func (c *compiler) groupBeforeJoin(g *groupBy, keys []*tree.Expr) step {
 	// columns of the first table that are needed afterwards.
 	merges := c.partialAggregates(p, g, needed)
 	read, _ := partition(needed.columns, t.owns)
-	// A column has few values if the column blocks store it with a dictionary.
-	hasFewValues := func(e *tree.Expr) bool {
-		if !t.owns(e) {
-			return false
-		}
-		stored, ok := vector.ColumnOf(t.source.Table.Name, t.source.Columns[e.Index].Name)
-		return ok && vector.IsCoded(stored)
-	}
 	// isConfirmed reports whether confirm computes a condition a second time after the join, to
 	// raise its error (filter.go). That needs the single rows, so such a condition cannot go into
 	// the fragment.
@@ -70,7 +62,7 @@ func (c *compiler) groupBeforeJoin(g *groupBy, keys []*tree.Expr) step {
 	//     many values. The filter then has the keys of the second side.
 	//   - Its only condition has a subquery. The filter then has the rows of that subquery.
 	var filter *joinFilter
-	if early == nil && late == nil && !every(p.keys.calls, hasFewValues) {
+	if early == nil && late == nil && !every(p.keys.calls, t.hasFewValues) {
 		filter, early = c.joinFilterOf(f)
 	} else if early == nil && len(late) == 1 {
 		filter, early = c.memberFilterOf(t, late[0])
@@ -84,7 +76,7 @@ func (c *compiler) groupBeforeJoin(g *groupBy, keys []*tree.Expr) step {
 	// the later work is volatile or needs a column with many values, or if an early condition may
 	// fail.
 	if fragment == nil || len(merges) < len(g.aggregates) || needed.has(isVolatile) ||
-		!every(read, hasFewValues) || slices.ContainsFunc(early, isConfirmed) {
+		!every(read, t.hasFewValues) || slices.ContainsFunc(early, isConfirmed) {
 		return nil
 	}
 	// The groups are computed by one of two methods: byRows joins the single rows, and byResult
@@ -104,6 +96,16 @@ func (c *compiler) groupBeforeJoin(g *groupBy, keys []*tree.Expr) step {
 		g.partial, add = true, func() bool { return g.addPartial(keyValues, merges) }
 		return byResult()
 	})
+}
+
+// hasFewValues reports whether an expression is a column of the side's table that the column blocks
+// store with a dictionary.
+func (t *side) hasFewValues(e *tree.Expr) bool {
+	if !t.owns(e) {
+		return false
+	}
+	stored, ok := vector.ColumnOf(t.source.Table.Name, columnName(e))
+	return ok && vector.IsCoded(stored)
 }
 
 // addPartial is like add, for a joined row that stands for a partial group. merges has the result

@@ -156,6 +156,8 @@ type Table struct {
 type Column struct {
 	// Operators lists, one byte each, the operators of the bounds that can narrow a scan.
 	Operators string
+	// ExtraOperators lists further ones, whose bounds have no part in the plan (bounds_extra.go).
+	ExtraOperators string
 	// Index ranks how many rows a lookup by equality finds.
 	Index Selectivity
 	// Parameter is true if an equality chooses which rows the table has, as for as_of.
@@ -250,7 +252,8 @@ type Rows interface {
 	// Long reports whether the scan covers so much that column blocks are faster.
 	Long() bool
 	// SetFilter is called before the first row of a long scan. Its argument, which may be nil,
-	// creates a block filter, and the scan may skip the rows that this filter drops.
+	// creates a block filter, and the scan may skip the rows that this filter drops. If the scan
+	// reads balance_after, the filter keeps or drops all postings of an account in a currency.
 	SetFilter(newFilter func(columns.Scan) columns.RowFilter)
 	// Close ends the scan.
 	Close()

@@ -38,7 +38,7 @@ func (c *compiler) addLookups(j *join, a *actual, own, outer []*tree.Expr, keys 
 		j.scanned = c.newActual()
 	}
 	c.noteScan(cmp.Or(j.scanned, a), s)
-	t.join, j.lookup, j.building = j, s.newCursor(), s.newCursor()
+	t.join, j.lookup, j.building = j, s.newCursor(), c.buildingScan(s, own, keys).newCursor()
 	j.ranges = s.varying
 	// selective is true if some key finds few rows in a hash table. A key such as the currency does
 	// not: it leaves more rows than a range that an index serves.
@@ -101,6 +101,18 @@ func (c *compiler) addLookups(j *join, a *actual, own, outer []*tree.Expr, keys 
 	if merges && j.hashed.order == nil {
 		j.merge = &merge{join: j, rows: s.newCursor(), ahead: make([]value, len(j.slots))}
 	}
+}
+
+// buildingScan returns the scan that fills the hash table of a join whose lookups use the scan s.
+// It leaves out the rows whose keys no outer row can have.
+func (c *compiler) buildingScan(s *scan, own []*tree.Expr, keys []key) *scan {
+	implied := c.impliedByOuterRows(s.side, own, keys)
+	if implied == nil {
+		return s
+	}
+	// The lookups decide whether the result is long.
+	defer func(long bool) { c.long = long }(c.long)
+	return c.newScan(s.side, slices.Concat(own, implied), nil)
 }
 
 // lookupOrder returns the slots by which a hash table must sort the rows of a whole scan, so that a

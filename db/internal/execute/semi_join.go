@@ -24,6 +24,9 @@ import (
 const (
 	// partnerRowsMin is how many rows of a partner count as few on any ledger.
 	partnerRowsMin = 16
+	// Reading an entry twice by lookups, for the search and for the join, costs as much as a scan
+	// of the column blocks of about entriesPerPartnerRow entries.
+	entriesPerPartnerRow = 512
 	// A search of a partner's column blocks costs about as much as joining one row of the first
 	// side for every entriesPerJoinedRow entries of the log.
 	entriesPerJoinedRow = 64
@@ -63,7 +66,8 @@ func (c *compiler) readWithPartners(rows *cursor, conditions []*tree.Expr, next 
 		slices.ContainsFunc(rows.bounds, t.findsFew) {
 		return c.filterByColumns(rows, next)
 	}
-	s := &semiJoin{rows: rows, quotaMax: max(c.rowQuota(), partnerRowsMin), next: next}
+	s := &semiJoin{rows: rows, next: next}
+	s.quotaMax = max(partnerRowsMin, min(c.rowQuota(), int(c.Last)/entriesPerPartnerRow))
 	for _, e := range conditions {
 		if e.Op != tree.OpExists {
 			continue

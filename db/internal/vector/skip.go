@@ -72,6 +72,17 @@ func (g *groups) skipping() (*extremeGroups, readOrder) {
 	return s, inward
 }
 
+// ReadsFewBlocks reports whether the fragment will probably skip most blocks, because it asks only
+// for the first and last dates or times of a few groups.
+func (f *Fragment) ReadsFewBlocks() bool {
+	isEnd := func(e *tree.Expr) bool {
+		return direction(e) != 0 && e.Aggregate.Filter == nil &&
+			(is(e.Args[0], columns.Date) || is(e.Args[0], columns.CommittedAt))
+	}
+	return f.Kind == Groups && f.sets == nil && f.aggregates != nil && all(f.aggregates, isEnd) &&
+		f.groupsMax() < math.MaxInt
+}
+
 // groupsMax returns how many groups the conditions allow, or math.MaxInt if they set no bound of at
 // most boundMax. For example, GROUP BY account has at most two groups WHERE account IN ('a', 'b').
 func (f *Fragment) groupsMax() int {

@@ -109,17 +109,18 @@ type blockRows struct {
 type blockCursor[Row any] struct {
 	cursor[Row]
 	rows *blockRows
-	// always is the set of columns that the cursor needs itself, whatever the caller reads.
+	// always is the set of columns that the cursor needs itself, whatever the caller reads. It is
+	// empty if the cursor makes the rows of another table from the blocks, and so ignores Narrow.
 	always columns.Set
 }
 
 // Narrow implements columns.Cursor. The executor calls it with the columns that it reads, and with
-// a function that compiles its conditions. A scan that carries a running balance ignores both.
+// a function that compiles its conditions.
 func (c *blockCursor[Row]) Narrow(
 	read columns.Set, newFilter func(columns.Scan) columns.RowFilter,
 ) {
 	b := c.rows
-	if b.carries {
+	if c.always == 0 {
 		return
 	}
 	b.wanted, b.filterReader = read&^columns.Links|c.always, b.reader
@@ -405,7 +406,11 @@ func (v *View) blockPostings(
 		b.close()
 		balances.held.Release()
 	}}
-	return &blockCursor[sql.PostingRow]{rows, b, 1<<columns.LogIndex | 1<<columns.Side}
+	var always columns.Set = 1<<columns.LogIndex | 1<<columns.Side
+	if b.carries {
+		always |= 1<<columns.Account | 1<<columns.Currency | 1<<columns.Amount
+	}
+	return &blockCursor[sql.PostingRow]{rows, b, always}
 }
 
 // carryOver sets r.BalanceAfter, and moves the running balance past the posting in the direction of
