@@ -78,6 +78,28 @@ func (w *hiddenTwins) drawCommand(t *rapid.T) string {
 		rapid.SampledFrom([]string{listed, amount, amount + " prorata"}).Draw(t, "form")
 }
 
+// twinBooks returns a ledger in which bob is limited to "shop". The signers have posted some
+// postings as "s", and placed them as the pending entry "h", which bob holds.
+func twinBooks(t tester, rules uint8, signers, postings string) *ledger {
+	l := books(t, rules)
+	l.applied("ops+bob", `Group { Open "ann" floor none; Open "ben" floor none; Open "fees";
+		Open "tax"; Open "shop:in" owner "bob"; Open "shop:out" owner "bob" floor none;
+		SetScope "bob" "shop" }`)
+	l.applied(signers,
+		`Group { Post ref "s" `+postings+`; Post ref "h" pending holder "bob" `+postings+` }`)
+	return l
+}
+
+// applied sends a command that must not be refused.
+func (l *ledger) applied(signers, text string) juno.Result {
+	l.t.Helper()
+	r := l.send(signers, text)
+	if r.Status != juno.StatusOK {
+		l.t.Fatalf("%s> %s: %s %s", signers, text, r.Code, r.Message)
+	}
+	return r
+}
+
 func TestPartsRevealNoHiddenAmount(t *testing.T) {
 	testenv.Slow(t)
 	rapid.Check(t, func(t *rapid.T) {
@@ -86,17 +108,9 @@ func TestPartsRevealNoHiddenAmount(t *testing.T) {
 		signers := rapid.SampledFrom([]string{"bob", "bob+ops@900"}).Draw(t, "signers")
 		var seen [2]string
 		for i, amounts := range w.amounts {
-			l, postings := books(t, juno.RulesShares), w.postings(amounts, false)
-			r := l.send("ops+bob", `Group { Open "ann" floor none; Open "ben" floor none;
-				Open "fees"; Open "tax"; Open "shop:in" owner "bob";
-				Open "shop:out" owner "bob" floor none;
-				SetScope "bob" "shop"; Post ref "s" `+postings+`;
-				Post ref "h" pending holder "bob" `+postings+` }`)
-			if r.Status != juno.StatusOK {
-				t.Fatal(r)
-			}
-			r = l.send(signers, text)
-			seen[i] = fmt.Sprint(r.Status, r.Code, r.Message, r.Value)
+			l := twinBooks(t, juno.RulesShares, "ops+bob", w.postings(amounts, false))
+			r := l.send(signers, text)
+			seen[i] = fmt.Sprint(r.Hash(), r.Status, r.Code, r.Message, r.Value)
 			for _, account := range []string{"shop:out", "shop:in"} {
 				held, _ := l.scriptLine("held " + account + " USD 0 0")
 				seen[i] += fmt.Sprint(" ", l.balance(account, "USD"), " ", held)

@@ -98,7 +98,7 @@ func (j *journalRun) checkMoves() error {
 		return nil
 	}
 	ops := appendJournalOps(nil, &j.fx.movements, j.fx.statements)
-	if j.parsed.Moves == movesDigest(ops, j.fx.reserved) {
+	if j.parsed.Moves == j.movesDigest(ops) {
 		return nil
 	}
 	// The refusal concerns the whole group, so it must not name a statement.
@@ -108,14 +108,18 @@ func (j *journalRun) checkMoves() error {
 
 const movesTag = "juno1/moves"
 
-// movesDigest returns the digest of payments as "expect moves" takes it: the journal.Digest, in
-// hex, of movesTag and each payment's source, target, currency (text each) and amount.
+// movesDigest returns the digest of the command's payments, ops, as "expect moves" takes it: the
+// journal.Digest, in hex, of movesTag and each payment's source, target, currency (text each) and
+// amount.
 //
 // The text of a pending sweep, or of an Adjust with prorata, does not say what it reserves. So its
-// postings, which are in reserved, follow as payments that lack the source or the target.
-func movesDigest(ops []Op, reserved []journal.Posting) string {
-	ops = slices.Clip(ops)
-	for _, p := range reserved {
+// postings follow as payments that lack the source or the target.
+func (r *run) movesDigest(ops []Op) string {
+	ops, postings := slices.Clip(ops), r.fx.reserved
+	if r.hashesOnlyVisible() && len(r.fx.statements) > 0 {
+		ops, postings = r.visibleMoves()
+	}
+	for _, p := range postings {
 		op := Op{Target: p.Account, Currency: p.Currency, Amount: p.Amount}
 		if p.Debit {
 			op.Source, op.Target = op.Target, ""

@@ -202,8 +202,11 @@ func (d *keyDigest) visibleEntry(client string, value []byte) (b []byte) {
 	}
 	ref, err := journal.ParseReference(value)
 	d.err = cmp.Or(d.err, err)
+	// Earlier rules cover all amounts of the sender's own entry, although a capture or a reversal
+	// can have amounts that the sender has not seen.
+	whole := client == d.client && !d.hashesOnlyVisible()
 	for _, l := range slices.Concat(ref.Postings, ref.Left) {
-		if client == d.client || d.scope.Covers(l.Account) {
+		if whole || d.scope.Covers(l.Account) {
 			b = juno.AppendAmount(b, l.Amount)
 		}
 	}

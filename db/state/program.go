@@ -212,7 +212,7 @@ func (r *run) outcome(out *hopper.Outcome) juno.Result {
 	// operations (see Operations).
 	result := juno.Result{Status: juno.StatusOK, Gas: uint64(max(out.Gas, 1))}
 	r.concealDiff(out.Diff)
-	effects := &hopper.Effects{Ops: out.Ops, Diff: out.Diff}
+	did := &hopper.Effects{Ops: out.Ops, Diff: out.Diff}
 	if out.Err == nil {
 		short := true
 		if out.Value != (hopper.Unit{}) {
@@ -224,7 +224,7 @@ func (r *run) outcome(out *hopper.Outcome) juno.Result {
 	}
 	// The result has the encoded operations and changes, and their hash. A refusal has the hash of
 	// empty effects.
-	r.m.hashed = hopper.AppendEffects(append(r.m.hashed[:0], effectsTag...), effects)
+	r.m.hashed = hopper.AppendEffects(append(r.m.hashed[:0], effectsTag...), did)
 	record := r.m.hashed[len(effectsTag):]
 	if out.Err == nil && len(record) > hopper.EffectsBytesMax {
 		out.Err = atStart(hopper.CodeWrites, fmt.Sprintf("what the command does needs %d bytes, "+
@@ -234,13 +234,18 @@ func (r *run) outcome(out *hopper.Outcome) juno.Result {
 		r.m.hashed = hopper.AppendEffects(r.m.hashed[:len(effectsTag)], &hopper.Effects{})
 		result.Status, result.Code, result.Value = juno.StatusRefused, e.Code, ""
 		result.At, result.Message = e.Pos.String(), refuse(e.Code, "%s", r.explain(e)).Message
-	}
-	result.Effects = sha256.Sum256(r.m.hashed)
-	if out.Err != nil {
+		result.Effects = sha256.Sum256(r.m.hashed)
 		r.fx.Reset()
 		return result
 	}
 	result.Program = string(record)
+	// The sender gets the hash, and not the record. The trace covers the hidden postings through
+	// the elements that they change.
+	if r.hashesOnlyVisible() {
+		did.Ops = effects.Visible(did.Ops, r.scope.Covers)
+		r.m.hashed = hopper.AppendEffects(r.m.hashed[:len(effectsTag)], did)
+	}
+	result.Effects = sha256.Sum256(r.m.hashed)
 	return result
 }
 

@@ -82,7 +82,7 @@ func (h *Rehearsal) Annotated() bool {
 }
 
 // Moves returns the digest of the last command's payments, for "Group expect moves".
-func (h *Rehearsal) Moves() string { return movesDigest(h.fx.Ops, h.fx.reserved) }
+func (h *Rehearsal) Moves() string { return h.run.movesDigest(h.fx.Ops) }
 
 // Changes returns the amount that the last command added to each balance that it wrote, if its
 // result records operations, as for a program, a Reverse or a Capture. For any other command it is

@@ -10,6 +10,7 @@ import (
 	"juno"
 	"juno/db/hopper"
 	"juno/internal/access/scope"
+	"juno/internal/command/effects"
 	"juno/internal/command/journal"
 	"juno/internal/command/payment"
 )
@@ -194,16 +195,46 @@ func (r *run) concealDiff(all []hopper.Change) {
 	}
 }
 
+// hashesOnlyVisible reports whether the hashes that the sender gets must leave out the hidden
+// postings of earlier entries. With a hash of those, it could test guesses of them offline.
+func (r *run) hashesOnlyVisible() bool {
+	return r.scope.Limited() && r.progress.follows(juno.RulesShares)
+}
+
+// copiesPostings reports whether a statement books postings that come from an earlier entry.
+func copiesPostings(st *effects.Applied) bool {
+	return st.Verb == journal.Reverse || st.Verb == journal.Capture
+}
+
+func (r *run) hidesPosting(p journal.Posting) bool { return !r.scope.Covers(p.Account) }
+
+// visibleMoves returns what a limited sender can pin of a journal command. A Reverse or a Capture
+// gives its visible postings and no payments, because the way in which postings pair up depends on
+// the hidden amounts. Other payments follow from what the sender has written or can read, so they
+// stay whole, with their payees.
+func (r *run) visibleMoves() ([]Op, []journal.Posting) {
+	var others []effects.Applied
+	postings := slices.Clone(r.fx.reserved)
+	for i := range r.fx.statements {
+		if st := &r.fx.statements[i]; copiesPostings(st) {
+			postings = append(postings, st.Entry.Postings...)
+		} else {
+			others = append(others, *st)
+		}
+	}
+	return appendJournalOps(nil, &r.fx.movements, others),
+		slices.DeleteFunc(postings, r.hidesPosting)
+}
+
 // concealPostings limits what a trial shows to a limited sender. It removes the postings outside
 // the scope from each Reverse and Capture, and the client that a Void has found. Both come from the
 // state, and would tell a payee who has paid.
 func (j *journalRun) concealPostings() {
-	hidden := func(p journal.Posting) bool { return !j.scope.Covers(p.Account) }
 	for i := 0; j.trying && j.scope.Limited() && i < len(j.fx.statements); i++ {
 		st := &j.fx.statements[i]
 		st.Found = ""
-		if st.Verb == journal.Reverse || st.Verb == journal.Capture {
-			st.Entry.Postings = slices.DeleteFunc(slices.Clone(st.Entry.Postings), hidden)
+		if copiesPostings(st) {
+			st.Entry.Postings = slices.DeleteFunc(slices.Clone(st.Entry.Postings), j.hidesPosting)
 		}
 	}
 }

@@ -43,7 +43,7 @@ func (m *Machine) Try(
 	if result.Status != juno.StatusOK {
 		return t, nil
 	}
-	t.Writes, t.Moves = r.fx.Writes, movesDigest(r.fx.Ops, r.fx.reserved)
+	t.Writes, t.Moves = r.fx.Writes, r.movesDigest(r.fx.Ops)
 	// The result of a program has its operations and changes. For other commands they are derived
 	// from the text and the writes.
 	if result.Gas != 0 && c.Language != juno.LanguageJournal {

@@ -111,6 +111,16 @@ func (a *Applied) AppendHeading(ops []hopper.Op, place int) []hopper.Op {
 	return ops
 }
 
+// Visible returns a copy of a result's operations without the ones that a limited sender may not
+// know: the debits and credits of accounts that its scope does not cover, and the operations that
+// can name another client or its reference.
+func Visible(ops []hopper.Op, covers func(account string) bool) []hopper.Op {
+	return slices.DeleteFunc(slices.Clone(ops), func(o hopper.Op) bool {
+		posting := o.Kind == hopper.OpDebit || o.Kind == hopper.OpCredit
+		return posting && !covers(o.Account) || o.Kind == OpStatement || o.Kind == opFound
+	})
+}
+
 // VerbReader returns the memo and the operations of a command that was applied and is neither a
 // journal command nor a program, such as a plain transfer. Package db/state knows those languages.
 type VerbReader func(text string) (memo string, ops []hopper.Op)
