@@ -27,6 +27,9 @@ type cursor struct {
 	Journal string `json:"journal,omitempty"`
 	// Pending is the same for the parameter pending.
 	Pending string `json:"pending,omitempty"`
+	// Balances says whether the entries are read with the parameter balances. It follows
+	// Options.Balances, but not before the unconfirmed message has been sent again.
+	Balances bool `json:"balances,omitempty"`
 }
 
 // journalAll asks a gateway for the postings of every movement of money.

@@ -66,3 +66,45 @@ func TestCursorKeepsItsJournal(t *testing.T) {
 		}
 	}
 }
+
+// The option applies to an existing cursor, except to a message that is sent again.
+func TestBalancesCanBeTurnedOnAndOff(t *testing.T) {
+	b, got := newBooks(t), &received{}
+	run := func(balances, crashes bool) {
+		ctx, stop := context.WithCancel(t.Context())
+		defer stop()
+		o := b.options(got)
+		if crashes {
+			o.To = &crash{got, stop, 0}
+		}
+		o.Balances = balances
+		b.grow(1)
+		if err := Run(ctx, o); err != nil {
+			t.Fatal(err)
+		}
+	}
+	run(false, true)
+	run(true, false)
+	run(true, true)
+	run(false, false)
+	var lines []string
+	for line := range strings.Lines(got.String()) {
+		index, _, _ := strings.Cut(strings.TrimPrefix(line, `{"index":`), ",")
+		lines = append(lines, index+strings.Repeat("b", strings.Count(line, `"balances"`)))
+	}
+	if got, want := strings.Join(lines, " "), "1 1 2b 3b 3b 4"; got != want {
+		t.Errorf("got the lines %s, want %s", got, want)
+	}
+}
+
+func TestAGatewayWithoutBalancesIsRefused(t *testing.T) {
+	b, got := newBooks(t), &received{}
+	b.ignoresBalances = true
+	b.grow(1)
+	o := b.options(got)
+	o.Balances = true
+	err := Run(t.Context(), o)
+	if err == nil || !strings.Contains(err.Error(), "Juno-Balances") || got.Len() > 0 {
+		t.Errorf("got %v, and the lines %q", err, got)
+	}
+}

@@ -34,7 +34,8 @@
 // A new cursor reads with the gateway's parameters journal=all and pending=all, and records that.
 // They add the postings of every movement of money, and the amounts of pending entries. A cursor
 // that an earlier release has begun may lack these parameters. It goes on without them, so that its
-// lines keep their form.
+// lines keep their form. [Options.Balances] adds the parameter balances=1 for any cursor, and may
+// change from run to run.
 //
 // # What it does not do
 //

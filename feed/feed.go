@@ -25,6 +25,8 @@ type Options struct {
 	From juno.Index
 	// EntriesMax is how many entries a message has at most. Default: 100.
 	EntriesMax int
+	// Balances adds to each line the balances that its entry has left.
+	Balances bool
 	// Once ends the feed when it has delivered all entries that existed at its start.
 	Once bool
 	// Warn receives warnings, such as the first, second, fourth and eighth failure of an operation
@@ -183,6 +185,12 @@ func (f *feed) gather(ctx context.Context) (m *Message, hash string, err error) 
 		if err := f.carryOver(); err != nil {
 			return nil, "", err
 		}
+	}
+	// A message that is sent again keeps its form, so the option takes effect only after that.
+	if f.at.Until == 0 && f.at.Balances != f.Balances {
+		f.at.Balances = f.Balances
+		f.disconnect()
+		return f.gather(ctx)
 	}
 	if f.deliveredAll() {
 		return nil, "", errDelivered

@@ -34,6 +34,8 @@ type books struct {
 	t       *testing.T
 	gateway *httptest.Server
 	cursor  string
+	// ignoresBalances makes the gateway ignore the parameter balances.
+	ignoresBalances bool
 
 	mu     sync.Mutex
 	hashes []string // hashes[i] is that of entry i
@@ -82,6 +84,10 @@ func (b *books) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	if r.URL.Query().Get("pending") == "all" {
 		journal += `,"pending_changes":[]`
+	}
+	if r.URL.Query().Get("balances") == "1" && !b.ignoresBalances {
+		journal += `,"balances":[]`
+		w.Header().Set("Juno-Balances", "1")
 	}
 	follow := r.URL.Query().Get("follow") != ""
 	for end := from + entriesDefault; ; {

@@ -78,6 +78,9 @@ func (s *Source) open(ctx context.Context, at *cursor) (*stream, error) {
 	if at.Pending != "" {
 		path += "&pending=" + at.Pending
 	}
+	if at.Balances {
+		path += "&balances=1"
+	}
 	response, err := s.get(ctx, path)
 	if err != nil {
 		defer r.close()
@@ -98,6 +101,12 @@ func (s *Source) open(ctx context.Context, at *cursor) (*stream, error) {
 		r.close()
 		return nil, permanentError{fmt.Errorf("%s is no gateway of Juno: Juno-Head is %.40q, want "+
 			"INDEX/HASH", redact.URL(s.URL), response.Header.Get("Juno-Head"))}
+	}
+	if at.Balances && response.Header.Get("Juno-Balances") != "1" {
+		r.close()
+		return nil, permanentError{fmt.Errorf("%s sends no balances, because its response lacks the "+
+			"header Juno-Balances: upgrade that gateway, or let its proxy pass the header",
+			redact.URL(s.URL))}
 	}
 	r.head = juno.Index(number)
 	r.warning = juno.Clean(response.Header.Get("Juno-Warning"))

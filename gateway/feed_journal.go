@@ -39,7 +39,7 @@ type journalReader struct {
 	rules  *typed.Rules
 	to     juno.Index
 	lineForm
-	entries, postings, pending, changes, balanceNames, callers cursor
+	entries, postings, pending, changes, funds, callers cursor
 	// callerless is set once the ledger is known to have had no callers before the entry to.
 	callerless bool
 }
@@ -100,6 +100,7 @@ func (j *journalReader) appendMembers(
 type cursor struct {
 	rows juno.Rows
 	row  []juno.Value
+	to   juno.Index // the first log entry that the query leaves out
 }
 
 func (c *cursor) next() { c.row, _ = c.rows.Next() }
@@ -114,20 +115,27 @@ func (c *cursor) at(index int64) bool {
 
 // open runs the query of a cursor for the log entries in [from, j.to), unless it is already open.
 func (j *journalReader) open(ctx context.Context, c *cursor, text string, from int64) error {
+	return j.openUpTo(ctx, c, text, from, j.to)
+}
+
+// openUpTo is open for the log entries in [from, to).
+func (j *journalReader) openUpTo(
+	ctx context.Context, c *cursor, text string, from int64, to juno.Index,
+) error {
 	if c.rows != nil {
 		return nil
 	}
-	args := juno.Args(juno.IndexValue(juno.Index(from)), juno.IndexValue(j.to))
+	args := juno.Args(juno.IndexValue(juno.Index(from)), juno.IndexValue(to))
 	rows, err := j.ledger.Query(ctx, juno.Query{Text: text, Args: args, At: j.to - 1})
 	if err == nil {
-		c.rows = rows
+		c.rows, c.to = rows, to
 		c.next()
 	}
 	return err
 }
 
 func (j *journalReader) close() {
-	all := []cursor{j.entries, j.postings, j.pending, j.changes, j.balanceNames, j.callers}
+	all := []cursor{j.entries, j.postings, j.pending, j.changes, j.funds, j.callers}
 	for _, c := range all {
 		if c.rows != nil {
 			c.rows.Close()

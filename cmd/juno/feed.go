@@ -26,7 +26,8 @@ var feedVerb = cli.Verb{
 Entries are read from a gateway or directly from a cluster, and delivered in order, at least once. A
 message holds one or more entries as lines of JSON, in the format of
 /v1/entries?journal=all&pending=all. The cursor file records where to resume. A redelivered message
-has the same id and bytes.
+has the same id and bytes. With --balances, a line also has the balances that its entry has left,
+as with the parameter balances=1.
 
 With several URLs, which must be gateways of one ledger, the feed moves to the next one when a
 gateway fails, or reports that its node has lost the cluster. All of them get the same token.
@@ -53,6 +54,7 @@ func setupFeed(set *flag.FlagSet) cli.Action {
 	set.StringVar(&access.Credentials, "creds", "", "NATS credentials `file`")
 	set.StringVar(&o.Cursor, "cursor", "", "`file` that records the position to resume from")
 	set.IntVar(&o.EntriesMax, "batch", 0, "maximum `entries` per message (default 100)")
+	set.BoolVar(&o.Balances, "balances", false, "add the balances that each entry has left")
 	set.BoolVar(&o.Once, "once", false, "exit after delivering the existing entries")
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
 		if *to == "" || o.Cursor == "" || (len(words) > 0) == (*far != "") {

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
+	"net/http/httptest"
+	"os"
 	"slices"
 )
 
@@ -77,6 +79,10 @@ func (w *world) checkConditions() {
 		path := fmt.Sprintf("/v1/entries/%d?balances=1", first.Index)
 		check(json.Unmarshal(w.request(operator, http.MethodGet, path, nil), &line))
 		c.compareFunds("the feed", first.Balances, line)
+		delivered := w.deliverBalances(firsts[0].Index)
+		for _, first := range firsts {
+			c.compareFunds("juno feed --balances", first.Balances, delivered[first.Index])
+		}
 	}
 	for _, key := range c.keys {
 		if got, want := c.readFunds(key), c.fundsIn(w.model, key); got.String() != want.String() {
@@ -84,6 +90,26 @@ func (w *world) checkConditions() {
 		}
 	}
 	w.checkModel()
+}
+
+// deliverBalances returns the lines that juno feed --balances sends to a webhook, by log index.
+func (w *world) deliverBalances(from uint64) map[uint64]typedOutcome {
+	lines := map[uint64]typedOutcome{}
+	hook := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		for d := json.NewDecoder(r.Body); ; {
+			var line typedOutcome
+			if d.Decode(&line) != nil {
+				return
+			}
+			lines[line.Index] = line
+		}
+	}))
+	defer hook.Close()
+	token := w.newPath("token")
+	check(os.WriteFile(token, []byte(callerSecret), 0o600))
+	w.juno("feed", w.gateway(operator).URL(), "--token", token, "--to", hook.URL, "--balances",
+		"--cursor", w.newPath("cursor"), "--from", fmt.Sprint(from), "--once")
+	return lines
 }
 
 // refundablePair returns a debit and a credit that the operator can pay twice, and pay back.

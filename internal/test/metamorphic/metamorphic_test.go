@@ -194,7 +194,7 @@ var otherSubcommands = map[string]string{
 	"upgrade":        "it is a step of scripts",
 	"server gateway": "sendAndKill runs them",
 	"init":           "runs call its function, datadir.CreateCluster",
-	"feed":           "it delivers the lines of /v1/entries, which are observed",
+	"feed":           "checkConditions runs it, and the lines of /v1/entries are observed",
 	"token":          "it opens no ledger; observeLimited reads with the scope that a token has",
 	"join admin":     "they set up the parties of a consortium, and change no account",
 	"witness":        "it signs checkpoints outside the ledger",
