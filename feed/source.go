@@ -104,8 +104,8 @@ func (s *Source) open(ctx context.Context, at *cursor) (*stream, error) {
 	}
 	if at.Balances && response.Header.Get("Juno-Balances") != "1" {
 		r.close()
-		return nil, permanentError{fmt.Errorf("%s sends no balances, because its response lacks the "+
-			"header Juno-Balances: upgrade that gateway, or let its proxy pass the header",
+		return nil, permanentError{fmt.Errorf("%s sends no balances, because its response lacks "+
+			"the header Juno-Balances: upgrade that gateway, or let its proxy pass the header",
 			redact.URL(s.URL))}
 	}
 	r.head = juno.Index(number)

@@ -20,7 +20,7 @@ func logRange(r books.Range) Range { return Range{From: r.From, To: r.To} }
 func (r *reportSource) Accounts(s books.AccountScan) (books.Cursor[books.Account], error) {
 	rows, err := r.view.Accounts(AccountScan{
 		Name: s.Name, NameFrom: s.NameFrom, NameTo: s.NameTo,
-		NoOwner: true, NoUpdated: s.NoUpdated, NoEmpty: s.NoEmpty,
+		NoOwner: true, NoFloor: true, NoUpdated: s.NoUpdated, NoEmpty: s.NoEmpty,
 	})
 	return copied(rows, func(to *books.Account, a *AccountRow) {
 		to.Name, to.Currency, to.Kind, to.Balance = a.Name, a.Currency, a.Kind, a.Balance

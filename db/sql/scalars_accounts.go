@@ -46,7 +46,7 @@ func (r *run) accountTerms(name string) (kind, tags string, _ error) {
 			return kind.String(), tags, err
 		}
 	}
-	scan := AccountScan{Name: strings.Clone(name), NoOwner: true, NoUpdated: true}
+	scan := AccountScan{Name: strings.Clone(name), NoOwner: true, NoFloor: true, NoUpdated: true}
 	rows, err := r.accounts.read(r, v.View, scan)
 	err = books.ForEach(rows, err, func(row *AccountRow) error {
 		kind, tags = row.Kind, row.Tags

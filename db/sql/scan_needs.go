@@ -13,10 +13,13 @@ const (
 	needDetails                    // details such as an account's guard or an entry's refunded
 	needUpdated                    // the time of an account's last change
 	needKind                       // the kind of a command, or of the account of a dated balance
-	needBody                       // the body of a command
+	needBody                       // the content of a command, an entry or a reference
+	needChain                      // the chain hashes of an entry
 	needTags                       // the tags of an entry
 	needReverses                   // more than the reference of what an entry reverses
 	needCaptures                   // more than the reference of what an entry captures
+	needOwner                      // the key that may spend from an account
+	needFloor                      // the floor of an account
 	needEntry                      // the actor and the time of a change
 )
 

@@ -158,7 +158,8 @@ type AccountScan struct {
 	NameFrom, NameTo string
 	RowsHint         int
 	NoOwner          bool // the caller does not read OwnerKey
-	NoDetails        bool // nor Scale, Guard, the opening, and what SetAccount sets
+	NoFloor          bool // the caller does not read Floor and HasFloor
+	NoDetails        bool // nor OwnerKey, Scale, Guard, the opening, and what SetAccount sets
 	NoUpdated        bool // the caller does not read UpdatedIndex and UpdatedAt
 	NoEmpty          bool // the caller does not want accounts that never held anything
 	// Pending asks for PendingDebits and PendingCredits, and for a row of each currency in which an
@@ -196,6 +197,13 @@ type PostingScan struct {
 	Reference        string
 	DateFrom, DateTo string // accounting dates, YYYY-MM-DD, both inclusive
 	Entry            int    // the position of the journal entry in its command, plus 1
+}
+
+// LogScan is a range of the log, and says which costly fields the caller does not read.
+type LogScan struct {
+	Range
+	NoChain   bool // Hash and PrevHash
+	NoPayload bool // Payload and PayloadHash
 }
 
 // ProofScan narrows proofs.

@@ -135,12 +135,14 @@ type LogRow struct {
 	Term        juno.Term
 	Leader      juno.NodeID
 	Kind        string
-	PayloadHash juno.Hash // zero: it is hidden, and so are Bytes and Payload
+	PayloadHash juno.Hash
 	Hash        juno.Hash // chain hash at this entry
 	PrevHash    juno.Hash
 	Bytes       int // the length of the payload
 	CommittedAt juno.Millis
 	Payload     string // the bytes that PayloadHash is the hash of
+	// Concealed is set if the reader may not see Payload, PayloadHash and Bytes.
+	Concealed bool
 }
 
 // ProofRow is one node's signature over a position of the chain.

@@ -19,10 +19,10 @@ func accountFields[R any](of func(*R) *AccountRow) []field[R] {
 		needing(needDetails, f("balance_minor", kindExact, pushNone,
 			"balance in its smallest unit; NULL: the currency has none",
 			func(o *result, r *R) { o.minor(of(r).Balance, of(r).Scale) })),
-		needing(needDetails, f("owner_key", kindText, pushNone,
+		needing(needDetails|needOwner, f("owner_key", kindText, pushNone,
 			"key that may spend from it; NULL: no single one; rotations are in the table keys",
 			func(o *result, r *R) { o.keyID(of(r).OwnerKey) })),
-		needing(needDetails, f("floor", kindExact, pushNone,
+		needing(needDetails|needFloor, f("floor", kindExact, pushNone,
 			"the balance never goes below it; NULL: no floor",
 			func(o *result, r *R) { o.optional(of(r).Floor, of(r).HasFloor) })),
 		needing(needDetails, f("guard", kindText, pushNone,
@@ -95,8 +95,8 @@ func accountsTable() *tableInfo {
 			scan := AccountScan{
 				Name: s.name, Currency: s.currency,
 				NameFrom: s.nameFrom, NameTo: s.nameTo, RowsHint: s.RowsHint,
-				NoOwner: s.omits(needCostly), NoDetails: s.omits(needDetails),
-				NoUpdated: s.omits(needUpdated), Pending: true,
+				NoOwner: s.omits(needOwner), NoFloor: s.omits(needFloor),
+				NoDetails: s.omits(needDetails), NoUpdated: s.omits(needUpdated), Pending: true,
 			}
 			if s.name != "" {
 				return s.run.accounts.read(s.run, v, scan)
@@ -150,24 +150,33 @@ func accountChangesTable() *tableInfo {
 	// Here needCostly stands for the running balance, and updated_index and updated_at count as
 	// details.
 	allNeeding(needDetails, fields, "updated_index", "updated_at")
-	allNeeding(needCostly, fields, "balance", "version")
+	allNeeding(needCostly, fields, "balance", "balance_minor", "book_balance", "version")
 	allNeeding(needEntry, fields, "actor", "committed_at")
 	return table(tableInfo{
 		name: "accounts_history", doc: "every change of every balance, one row each",
 		key: accountKeyColumn + ", log_index, as_of", order: []string{"log_index"},
 		backward: true, reorders: true,
 	}, fields, func(v View, s *scan) (Cursor[row], error) {
-		scan := AccountChangeScan{Range: s.Range, Name: s.name, Currency: s.currency}
+		changes := AccountChangeScan{Range: s.Range, Name: s.name, Currency: s.currency}
 		own, ok := v.(changesView)
 		if !ok {
-			return v.AccountChanges(scan)
+			return v.AccountChanges(changes)
 		}
 		wanted := books.ChangeScan{
 			NoDetails: s.omits(needDetails), NoBalance: s.omits(needCostly),
-			NoEntry: s.omits(needEntry),
-			Names:   books.Keys{From: s.nameFrom, To: s.nameTo},
+			NoOwner: s.omits(needOwner), NoFloor: s.omits(needFloor), NoEntry: s.omits(needEntry),
+			Names: books.Keys{From: s.nameFrom, To: s.nameTo},
 		}
-		return own.AccountChangesFor(scan, wanted)
+		if s.name == "" {
+			lists, err := (&scan{run: s.run, Range: s.Range, accounts: s.keyRange}).listsFor(v)
+			if err != nil {
+				return nil, err
+			}
+			if lists != nil {
+				wanted.Accounts = lists.Accounts
+			}
+		}
+		return own.AccountChangesFor(changes, wanted)
 	})
 }
 

@@ -246,11 +246,12 @@ func referencesTable() *tableInfo {
 			func(o *result, r *row) { o.index(r.ReversedBy) }),
 		f("digest", kindText, pushNone, "hash of the content that a retry must repeat, hexadecimal",
 			func(o *result, r *row) { o.hex(r.Digest[:]) }),
-		hidden(needing(needDetails, f("date", kindDate, pushNone,
+		hidden(needing(needBody|needDetails, f("date", kindDate, pushNone,
 			"accounting date of its entry; NULL: the state lacks it",
 			func(o *result, r *row) { o.text(books.DateText(r.Date)) }))),
-		hidden(f("postings", kindText, pushNone, "postings of its entry, as a JSON array",
-			func(o *result, r *row) { o.text(postingsJSON(r.Postings)) })),
+		hidden(needing(needBody, f("postings", kindText, pushNone,
+			"postings of its entry, as a JSON array",
+			func(o *result, r *row) { o.text(postingsJSON(r.Postings)) }))),
 	}, func(v View, s *scan) (Cursor[row], error) {
 		b, err := booksOf(v)
 		if err != nil {
@@ -262,12 +263,21 @@ func referencesTable() *tableInfo {
 				return nil, err
 			}
 		}
+		open := b.References
+		if own, ok := v.(referenceHeadsView); ok && s.omits(needBody) {
+			open = own.ReferenceHeads
+		}
 		name := func(r *row) string { return r.Reference }
 		return byPrefix(s, name, func(from string) (Cursor[row], error) {
-			rows, err := b.References(s.keysFrom(from))
+			rows, err := open(s.keysFrom(from))
 			return &datedReferences{rows, undated}, err
 		})
 	})
+}
+
+// referenceHeadsView is a View that can read references without their postings.
+type referenceHeadsView interface {
+	ReferenceHeads(names books.Keys) (Cursor[books.Reference], error)
 }
 
 // datedReferences clears the date of the references whose date the state lacks. These are the

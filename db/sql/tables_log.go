@@ -19,25 +19,36 @@ func logTable() *tableInfo {
 			func(o *result, r *row) { nodeText(o, r.Leader) }),
 		f("kind", kindText, pushNone, "what the entry holds",
 			func(o *result, r *row) { o.text(r.Kind) }),
-		f("payload_hash", kindText, pushNone, "SHA-256 of the payload",
-			func(o *result, r *row) { o.hash(r.PayloadHash) }),
-		f("hash", kindText, pushNone, "chain hash at the entry",
-			func(o *result, r *row) { o.hash(r.Hash) }),
-		f("prev_hash", kindText, pushNone, "chain hash before it",
-			func(o *result, r *row) { o.hash(r.PrevHash) }),
+		needing(needBody, f("payload_hash", kindText, pushNone, "SHA-256 of the payload",
+			func(o *result, r *row) { o.hash(r.PayloadHash) })),
+		needing(needChain, f("hash", kindText, pushNone, "chain hash at the entry",
+			func(o *result, r *row) { o.hash(r.Hash) })),
+		needing(needChain, f("prev_hash", kindText, pushNone, "chain hash before it",
+			func(o *result, r *row) { o.hash(r.PrevHash) })),
 		f("bytes", kindInteger, pushNone, "length of the payload",
 			ofPayload(func(o *result, r *row) { o.integer(int64(r.Bytes)) })),
 		f("committed_at", kindInstant, pushTime, "commit time",
 			func(o *result, r *row) { o.time(r.CommittedAt) }),
-		hidden(f("payload", kindText, pushNone, "the payload, hexadecimal",
-			ofPayload(func(o *result, r *row) { o.hex([]byte(r.Payload)) }))),
-	}, func(v View, s *scan) (Cursor[row], error) { return v.Log(s.Range) })
+		hidden(needing(needBody, f("payload", kindText, pushNone, "the payload, hexadecimal",
+			ofPayload(func(o *result, r *row) { o.hex([]byte(r.Payload)) })))),
+	}, func(v View, s *scan) (Cursor[row], error) {
+		own, ok := v.(logView)
+		if !ok {
+			return v.Log(s.Range)
+		}
+		return own.LogFor(LogScan{s.Range, s.omits(needChain), s.omits(needBody)})
+	})
+}
+
+// logView is a View that computes only the needed hashes of the log.
+type logView interface {
+	LogFor(LogScan) (Cursor[LogRow], error)
 }
 
 // ofPayload makes a column NULL where the payload is hidden from a limited reader.
 func ofPayload(get func(*result, *LogRow)) func(*result, *LogRow) {
 	return func(o *result, r *LogRow) {
-		if r.PayloadHash == (juno.Hash{}) {
+		if r.Concealed {
 			o.null()
 		} else {
 			get(o, r)

@@ -5,6 +5,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
+	"juno/internal/command/journal"
 )
 
 // ParseRecord parses a row of a module's table. It returns nil for a row that was deleted.
@@ -52,16 +53,14 @@ func describeItem(i hopper.Item, value []byte) (hopper.Value, error) {
 	return hopper.Describe(v), err
 }
 
-// Unlimited reports whether an account's "floor none" would apply to a currency in entry e, right
-// after the state in the view. It applies only if the client who set it may issue that currency.
-// The caller must first check for a floor in that currency, which takes precedence.
-func (m *Machine) Unlimited(view View, e *juno.Entry, a *Account, currency string) (bool, error) {
-	if a.terms == nil || a.terms.Unlimited == nil {
-		return false, nil
-	}
+// Issues reports whether a signer may issue a currency in entry e, right after the state in the
+// view. An account's "floor none" applies only to the currencies that its signer may issue.
+func (m *Machine) Issues(
+	view View, e *juno.Entry, by *journal.Signer, currency string,
+) (bool, error) {
 	r, err := m.trial(view, e)
 	if err != nil {
 		return false, err
 	}
-	return r.issues(a.terms.Unlimited, currency)
+	return r.issues(by, currency)
 }

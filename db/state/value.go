@@ -47,15 +47,9 @@ type Account struct {
 	daily bool
 }
 
-// Terms returns the kind, status, limits and tags of the account, encoded as
-// docs/internals/FORMATS.md describes. It returns nil if neither Open nor SetAccount has touched
-// the account.
-func (a *Account) Terms() []byte {
-	if a.terms == nil {
-		return nil
-	}
-	return journal.AppendTerms(nil, a.terms)
-}
+// Terms returns the kind, status, limits and tags of the account, which must not be modified. It
+// returns nil if neither Open nor SetAccount has touched the account.
+func (a *Account) Terms() *journal.Terms { return a.terms }
 
 // These are the flags in the encoding of an Account (see AppendAccount).
 const (
@@ -94,7 +88,7 @@ func AppendAccount(b []byte, a *Account) []byte {
 	b = juno.AppendUvarint(append(b, valueVersion, flags), uint64(a.Created))
 	b = juno.AppendUvarint(b, uint64(a.Opened))
 	if b = juno.AppendText(b, a.Owner); a.terms != nil {
-		b = juno.AppendBytes(b, a.Terms())
+		b = juno.AppendBytes(b, journal.AppendTerms(nil, a.terms))
 	}
 	if a.Guard != nil {
 		b = hopper.AppendValue(juno.AppendText(b, a.Vault), a.Guard)

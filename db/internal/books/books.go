@@ -37,10 +37,14 @@ type EntryScan struct {
 
 // ChangeScan describes what a query of the table accounts_history does not need.
 type ChangeScan struct {
-	Names Keys // other accounts may be left out
+	// Names and Accounts select accounts, and the others may be left out. Accounts is sorted, and
+	// lies within Names. If it is nil, it does not restrict the scan.
+	Names    Keys
+	Accounts []string
 	// With NoDetails, the caller reads only an account's name, currency, balance and version. With
 	// NoBalance, it reads neither the balance nor the version.
 	NoDetails, NoBalance bool
+	NoOwner, NoFloor     bool // the owner's key is not read; the floor is not read
 	NoEntry              bool // neither the actor nor the commit time is read
 }
 

@@ -50,7 +50,7 @@ func (v *View) account(scan *sql.AccountScan) ([]sql.AccountRow, error) {
 	if !scan.NoDetails {
 		var found bool
 		var err error
-		if a, found, err = v.accountFor(scan); err != nil || !found {
+		if a, found, err = v.accountOf(scan.Name); err != nil || !found {
 			return nil, err
 		}
 	}
@@ -63,16 +63,6 @@ func (v *View) account(scan *sql.AccountScan) ([]sql.AccountRow, error) {
 		return nil, err
 	}
 	return []sql.AccountRow{row}, nil
-}
-
-// accountFor reads the account scan.Name. It clears the owner if the caller does not need it.
-func (v *View) accountFor(scan *sql.AccountScan) (a state.Account, found bool, err error) {
-	key := state.AppendAccountKey(nil, scan.Name)
-	a, found, err = store.Parsed(v.l.store, key, v.at, state.ParseAccount)
-	if scan.NoOwner {
-		a.Owner = ""
-	}
-	return a, found, err
 }
 
 // accountBalances is a cursor over the rows of one account. Its walk ends with the account's last
@@ -92,7 +82,7 @@ func (v *View) balancesOf(scan sql.AccountScan) (_ sql.Cursor[sql.AccountRow], e
 	c := &accountBalances{scan: scan}
 	if !scan.NoDetails {
 		var found bool
-		if c.account, found, err = v.accountFor(&c.scan); err != nil || !found {
+		if c.account, found, err = v.accountOf(c.scan.Name); err != nil || !found {
 			return rowsOf[sql.AccountRow](v, nil, err)
 		}
 	}
@@ -119,11 +109,11 @@ func (c *accountBalances) Next() (*sql.AccountRow, error) {
 	}
 	if c.scan.NoDetails {
 		var found bool
-		if c.account, found, err = v.accountFor(&c.scan); err != nil || !found {
+		if c.account, found, err = v.accountOf(c.scan.Name); err != nil || !found {
 			return nil, err
 		}
 	}
-	return &c.row, v.fill(&c.row, &c.account, nil, 0, v.at) // the account never held anything
+	return &c.row, v.fill(&c.scan, &c.row, &c.account) // the account never held anything
 }
 
 // Close implements sql.Cursor.
@@ -140,33 +130,16 @@ func (v *View) fillFor(
 		row.Status = journal.StatusOpen.String()
 		return v.fillBalance(row, value, changed)
 	}
-	return v.fill(row, a, value, changed, v.at)
-}
-
-// fill completes the row of an account in one currency, as it was right after the entry at. value
-// is the encoded balance, or nil if the account held nothing yet. changed is the entry that last
-// changed that balance, or 0 if the row need not show it.
-func (v *View) fill(
-	row *sql.AccountRow, a *state.Account, value []byte, changed, at juno.Index,
-) (err error) {
-	row.Scale = sql.ScaleNone
-	if err := v.fillTerms(row, a, at); err != nil {
-		return err
-	}
-	row.OpenedIndex, row.OpenedAt = a.Created, a.Opened
-	if a.Guard != nil {
-		row.Guard = a.Guard.String()
-	}
-	if row.OwnerKey, err = v.soleKey(a.DebitGuard(), at); err != nil {
-		return err
-	}
-	if value == nil {
-		return nil
-	}
-	if row.Scale, err = v.scale(row.Currency); err != nil {
+	if err := v.fill(scan, row, a); err != nil {
 		return err
 	}
 	return v.fillBalance(row, value, changed)
+}
+
+// fill fills in the details that a scan wants for an account in the row's currency.
+func (v *View) fill(scan *sql.AccountScan, row *sql.AccountRow, a *state.Account) error {
+	shown := v.show(a)
+	return v.fillDetails(row, &shown, v.at, omitted{scan.NoOwner, scan.NoFloor})
 }
 
 // fillBalance fills in what changes with every movement.
@@ -279,9 +252,6 @@ func (j *accountJoin) take(found bool) (err error) {
 	if j.account, err = state.ParseAccount(j.accounts.Value); err != nil {
 		return j.v.l.store.Damaged(fmt.Errorf("account %.80q: %w", j.name, err))
 	}
-	if j.scan.NoOwner {
-		j.account.Owner = ""
-	}
 	return nil
 }
 
@@ -337,7 +307,7 @@ func (j *accountJoin) empty() (*sql.AccountRow, error) {
 	if j.scan.NoDetails {
 		return &j.row, nil
 	}
-	return &j.row, j.v.fill(&j.row, &j.account, nil, 0, j.v.at)
+	return &j.row, j.v.fill(&j.scan, &j.row, &j.account)
 }
 
 // Currencies returns the currencies in byte order of name.

@@ -173,7 +173,6 @@ type kindReader struct {
 	accounts *keyWalk
 	name     string // the account that was read last
 	kind     journal.Kind
-	terms    []byte // the encoded terms that kind came from; neighbours mostly have the same
 }
 
 // of returns the kind of an account, or 0 if the account is not stored.
@@ -198,13 +197,6 @@ func (r *kindReader) of(name string) (journal.Kind, error) {
 	if err != nil {
 		return 0, r.v.l.store.Damaged(fmt.Errorf("account %.80q: %w", name, err))
 	}
-	if b := a.Terms(); !bytes.Equal(b, r.terms) {
-		terms, err := r.v.termsOf(&a)
-		if err != nil {
-			return 0, err
-		}
-		r.kind, r.terms = terms.Kind, append(r.terms[:0], b...)
-	}
-	r.name = name
+	r.name, r.kind = name, termsOf(&a).Kind
 	return r.kind, nil
 }

@@ -25,10 +25,7 @@ func (v *View) mayClose(by author, accounts []string) (bool, error) {
 		if err != nil {
 			return false, err
 		}
-		terms, err := v.termsOf(&a)
-		if err != nil {
-			return false, err
-		}
+		terms := termsOf(&a)
 		if !books.IsResult(terms.Kind) &&
 			!books.IsConversion(books.Balance{Account: name, Kind: terms.Kind}) {
 			continue

@@ -107,9 +107,11 @@ type commandReader struct {
 	// gap is the index at which the previous gap ended, and end is the index at which the block
 	// ends.
 	gap, end juno.Index
-	batch    columns.Batch
-	rows     []sql.CommandRow
-	held     budget.Buffer
+	// read is the number of the block in batch plus 1, or 0 for none.
+	read  int
+	batch columns.Batch
+	rows  []sql.CommandRow
+	held  budget.Buffer
 }
 
 // commandBytes is the memory of a row of a batch.
@@ -120,6 +122,10 @@ var errUnknownClient = errors.New("db: a command has a client without a key")
 // Read implements columns.Reader. It reads all columns.
 func (r *commandReader) Read(block int, _ columns.Set) (_ *columns.Batch, err error) {
 	out, of := &r.batch, r.blocks[block]
+	// A filter and then its statement ask for the same block.
+	if r.read == block+1 {
+		return out, nil
+	}
 	for _, c := range []columns.Column{columns.LogIndex, columns.CommittedAt} {
 		out.Ints[c] = out.Ints[c][:0]
 	}
@@ -127,7 +133,7 @@ func (r *commandReader) Read(block int, _ columns.Set) (_ *columns.Batch, err er
 		out.Codes[c] = out.Codes[c][:0]
 	}
 	out.Texts[columns.ErrorCode].Reset()
-	out.Rows, r.ahead, r.gap, r.end = 0, nil, 0, of.to
+	out.Rows, r.ahead, r.gap, r.end, r.read = 0, nil, 0, of.to, 0
 	b := &columns.Batch{}
 	if of.journal >= 0 {
 		b, err = r.stored.Read(of.journal,
@@ -157,7 +163,10 @@ func (r *commandReader) Read(block int, _ columns.Set) (_ *columns.Batch, err er
 	if err == nil {
 		err = r.readLog(of.from, of.to)
 	}
-	return out, errors.Join(err, r.held.Grow(int64(commandBytes*out.Rows)))
+	if err = errors.Join(err, r.held.Grow(int64(commandBytes*out.Rows))); err == nil {
+		r.read = block + 1
+	}
+	return out, err
 }
 
 func (r *commandReader) client(name string) (uint32, error) {

@@ -190,10 +190,7 @@ func (v *View) readDirectory(limit int) (*directory, error) {
 		if err != nil {
 			return nil, v.l.store.Damaged(fmt.Errorf("account %.80q: %w", w.rest(), err))
 		}
-		terms, err := v.termsOf(&a)
-		if err != nil {
-			return nil, err
-		}
+		terms := termsOf(&a)
 		d.names.Add(string(w.rest()))
 		tags := d.tags.Add(string(journal.AppendTagsJSON(nil, terms.Tags)))
 		d.accounts = append(d.accounts, listedAccount{terms.Kind, tags})

@@ -199,7 +199,7 @@ func (v *View) nativeDiff(e *decoded, programs *hopper.Effects) ([]hopper.Change
 	for _, name := range e.opened() {
 		items = append(items, hopper.Item{Kind: hopper.ItemAccount, Name: name})
 	}
-	for _, of := range e.touched() {
+	for _, of := range new(movedBalances).touched(e) {
 		items = append(items,
 			hopper.Item{Kind: hopper.ItemBalance, Name: of.account, Part: of.currency})
 	}

@@ -2,7 +2,6 @@ package views
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
 
@@ -28,9 +27,9 @@ func (v *View) FieldChanges(r sql.Range, name string) (sql.Cursor[books.FieldCha
 func (v *View) fieldChanges(
 	r sql.Range, name string, scope func(string) bool,
 ) (sql.Cursor[books.FieldChange], error) {
-	c := &fieldChanges{v: v, only: name, scope: scope, created: map[string]juno.Index{}}
+	c := &fieldChanges{v: v, only: name, scope: scope, accounts: v.newAccountReader(r)}
 	if name == "" {
-		return rowsOfRare(v, r, depthOps, v.changingEntries, c.ofEntry), nil
+		return c.closing(rowsOfRare(v, r, depthOps, v.changingEntries, c.ofEntry)), nil
 	}
 	a, found, err := v.accountOf(name)
 	if r.From = max(r.From, a.Created); err != nil || !found || r.From >= r.To {
@@ -43,7 +42,8 @@ func (v *View) fieldChanges(
 		return nil, err
 	}
 	entries = append(entries, span{a.Created, a.Created + 1}).normalize().intersect(spans{held})
-	return rowsOfEntries(v, &spanScan{v: v, r: r, rest: entries}, r.Descending, c.ofEntry), nil
+	scan := &spanScan{v: v, r: r, rest: entries}
+	return c.closing(rowsOfEntries(v, scan, r.Descending, c.ofEntry)), nil
 }
 
 // FieldChanges returns the changes of the accounts in the scope. Step numbers count only these
@@ -67,10 +67,19 @@ func (l *limitedView) FieldChanges(
 
 // fieldChanges makes the rows of account_changes.
 type fieldChanges struct {
-	v       *View
-	only    string                    // the one account that is wanted, or empty
-	scope   func(account string) bool // nil: all
-	created map[string]juno.Index     // a cache of createdAt
+	v        *View
+	only     string                    // the one account that is wanted, or empty
+	scope    func(account string) bool // nil: all
+	accounts accountReader
+	moved    movedBalances
+}
+
+// closing wraps a cursor over the rows so that it also closes c.accounts.
+func (c *fieldChanges) closing(rows sql.Cursor[books.FieldChange]) sql.Cursor[books.FieldChange] {
+	return &cursor[books.FieldChange]{ctx: c.v.ctx, next: rows.Next, end: func() {
+		rows.Close()
+		c.accounts.close()
+	}}
 }
 
 // accountStep is a statement or an operation that may change an account. It is unrelated to the
@@ -83,8 +92,9 @@ type accountStep struct {
 
 // accountSettings is what the rows compare of an account.
 type accountSettings struct {
-	owner string
-	guard *hopper.Guard
+	created juno.Index
+	owner   string
+	guard   *hopper.Guard
 	// floor is set if the account has the default floor of 0.
 	floor bool
 	terms *journal.Terms
@@ -92,8 +102,8 @@ type accountSettings struct {
 
 // accountTrail follows one account through the steps of a command.
 type accountTrail struct {
-	now, after *accountSettings  // the settings after the steps so far, and after the whole command
-	fields     map[string]string // as the last step left them; nil before the account exists
+	now, after *accountSettings // the settings after the steps so far, and after the whole command
+	fields     []accountField   // as the last step left them; nil before the account exists
 }
 
 // ofEntry appends a row for each field of an account that a step of the log entry changed.
@@ -124,12 +134,11 @@ func (c *fieldChanges) ofEntry(
 			t.now = t.after
 		}
 		fields := t.now.fields()
-		for _, field := range changedFields(t.fields, fields) {
-			rows = append(rows, books.FieldChange{
-				Account: s.name, Field: field, Old: t.fields[field], New: fields[field],
-				Actor: e.actor, LogIndex: e.Index, Step: uint32(i), CommittedAt: e.Time,
-			})
+		row := books.FieldChange{
+			Account: s.name, Actor: e.actor, LogIndex: e.Index, Step: uint32(i),
+			CommittedAt: e.Time,
 		}
+		rows = appendChangedFields(rows, row, t.fields, fields)
 		t.fields = fields
 	}
 	return rows, nil
@@ -156,29 +165,19 @@ func (c *fieldChanges) steps(e *decoded) (steps []accountStep, _ error) {
 			}
 		}
 	}
-	for _, of := range e.touched() {
-		made, err := c.createdAt(of.account)
+	for _, of := range c.moved.touched(e) {
+		if named[of.account] {
+			continue
+		}
+		a, err := c.accounts.at(of.account, c.v.at)
 		if err != nil {
 			return nil, err
 		}
-		if made == e.Index && !named[of.account] {
+		if a.Created == e.Index {
 			add(accountStep{name: of.account})
 		}
 	}
 	return steps, nil
-}
-
-// createdAt returns the entry that made an account, 0 if none did.
-func (c *fieldChanges) createdAt(name string) (juno.Index, error) {
-	if made, known := c.created[name]; known {
-		return made, nil
-	}
-	if len(c.created) >= carriedMax {
-		clear(c.created)
-	}
-	a, _, err := c.v.accountOf(name)
-	c.created[strings.Clone(name)] = a.Created
-	return a.Created, err
 }
 
 // trail returns an account as it was before the steps of an entry. If the entry created the
@@ -186,9 +185,12 @@ func (c *fieldChanges) createdAt(name string) (juno.Index, error) {
 func (c *fieldChanges) trail(
 	index juno.Index, name string, steps []accountStep,
 ) (*accountTrail, error) {
-	before, errBefore := c.v.settingsAt(name, index-1)
-	after, err := c.v.settingsAt(name, index)
-	if err = cmp.Or(errBefore, err); err != nil || before != nil || after == nil {
+	after, err := c.settingsAt(name, index)
+	if after == nil || err != nil {
+		return &accountTrail{}, err
+	}
+	if after.created != index {
+		before, err := c.settingsAt(name, index-1)
 		return &accountTrail{now: before, after: after, fields: before.fields()}, err
 	}
 	made := &accountSettings{owner: after.owner, floor: after.floor, terms: noTerms}
@@ -207,17 +209,18 @@ func (c *fieldChanges) trail(
 }
 
 // settingsAt returns an account as it was right after an entry, nil if it did not exist.
-func (v *View) settingsAt(name string, at juno.Index) (*accountSettings, error) {
-	a, found, err := store.Parsed(v.l.store, state.AppendAccountKey(nil, name), at,
-		state.ParseAccount)
-	if err != nil || !found {
+func (c *fieldChanges) settingsAt(name string, at juno.Index) (*accountSettings, error) {
+	a, err := c.accounts.at(name, at)
+	if err != nil || a.bytes == 0 {
 		return nil, err
 	}
 	if strings.HasPrefix(name, "v:") { // a vault belongs to its module, whoever had it created
 		a.Owner = ""
 	}
-	terms, err := v.termsOf(&a)
-	return &accountSettings{owner: a.Owner, guard: a.Guard, floor: a.Floor, terms: terms}, err
+	return &accountSettings{
+		created: a.Created, owner: a.Owner, guard: a.Guard, floor: a.Floor,
+		terms: termsOf(&a.Account),
+	}, nil
 }
 
 // with returns the settings after a step, without modifying a. It returns nil if a is nil.
@@ -234,38 +237,59 @@ func (a *accountSettings) with(s accountStep) *accountSettings {
 	return &next
 }
 
-// fields returns the settings as the table shows them, by field name, or nil if a is nil.
-func (a *accountSettings) fields() map[string]string {
+// accountField is a setting as the table shows it, such as "floor/USD" with the value "-50".
+type accountField struct{ name, value string }
+
+// fields returns the settings in order of name, or nil if a is nil. An empty value stands for none.
+func (a *accountSettings) fields() []accountField {
 	if a == nil {
 		return nil
 	}
-	t := a.terms
-	fields := map[string]string{
-		"status": t.Status.String(), "kind": t.Kind.String(), "owner": a.owner, "floor": "0",
-		"currencies": strings.Join(t.Currencies, " "),
+	t, floor, guard := a.terms, "0", ""
+	if !a.floor || t.Unlimited != nil {
+		floor = "none"
 	}
 	if a.guard != nil {
-		fields["guard"] = a.guard.String()
+		guard = a.guard.String()
 	}
-	if !a.floor || t.Unlimited != nil {
-		fields["floor"] = "none"
-	}
-	for _, l := range t.Floors {
-		fields["floor/"+l.Currency] = l.Amount.String()
-	}
+	// Terms have their limits in order of currency, and their tags in order of key.
+	fields := make([]accountField, 0, 6+len(t.Ceilings)+len(t.Floors)+len(t.Tags))
 	for _, l := range t.Ceilings {
-		fields["ceiling/"+l.Currency] = l.Amount.String()
+		fields = append(fields, accountField{"ceiling/" + l.Currency, l.Amount.String()})
 	}
+	fields = append(fields, accountField{"currencies", strings.Join(t.Currencies, " ")},
+		accountField{"floor", floor})
+	for _, l := range t.Floors {
+		fields = append(fields, accountField{"floor/" + l.Currency, l.Amount.String()})
+	}
+	fields = append(fields, accountField{"guard", guard}, accountField{"kind", t.Kind.String()},
+		accountField{"owner", a.owner}, accountField{"status", t.Status.String()})
 	for _, tag := range t.Tags {
-		fields["tag/"+tag.Key] = tag.Value
+		fields = append(fields, accountField{"tag/" + tag.Key, tag.Value})
 	}
 	return fields
 }
 
-// changedFields returns the names of the fields that differ, in order.
-func changedFields(before, after map[string]string) []string {
-	names := slices.AppendSeq(slices.Collect(maps.Keys(before)), maps.Keys(after))
-	names = slices.DeleteFunc(names, func(name string) bool { return before[name] == after[name] })
-	slices.Sort(names)
-	return slices.Compact(names)
+// appendChangedFields appends a copy of row for each field that differs, in order of name.
+func appendChangedFields(
+	rows []books.FieldChange, row books.FieldChange, before, after []accountField,
+) []books.FieldChange {
+	for len(before) > 0 || len(after) > 0 {
+		if len(after) == 0 || len(before) > 0 && before[0].name < after[0].name {
+			row.Field = before[0].name
+		} else {
+			row.Field = after[0].name
+		}
+		row.Old, row.New = "", ""
+		if len(before) > 0 && before[0].name == row.Field {
+			row.Old, before = before[0].value, before[1:]
+		}
+		if len(after) > 0 && after[0].name == row.Field {
+			row.New, after = after[0].value, after[1:]
+		}
+		if row.Old != row.New {
+			rows = append(rows, row)
+		}
+	}
+	return rows
 }

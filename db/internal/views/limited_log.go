@@ -142,7 +142,7 @@ func (l *limitedView) AccountChangesFor(
 	if l.outside(scan.Name) {
 		return noRows[sql.AccountChangeRow](l)
 	}
-	rows, err := l.v.AccountChangesFor(scan, wanted)
+	rows, err := l.v.accountChanges(l, scan, wanted)
 	return filtered(l, rows, err, func(r *sql.AccountChangeRow) (sql.AccountChangeRow, bool) {
 		return sql.AccountChangeRow{
 			AccountRow: ownAccount(&r.AccountRow), Change: r.Change, Delta: r.Delta,
@@ -172,13 +172,10 @@ func (l *limitedView) Commands(scan sql.CommandScan) (sql.Cursor[sql.CommandRow]
 func (l *limitedView) Log(r sql.Range) (sql.Cursor[sql.LogRow], error) {
 	rows := rowsOfRange(l.v, r, depthEntry,
 		func(rows []sql.LogRow, e *decoded) ([]sql.LogRow, error) {
-			row := sql.LogRow{
-				LogIndex: e.Index, Term: e.Term, Leader: l.v.l.leader(&e.Entry),
-				Kind: e.Type.String(), CommittedAt: e.Time,
-			}
-			if l.seesWhole(&e.Entry) {
-				row.PayloadHash, row.Payload = e.Header().PayloadHash, string(e.Payload)
-				row.Bytes = len(e.Payload)
+			whole := l.seesWhole(&e.Entry)
+			row := l.v.logRow(e, whole)
+			if !whole {
+				row.Bytes, row.Concealed = 0, true
 			}
 			return append(rows, row), nil
 		})

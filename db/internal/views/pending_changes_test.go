@@ -19,12 +19,11 @@ func TestPendingChangesParseOnlyTheirCommands(t *testing.T) {
 			t.Fatal(err)
 		}
 		_, want := pendingOf(&effects.Applied{Statement: c.Statements[len(c.Statements)-1]}, "bank")
-		// The text is cut off, so an attempt to parse it fails.
-		e := decoded{
-			isCommand: true, result: juno.Result{Status: juno.StatusOK},
-			command: juno.Command{Language: juno.LanguageJournal, Text: text + ` "`},
-		}
-		if got := (&decoder{depth: depthPending}).book(&e) != nil; got != want {
+		command := juno.Command{Request: 1, Language: juno.LanguageJournal, Text: text}
+		e := decoded{}
+		e.Type, e.Payload = juno.EntryCommand, command.Payload()
+		(&decoder{depth: depthPending}).decode(&e, nil, nil)
+		if got := e.isCommand; got != want {
 			t.Errorf("%s: parsed is %v, want %v", text, got, want)
 		}
 	}

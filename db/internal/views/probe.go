@@ -60,7 +60,7 @@ func (l *Ledger) BalancesLookedUp(
 	}
 	carried := newCarried(v, true)
 	err = drain(v.blockPostings(blocks, scan, p.q, carried))
-	return len(p.carried.balances), len(carried.balances), err
+	return len(p.carried.items), len(carried.items), err
 }
 
 func drain[Row any](c sql.Cursor[Row]) error {

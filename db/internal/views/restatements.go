@@ -291,11 +291,7 @@ func (s *restatementSearch) kindText(value []byte) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	terms, err := s.v.termsOf(&a)
-	if err != nil {
-		return "", err
-	}
-	return terms.Kind.String(), nil
+	return termsOf(&a).Kind.String(), nil
 }
 
 // addKind adds a change of kind, unless the account has no posting on the closed days.

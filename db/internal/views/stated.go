@@ -82,8 +82,8 @@ func (v *View) assertion(of journal.BalanceDay, s journal.Signed) (*books.Assert
 	key := journal.AppendDailyKey(nil,
 		journal.BalanceDay{Account: of.Account, Currency: of.Currency})
 	undated, _, errUndated := store.Parsed(v.l.store, key, v.at, journal.ParseUndated)
-	terms, err := v.termsOf(&a)
-	if err = cmp.Or(errAccount, errBalance, errUndated, err); err != nil {
+	terms := termsOf(&a)
+	if err := cmp.Or(errAccount, errBalance, errUndated); err != nil {
 		return nil, err
 	}
 	actual, err := undated.BalanceOn(of, present.Amount, v.l.store.StateAt(v.at).Scan, v.ctx.Err)

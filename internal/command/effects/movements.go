@@ -61,6 +61,12 @@ func OfProgram(ops []hopper.Op, memo string) []Applied {
 	return []Applied{{Statement: do, Ops: ops}}
 }
 
+// AppliedBy is like the function AppliedBy, but its statements are valid only until m is used
+// again.
+func (m *Movements) AppliedBy(c *juno.Command, r *juno.Result, read VerbReader) ([]Applied, error) {
+	return m.parser.appliedBy(c, r, read)
+}
+
 // OfCommand is Of for the statements that AppliedBy returns.
 func (m *Movements) OfCommand(c *juno.Command, r *juno.Result, read VerbReader) ([]Entry, error) {
 	statements, err := m.parser.appliedBy(c, r, read)

@@ -1,6 +1,8 @@
 package journal
 
 import (
+	"slices"
+
 	"juno"
 	"juno/internal/access/scope"
 )
@@ -104,6 +106,14 @@ const groupWord = "Group"
 
 // String returns the verb as it is written.
 func (v Verb) String() string { return verbNames[v] }
+
+// VerbOf returns the verb with which a command begins, without reading the rest of it. alone is
+// false for a group, and for a text that begins with no verb.
+func VerbOf(text string) (_ Verb, alone bool) {
+	s := scanner{text: text}
+	i := slices.Index(verbNames[:Do], s.exactWord())
+	return Verb(max(i, 0)), i > 0
+}
 
 // Pays reports whether the statement can move money, and so is a journal entry.
 func (st *Statement) Pays() bool {

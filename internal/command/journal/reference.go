@@ -207,7 +207,7 @@ func decodePostings(d *juno.Decoder) (all []Posting) {
 func ParseReference(value []byte) (r Reference, err error) {
 	d := juno.NewDecoder(value)
 	r.readHead(d, value)
-	if copy(r.Content[:], d.Fixed(len(r.Content))); d.Bool() {
+	if d.Bool() {
 		r.Group = new(Digest)
 		copy(r.Group[:], d.Fixed(len(r.Group)))
 	}
@@ -228,14 +228,14 @@ func ParseReference(value []byte) (r Reference, err error) {
 	return r, nil
 }
 
-// ParseReferenceHead is ParseReference for the fields up to ReversedBy, which costs far less.
+// ParseReferenceHead is ParseReference for the fields up to Content, which costs far less.
 func ParseReferenceHead(value []byte) (r Reference, err error) {
 	d := juno.NewDecoder(value)
 	r.readHead(d, value)
 	return r, named(d.Err(), "reference")
 }
 
-// readHead decodes the fields up to ReversedBy. value is the whole input of d.
+// readHead decodes the fields up to Content. value is the whole input of d.
 func (r *Reference) readHead(d *juno.Decoder, value []byte) {
 	version := takeVersion(d, value, referenceRefundsVersion, "reference")
 	if version >= referenceRefundsVersion {
@@ -259,4 +259,5 @@ func (r *Reference) readHead(d *juno.Decoder, value []byte) {
 	}
 	r.Index, r.Time = juno.Index(d.Uvarint()), juno.Millis(d.Uvarint())
 	r.Statement, r.ReversedBy = d.Count(juno.CommandTextBytesMax), juno.Index(d.Uvarint())
+	copy(r.Content[:], d.Fixed(len(r.Content)))
 }
