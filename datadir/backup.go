@@ -242,12 +242,13 @@ func (d *Directory) copyChangedKeys(source *Directory) error {
 }
 
 // copyAll copies the files in one folder of source. It skips a file that is removed meanwhile, such
-// as a pruned snapshot.
+// as a pruned snapshot, and one that BackupOptions.BeforeLog has added.
 func (d *Directory) copyAll(fsys vfs.FS, source *Directory, name string) error {
 	from, to := filepath.Join(source.Path, name), filepath.Join(d.Path, name)
 	return folder.Copy(fsys, from, to, func(from, to string) error {
 		info, err := fsys.Stat(from)
-		if err == nil && !info.IsDir && filepath.Base(from) != lockName {
+		_, errCopied := fsys.Stat(to)
+		if err == nil && errCopied != nil && !info.IsDir && filepath.Base(from) != lockName {
 			err = vfs.Copy(fsys, from, to)
 		}
 		if errors.Is(err, fs.ErrNotExist) {

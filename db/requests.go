@@ -46,3 +46,11 @@ func (l *Ledger) Find(client string, request juno.RequestID) (juno.Index, bool, 
 	index, err := l.views.Find(context.Background(), client, request, l.Applied()+1)
 	return index, index != 0 && err == nil, err
 }
+
+// HighestAtBase returns the highest request id that a client had used in the snapshot with which
+// the ledger begins, or 0. Find does not see the entries of that time.
+func (l *Ledger) HighestAtBase(client string) (juno.RequestID, error) {
+	key := state.AppendWindowKey(nil, client)
+	window, _, err := store.Parsed(l.store, key, l.base, state.ParseWindow)
+	return window.Highest(), err
+}

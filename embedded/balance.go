@@ -16,6 +16,9 @@ func (l *Ledger) Balance(
 	if err := l.refusal(); err != nil {
 		return juno.Amount{}, err
 	}
+	if err := l.awaitEntry(ctx, at+1); err != nil {
+		return juno.Amount{}, err
+	}
 	if err := l.checkLease(ctx); err != nil {
 		return juno.Amount{}, err
 	}

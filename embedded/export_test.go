@@ -105,8 +105,10 @@ func TestAnExportReportsItsProgress(t *testing.T) {
 	}
 	for _, whole := range []bool{true, false} {
 		var elements, written, total int
-		_, err := l.Internal().ExportTo(t.Context(), io.Discard, whole,
-			func(done, _ int) { elements = done }, func(n, of int) { written, total = n, of })
+		_, err := l.Internal().ExportTo(t.Context(), io.Discard, ExportRequest{
+			Whole: whole, Snapshotting: func(done, _ int) { elements = done },
+			Writing: func(n, of int) { written, total = n, of },
+		})
 		if err != nil || written != total || total < accounts || (elements == 0) != whole {
 			t.Errorf("whole %t: a snapshot of %d elements, %d of %d written, %v", whole, elements,
 				written, total, err)

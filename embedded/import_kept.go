@@ -23,7 +23,7 @@ import (
 func (i *importer) reviewKeptState(o Options) error {
 	path := i.Dir.StatePath()
 	info, err := os.Lstat(path)
-	if errors.Is(err, fs.ErrNotExist) {
+	if errors.Is(err, fs.ErrNotExist) || i.info.Unexecuted > 0 {
 		return nil
 	} else if err != nil {
 		return err

@@ -31,7 +31,7 @@ func (l *Ledger) wholePath() string { return filepath.Join(l.dir.Path, interim.W
 func (l *Ledger) interimPath() string { return filepath.Join(l.dir.Path, interim.StateName) }
 
 // markerPath returns the marker file, whose existence says that the interim state serves. Its
-// content is the backfill's problem, if there is one; see publishBackfill.
+// content is the backfill's problem or progress; see publishBackfill.
 func (l *Ledger) markerPath() string { return filepath.Join(l.dir.Path, interim.MarkerName) }
 
 // markInterim creates the marker, so that the state is opened in the interim folder from now on.
@@ -42,7 +42,11 @@ func (l *Ledger) markInterim() error { return vfs.WriteFile(l.fsys, l.markerPath
 // for a reader or if the state is already there. After a crash between the marker and the move, the
 // next start makes an interim state from a snapshot.
 func (l *Ledger) setAside(opened *db.Ledger) (*db.Ledger, error) {
-	if l.reader != nil || l.statePath() == l.interimPath() {
+	isAside := l.statePath() == l.interimPath()
+	if isAside && opened.FirstEntry() == 1 && l.Dropped() == 0 {
+		return l.leaveInterim(opened)
+	}
+	if l.reader != nil || isAside {
 		return opened, nil
 	}
 	// A crash may have left an interim state that was already replaced.

@@ -38,21 +38,29 @@ func (i internals) Coverage() *coverage.Tracker { return i.l.coverage }
 // no certificate of it yet.
 func (i internals) Follow(executed juno.Pos) error { return i.l.followNode(executed) }
 
-// Export is like Ledger.Export, and reports progress: snapshotting counts the elements of a new
-// snapshot, and writing the elements and entries of the export.
-func (i internals) Export(
-	ctx context.Context, path string, whole bool, snapshotting, writing juno.Progress,
-) (ExportInfo, error) {
-	o := exportOptions{whole: whole, snapshotting: snapshotting, writing: writing}
-	return i.l.exportFile(ctx, path, o)
+// ExportRequest has the options of an export that only Juno's own programs set.
+type ExportRequest struct {
+	// WithSnapshot attaches a snapshot to the Whole history, if there is a proven one.
+	Whole, WithSnapshot bool
+	// Snapshotting counts the elements of a new snapshot, and Writing the elements and entries of
+	// the export. Both may be nil.
+	Snapshotting, Writing juno.Progress
 }
 
-// ExportTo is like Ledger.ExportTo, and reports progress as Export does.
-func (i internals) ExportTo(
-	ctx context.Context, w io.Writer, whole bool, snapshotting, writing juno.Progress,
-) (ExportInfo, error) {
-	o := exportOptions{whole: whole, snapshotting: snapshotting, writing: writing}
-	return i.l.exportTo(ctx, w, o)
+func (r ExportRequest) options() exportOptions {
+	return exportOptions{
+		whole: r.Whole, attach: r.WithSnapshot, snapshotting: r.Snapshotting, writing: r.Writing,
+	}
+}
+
+// Export is like Ledger.Export, with more options.
+func (i internals) Export(ctx context.Context, path string, r ExportRequest) (ExportInfo, error) {
+	return i.l.exportFile(ctx, path, r.options())
+}
+
+// ExportTo is like Ledger.ExportTo, with more options.
+func (i internals) ExportTo(ctx context.Context, w io.Writer, r ExportRequest) (ExportInfo, error) {
+	return i.l.exportTo(ctx, w, r.options())
 }
 
 // Prefix returns the validator at the head of a reader that has just been opened. It has the keys

@@ -8,6 +8,7 @@ import (
 	"juno/datadir"
 	"juno/db"
 	"juno/internal/recovery/salvage"
+	"juno/internal/storage/interim"
 )
 
 // Certified implements cluster.Log. The node no longer needs the entries up to index, so they are
@@ -70,10 +71,13 @@ func (l *clusterLog) Idle() error {
 // The result is at most needless, the last entry that the node does not need. Retention, state
 // transfer and Reset all ask it before they delete entries.
 func (l *clusterLog) deletable(needless juno.Index) juno.Index {
-	switch l.settings.LogKept {
-	case datadir.KeepAll:
+	switch kept := l.settings.LogKept; {
+	case kept == datadir.KeepAll:
 		return 0
-	case datadir.KeepUnarchived:
+	// The backfill of a restored ledger has yet to execute the log.
+	case l.Start().Index == 0 && interim.IsSet(l.options.FS, l.dir.Path):
+		return 0
+	case kept == datadir.KeepUnarchived:
 		// The archive has lost entries or was begun again, or the record of its contents is
 		// damaged.
 		if l.readBack.coverage.Last().Distrusted() {

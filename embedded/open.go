@@ -78,6 +78,8 @@ type Options struct {
 	keyless bool
 	// updates is true if a copy is opened to append the entries of a source.
 	updates bool
+	// imports is true if the unfinished directory of an import is opened.
+	imports bool
 	// intent tells the guard why the directory is opened, for example for a resume or a promotion.
 	// The zero value stands for an ordinary start.
 	intent takeover.Intent
@@ -170,7 +172,7 @@ func (l *Ledger) startAll(o Options) (err error) {
 	if err := l.syncNames(); err != nil {
 		return err
 	}
-	if err := l.warnOfSharedKeys(); err != nil {
+	if err := cmp.Or(l.checkHistoryAgrees(), l.warnOfSharedKeys()); err != nil {
 		return err
 	}
 	if err := l.readIdentity(o.keyless); err != nil {
@@ -202,7 +204,10 @@ func (l *Ledger) startAll(o Options) (err error) {
 	if !l.readOnly {
 		l.startBackground()
 	}
-	l.beginBackfill(o.Progress)
+	// Only a ledger without a node can fail here, and so nothing runs in the background yet.
+	if err := l.beginBackfill(&o); err != nil {
+		return err
+	}
 	l.watching.Go(func() { l.repairer.Watch(l.derived.ctx) })
 	l.scrubber = scrub.Start(l.scrubOptions())
 	if l.derived.baseLost.Load() {

@@ -47,6 +47,9 @@ func (l *Ledger) receipt(ctx context.Context, index juno.Index) (*juno.Receipt, 
 	if err := l.refusal(); err != nil {
 		return nil, err
 	}
+	if err := l.awaitEntry(ctx, index); err != nil {
+		return nil, err
+	}
 	// A receipt shows the whole entry, so a limited reader gets one only for an entry that it may
 	// see entirely. These two checks refuse the others.
 	if err := scope.CheckResolved(ctx, l.db().AsReader); err != nil {

@@ -47,6 +47,7 @@ func Reset(path string) error {
 		filepath.Join(path, statecopy.MarkName),
 		filepath.Join(path, heldName), dir.SnapshotsPath(), dir.StatePath(), dir.LogPath(),
 		filepath.Join(path, interim.WholeName), filepath.Join(path, interim.MarkerName),
+		filepath.Join(path, interim.DiffersName),
 	} {
 		if err := os.RemoveAll(name); err != nil {
 			return fmt.Errorf("reset %s: %w", path, err)

@@ -20,6 +20,9 @@ var ErrHistoryLost = statecopy.ErrHistoryLost
 // FirstState returns the first entry after which the state can be read. It is before
 // Ledger.FirstEntry if the log has dropped entries that the state has executed.
 func (i internals) FirstState() juno.Index {
+	if i.LacksHistory() {
+		return 1
+	}
 	first, _ := i.l.db().Held()
 	return first
 }

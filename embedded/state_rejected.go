@@ -15,8 +15,12 @@ import (
 // directory. A node that starts with that record rebuilds the state if it has a transport, or fails
 // if it runs on another engine. A reader refuses the state.
 
-// refusal returns the error for every request that needs the state, if the voters have rejected it.
+// refusal returns the error for every request that needs the state, if the voters have rejected it,
+// or the history has contradicted it.
 func (l *Ledger) refusal() error {
+	if err := l.historyRefusal(); err != nil {
+		return err
+	}
 	if !l.readOnly {
 		return l.check.refusal()
 	}

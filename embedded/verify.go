@@ -18,6 +18,9 @@ func (l *Ledger) Verify(
 	if err := l.guard.FindFence(ctx); err != nil {
 		return nil, err
 	}
+	if err := l.awaitRestored(ctx); err != nil {
+		return nil, err
+	}
 	first, last := l.log.Start().Index+1, l.Head().Index
 	if from != 0 && from < first || to > last+1 {
 		return nil, fmt.Errorf("no such entries: asked for [%d,%d), held are [%d,%d)", from, to,

@@ -82,6 +82,27 @@ func create(ctx context.Context, fsys vfs.FS, dir string, m Manifest,
 	return &m, nil
 }
 
+// CopyTo durably copies the snapshot to dir, unless that has one of the same index.
+func (s *Snapshot) CopyTo(dir string) error {
+	fsys, index := vfs.OS{}, s.Manifest.Pos.Index
+	if _, err := fsys.Stat(manifestPath(dir, index)); err == nil {
+		return nil
+	}
+	if err := vfs.MkdirAllSync(fsys, dir); err != nil {
+		return err
+	}
+	part := statePath(dir, index) + partSuffix
+	out, err := fsys.Create(part)
+	if err != nil {
+		return err
+	}
+	_, err = io.Copy(out, io.NewSectionReader(s.file, 0, int64(s.Manifest.FileBytes)))
+	if err = errors.Join(err, out.Sync(), out.Close()); err != nil {
+		return errors.Join(err, fsys.Remove(part))
+	}
+	return publish(fsys, dir, part, s.Manifest)
+}
+
 // publish renames the synced state file part to its final name, and then writes its manifest.
 func publish(fsys vfs.FS, dir, part string, m *Manifest) error {
 	manifest := manifestPath(dir, m.Pos.Index)

@@ -15,7 +15,8 @@
 // An export file is one portable file with a ledger's genesis, its entries and their proofs. If it
 // leaves out the early history, it holds a snapshot, and the entries follow that snapshot. An
 // incremental export has no snapshot, and begins where an earlier export ended (see [Continue]).
-// The format's magic string calls an export file a "carrier".
+// The format's magic string calls an export file a "carrier". An attachment is a snapshot after the
+// end of an export file, with which a restore can begin (attachment.go).
 //
 // The source calls the ledger hash the cluster. The proof of an epoch's end introduces the next set
 // of voters. A record is a proof that the log stores beside its entries, such as a commit

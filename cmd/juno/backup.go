@@ -25,7 +25,8 @@ var backupVerb = cli.Verb{
 
 The copy contains the keys and every command acknowledged before the backup began. It accepts no
 writes, and juno restore makes a ledger from it again. It has state/ only if the log is shortened,
-because nothing else may have the earlier history then. See docs/operate/BACKUP.md.
+because nothing else may have the earlier history then. From 10,000 entries on, the copy of a single
+node also has a recent snapshot, with which a restore begins. See docs/operate/BACKUP.md.
 
 If a key file is damaged, missing or outdated, the copy is made, but the exit code is 1.
 

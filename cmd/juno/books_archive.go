@@ -62,7 +62,7 @@ func (a *booksArchiver) round(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		return book.Round(ctx)
+		return book.RoundWithSnapshot(ctx)
 	})
 }
 
@@ -102,6 +102,7 @@ func (a *booksArchiver) closeExcept(books []bookroot.Book) {
 }
 
 func (a *booksArchiver) close(name string) {
+	a.open[name].Stop()
 	_ = a.open[name].log.Close() // it was only read
 	delete(a.open, name)
 }

@@ -78,7 +78,7 @@ func refreshReader(c cli.Console, ledger *embedded.Ledger) error {
 	if ledger.Refresh() == nil {
 		return nil
 	}
-	again, err := openReader(c, dir.Path)
+	again, err := openPresent(c, dir.Path)
 	if err != nil {
 		return fmt.Errorf("%s can no longer be read: %w", dir.Path, err)
 	}

@@ -41,6 +41,11 @@ func openReader(c cli.Console, path string) (*embedded.Ledger, error) {
 	return backend.OpenReader(backendOptions(c), path)
 }
 
+// openPresent is openReader for a subcommand that queries no history.
+func openPresent(c cli.Console, path string) (*embedded.Ledger, error) {
+	return backend.OpenPresent(backendOptions(c), path)
+}
+
 // openBooks is openReader for a subcommand that shows or exports balances. It warns of deadlines
 // that have passed.
 func openBooks(c cli.Console, path string) (*embedded.Ledger, error) {
@@ -51,15 +56,15 @@ func openBooks(c cli.Console, path string) (*embedded.Ledger, error) {
 	return warnOfBooks(c, ledger)
 }
 
-// openBooksShowing is openBooks for a long task. If the directory must first be replayed, as a
-// backup must, it shows the progress even if standard error is no terminal.
+// openBooksShowing is openBooks for a long task that queries no history. If the directory must
+// first be replayed, as a backup must, it shows the progress even if standard error is no terminal.
 func openBooksShowing(c cli.Console, path string) (*embedded.Ledger, error) {
 	if err := backend.WantEntries(path); err != nil {
 		return nil, err
 	}
 	progress := phases{console: c}
 	o := embedded.Options{Warn: warnTo(c), Progress: progress.of("replaying the log")}
-	ledger, err := embedded.OpenReader(path, o)
+	ledger, err := embedded.OpenPresent(path, o)
 	progress.stop()
 	if err != nil {
 		return nil, err

@@ -39,6 +39,10 @@ absent or empty. The history is verified and executed, so DIR is ready to be que
 prints the last entry, its time, and the pending entries that are overdue now. See
 docs/operate/BACKUP.md.
 
+With the key of a single node, DIR begins with the newest signed snapshot of SOURCE, if there is
+one. The earlier entries are verified now, and executed by the node while it takes payments. Queries
+of the past wait for that, and a difference halts the ledger. --execute-all executes them now.
+
 After a kill or Ctrl-C, repeat the command. It verifies all of SOURCE again, and continues the
 execution where it stopped, provided that SOURCE still has the same history.
 
@@ -213,6 +217,8 @@ func restoreAction(
 	set.BoolVar(&o.AcceptLoss, "accept-loss", false,
 		"go on even if the copy may lack history, or fails a check")
 	set.BoolVar(&o.AcceptUnusableKeys, "accept-unusable-keys", false, unusableKeysUsage)
+	set.BoolVar(&o.ExecuteAll, "execute-all", false,
+		"execute every entry now, instead of beginning with a snapshot")
 	set.BoolVar(&o.Import.TrustState, "trust-state", false,
 		"accept a state that one node has signed and no quorum has certified")
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
@@ -383,6 +389,10 @@ func (r *restored) print(c cli.Console) {
 		fmt.Fprintf(c.Out, "it holds no history before %d: AS OF an earlier index is an error\n"+
 			"for all history, restore an archive, or an export that was made with --whole\n",
 			r.first)
+	}
+	if r.Unexecuted > 0 {
+		fmt.Fprintf(c.Out, "it begins with the signed snapshot of entry %d: its node builds the "+
+			"history while it runs, and queries of the past wait for that\n", r.Unexecuted)
 	}
 	if r.Unproven > 0 {
 		fmt.Fprintf(c.Out, "the history before entry %d is copied from state/, and is not "+

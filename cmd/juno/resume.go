@@ -156,7 +156,7 @@ func (r *resumption) inspect(ctx context.Context) (found resumeState, err error)
 	if found.running && found.copied {
 		return found, fmt.Errorf("%w; stop that process, and repeat the command", err)
 	} else if found.running {
-		ledger, err = backend.OpenReader(o, path)
+		ledger, err = backend.OpenPresent(o, path)
 	}
 	if err != nil {
 		return found, err

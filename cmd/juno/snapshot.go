@@ -47,6 +47,10 @@ var snapshotVerb = cli.Verb{
 			Summary: "write a ledger to one file: a snapshot and the entries after it",
 			Help: `  juno snapshot export books books.juno
   juno snapshot export books books.juno --whole      all history
+  juno snapshot export books books.juno --whole --with-snapshot
+
+--with-snapshot attaches a signed snapshot to the whole history. The file is then about two and a
+half times as large, and a restore with the node's key takes payments several times sooner.
 `,
 			Setup: setupExportLedger,
 		},
@@ -82,9 +86,16 @@ func setupPrune(set *flag.FlagSet) cli.Action {
 }
 
 func setupExportLedger(set *flag.FlagSet) cli.Action {
-	whole := set.Bool("whole", false, "export the whole history, from the first entry")
+	var r embedded.ExportRequest
+	set.BoolVar(&r.Whole, "whole", false, "export the whole history, from the first entry")
+	set.BoolVar(&r.WithSnapshot, "with-snapshot", false,
+		"with --whole, attach a snapshot for a quick restore")
 	return func(ctx context.Context, c cli.Console, words []string) error {
-		return exportLedger(ctx, c, words[0], words[1], *whole)
+		if r.WithSnapshot && !r.Whole {
+			return cli.Usagef("--with-snapshot needs --whole; any other export begins with a " +
+				"snapshot")
+		}
+		return exportLedger(ctx, c, words[0], words[1], r)
 	}
 }
 
@@ -145,38 +156,42 @@ func pruneSnapshots(c cli.Console, path string, keep int) error {
 	return listSnapshots(c, path)
 }
 
-func exportLedger(ctx context.Context, c cli.Console, path, file string, whole bool) (err error) {
+func exportLedger(
+	ctx context.Context, c cli.Console, path, file string, r embedded.ExportRequest,
+) (err error) {
 	ledger, err := openBooksShowing(c, path)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, ledger.Close()) }()
 	exporter, progress := ledger.Internal(), phases{console: c}
-	snapshotting, writing := progress.of("writing a snapshot"), progress.of("exporting")
+	r.Snapshotting, r.Writing = progress.of("writing a snapshot"), progress.of("exporting")
 	id := ledger.Directory().Genesis.ID()
 	if !isPipeOrDevice(c, file) {
-		info, err := exporter.Export(ctx, file, whole, snapshotting, writing)
+		info, err := exporter.Export(ctx, file, r)
 		progress.stop()
 		if err != nil {
 			return err
 		}
-		printExport(c, c.Out, file, whole, info)
+		printExport(c, c.Out, file, r, info)
 		return printCheck(c.Err, id, file)
 	}
 	out, err := createOutput(c, file)
 	if err != nil {
 		return err
 	}
-	info, err := exporter.ExportTo(ctx, out, whole, snapshotting, writing)
+	info, err := exporter.ExportTo(ctx, out, r)
 	progress.stop()
 	if err = out.end(err); err != nil {
 		return err
 	}
-	printExport(c, out.messages, file, whole, info)
+	printExport(c, out.messages, file, r, info)
 	return printCheck(c.Err, id, "-")
 }
 
-func printExport(c cli.Console, w io.Writer, file string, whole bool, info embedded.ExportInfo) {
+func printExport(
+	c cli.Console, w io.Writer, file string, r embedded.ExportRequest, info embedded.ExportInfo,
+) {
 	what := fmt.Sprintf("entries %d to %d", info.From, info.To-1)
 	if info.To <= info.From {
 		what = "no entries"
@@ -184,11 +199,16 @@ func printExport(c cli.Console, w io.Writer, file string, whole bool, info embed
 	if info.State > 0 {
 		what = fmt.Sprintf("the state at %d and %s", info.State, what)
 	}
+	if info.Attached > 0 {
+		what += fmt.Sprintf(" and the state at %d", info.Attached)
+	}
 	fmt.Fprintf(w, "%s holds %s, %d bytes\n", file, what, info.Bytes)
 	if info.State > 0 {
 		fmt.Fprintf(c.Err, "note: it has no history up to entry %d, such as the journal; --whole "+
 			"exports that too\n", info.State)
-	} else if !whole && info.To > info.From {
+	} else if !r.Whole && info.To > info.From {
 		fmt.Fprintln(c.Err, "note: it has the whole history, because no snapshot is certified yet")
+	} else if r.WithSnapshot && info.Attached == 0 {
+		fmt.Fprintln(c.Err, "note: it has no snapshot, because none is certified yet")
 	}
 }

@@ -98,7 +98,7 @@ func isCurrentCopy(ctx context.Context, c cli.Console, path string) (bool, error
 	if !backend.IsCopy(path) {
 		return false, nil
 	}
-	reader, err := openReader(c, path)
+	reader, err := openPresent(c, path)
 	if err != nil {
 		return false, err
 	}

@@ -189,7 +189,7 @@ func setupWitnessServe(set *flag.FlagSet) cli.Action {
 // askWitnesses asks a ledger's witnesses to cosign its head. It only needs a reader, so it also
 // works while another process has the ledger open.
 func askWitnesses(ctx context.Context, c cli.Console, words []string) (err error) {
-	ledger, err := openReader(c, words[0])
+	ledger, err := openPresent(c, words[0])
 	if err != nil {
 		return err
 	}

@@ -362,7 +362,7 @@ func (e *Engine) begin(
 		overdue: b.overdue,
 	}
 	r.low, _ = e.source.Held()
-	r.rebuilding = rebuildingError(e.source)
+	r.rebuilding, r.awaited = rebuildingError(e.source), isAwaited(e.source)
 	for _, text := range p.warnings {
 		r.warnings.Warn(text)
 	}

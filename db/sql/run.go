@@ -54,8 +54,10 @@ type run struct {
 	// rebuilding is not nil while the source is still rebuilding the entries before first. It is
 	// the error of an answer that needs them.
 	rebuilding error
-	views      []*openView
-	moments    map[int64]juno.Index // recent results of heldIndex, which a join asks for each row
+	// awaited says that the statement can wait for those entries (history_needed.go).
+	awaited bool
+	views   []*openView
+	moments map[int64]juno.Index // recent results of heldIndex, which a join asks for each row
 	allowance
 	plan   *plan
 	params []types.Value

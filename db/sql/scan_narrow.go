@@ -13,6 +13,9 @@ import (
 
 // scanOf turns the bounds of a request into a scan of a table.
 func (r *run) scanOf(t *tableInfo, q *execute.Request) (*scan, error) {
+	if r.awaited && r.mayDiffer(t, q.Columns) {
+		return nil, r.lacks()
+	}
 	s := &scan{run: r, at: r.presentOf(t), ofLog: t.ofLog(), needs: t.needsOf(q.Columns)}
 	// AS OF is applied first, because the range of the log ends at that moment.
 	for _, b := range q.Bounds {
@@ -24,7 +27,7 @@ func (r *run) scanOf(t *tableInfo, q *execute.Request) (*scan, error) {
 	}
 	s.page = q.Page
 	s.Range = Range{From: 1, To: s.at + 1, Descending: q.Descending, RowsHint: q.Limit}
-	if q.RetainedOnly && s.ofLog {
+	if q.RetainedOnly && s.ofLog && !r.awaited {
 		s.From = max(s.From, r.first)
 	}
 	for _, b := range q.Bounds {

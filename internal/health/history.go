@@ -15,6 +15,10 @@ func HistoryFacts(h *juno.HistoryReport) (all []juno.Fact) {
 			"queries from entry %d, log from entry %d (log_kept = %s)",
 			h.From, h.LogFrom, h.LogKept)))
 	}
+	// Only a restored ledger rebuilds a history that its log has.
+	if h.LogFrom == 1 && h.Rebuild != "" {
+		all = append(all, juno.TextFact("history", "being built after a restore, "+h.Rebuild))
+	}
 	if h.Archive != "" {
 		all = append(all, juno.TextFact("archive", h.Archive))
 	}

@@ -52,12 +52,12 @@ func NoEntries(last juno.Index, hint string) *juno.QueryError {
 	return historyError(StateNotHeld, hint, "entries 1 to %d are not held here", last)
 }
 
-// NoEntriesYet is NoEntries for a node that is rebuilding its history from its archive. reached
-// is the entry up to which the rebuild has come.
-func NoEntriesYet(last, reached juno.Index) *juno.QueryError {
+// NoEntriesYet is NoEntries for a node that is rebuilding its history. reached is the entry up
+// to which the rebuild has come, and origin is "the archive" or "the log".
+func NoEntriesYet(last, reached juno.Index, origin string) *juno.QueryError {
 	return historyError(StateUnavailable, "try again later, or ask another node",
-		"entries 1 to %d are not held here yet: the history is being rebuilt from the archive, "+
-			"and has reached entry %d", last, reached)
+		"entries 1 to %d are not held here yet: the history is being rebuilt from %s, "+
+			"and has reached entry %d", last, origin, reached)
 }
 
 // NoEntriesForReport is the error of a report whose dates need the entries up to last.

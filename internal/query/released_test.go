@@ -21,8 +21,8 @@ func TestMissingHistory(t *testing.T) {
 			MissingHistory{MissingEntries, 7},
 		},
 		{
-			NoEntriesYet(7, 3), "58030", "entries 1 to 7 are not held here yet: the history is " +
-				"being rebuilt from the archive, and has reached entry 3",
+			NoEntriesYet(7, 3, "the archive"), "58030", "entries 1 to 7 are not held here yet: " +
+				"the history is being rebuilt from the archive, and has reached entry 3",
 			MissingHistory{MissingEntriesYet, 7},
 		},
 		{

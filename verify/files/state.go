@@ -106,7 +106,7 @@ func (s *States) readSnapshot(ctx context.Context, l snapshot.Listed) (*checkedS
 		return c, nil
 	}
 	defer opened.Close()
-	hash, err := hashOf(opened)
+	hash, err := stateHashOf(opened.Elements())
 	if err != nil {
 		c.finding = badState(l.Index, err)
 		return c, nil
@@ -154,10 +154,10 @@ func (s *States) checkSigner(of *snapshot.Manifest) error {
 	return err
 }
 
-// hashOf returns the state hash of a snapshot's elements.
-func hashOf(s *snapshot.Snapshot) (juno.Hash, error) {
+// stateHashOf returns the state hash of a snapshot's elements.
+func stateHashOf(elements iter.Seq2[snapshot.Element, error]) (juno.Hash, error) {
 	var set state.SetHash
-	for e, err := range s.Elements() {
+	for e, err := range elements {
 		if err != nil {
 			return juno.Hash{}, err
 		}

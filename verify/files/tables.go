@@ -5,12 +5,14 @@ import (
 	"fmt"
 	"iter"
 	"os"
+	"path/filepath"
 	"slices"
 
 	"juno"
 	"juno/datadir"
 	"juno/db"
 	"juno/db/state"
+	"juno/internal/storage/interim"
 	"juno/internal/sys/tempdir"
 	"juno/snapshot"
 	"juno/vfs"
@@ -48,7 +50,10 @@ func (d *directory) tables() error {
 		v.Skipped = slices.Delete(v.Skipped, at, at+1)
 		return nil
 	}
-	f, err := d.compare()
+	f, err := d.compare(d.dir.StatePath())
+	if err == nil && f.OK && v.Start.Index == 0 && f.From > 1 {
+		f, err = d.compareRestored(f)
+	}
 	switch {
 	case d.ctx.Err() != nil:
 		return d.ctx.Err()
@@ -76,6 +81,18 @@ func (d *directory) tables() error {
 	return nil
 }
 
+// compareRestored completes the finding f about the interim state of a restored directory. That
+// state has no earlier history to confirm. But state/ may have a part of it, which readers
+// continue.
+func (d *directory) compareRestored(f juno.Finding) (juno.Finding, error) {
+	whole := filepath.Join(d.dir.Path, interim.WholeName)
+	if names, _ := os.ReadDir(whole); len(names) > 0 {
+		return d.compare(whole)
+	}
+	f.From = 1
+	return f, nil
+}
+
 // onAnotherEngine reports whether the directory's settings name another consensus engine than
 // Juno's own, such as CometBFT.
 func (d *directory) onAnotherEngine() bool {
@@ -83,9 +100,9 @@ func (d *directory) onAnotherEngine() bool {
 	return err == nil && settings.Engine != datadir.OwnEngine
 }
 
-// compare replays the log in a temporary directory, and compares the result with state/. The replay
-// runs at least to the proven head, or to the last entry in state/ if that is later.
-func (d *directory) compare() (_ juno.Finding, err error) {
+// compare replays the log in a temporary directory, and compares the result with the state in
+// a folder. The replay runs at least to the proven head, or to that state's last entry.
+func (d *directory) compare(folder string) (_ juno.Finding, err error) {
 	scratch, err := tempdir.New()
 	if err != nil {
 		return juno.Finding{}, err
@@ -120,7 +137,7 @@ func (d *directory) compare() (_ juno.Finding, err error) {
 		}
 		return o, nil
 	}
-	return db.CompareWithReplay(d.ctx, d.dir.StatePath(), scratch.Path, head.Index, open)
+	return db.CompareWithReplay(d.ctx, folder, scratch.Path, head.Index, open)
 }
 
 // replayBase returns the snapshot that the execution begins with; nil for the genesis.

@@ -10,6 +10,10 @@ func (s *Cluster) checkHistory(n *Node) {
 	for _, f := range health.HistoryFacts(h) {
 		s.note(n, "%s: %s", f.Name, f.Value.Text)
 	}
+	if h.Rebuild != "" && h.LogFrom == 1 {
+		s.add(ExitBehind, n, "builds its history after a restore: %s", h.Rebuild)
+		return
+	}
 	if h.Rebuild != "" {
 		s.add(ExitBehind, n, "rebuilds entries 1 to %d from its archive: %s", h.From-1, h.Rebuild)
 		return

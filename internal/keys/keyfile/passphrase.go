@@ -93,6 +93,17 @@ func (f *File) recall() (s secret, known bool) {
 	return s, known
 }
 
+// NeedsPrompt reports whether Key may have to ask for a passphrase.
+func (f *File) NeedsPrompt() bool {
+	if _, known := f.recall(); known || f.Form != Encrypted {
+		return false
+	}
+	asking.Lock()
+	defer asking.Unlock()
+	_, from, _ := passphraseFile(f.Path) // Key reports the error
+	return from == ""
+}
+
 // unlock returns the secret of an encrypted file. Unless the file was decrypted before, it tries
 // the passphrase that is cached for the same owner, and then the passphrase file of the
 // environment. It calls the prompt only if there is no such file.

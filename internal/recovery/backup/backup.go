@@ -1,8 +1,9 @@
 // Package backup copies a ledger's directory so that the copy answers whatever its original does.
 //
-// Package datadir copies the keys, the log and the snapshots. If the log is shortened, this package
-// adds the state, which alone has the earlier history (package statecopy). The state is copied
-// before the log, so that it is not ahead of it, and is then checked against the copied log. The
+// Package datadir copies the keys, the log, and the snapshots of a shortened log. This package adds
+// a recent snapshot, with which a restore begins. If the log is shortened, it also adds the state,
+// which alone has the earlier history (package statecopy). Both are taken before the log is copied,
+// so that they are not ahead of it. The state is then checked against the copied log. The
 // original's node may be running, and is not changed. A backup that fails leaves no directory.
 package backup
 
@@ -16,6 +17,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/db"
+	"juno/embedded"
 	"juno/internal/storage/statecopy"
 	"juno/internal/storage/walport"
 	"juno/vfs"
@@ -57,8 +59,30 @@ type run struct {
 	untaken error
 }
 
-// takeState copies the state if the log is shortened.
+// takeSnapshot gives the copy a recent snapshot. The backup is complete without one.
+func (r *run) takeSnapshot(to *datadir.Directory) {
+	// The caller warns of the condition of the source, and the copy of the log reports its errors.
+	warn := func(string) {}
+	log, err := embedded.OpenLog(r.source.Path, embedded.Options{
+		Context: r.ctx, Warn: func(text string) { warn(text) },
+	})
+	if err != nil {
+		return
+	}
+	defer log.Close()
+	warn = r.warn
+	s := log.Internal().RecentSnapshot(r.ctx, to.SnapshotsPath())
+	if s == nil {
+		return
+	}
+	if err := errors.Join(s.CopyTo(to.SnapshotsPath()), s.Close()); err != nil {
+		r.warn(fmt.Sprintf("the backup gets no snapshot, so its restore will be slower: %v", err))
+	}
+}
+
+// takeState takes a snapshot, and copies the state if the log is shortened.
 func (r *run) takeState(to *datadir.Directory) {
+	r.takeSnapshot(to)
 	if r.dropped = statecopy.Dropped(r.source); r.dropped > 0 {
 		r.untaken = statecopy.Take(r.source, to.StatePath())
 	}
@@ -68,7 +92,7 @@ func (r *run) takeState(to *datadir.Directory) {
 // has dropped the entries up to dropped.
 func (r *run) check(to *datadir.Directory, dropped juno.Index) error {
 	if dropped == 0 {
-		return nil
+		return r.ctx.Err()
 	} else if r.dropped == 0 {
 		return errOvertaken
 	}

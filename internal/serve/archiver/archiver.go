@@ -4,10 +4,10 @@
 // Package archive writes the files. A round also does everything else that an operator relies on.
 // It reads the files back so that the node may drop its entries, and
 // records its success for monitoring. Only a node's regular archive lets it drop entries; see
-// regular.go.
+// regular.go. snapshot.go keeps a recent snapshot in the archive.
 //
-// The subcommand juno archive calls [Archiver.Round] itself. A gateway or a node uses [Flags],
-// which runs the same rounds in the background.
+// The subcommand juno archive calls [Archiver.RoundWithSnapshot] itself. A gateway or a node uses
+// [Flags], which runs the same rounds in the background.
 //
 // # Terms
 //
@@ -83,6 +83,8 @@ type Archiver struct {
 	isBook    bool
 	// archivedTokens is the book's fingerprint before the last successful upload of its tokens.
 	archivedTokens [sha256.Size]byte
+
+	snapshots snapshotKeeper
 
 	tracker *coverage.Tracker // nil until a round finds the regular archive, or Lacking sets it
 	accept  bool              // Options.AcceptLoss

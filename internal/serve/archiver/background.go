@@ -54,6 +54,7 @@ func (f *Flags) Start(
 	return func() error {
 		stop()
 		running.Wait()
+		a.Stop()
 		return a.finish(closeLedger, o)
 	}, nil
 }
@@ -64,7 +65,7 @@ func (a *Archiver) repeat(ctx context.Context, every time.Duration) {
 		halted := a.ledger.Status().Halted
 		err := a.beginTail(ctx)
 		if err == nil {
-			err = a.Round(ctx)
+			err = a.RoundWithSnapshot(ctx)
 		}
 		if err == nil {
 			a.trimTail(ctx)

@@ -20,6 +20,9 @@ type directory struct {
 	options Options
 	path    string
 	ledger  *embedded.Ledger // nil until it is needed
+	// replaced are the readers that getHistory has replaced. They stay open until Close, because
+	// the rows of their queries may be.
+	replaced []*embedded.Ledger
 	// started says that this session runs the node, and so has the lock.
 	started bool
 	// node and writer are connections to the node that another process runs in the directory, or
@@ -100,7 +103,7 @@ func (s *Session) reading() (Backend, error) {
 		}
 	}
 	if d.ledger == nil {
-		ledger, err := OpenReader(d.options, d.path)
+		ledger, err := OpenPresent(d.options, d.path)
 		if err != nil {
 			return nil, err
 		}
@@ -109,6 +112,42 @@ func (s *Session) reading() (Backend, error) {
 		return s.backend, err
 	}
 	return s.backend, d.noteOverdue()
+}
+
+// lacksHistory reports whether the session reads a restored directory without its history.
+func (d *directory) lacksHistory() bool {
+	return d != nil && d.ledger != nil && !d.started && d.ledger.Internal().LacksHistory()
+}
+
+// getHistory replaces a reader that lacks the history. That can take as long as executing the log,
+// so a session does it only when a read needs it.
+func (s *Session) getHistory(ctx context.Context) error {
+	d := s.dir
+	if !d.lacksHistory() {
+		return nil
+	}
+	ledger, err := openWith(d.options, d.path,
+		func(path string, o embedded.Options) (*embedded.Ledger, error) {
+			o.Context = ctx
+			return embedded.OpenReader(path, o)
+		})
+	if err != nil {
+		return err
+	}
+	// The previous reader may have followed the node beyond the certificates in the log.
+	head := d.ledger.Head().Pos
+	d.replaced = append(d.replaced, d.ledger)
+	d.ledger, s.backend = ledger, NewLocal(ledger)
+	return ledger.Internal().Follow(head)
+}
+
+// readingHistory is reading for a read that may need the history.
+func (s *Session) readingHistory(ctx context.Context) (Backend, error) {
+	if b, err := s.reading(); err != nil {
+		return b, err
+	}
+	err := s.getHistory(ctx)
+	return s.backend, err
 }
 
 // passive reports whether the directory is a copy whose node must not start.
@@ -205,6 +244,9 @@ func (s *Session) Close() error {
 	}
 	err := s.dir.writer.close()
 	s.dir.node.close()
-	s.dir.node, s.dir.writer = nil, nil
+	for _, reader := range s.dir.replaced {
+		err = errors.Join(err, reader.Close())
+	}
+	s.dir.node, s.dir.writer, s.dir.replaced = nil, nil, nil
 	return errors.Join(err, s.dir.ledger.Close())
 }

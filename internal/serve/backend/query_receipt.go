@@ -62,7 +62,7 @@ func notThereYet(at, newest juno.Index) error {
 
 // QueryReceipt returns the proof of a statement's result.
 func (s *Session) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error) {
-	b, err := s.reading()
+	b, err := s.readingHistory(ctx)
 	if err != nil {
 		return nil, err
 	}

@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/embedded"
 	"juno/internal/keys/cosign"
+	"juno/internal/query"
 	"juno/internal/serve/nodeport"
 	"juno/shell"
 )
@@ -148,6 +149,11 @@ func (s *Session) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 		return nil, err
 	}
 	rows, err := s.queryRecent(s.dir.withDeadlines(ctx, &q), q)
+	if s.dir.lacksHistory() && query.IsMissing(err, query.MissingEntriesYet) {
+		if err = s.getHistory(ctx); err == nil {
+			rows, err = s.queryRecent(s.dir.withDeadlines(ctx, &q), q)
+		}
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -165,7 +171,7 @@ func (s *Session) Accounts(ctx context.Context, prefix string, limit int) ([]str
 
 // Receipt implements shell.Ledger.
 func (s *Session) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
-	b, err := s.reading()
+	b, err := s.readingHistory(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -177,7 +183,7 @@ func (s *Session) Receipt(ctx context.Context, index juno.Index) ([]byte, error)
 func (s *Session) Verify(
 	ctx context.Context, from, to juno.Index, progress juno.Progress,
 ) ([]juno.Finding, error) {
-	b, err := s.reading()
+	b, err := s.readingHistory(ctx)
 	if err != nil {
 		return findDamage(ctx, s.dir.path, err)
 	}

@@ -66,7 +66,7 @@ func TestTenantsErrorsQuoteNothing(t *testing.T) {
 		{&juno.QueryError{Message: "archive " + hostPath, Code: query.StateUnavailable}, true},
 		{&fs.PathError{Op: "open", Path: hostPath, Err: fs.ErrPermission}, true},
 		{&juno.QueryError{Message: "no column " + hostPath, Code: "42703"}, false},
-		{query.NoEntriesYet(9, 3), false},
+		{query.NoEntriesYet(9, 3, "the archive"), false},
 	} {
 		var log strings.Builder
 		tenant := WithTenant(t.Context(), &Tenant{Log: slog.New(slog.NewTextHandler(&log, nil))})

@@ -22,6 +22,22 @@ type Checkpoints struct {
 	mu      sync.Mutex
 	signed  map[juno.Index]*juno.CheckpointCertificate
 	reached map[juno.Index]juno.Hash
+	// watched is the position of Watch, or zero, and watchedState the hash there, or nil.
+	watched      juno.Pos
+	watchedState *juno.Hash
+}
+
+// Watch asks for the state hash at one more position. It must precede the execution.
+func (c *Checkpoints) Watch(at juno.Pos) { c.watched = at }
+
+// Watched returns that hash, and whether the execution has reached the position.
+func (c *Checkpoints) Watched() (_ juno.Hash, reached bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.watchedState == nil {
+		return juno.Hash{}, false
+	}
+	return *c.watchedState, true
 }
 
 // Add notes an unverified certificate, before its entry is executed. Of several certificates for
@@ -39,7 +55,9 @@ func (c *Checkpoints) Add(k *juno.CheckpointCertificate) {
 }
 
 // Wants reports whether the state hash after an entry is to be compared.
-func (c *Checkpoints) Wants(index juno.Index) bool { return c.At(index) != nil }
+func (c *Checkpoints) Wants(index juno.Index) bool {
+	return index > 0 && index == c.watched.Index || c.At(index) != nil
+}
 
 // At returns the unverified certificate of an entry, or nil.
 func (c *Checkpoints) At(index juno.Index) *juno.CheckpointCertificate {
@@ -52,6 +70,9 @@ func (c *Checkpoints) At(index juno.Index) *juno.CheckpointCertificate {
 func (c *Checkpoints) Reached(at juno.Pos, state juno.Hash) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	if at == c.watched {
+		c.watchedState = &state
+	}
 	if k := c.signed[at.Index]; k != nil && k.Pos() == at {
 		c.reached[at.Index] = state
 	}

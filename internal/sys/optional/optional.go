@@ -204,6 +204,9 @@ type RebuildingSource interface {
 	// Rebuilding returns the error of a statement that needs that history, or nil if the
 	// source no longer expects it.
 	Rebuilding() error
+	// Awaited reports whether its user waits for that history after such an error. A statement
+	// then gets the error whenever its answer might differ from the one with the history.
+	Awaited() bool
 }
 
 // BatchSource is a sql.Source that knows where its atomic batches end without reading the entries,

@@ -31,7 +31,8 @@ func (w *world) copyOf(n *node) (path string, marked bool) {
 	case "state":
 		whole := n.retention == "archived"
 		w.shortened = w.shortened || !whole
-		w.juno("snapshot", "export", n.path, path+".juno", fmt.Sprint("--whole=", whole))
+		w.juno("snapshot", "export", n.path, path+".juno", fmt.Sprint("--whole=", whole),
+			fmt.Sprint("--with-snapshot=", whole))
 		w.juno(append([]string{"snapshot", "import", path + ".juno", path}, w.keysOf(n)...)...)
 	default:
 		w.juno(w.restoreCommand(n, path)...)
@@ -59,8 +60,9 @@ func (w *world) restoreCommand(n *node, to string) []string {
 	case "backup":
 		w.juno("backup", n.path, source)
 	case "export":
-		w.juno("snapshot", "export", n.path, source,
-			fmt.Sprint("--whole=", tiered || n.Dropped() == 0))
+		whole := tiered || n.Dropped() == 0
+		w.juno("snapshot", "export", n.path, source, fmt.Sprint("--whole=", whole),
+			fmt.Sprint("--with-snapshot=", whole && oneOf(w.rand, true, true, false)))
 		flags = w.keysOf(n)
 	case "archive":
 		w.certify()
@@ -75,6 +77,7 @@ func (w *world) restoreCommand(n *node, to string) []string {
 	if tiered && n.Dropped() > 0 && (kind == "directory" || kind == "backup") {
 		flags = []string{"--from", w.archivePath()}
 	}
+	flags = append(flags, fmt.Sprint("--execute-all=", oneOf(w.rand, true, false, false, false)))
 	return append([]string{"restore", source, to}, flags...)
 }
 
