@@ -14,7 +14,6 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/test/pgserver"
-	"juno/internal/test/testenv"
 )
 
 // seconds returns the elapsed time of a program.
@@ -37,39 +36,111 @@ func bytesOf(b *testing.B, path string) (sum float64) {
 	return sum
 }
 
-// BenchmarkRestore exports and restores the same books with Juno and with PostgreSQL, and compares
-// queries of the shell on the restored ledger with the original. Run it with -benchtime 1x.
+// restoreRun is one run of BenchmarkRestore.
+type restoreRun struct {
+	*testing.B
+	// original is a copy of the books, because an archive round leaves its records there.
+	program, dir, original string
+}
+
+// time runs a program, and reports and returns its elapsed time.
+func (r restoreRun) time(metric, program string, args ...string) float64 {
+	took := seconds(r.B, program, args...)
+	r.ReportMetric(took, metric)
+	return took
+}
+
+// BenchmarkRestore copies and restores the same books with Juno and with PostgreSQL. Run it with
+// -benchtime 1x. The last metrics are the goals:
+//
+//	payment/pg_restore  at most 0.4: the slowest source, until the first payment
+//	past/restore        at most 1.3: the slowest source, until the first answer about the past,
+//	                    over a restore that executes everything, by -baseline if that is given
+//	backup/pg_dump      below 1
+//	export/baseline     about 1: a whole export without a snapshot
 func BenchmarkRestore(b *testing.B) {
-	program := testenv.Juno(b)
+	r := restoreRun{B: b, program: ownProgram(b), dir: b.TempDir() + "/"}
 	ledger, peer := openBoth(b)
 	must(b, ledger.Close())
-	original, dir := ledger.Directory().Path, b.TempDir()
-	export, dump, restored := dir+"/export", dir+"/dump", dir+"/restored"
+	r.original = r.dir + "original"
+	seconds(b, "cp", "-a", ledger.Directory().Path, r.original)
 	peer.run("DROP DATABASE IF EXISTS restored")
 	peer.run("CREATE DATABASE restored")
 	b.ReportMetric(0, "ns/op")
-	b.ReportMetric(seconds(b, program, "snapshot", "export", original, export, "--whole"),
-		"export-s")
-	b.ReportMetric(seconds(b, pgserver.Programs+"/pg_dump", "-Fc", "-f", dump,
-		peer.server.URL("postgres")), "pg_dump-s")
-	b.ReportMetric(seconds(b, program, "restore", export, restored), "restore-s")
-	b.ReportMetric(seconds(b, pgserver.Programs+"/pg_restore", "-j2", "-d",
-		peer.server.URL("restored"), dump), "pg_restore-s")
-	b.ReportMetric(bytesOf(b, export)/1e6, "export-MB")
-	b.ReportMetric(bytesOf(b, dump)/1e6, "dump-MB")
+	dump := r.time("pg_dump-s", pgserver.Programs+"/pg_dump", "-Fc", "-f", r.dir+"dump",
+		peer.server.URL("postgres"))
+	pgRestore := r.time("pg_restore-s", pgserver.Programs+"/pg_restore", "-j2", "-d",
+		peer.server.URL("restored"), r.dir+"dump")
+	// PostgreSQL's background work must not slow the next measurements.
+	peer.run("DROP DATABASE restored")
+
+	export := r.time("export-s", r.program, "snapshot", "export", r.original, r.dir+"plain",
+		"--whole")
+	executing := r.time("restore-s", r.program, "restore", r.dir+"plain", r.dir+"executed")
+	if *baseline != "" {
+		old := r.dir + "executed-baseline"
+		executing = r.time("baseline-restore-s", *baseline, "restore", r.dir+"plain", old)
+		b.ReportMetric(export/r.time("baseline-export-s", *baseline, "snapshot", "export", old,
+			r.dir+"plain-baseline", "--whole"), "export/baseline")
+	}
+	b.ReportMetric(r.time("backup-s", r.program, "backup", r.original, r.dir+"backup")/dump,
+		"backup/pg_dump")
+	r.time("archive-s", r.program, "archive", r.original, "--to", r.dir+"archive")
+	r.time("export-snapshot-s", r.program, "snapshot", "export", r.original, r.dir+"export",
+		"--whole", "--with-snapshot")
+	for metric, name := range map[string]string{
+		"dump-MB": "dump", "export-MB": "plain", "export-snapshot-MB": "export",
+		"backup-MB": "backup", "archive-MB": "archive",
+	} {
+		b.ReportMetric(bytesOf(b, r.dir+name)/1e6, metric)
+	}
+	var payment, past float64
+	for _, source := range []string{"backup", "archive", "export"} {
+		paid, answered := r.recoverFrom(source)
+		payment, past = max(payment, paid), max(past, answered)
+	}
+	b.ReportMetric(payment/pgRestore, "payment/pg_restore")
+	b.ReportMetric(past/executing, "past/restore")
+	r.compareQueries(r.dir + "from-export")
+}
+
+// recoverFrom restores a source with its keys and lets it take over. It reports and returns the
+// times from the beginning of the restore until a payment, and until a balance of the past.
+func (r restoreRun) recoverFrom(source string) (paid, answered float64) {
+	from, path := r.dir+source, r.dir+"from-"+source
+	takeover := []string{"resume", path, "--accept-loss", "--yes"}
+	if source == "archive" {
+		takeover = []string{"promote", path, "--archive", from, "--accept-loss", "--yes"}
+	}
+	const pay = `Post debit "restored:a" 1 USD, credit "restored:b" 1 USD`
+	paid = seconds(r.B, r.program, "restore", from, path, "--keys", r.original) +
+		seconds(r.B, r.program, takeover...) +
+		seconds(r.B, r.program, "shell", path, "--as", "operator",
+			"-c", `Open "restored:a" floor none`, "-c", `Open "restored:b"`, "-c", pay,
+			"-c", "SELECT balance FROM accounts WHERE name = 'restored:b'")
+	// The payment starts the node, which builds the history while the query waits.
+	answered = paid + seconds(r.B, r.program, "shell", path, "--as", "operator", "-c", pay,
+		"-c", fmt.Sprint("SELECT count(balance) FROM accounts AS OF ", *entries/2))
+	r.ReportMetric(paid, source+"-payment-s")
+	r.ReportMetric(answered, source+"-past-s")
+	return paid, answered
+}
+
+// compareQueries compares queries of the shell on a restored ledger with the original.
+func (r restoreRun) compareQueries(restored string) {
 	worst := 0.0
 	start := Query{Shape: "start", Text: "SELECT 1"}
 	for _, q := range append(books().Queries(*seed, len(Shapes)), start) {
 		least := [2]float64{limit.Seconds(), limit.Seconds()}
 		for round := range 2 * *rounds {
-			path := []string{original, restored}[round%2]
-			took := seconds(b, program, "shell", path, "--dialect", "postgres", "-c", q.Text)
+			path := []string{r.original, restored}[round%2]
+			took := seconds(r.B, r.program, "shell", path, "--dialect", "postgres", "-c", q.Text)
 			least[round%2] = min(least[round%2], took)
 		}
 		fmt.Printf("%-12s %6.2f s %6.2f s\n", q.Shape, least[0], least[1])
 		worst = max(worst, least[1]/least[0])
 	}
-	b.ReportMetric(worst, "worst-query-ratio")
+	r.ReportMetric(worst, "worst-query-ratio")
 }
 
 // BenchmarkGrowth reports the bytes per payment of each folder, for payments between 1,000 accounts
