@@ -68,6 +68,11 @@ func TestCorrelatedGroupsKeepRows(t *testing.T) {
 		}
 	}
 	checkForReaders(t, smallBooks(t), append(texts,
+		"SELECT x.* FROM accounts a, LATERAL (SELECT *"+own+" AND p.currency = a.currency "+
+			"ORDER BY log_index, op DESC LIMIT 2 OFFSET 1) x",
+		"SELECT x.* FROM accounts a, LATERAL (SELECT log_index"+own+" LIMIT a.version % 4) x",
+		"SELECT x.* FROM accounts a, LATERAL (SELECT log_index, op FROM transfers p "+
+			"WHERE p.currency = a.currency ORDER BY log_index DESC, amount LIMIT 3) x",
 		"SELECT a.name FROM accounts a WHERE (SELECT count(*)"+own+") > 2 AND a.name > 'e'",
 		"SELECT a.name, (SELECT count(*)"+own+") FROM currencies c LEFT JOIN accounts a "+
 			"ON a.currency = c.name AND a.name < 'f'",
@@ -80,7 +85,7 @@ func TestCorrelatedGroupsKeepRows(t *testing.T) {
 }
 
 // An outer query with few keys does not make its join keep the whole inner table. The statements
-// have no disk, and too little memory for that.
+// have too little memory for that, and would spill.
 func TestJoinsKeepOnlyTheRowsOfTheirKeys(t *testing.T) {
 	testenv.Slow(t)
 	reference.Exempt(t)
@@ -104,6 +109,8 @@ func TestJoinsKeepOnlyTheRowsOfTheirKeys(t *testing.T) {
 		"SELECT (SELECT memo FROM postings p WHERE p.account = a.name AND p.op <= a.version " +
 			"ORDER BY log_index DESC LIMIT 1) FROM accounts a " +
 			"WHERE a.name BETWEEN 'assets:r' AND 'expenses:e01'",
+		"SELECT (SELECT memo FROM postings p WHERE p.account = a.name " +
+			"ORDER BY log_index DESC LIMIT 1) FROM accounts a",
 		"SELECT b.memo FROM transfers a JOIN transfers b ON b.source = a.source " +
 			"AND b.date = a.date WHERE a.date BETWEEN '2021-05-01' AND '2021-05-03'",
 	} {

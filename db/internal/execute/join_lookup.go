@@ -32,6 +32,7 @@ const (
 // that set its parameters, and outer has the others.
 func (c *compiler) addLookups(j *join, a *actual, own, outer []*tree.Expr, keys []key) {
 	t := j.side
+	j.first = c.newFirstRows(t, own, outer, keys)
 	s := c.newScan(t, own, outer)
 	if j.atOnce {
 		defer c.nest(a, "HASH JOIN")()
@@ -90,17 +91,27 @@ func (c *compiler) addLookups(j *join, a *actual, own, outer []*tree.Expr, keys 
 		j.hashed.sortBy(c.slotOf(o.Expr),
 			sortKey{c.collationOf(o.Expr), 0, o.Descending, o.NullsFirst})
 	}
-	// The threshold has a fixed part, and for a table of the log a part that estimates the cost of
-	// reading it. Both are multiples of HashCostMin, so that one setting scales them.
-	const leastCosts, entriesPerMinimum = 8, 1024
-	j.hashThreshold = c.Limits.HashCostMin * leastCosts
-	// A table of the log takes longer to hash the more entries the log has.
-	if t.table.Position >= 0 {
-		j.hashThreshold += c.Limits.HashCostMin * int(c.Last) / entriesPerMinimum * s.rowCost() / 2
-	}
+	j.hashThreshold = j.firstThreshold()
 	if merges && j.hashed.order == nil {
 		j.merge = &merge{join: j, rows: s.newCursor(), ahead: make([]value, len(j.slots))}
 	}
+}
+
+// firstThreshold returns the cost of lookups at which a join begins to hash its table. It has a
+// fixed part, and for a table of the log a part that estimates the cost of reading it. Both are
+// multiples of HashCostMin, so that one setting scales them.
+func (j *join) firstThreshold() int {
+	const leastCosts, entriesPerMinimum = 8, 1024
+	threshold, rowCost := j.Limits.HashCostMin*leastCosts, j.lookup.rowCost()
+	// A block filter may leave few rows for firstRows.
+	if j.first != nil && j.building.blockFilter == nil {
+		rowCost += firstRowsCost
+	}
+	// A table of the log takes longer to hash the more entries the log has.
+	if j.side.table.Position >= 0 {
+		threshold += j.Limits.HashCostMin * int(j.Last) / entriesPerMinimum * rowCost / 2
+	}
+	return threshold
 }
 
 // buildingScan returns the scan that fills the hash table of a join whose lookups use the scan s.
@@ -134,6 +145,7 @@ func (j *join) refresh() {
 	if j.changed() || j.interrupted {
 		j.building.close()
 		j.hashed.reset()
+		j.first.reset()
 		j.merge.stop()
 		j.spent, j.lookups, j.building.cost, j.interrupted = 0, 0, 0, false
 		if j.atOnce {
@@ -241,7 +253,9 @@ func (j *join) build() bool {
 	rows.pauseAt, j.interrupted = buildPace*j.spent, true
 	for j.probesPay() && rows.next() {
 		j.scanned.count()
-		j.add()
+		if j.first.admits() {
+			j.add()
+		}
 		// If the hash table cannot spill, return to lookups for good, since they need no disk.
 		if j.diskError != nil && j.hashed.pending.runs != nil {
 			rows.close()
@@ -254,6 +268,7 @@ func (j *join) build() bool {
 	if rows.isOpen() {
 		return false
 	}
+	j.first.reset()
 	j.merge.stop()
 	j.hashed.seal()
 	return true
