@@ -124,7 +124,8 @@ func TestEventsAmongLargeResults(t *testing.T) {
 		w.text(`(emit! "large" "%d%s")`, i, strings.Repeat("x", 4000))
 	}
 	_, e, _ := countedLedger(t, w)
-	if rows := rowsFrom(t, e, "SELECT op FROM events WHERE name = 'large'", false); len(rows) != 40 {
+	const text = "SELECT op FROM events WHERE name = 'large'"
+	if rows := rowsFrom(t, e, text, false); len(rows) != 40 {
 		t.Errorf("got %d events, want 40", len(rows))
 	}
 }

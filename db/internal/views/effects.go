@@ -63,7 +63,7 @@ func (v *View) emittingEntries(in span) (found spans, _ error) {
 		chunk, d := span{from, min(from+chunkEntries, in.to)}, v.newDecoder(depthResult)
 		d.bytesMax = chunkBytesScarce
 		results, err := d.results(chunk.from, chunk.to)
-		// Such long results are mostly those of programs, so the search would save little.
+		// Such long results mostly come from programs, so the search would save little.
 		if errors.Is(err, errChunkTooLong) {
 			found = append(found, chunk)
 			continue
