@@ -21,7 +21,10 @@ type goal struct {
 const atLeast, atMost = "at least", "at most"
 
 var goals = []goal{
-	overTigerBeetle("Payments/s over TigerBeetle's, random ids, 100,000 accounts", "100k-random", 1.2),
+	{
+		"Payments/s over TigerBeetle's, random ids, 100,000 accounts", "payments",
+		"juno/100k-random", "tigerbeetle/100k-random", atLeast, 1.2, nil,
+	},
 	overTigerBeetle("The same, 1M accounts", "1m-random", 1.2),
 	overTigerBeetle("The same, 5M accounts", "5m-random", 1.2),
 	overTigerBeetle("With time-ordered ids, 100,000 accounts", "100k-ordered", 0.8),
@@ -36,7 +39,11 @@ var goals = []goal{
 		"Generated queries over PostgreSQL's CPU time, geometric mean", "queries",
 		"juno/mean", "", atMost, 0.7, stats.GeometricMean,
 	},
-	{"The worst of those above 10 ms", "queries", "juno/worst", "", atMost, 30, greatest},
+	{"The worst of those above 10 ms", "queries", "juno/worst", "", atMost, 10, greatest},
+	{
+		"Their growth for ten times the entries, over PostgreSQL's, worst", "queries",
+		"juno/growth", "", atMost, growthNoise, greatest,
+	},
 	{"Generated queries that fail", "queries", "juno/failed", "", atMost, 0, sum},
 	{
 		"Twenty everyday queries over PostgreSQL's CPU time, geometric mean", "everyday",
@@ -51,38 +58,34 @@ var goals = []goal{
 		"juno/growth", "", atMost, 2, greatest,
 	},
 	{
-		"Window queries over release 0.4.0, geometric mean", "everyday",
-		"juno/windows", "", atMost, 0.25, stats.GeometricMean,
+		"Pages of the web UI over the latest release, geometric mean", "pages",
+		"juno/baseline", "", atMost, noSlower, stats.GeometricMean,
 	},
-	{
-		"Other everyday queries above 10 ms over that release, worst", "everyday",
-		"juno/others", "", atMost, 2, greatest,
-	},
-	{
-		"Verifying an audit package over that release", "everyday",
-		"juno/package", "", atMost, 0.6, nil,
-	},
-	{
-		"Trial balance, monthly income and statement in the web UI over that release, worst",
-		"pages", "juno/reports", "", atMost, 0.3, greatest,
-	},
+	{"The worst of those", "pages", "juno/baseline-worst", "", atMost, noSlower, nil},
 	{
 		"Slowest page of the web UI over PostgreSQL's time for its query", "pages",
 		"juno/1", "postgres/1", atMost, 5, nil,
 	},
 	{"Pages that fail", "pages", "juno/failed", "", atMost, 0, sum},
-	overPrevious("CPU time to verify the export of aged books, over release 0.5.0", "export", 0.15),
-	overPrevious("The same, to verify their directory", "directory", 1),
-	overPrevious("The same, to restore them", "restore", 1),
-	overPrevious("The same, for last month's audit package", "package", 0.4),
-	overPrevious("The same, for one more day of a dataset", "dataset", 0.1),
-	overPrevious("The same, for one receipt", "receipt", 0.25),
-	overPrevious("The same, for one query", "query", 0.25),
-	overPrevious("Bytes that this query writes, over that release", "query/written", 0.01),
-	{
-		"CPU time of `restore --update` for one day, over a whole restore by that release",
-		"history", "juno/update", "previous/restore", atMost, 0.02, nil,
-	},
+	ofRestore("The first payment after a restore, over `pg_restore`", "payment/pg_restore", 0.4),
+	ofRestore("The first query of the past, over a restore that executes all", "past/restore", 1.3),
+	ofRestore("A backup, over `pg_dump`", "backup/pg_dump", 1),
+	ofRestore("A whole export, over the latest release", "export/baseline", noSlower),
+	overRelease("CPU time of `accounts_history` with details, over that release", "history", 0.25),
+	overRelease("The same, to export that table", "export", 0.35),
+	overRelease("The same, for the feed with balances", "feed", 0.6),
+	overRelease("The same, for single payments", "payments", noSlower),
+	overRelease("The same, for payments in batches", "batches", noSlower),
+	overRelease("The same, for pages and lookups", "calls", noSlower),
+	overRelease("The same, for everyday reports", "reports", noSlower),
+	overRelease("The same, for a restart and one query", "restart", noSlower),
+	onAgedBooks("The same, to verify the export of aged books", "export"),
+	onAgedBooks("The same, to verify their directory", "directory"),
+	onAgedBooks("The same, to restore them", "restore"),
+	onAgedBooks("The same, for one more day of a restore", "update"),
+	onAgedBooks("The same, for one more day of a dataset", "dataset"),
+	onAgedBooks("The same, for last month's audit package", "package"),
+	onAgedBooks("The same, for one receipt", "receipt"),
 	overComet("Commands/s of four nodes over CometBFT's, 512 in flight", 512),
 	overComet("The same, 2,000 in flight", 2000),
 	{
@@ -107,15 +110,28 @@ var goals = []goal{
 	},
 }
 
-// restartGrowth is the ratio that still counts as no growth, because two runs differ that much.
-const restartGrowth = 1.25
+// Two runs differ, so these ratios still count as no change.
+const (
+	noSlower      = 1.1
+	restartGrowth = 1.25
+	// growthNoise is of four single measurements. A scan in the place of a lookup has up to 10.
+	growthNoise = 3
+)
 
 func overTigerBeetle(text, id string, limit float64) goal {
-	return goal{text, "payments", "juno/" + id, "tigerbeetle/" + id, atLeast, limit, nil}
+	return goal{text, "accounts", "juno/" + id, "tigerbeetle/" + id, atLeast, limit, nil}
 }
 
-func overPrevious(text, id string, limit float64) goal {
-	return goal{text, "history", "juno/" + id, "previous/" + id, atMost, limit, nil}
+func ofRestore(text, metric string, limit float64) goal {
+	return goal{text, "restore", "juno/Restore/" + metric, "", atMost, limit, nil}
+}
+
+func overRelease(text, id string, limit float64) goal {
+	return goal{text, "release", "juno/" + id, "baseline/" + id, atMost, limit, nil}
+}
+
+func onAgedBooks(text, id string) goal {
+	return goal{text, "history", "juno/" + id, "baseline/" + id, atMost, noSlower, nil}
 }
 
 func overComet(text string, inFlight int) goal {
@@ -132,7 +148,7 @@ func sum(samples []float64) (total float64) {
 	return total
 }
 
-// printGoals prints the table of goals, which includes the comparisons with earlier releases.
+// printGoals prints the table of goals, which includes the comparisons with the latest release.
 func printGoals(out io.Writer, p page) {
 	fmt.Fprintln(out, "| Measure | Measured | Goal | Result |\n|---|--:|--:|---|")
 	for _, g := range goals {

@@ -8,7 +8,7 @@
 //
 // The parts run one after the other, and want an otherwise idle Linux machine. Their samples are
 // kept beside the page. Logs and profiles go to bin/bench. The goals, and the comparisons with
-// earlier releases, go to standard output.
+// the latest release, go to standard output.
 package main
 
 import (
@@ -34,7 +34,6 @@ import (
 type settings struct {
 	juno, tigerBeetle string
 	duckDB, baseline  string
-	previous          string
 	aged              int
 	booksDir          string
 	page, files, dir  string
@@ -49,8 +48,7 @@ func main() {
 	flag.StringVar(&s.juno, "juno", "bin/juno", "the juno binary")
 	flag.StringVar(&s.tigerBeetle, "tigerbeetle", "", "a TigerBeetle binary to compare with")
 	flag.StringVar(&s.duckDB, "duckdb", "", "DuckDB's command line program, to compare with")
-	flag.StringVar(&s.baseline, "baseline", "", "a juno binary of release 0.4.0 to compare with")
-	flag.StringVar(&s.previous, "previous", "", "a juno binary of release 0.5.0 to compare with")
+	flag.StringVar(&s.baseline, "baseline", "", "the latest release's juno, to compare with")
 	flag.IntVar(&s.aged, "aged", 1_000_000, "payments of the books of the part history")
 	flag.StringVar(&s.booksDir, "books", "", "an absolute path that keeps the generated books")
 	flag.StringVar(&s.dir, "dir", "", "where ledgers are made; default: where temporary files are")

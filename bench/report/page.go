@@ -47,6 +47,17 @@ func (r record) Find(wanted string) stats.Result {
 // Interval prints the samples of a result.
 func (r record) Interval(key string) string { return stats.Interval(r.Find(key).Samples) }
 
+// Ratio prints the ratios of two results, which have one sample for each round.
+func (r record) Ratio(of, over string) string {
+	return stats.Interval(ratios(r.Find(of).Samples, r.Find(over).Samples))
+}
+
+// MeanWithin prints the geometric mean of a result, and the range of its samples.
+func (r record) MeanWithin(key string) string {
+	samples := r.Find(key).Samples
+	return stats.Within(stats.GeometricMean(samples), samples)
+}
+
 // Median prints the median of a result, divided by a unit.
 func (r record) Median(key string, unit float64) string { return figure(r.Find(key).Median() / unit) }
 

@@ -39,7 +39,7 @@ func TestPartsAreKept(t *testing.T) {
 	text, _ := os.ReadFile(s.page)
 	for _, want := range []string{
 		"CPU time, % | 9.00 | at most 15 | reached |",
-		"above 10 ms | 31.0 (1.00–31.0) | at most 30 | **missed** |",
+		"above 10 ms | 31.0 (1.00–31.0) | at most 10 | **missed** |",
 		"Pages that fail | 0 | at most 0 | reached |",
 		"100,000 accounts | – | at least 1.2 | not measured |",
 	} {

@@ -17,11 +17,13 @@ type part struct {
 
 // parts lists the parts of the page. The ones with goals come first.
 var parts = []part{
-	{Name: "payments", Minutes: 45, measure: payments},
-	{Name: "queries", Minutes: 12, measure: queries},
-	{Name: "everyday", Minutes: 8, measure: results(ofBooks("Everyday -dir BOOKS-everyday " +
-		"-entries 500000 -rounds 5 -out OUT -juno JUNO -duckdb=DUCKDB -baseline=BASELINE"))},
-	{Name: "pages", Minutes: 5, measure: pages},
+	{Name: "payments", Minutes: 4, measure: payments},
+	{Name: "accounts", Minutes: 12, measure: results(ofScale("payments -match ordered|m-random"))},
+	{Name: "queries", Minutes: 8, measure: queries},
+	{Name: "everyday", Minutes: 1.5, measure: onBooks("Everyday -rounds 5 -duckdb=DUCKDB")},
+	{Name: "pages", Minutes: 3, measure: onBooks("Pages -baseline=BASELINE")},
+	{Name: "restore", Minutes: 3, measure: restore},
+	{Name: "release", Minutes: 2, measure: release},
 	{Name: "history", Minutes: 5, measure: history},
 	{Name: "comet", Minutes: 4, measure: comet},
 	{Name: "growth", Minutes: 15, measure: results(ofScale("growth"))},
@@ -86,13 +88,15 @@ func results(steps ...step) func(*job) error {
 	}
 }
 
-// payments profiles every workload, so that the cost of profiling is the same for all.
+// payments is the headline. Its ratio to TigerBeetle varies so much that it needs seven rounds.
+// Both workloads are profiled, so that the cost of profiling is the same for both.
 func payments(j *job) error {
 	profiles := filepath.Join(j.files, "profiles")
 	if err := os.RemoveAll(profiles); err != nil {
 		return err
 	}
-	err := results(ofScale("payments -cpuprofile FILES/profiles"))(j)
+	err := results(ofScale(
+		"payments -match ^100k-(none|random)$ -rounds 7 -cpuprofile FILES/profiles"))(j)
 	return errors.Join(err, j.addApplierShares(profiles, "100k-random"))
 }
 
@@ -107,7 +111,7 @@ type sharedBooks struct {
 func ofBooks(words string) step {
 	return step{
 		"go -C internal/bench/audit test -vet=off -timeout 0 -run ^$ -benchtime 1x " +
-			"-dir BOOKS -entries 2000000 -bench " + words, "-entries 2000",
+			"-juno JUNO -dir BOOKS -entries 500000 -bench " + words, "-entries 2000",
 	}
 }
 
@@ -119,19 +123,35 @@ func (j *job) makeBooks() error {
 	return j.books.err
 }
 
-func queries(j *job) error {
-	if err := j.makeBooks(); err != nil {
-		return err
+// onBooks is a part that runs a benchmark on the shared books.
+func onBooks(words string) func(*job) error {
+	return func(j *job) error {
+		if err := j.makeBooks(); err != nil {
+			return err
+		}
+		return results(ofBooks(words + " -out OUT"))(j)
 	}
-	flags := fmt.Sprint("-juno JUNO -duckdb=DUCKDB -queries 84 -sets 3 -seed ", j.seed)
-	return results(ofBooks("AgainstPostgres -out OUT " + flags))(j)
 }
 
-func pages(j *job) error {
+func queries(j *job) error {
+	return onBooks(fmt.Sprint("AgainstPostgres -duckdb=DUCKDB -sets 3 -seed ", j.seed))(j)
+}
+
+func restore(j *job) error {
 	if err := j.makeBooks(); err != nil {
 		return err
 	}
-	return results(ofBooks("Pages -out OUT -juno JUNO -baseline=BASELINE"))(j)
+	s := ofBooks("Restore -baseline=BASELINE -rounds 1")
+	text, err := j.output(s.command, s.trial)
+	return errors.Join(err, j.addMetrics("Restore", string(text)))
+}
+
+// release has smaller books of its own, because it pays into them.
+func release(j *job) error {
+	if j.baseline == "" {
+		return nil
+	}
+	return results(ofBooks("Release -baseline=BASELINE -entries 100000 -out OUT"))(j)
 }
 
 // alternate runs all sides once in each turn, and reverses their order after each turn.
@@ -148,7 +168,7 @@ func (j *job) alternate(turns int, sides []string, run func(side string) error) 
 }
 
 func history(j *job) error {
-	flags := fmt.Sprint("-juno JUNO -previous=PREVIOUS -entries ", j.aged)
+	flags := fmt.Sprint("-baseline=BASELINE -entries ", j.aged)
 	return results(ofBooks("History -out OUT " + flags))(j)
 }
 

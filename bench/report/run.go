@@ -71,7 +71,7 @@ func (j *job) output(command, trial string) ([]byte, error) {
 	fmt.Fprintln(j.log, "report:", command)
 	paths := strings.NewReplacer("JUNO", j.juno, "TIGERBEETLE", j.tigerBeetle, "OUT", j.out(),
 		"TEMP", j.temp, "BOOKS", cmp.Or(j.booksDir, filepath.Join(j.dir, "books")),
-		"FILES", j.files, "DUCKDB", j.duckDB, "BASELINE", j.baseline, "PREVIOUS", j.previous)
+		"FILES", j.files, "DUCKDB", j.duckDB, "BASELINE", j.baseline)
 	words := strings.Fields(command)
 	for i := range words {
 		words[i] = paths.Replace(words[i])
