@@ -14,10 +14,6 @@ import (
 // begins with a lookup for each account. Its join would then hash all postings. Instead, package
 // vector groups them by account, which is many times faster, and only the groups are hashed.
 
-// groupsCostShare is about how many times cheaper it is to group a table in column blocks than
-// join.hashThreshold says for reading its rows.
-const groupsCostShare = 4
-
 // correlatedGroups has the results of a correlated aggregate by the values of its keys.
 type correlatedGroups struct {
 	*vectorized
@@ -70,8 +66,9 @@ func (c *compiler) groupByOuterKeys(g *groupBy, calls []*tree.Expr) step {
 	s.table = c.newHashTable(slices.Concat(slotsIn(s.keys), g.aggregateSlots()))
 	withoutRows := g.around(func() bool { return true })
 	return func() bool {
+		// The groups take the place of the join's hash table, just before it would be built.
 		j := t.join
-		if !s.tried && j != nil && (j.atOnce || j.spent > j.hashThreshold/groupsCostShare) {
+		if !s.tried && j != nil && (j.atOnce || j.spent > j.hashThreshold) {
 			s.build()
 		}
 		switch {
