@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/embedded"
+	"juno/internal/query"
 	"juno/internal/sys/optional"
 )
 
@@ -139,6 +140,19 @@ func (s *Session) getHistory(ctx context.Context) error {
 	d.replaced = append(d.replaced, d.ledger)
 	d.ledger, s.backend = ledger, NewLocal(ledger)
 	return ledger.Internal().Follow(head)
+}
+
+// queryWithHistory runs a statement on the open backend, and gets the history first if the
+// statement needs it. Every query of a session goes through it.
+func (s *Session) queryWithHistory(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	rows, err := s.backend.Query(ctx, q)
+	if !s.dir.lacksHistory() || !query.IsMissing(err, query.MissingEntriesYet) {
+		return rows, err
+	}
+	if err := s.getHistory(ctx); err != nil {
+		return nil, err
+	}
+	return s.backend.Query(ctx, q)
 }
 
 // readingHistory is reading for a read that may need the history.

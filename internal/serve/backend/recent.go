@@ -14,7 +14,7 @@ import (
 // while its input pauses, which must not change its results. So a session that has released the
 // lock takes it again for such a query, unless a service has asked for it.
 func (s *Session) queryRecent(ctx context.Context, q juno.Query) (juno.Rows, error) {
-	rows, err := s.backend.Query(ctx, q)
+	rows, err := s.queryWithHistory(ctx, q)
 	if d := s.dir; d == nil || d.started || d.released.Index == 0 || isWanted(d.path) {
 		return rows, err
 	}

@@ -8,7 +8,6 @@ import (
 	"juno"
 	"juno/embedded"
 	"juno/internal/keys/cosign"
-	"juno/internal/query"
 	"juno/internal/serve/nodeport"
 	"juno/shell"
 )
@@ -149,11 +148,6 @@ func (s *Session) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 		return nil, err
 	}
 	rows, err := s.queryRecent(s.dir.withDeadlines(ctx, &q), q)
-	if s.dir.lacksHistory() && query.IsMissing(err, query.MissingEntriesYet) {
-		if err = s.getHistory(ctx); err == nil {
-			rows, err = s.queryRecent(s.dir.withDeadlines(ctx, &q), q)
-		}
-	}
 	if err != nil {
 		return nil, err
 	}

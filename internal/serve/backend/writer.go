@@ -59,7 +59,7 @@ func (w *Writer) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if w.session.dir.unread() {
 		return w.session.Query(ctx, q)
 	}
-	return w.session.backend.Query(w.session.dir.withDeadlines(ctx, &q), q)
+	return w.session.queryWithHistory(w.session.dir.withDeadlines(ctx, &q), q)
 }
 
 // Close closes the directory.
