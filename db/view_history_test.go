@@ -406,3 +406,24 @@ func rowTexts[Row any](t *testing.T, rows sql.Cursor[Row], err error) (all []str
 	}
 	return all
 }
+
+// Column blocks and indexes give these rows, so the log is read for few of them.
+func TestHistoryScansReadLittleOfTheLog(t *testing.T) {
+	testenv.Slow(t)
+	reference.Exempt(t)
+	const entries = 9000
+	l, e, log := countedLedger(t, rareBooks(t, entries))
+	query(t, e, "SELECT count(*) FROM postings") // builds the blocks
+	l.columns.stop()
+	for _, text := range []string{
+		"SELECT * FROM accounts_history",
+		"SELECT * FROM accounts_history ORDER BY log_index DESC",
+		"SELECT * FROM accounts_history WHERE log_index BETWEEN 3000 AND 3999",
+		"SELECT * FROM accounts_history WHERE name LIKE 'n1%'",
+		"SELECT * FROM journal",
+	} {
+		if n := entriesRead(t, e, &log.readLog, text, false); n > entries/30 {
+			t.Errorf("%s reads %d entries", text, n)
+		}
+	}
+}
