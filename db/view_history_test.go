@@ -103,7 +103,9 @@ func (d *historyDraw) hold() {
 	switch d.IntN(8) {
 	case 0:
 		d.text(`Group { %s; %s "r%d" }`, place, d.pick("Void", "Capture"), d.n)
-	case 1, 2, 3, 4:
+	case 1:
+		d.asBob(`Capture %s of "alice"`, d.recent(d.placed))
+	case 2, 3, 4:
 		verb, clause, _ := strings.Cut(d.pick("Capture", "Capture force", "Void",
 			"Capture amount 1 USD keep", "Adjust amount 3 USD", "Adjust for 2 seconds",
 			fmt.Sprintf(`Capture ref "r%d"`, d.n)), " ")
@@ -164,7 +166,15 @@ func historyBooks(seed uint64, rules uint8, entries int) *writer {
 		d.text(`Open %q floor none`, d.accounts[i+1])
 		d.text(`AdjustAccount %q 99 GOLD`, d.accounts[i+1])
 	}
+	// Unlike the accounts of Open in an open ledger, these have a floor for "floor none" to lift.
+	for _, name := range []string{"mine", "smith"} {
+		d.text(`(create-account! %q operators)`, name)
+		d.text(`SetAccount %q floor none`, name)
+	}
 	for ; len(d.log.entries) < entries; d.n++ {
+		if d.n == entries/2 {
+			d.text(`Post debit "mine" 5 TIN, credit "smith" 5 TIN`)
+		}
 		d.time += millisPerEntry - 3
 		switch kind := d.IntN(20); {
 		case kind == 0:
@@ -177,6 +187,7 @@ func historyBooks(seed uint64, rules uint8, entries int) *writer {
 			d.pay()
 		}
 	}
+	d.text(`Post debit "smith" 1 TIN, credit "mine" 1 TIN`)
 	return d.writer
 }
 
@@ -262,6 +273,7 @@ SELECT name, owner_key, guard FROM accounts_history $t WHERE name = 'guarded'
 SELECT log_index, account, balance_after FROM postings $t
 SELECT log_index, account, balance_after FROM postings $t WHERE log_index > 40
 SELECT *, refunded_currency FROM journal $t
+SELECT log_index, captures_reference, captures_actor FROM journal $t
 SELECT log_index, refunded, reversed_by FROM journal $t ORDER BY log_index DESC
 SELECT * FROM pending_changes $t
 SELECT * FROM pending_changes $t WHERE log_index > 300
@@ -324,6 +336,7 @@ func TestHistoryTablesAgreeWithTheLog(t *testing.T) {
 		l, e := historyLedger(t, historyBooks(2+seed, juno.RulesVersion()-2*uint8(seed), 1200))
 		checkHistoryQueries(t, l)
 		checkQueries(t, e, []queryCase{
+			{"SELECT count(*) > 0 FROM journal WHERE captures_actor <> actor", "1"},
 			{"SELECT count(DISTINCT event) >= 5 FROM pending_changes", "1"},
 			{"SELECT count(*) > 3 FROM journal WHERE refunded > 0 AND reversed_by IS NULL", "1"},
 		})
