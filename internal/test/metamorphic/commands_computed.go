@@ -152,8 +152,12 @@ func (d *draw) onDivisibleHold(
 func (d *draw) captureProrata() command {
 	keep := oneOf(d.Rand, "", " keep")
 	apply := func(m *model, of, as entryName, shares []posting) bool {
-		return m.holds[of].holder == as.client &&
-			m.capture(of, as, portion{postings: shares}, keep != "")
+		before := m.holds[of]
+		ok := before.holder == as.client && m.capture(of, as, portion{postings: shares}, keep != "")
+		// The ledger keeps a side that is used up, and the model has no postings of zero.
+		left := len(m.holds[of].postings)
+		m.undecided = m.undecided || ok && 0 < left && left < len(before.postings)
+		return ok
 	}
 	return d.onDivisibleHold("Capture", keep, apply)
 }

@@ -2,12 +2,16 @@ package metamorphic
 
 import (
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"maps"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"juno/internal/health/diagnosis"
 )
 
 // read is a call of a subcommand that must not write. In its arguments DIR is the directory, NEW an
@@ -98,6 +102,10 @@ func (w *world) runRead(r read, path string) {
 	}
 	log, written := logDigests(path), w.newPath("output")
 	text, err := w.execute(w.program, w.arguments(r, path, written)...)
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok && r.args[0] == "status" &&
+		w.hasOldRules() && exit.ExitCode() == int(diagnosis.ExitOldRules) {
+		err = nil // The status asks for the upgrade, and nothing else is wrong.
+	}
 	if complete || !r.mayFail {
 		check(err)
 	}
