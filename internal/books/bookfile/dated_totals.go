@@ -2,7 +2,9 @@ package bookfile
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
+	"strings"
 )
 
 // settleDatedTotals finds the rows of a statement that have a date but are totals, and excludes
@@ -53,18 +55,8 @@ func (f *File) settleDatedTotals() error {
 	if err := t.run(); err != nil {
 		return err
 	}
-	for _, u := range t.unclear {
-		fault := f.Errorf(Cell{u.index, noColumn}, "%s; %s", u.cause, postOrSkip)
-		switch {
-		case f.options.balanceRows == "skip":
-			f.kinds[u.index] = textRow
-			f.note("line %d is not posted: --balance-rows skips it", u.line)
-		case t.names[u.index] >= maybeTotal || slices.Contains(f.kinds, totalRow) ||
-			f.has(roleBalance) && !isChecked(u.index):
-			return fault
-		default:
-			f.unlessBalanced = cmp.Or(f.unlessBalanced, fault)
-		}
+	if err := t.settleUnclear(isChecked); err != nil {
+		return err
 	}
 	// checkTotals must not compare these rows again, because it knows only undated totals.
 	for _, r := range t.totals {
@@ -74,6 +66,79 @@ func (f *File) settleDatedTotals() error {
 	}
 	f.order = slices.DeleteFunc(f.order, func(i int32) bool { return f.kinds[i] != dataRow })
 	return nil
+}
+
+// settleUnclear refuses the rows that may be totals as well as transactions, or leaves them to the
+// balances. isChecked reports whether running balances check a row.
+//
+// --balance-rows skip does not decide about a row with an ordinary text. The option may stand in a
+// rules file, and in some later statement a payment equals a sum by chance.
+func (t *totalSearch) settleUnclear(isChecked func(index int) bool) error {
+	var r row
+	var left []unclearTotal
+	var texts []string
+	skips, ordinary := t.options.balanceRows == "skip", false
+	for _, u := range t.unclear {
+		if err := t.rows.read(u.index, &r); err != nil {
+			return err
+		}
+		text := t.labelCell(&r)
+		isOrdinary := text != "" && t.names[u.index] < maybeTotal
+		switch {
+		case t.kinds[u.index] == skippedRow:
+		case skips && !isOrdinary:
+			t.kinds[u.index] = textRow
+			t.note("line %d is not posted: --balance-rows skips it", u.line)
+		default:
+			left, texts, ordinary = append(left, u), append(texts, text), ordinary || isOrdinary
+		}
+	}
+	remedy := postOrSkip
+	if ordinary {
+		remedy = "give --balance-rows post if it is a transaction, or else " + skipRemedy(texts...)
+		if skips {
+			remedy += "; --balance-rows skip leaves out no row with an ordinary text, and with " +
+				"post, the rows that it does leave out need skip rules too"
+		}
+	}
+	fault := func(u unclearTotal) error {
+		return t.Errorf(Cell{u.index, noColumn}, "%s; %s", u.cause, remedy)
+	}
+	for _, u := range left {
+		if t.names[u.index] >= maybeTotal || slices.Contains(t.kinds, totalRow) ||
+			t.has(roleBalance) && !isChecked(u.index) {
+			return fault(u)
+		} else if t.unlessBalanced == nil {
+			t.unlessBalanced = fault(u)
+		}
+	}
+	return nil
+}
+
+// labelCell returns the first cell that describes a row, or "".
+func (f *File) labelCell(r *row) string {
+	for _, i := range slices.Concat(f.texts, f.foundTexts, []int{f.at[roleType]}) {
+		if cell := r.raw(i); cell != "" {
+			return cell
+		}
+	}
+	return ""
+}
+
+var digitRun = regexp.MustCompile(`\d+`)
+
+// skipRemedy names the rule that skips the rows with some texts. It fits any number in them, so
+// that it also serves the next statement.
+func skipRemedy(texts ...string) string {
+	var patterns []string
+	for _, text := range texts {
+		if text = strings.ReplaceAll(regexp.QuoteMeta(text), "\n", `\n`); text != "" {
+			patterns = append(patterns, "^"+digitRun.ReplaceAllLiteralString(text, `\d+`)+"$")
+		}
+	}
+	slices.Sort(patterns)
+	pattern := cmp.Or(strings.Join(slices.Compact(patterns), "|"), "PATTERN")
+	return `add the line "skip ` + pattern + `" to --rules`
 }
 
 const postOrSkip = "give --balance-rows post if it is a transaction, or --balance-rows skip"

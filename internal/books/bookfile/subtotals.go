@@ -83,11 +83,15 @@ func (t *totalSearch) findSubtotals() error {
 			least = columnEvidenceMin
 		}
 		found, err := t.flagEitherOrder(rows, least)
-		// A payment and its refund can follow the members that add up to a subtotal already.
-		if n := len(rows); !found && err == nil {
-			if rows = withoutCancelling(rows); len(rows) < n {
-				found, err = t.flagEitherOrder(rows, least)
+		// A payment and its refunds can follow the members that add up to a subtotal already. Some
+		// of them may also cancel the subtotal itself, so they are sought from either end.
+		for try := 0; try < 2 && !found && err == nil; try++ {
+			kept := withoutCancelling(rows)
+			if len(kept) == len(rows) {
+				break
 			}
+			found, err = t.flagEitherOrder(kept, least)
+			slices.Reverse(rows)
 		}
 		if found && k == 0 || err != nil {
 			return err
@@ -96,14 +100,22 @@ func (t *totalSearch) findSubtotals() error {
 	return nil
 }
 
-// withoutCancelling removes the neighbouring rows that cancel each other, in place.
+// withoutCancelling returns the rows without each run of neighbours that adds up to zero.
 func withoutCancelling(rows []term) []term {
-	kept := rows[:0]
+	kept, sum := make([]term, 0, len(rows)), uint64(0)
+	// passed has the running sums before each kept row. One of them recurs after such a run.
+	passed := make(map[uint64]struct{}, len(rows))
 	for _, x := range rows {
-		if n := len(kept); n > 0 && kept[n-1].print+x.print == 0 {
-			kept = kept[:n-1]
-		} else {
-			kept = append(kept, x)
+		passed[sum] = struct{}{}
+		kept, sum = append(kept, x), sum+x.print
+		if _, recurs := passed[sum]; !recurs {
+			continue
+		}
+		for back := sum; ; {
+			back, kept = back-kept[len(kept)-1].print, kept[:len(kept)-1]
+			if delete(passed, back); back == sum {
+				break
+			}
 		}
 	}
 	return kept

@@ -246,8 +246,17 @@ func (f *File) surveyData(r *row) error {
 // timeAlone matches a time without a date. Excel saves 2026-11-25 20:42:42.401 as 42:42.4.
 var timeAlone = regexp.MustCompile(`^\d\d?(:\d\d){1,2}([.,]\d+)?$`)
 
-const undatedHint = "; give the row a date if it is a transaction, or --balance-rows skip if it " +
-	"is a total"
+// undatedHint returns the remedies for a row with an amount and without a date.
+func (f *File) undatedHint(r *row) string {
+	// The columns of the description are not chosen yet, so the longest text stands for the row.
+	label := ""
+	for _, cell := range r.cells {
+		if len(cell) > len(label) && kindOfCell(cell) == textCell {
+			label = cell
+		}
+	}
+	return "; give the row a date if it is a transaction, or else " + skipRemedy(label)
+}
 
 // surveyRow adds the date, the numbers and the possible directions of a row to the surveys of their
 // columns. It fails for a cell that cannot be a date or a number. A row may lack its date only if
@@ -268,11 +277,11 @@ func (f *File) surveyRow(r *row) error {
 	} else if cell != "" {
 		hint := f.roleHint(f.at[roleDate])
 		if len(f.order) > 1 && !isDigit(r.text(f.at[roleDate])[0]) {
-			hint = undatedHint
+			hint = f.undatedHint(r)
 		}
 		return f.fault(r, f.at[roleDate], "not a date%s", hint)
 	} else if f.undated = true; r.raw(f.at[roleAccount]) == "" {
-		return f.fault(r, f.at[roleDate], "the date is missing"+undatedHint)
+		return f.fault(r, f.at[roleDate], "the date is missing%s", f.undatedHint(r))
 	}
 	for _, i := range f.money {
 		if cell := r.raw(i); !isBlank(cell) {

@@ -55,6 +55,12 @@ func TestSummariesAreNeverData(t *testing.T) {
 		{pivot + "Kopā,220\n", members},
 		{pivot, members},
 		{pivot + "Ed,5\nFay,-5\n", members + "|Ed 5|Fay -5"},
+		{pivot + "Ed,5\nFay,4\nGus,-9\n", members + "|Ed 5|Fay 4|Gus -9"},
+		{
+			"who,amount\nNorth,100\nAnn,100\nEd,-200\nFay,120\nGus,80\n" +
+				"South,70\nCy,30\nDi,40\n",
+			"Ann 100|Ed -200|Fay 120|Gus 80|Cy 30|Di 40",
+		},
 		{"who,amount\nAnn,100\nBob,50\nNorth,150\nCy,30\nDi,40\nSouth,70\n", members},
 		{"who,amount\nAll,220\n" + pivot[11:], members},
 		{"who,amount\nAll,220\nAnn,100\nBob,50\nCy,30\nDi,40\n", members},
@@ -121,6 +127,28 @@ func TestSumsByChanceAreData(t *testing.T) {
 	}
 }
 
+// skipRuleOf returns the line for the rules file that a refusal names, or "".
+func skipRuleOf(refusal string) string {
+	return strings.Trim(regexp.MustCompile(`"skip [^"]*"`).FindString(refusal), `"`)
+}
+
+// A rules file applies to every later statement, where a payment can equal a sum by chance.
+func TestBalanceRowsSkipDropsNoOrdinaryRow(t *testing.T) {
+	const options = bank + "; currency EUR; balance-rows skip"
+	const rows = "Date,Payee,Amount,Balance\n2026-01-05,A,1.10,%s\n2026-01-06,B,2,\n" +
+		"2026-01-07,C,4,\n2026-01-08,%s,7.10,%s\n"
+	for text, want := range map[string]string{
+		fmt.Sprintf(rows, "", "Baker", ""):         "refused: line 5",
+		fmt.Sprintf(rows, "", "Total Fitness", ""): "refused: line 5",
+		fmt.Sprintf(rows, "1.10", "D", "14.20"):    `2026-01-08 "D"`,
+		fmt.Sprintf(rows, "", "", ""):              "line 5 is not posted",
+	} {
+		if got := describe(t, []byte(text), options); !strings.Contains(got, want) {
+			t.Errorf("%q: %s", text, got)
+		}
+	}
+}
+
 func TestImportsPostNoSummary(t *testing.T) {
 	const options = bank + "; currency EUR"
 	const two = "Date,Payee,Note,Amount\n2026-01-05,A,x,100\n2026-01-09,B,y,200\n"
@@ -132,11 +160,9 @@ func TestImportsPostNoSummary(t *testing.T) {
 		two + "2026-01-10,C,z,7\n2026-01-31,Kopā,z,307\n":        3,
 		two + "2026-01-31,North total,z,300\n2026-02-01,C,z,7\n": 3,
 	} {
-		if got := describe(t, []byte(text), options); !strings.Contains(got, postOrSkip) {
-			t.Errorf("%q is read as\n%s", text, got)
-		}
-		for action, want := range map[string]int{"skip": want, "post": want + 1} {
-			given := optionsOf(t, options+"; balance-rows "+action)
+		rule := skipRuleOf(describe(t, []byte(text), options))
+		for action, want := range map[string]int{rule: want, "balance-rows post": want + 1} {
+			given := optionsOf(t, options+"; "+action)
 			entries, _, err := entriesOf([]byte(text), given)
 			if len(entries) != want {
 				t.Errorf("%q with %s: %d entries, %v", text, action, len(entries), err)
@@ -161,6 +187,7 @@ func TestImportsAndTablesFindTheSameUnnamedTotals(t *testing.T) {
 		"A,10;B,25;Kopā,35;C,7;D,5;Kopā,47;E,4",
 		"Kopā,35;A,10;B,25;Kopā,12;C,7;D,5",
 		"A,-1;B,-2;C,9;Kopā,-3;Kopā,9",
+		"Kopā 1,35;A,10;B,25;C,3;D,4;E,-7;Kopā (2),12;F,7;G,5",
 		"A,10;B,25;Kopā,35;C,7;D,5;Kopā,12;Kopā viss,47",
 	} {
 		text, want := "Date,Payee,Amount\n", 0
@@ -170,10 +197,8 @@ func TestImportsAndTablesFindTheSameUnnamedTotals(t *testing.T) {
 				want++
 			}
 		}
-		if got := describe(t, []byte(text), options); !strings.Contains(got, postOrSkip) {
-			t.Errorf("%s is imported as\n%s", rows, got)
-		}
-		entries, _, err := entriesOf([]byte(text), optionsOf(t, options+"; balance-rows skip"))
+		rule := skipRuleOf(describe(t, []byte(text), options))
+		entries, _, err := entriesOf([]byte(text), optionsOf(t, options+"; "+rule))
 		isTotal := func(e Entry) bool { return strings.HasPrefix(e.Memo, "Kopā") }
 		if len(entries) != want || slices.ContainsFunc(entries, isTotal) {
 			t.Errorf("%s with skip: %d entries, %v", rows, len(entries), err)
@@ -194,7 +219,7 @@ func TestBalancesDecideAboutUnnamedTotals(t *testing.T) {
 		"114.20\n": false, "\n2026-02-01,D,1,115.20\n": false,
 	} {
 		got := describe(t, []byte(rows+end), bank+"; currency EUR")
-		if strings.Contains(got, postOrSkip) != refused ||
+		if (skipRuleOf(got) != "") != refused ||
 			strings.Contains(got, "refused") != refused {
 			t.Errorf("%q: %s", end, got)
 		}
@@ -205,8 +230,11 @@ func TestAnUndatedRowHasARemedy(t *testing.T) {
 	const options = bank + "; currency EUR"
 	const two = "Date,Payee,Amount\n2026-01-05,A,100\n2026-01-09,B,200\n"
 	for _, c := range [][3]string{
-		{two + ",Kopā,300\n", "", "--balance-rows skip if it is a total"},
-		{two + "Kopā,,300\n", "", "--balance-rows skip if it is a total"},
+		{two + ",Kopā,300\n", "", `"skip ^Kopā$"`},
+		{two + "Kopā,,300\n", "", `"skip ^Kopā$"`},
+		{two + "Kopā,,300\n", "; skip ^Kopā$", "line 4 is skipped by a rule"},
+		{two + ",Minimum payment,25\n", "", `"skip ^Minimum payment$"`},
+		{two + ",Due by 25 Feb. (min),25\n", "", `"skip ^Due by \d+ Feb\. \(min\)$"`},
 		{two + ",Kopā,300\n", "; balance-rows skip", `"B"`},
 		{two + "Kopā,,300\n2026-01-10,C,7\n", "; balance-rows skip", `"C"`},
 		{two + ",Tea,5\n", "; balance-rows skip", `give it a date, or add a line "skip PATTERN"`},

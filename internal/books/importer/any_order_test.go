@@ -163,7 +163,7 @@ func TestTheBooksEqualABankWithoutRunningBalances(t *testing.T) {
 			// them.
 			remedies, subtotals := map[string]string{}, random.IntN(2) == 0
 			if subtotals {
-				remedies["--balance-rows skip"] = "; balance-rows skip"
+				remedies[`"skip ^Kopā$"`] = "; skip ^Kopā$"
 			}
 			if from == 0 {
 				remedies["may include later rows"] = "; post-opening; balance " +
