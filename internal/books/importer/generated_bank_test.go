@@ -26,10 +26,12 @@ type generatedBank struct {
 // bankDays is the length of the bank's history.
 const bankDays = 48
 
-func generateBank(random *rand.Rand) *generatedBank {
+func generateBank(random *rand.Rand) *generatedBank { return generateDays(random, bankDays) }
+
+func generateDays(random *rand.Rand, days int) *generatedBank {
 	bank := &generatedBank{opening: []int{0, 60000, 123456, -4000}[random.IntN(4)]}
 	shops := []string{"Bakery Roth", "Fuel station", "Corner shop", "Book store", "Pharmacy"}
-	for day := range bankDays {
+	for day := range days {
 		add := func(cents int, text string) {
 			bank.rows = append(bank.rows, posted{day, cents, text})
 		}
@@ -47,6 +49,21 @@ func generateBank(random *rand.Rand) *generatedBank {
 		}
 	}
 	return bank
+}
+
+// generateTransfers adds transfers in both directions to two accounts, each with an amount of its
+// own. It returns the days on which each was sent and received.
+func generateTransfers(random *rand.Rand, pair [2]*generatedBank, days int) (spans [][2]int) {
+	for day := random.IntN(9); day < days-3; day += 1 + random.IntN(20) {
+		from, cents, span := random.IntN(2), 20000+137*day, [2]int{day, day + random.IntN(3)}
+		for side, cents := range []int{-cents, cents} {
+			bank := pair[(from+side)%2]
+			bank.rows = slices.Insert(bank.rows, bank.firstOf(span[side]),
+				posted{span[side], cents, "Transfer"})
+		}
+		spans = append(spans, span)
+	}
+	return spans
 }
 
 // before returns the balance before the row with an index.

@@ -36,15 +36,39 @@ func (c *checker) changeOf(g *register) juno.Amount {
 	return sum
 }
 
+// leadsUp reports whether the file, which has the account's new opening balance o, leads up to the
+// later statements, even if some of its rows are in the books already.
+func (g *register) leadsUp(o *opening) bool {
+	if len(g.book.Statements) == 0 || !g.book.Statements[0].HasBalance {
+		return len(o.withdrawn) > 0 && o.withdrawn[0].ownAmount().Equal(g.closing)
+	}
+	next := g.book.Statements[0]
+	if len(o.withdrawn) > 0 && next.Opening.Equal(g.closing) {
+		return true
+	}
+	// sum is what the books will have before the next statement, whether or not the opening entry
+	// of that statement has left out the transfers.
+	sum := g.postedThrough(lastDate)
+	if o.arrived != nil {
+		sum = plus(sum, *o.arrived)
+	}
+	for _, it := range g.items {
+		if it.Matched && !it.stated() && it.Source != "" {
+			sum = plus(sum, it.Amount)
+		}
+	}
+	// Without an opening entry, one that was booked by hand may stand for the file's rows.
+	replaces := o.older || len(o.standing) == 0 && !slices.ContainsFunc(g.items, (*item).isByHand)
+	return replaces && g.from < next.From && next.Opening.Equal(sum)
+}
+
 // checkLaterBalances refuses an import that changes a confirmed balance which the file's own
 // balance does not cover.
 func (c *checker) checkLaterBalances(g *register) error {
 	o := c.openings[g.flowKey]
 	var standing []*entry
 	switch {
-	// A file that ends with the withdrawn balance leads up to the later statements, even if some
-	// of its rows are in the books already.
-	case o != nil && len(o.withdrawn) > 0 && o.withdrawn[0].ownAmount().Equal(g.closing):
+	case o != nil && o.oldest && g.leadsUp(o):
 		return nil
 	case o != nil:
 		standing = o.standing

@@ -2,6 +2,7 @@ package importer
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -32,11 +33,12 @@ type opening struct {
 	// standing has the opening entries that are neither reversed nor withdrawn, by date.
 	standing []*entry
 
-	// planned says that the file's opening balance is to become the account's. older says that the
-	// file certainly begins before a standing opening entry.
-	planned, older bool
-	redated        bool     // the file has the standing entry's amount for an earlier day
-	withdrawn      []*entry // the standing entries that the import takes back
+	// oldest says that the file's opening balance is to become the account's, and planned that this
+	// needs an entry or a withdrawal.
+	oldest, planned bool
+	older           bool     // the file certainly begins before a standing opening entry
+	redated         bool     // the file has the standing entry's amount for an earlier day
+	withdrawn       []*entry // the standing entries that the import takes back
 	// postponed says that the entry is to be planned only if the books differ without it.
 	postponed bool
 	// needsFlag says that only --post-opening is lacking.
@@ -176,6 +178,7 @@ func (c *checker) planOpening(key flowKey, o *opening, balance *bookfile.Opening
 	if round != 0 {
 		return false
 	}
+	o.oldest = true
 	o.planned, o.withdrawn = balance.Amount.Sign() != 0 || len(o.standing) > 0, o.standing
 	return true
 }
@@ -278,38 +281,48 @@ func (c *checker) planWithdrawals() error {
 		if o == nil {
 			continue
 		}
+		money := func(a juno.Amount) string { return bookfile.Money(a, g.currency) }
 		if p := o.entry.Postings; o.planned && p[0].Amount.Sign() != 0 {
-			note := fmt.Sprintf("the opening balance of %s is %s on %s",
-				g.account, bookfile.Money(p[0].Amount, g.currency), o.entry.Date)
+			stated, why := p[0].Amount, ""
 			if o.arrived != nil {
-				note += ", apart from " + bookfile.Money(*o.arrived, g.currency) +
-					" of earlier transfers that the books have already"
+				stated = plus(stated, *o.arrived)
+				why = fmt.Sprintf("; %s is posted, because the books already have %s of earlier "+
+					"transfers", money(p[0].Amount), money(*o.arrived))
 			}
-			c.Notes = append(c.Notes, note)
+			c.Notes = append(c.Notes, fmt.Sprintf("the opening balance of %s is %s on %s%s",
+				g.account, money(stated), o.entry.Date, why))
 		}
 		for _, s := range o.withdrawn {
-			if err := c.planWithdrawal(g, o, s); err != nil {
+			if _, err := c.planWithdrawal(g.flowKey, o, s, "an older statement"); err != nil {
 				return err
 			}
+			c.Notes = append(c.Notes, fmt.Sprintf("the opening entry of %s on %s is taken back, "+
+				"because the file begins earlier", money(s.ownAmount()), s.date))
 		}
 	}
-	return nil
+	return c.planOtherOpenings()
 }
 
 // planWithdrawal plans the entry that takes back the opening entry s, from the account to which
-// --recategorize may have moved it.
-func (c *checker) planWithdrawal(g *register, o *opening, s *entry) error {
+// --recategorize may have moved it. It returns that account. cause ends the entry's memo.
+func (c *checker) planWithdrawal(key flowKey, o *opening, s *entry, cause string) (string, error) {
 	moves, err := c.books.loadMoves()
 	if err != nil {
-		return err
+		return "", err
 	}
-	e := o.entry.Clone()
-	e.Date, e.Tags = bookfile.Date(s.date), nil
-	e.Memo = "Opening balance replaced by an older statement"
-	e.Reference = o.freeReference(g.openingReference() + imports.MovedSuffix)
-	own, other := e.Postings[0], e.Postings[0]
-	own.Amount = s.ownAmount().Neg()
-	other.Account, other.Amount = otherAccount(s, moves), s.ownAmount()
+	e := bookfile.Entry{Date: bookfile.Date(s.date), Memo: "Opening balance replaced by " + cause}
+	e.Reference = o.freeReference(key.openingReference() + imports.MovedSuffix)
+	counter := otherAccount(s, moves)
+	return counter, c.planOpeningEntry(o, &e, s.ownAmount().Neg(), counter)
+}
+
+// planOpeningEntry gives e the postings that add an amount to the balance of o, and plans it after
+// the file's rows.
+func (c *checker) planOpeningEntry(
+	o *opening, e *bookfile.Entry, amount juno.Amount, counter string,
+) error {
+	own, other := o.entry.Postings[0], o.entry.Postings[0]
+	own.Amount, other.Account, other.Amount = amount, counter, amount.Neg()
 	e.Postings = []bookfile.Posting{own, other}
 	for i := range e.Postings {
 		if err := c.checkPosting(&e.Postings[i]); err != nil {
@@ -317,22 +330,22 @@ func (c *checker) planWithdrawal(g *register, o *opening, s *entry) error {
 		}
 	}
 	var st journal.Statement
-	c.statement(&e, &st)
-	c.follow(&e, &st, nil)
+	c.statement(e, &st)
+	c.follow(e, &st, nil)
 	c.withdrawals = append(c.withdrawals, st.String())
 	o.stored = append(o.stored, &entry{usedAt: usedAt{reference: e.Reference}})
-	c.Notes = append(c.Notes, fmt.Sprintf("the opening balance of %s on %s is taken back, because "+
-		"the file begins earlier", bookfile.Money(other.Amount, g.currency), s.date))
 	return nil
 }
 
 // openingRemedy ends the error about a balance that differs before the file's first row. It says
 // how to post the difference as the opening balance, unless the account evidently has one.
 func (c *checker) openingRemedy(g *register) string {
-	o := c.openings[g.flowKey]
+	o, transit := c.openings[g.flowKey], c.transitRemedy(g)
 	switch {
 	case c.options.purpose == reconciling:
 		return "; juno import posts the opening balance of an account's oldest statement"
+	case o != nil && len(o.standing) > 0 && transit != "":
+		return "; " + transit
 	case o == nil || len(o.standing) > 0 || c.books.wasConfirmed(g.flowKey):
 		return ""
 	case o.needsFlag && g.version == 0:
@@ -350,14 +363,20 @@ func (c *checker) openingRemedy(g *register) string {
 		open := c.openStatement(e.Postings[1].Account)
 		text = open.String() + "; " + text
 	}
-	return "; the account has no opening balance, and " + cmp.Or(c.transitRemedy(g), "if") +
+	if transit != "" {
+		transit += ", or, if it had arrived and"
+	}
+	return "; the account has no opening balance, and " + cmp.Or(transit, "if") +
 		" nothing else is missing, run: " + text
 }
 
-// addWithdrawals adds to an undo the withdrawals of its opening entries, which a later import of an
-// older statement has posted. They would otherwise take back money that the books lack.
+// addWithdrawals adds to an undo the withdrawals of its opening entries, which later imports have
+// posted. They would otherwise take back money that the books lack. An opening entry that the
+// import of another account has put in the place of such an entry goes too.
 func (u *undoing) addWithdrawals() error {
-	for _, s := range u.entries {
+	own := slices.Clone(u.entries)
+	for i := 0; i < len(u.entries); i++ {
+		s := u.entries[i]
 		key := flowKey{s.postings[0].Account, s.postings[0].Currency}
 		if !isOpening(s.reference) || s.isWithdrawal(key) {
 			continue
@@ -366,14 +385,29 @@ func (u *undoing) addWithdrawals() error {
 		if err != nil {
 			return err
 		}
-		for _, w := range stored {
-			switch r := u.books.runAt(w.index, w.actor); {
-			case r == nil || w.reversedBy != 0 || !w.isWithdrawal(key) || !w.cancels(s):
-			case w.actor != u.books.client:
-				return fmt.Errorf("import %s has replaced its opening balance: undo that first, "+
-					"with --as %s", r.id, signerOf(w.actor))
-			default:
-				u.entries = append(u.entries, w)
+		at := slices.IndexFunc(stored, func(w *entry) bool {
+			return w.reversedBy == 0 && w.isWithdrawal(key) && w.cancels(s) &&
+				u.books.runAt(w.index, w.actor) != nil
+		})
+		if at < 0 {
+			continue
+		}
+		w := stored[at]
+		r := u.books.runAt(w.index, w.actor)
+		replaced := fmt.Sprintf("import %s has replaced its opening entry of %s: undo that first",
+			r.id, key.account)
+		switch {
+		case w.actor != u.books.client:
+			return fmt.Errorf("%s, with --as %s", replaced, signerOf(w.actor))
+		// The undo would bring back an earlier opening entry beside that of the later import.
+		case slices.ContainsFunc(own, func(e *entry) bool { return e.isWithdrawal(key) }):
+			return errors.New(replaced)
+		}
+		u.entries = append(u.entries, w)
+		for _, next := range stored[at+1:] {
+			if next.reversedBy == 0 && !next.isWithdrawal(key) && !r.isOf(key.account) &&
+				u.books.runAt(next.index, next.actor) == r {
+				u.entries = append(u.entries, next)
 			}
 		}
 	}

@@ -128,6 +128,11 @@ func (it *item) stated() bool { return it.Status >= imports.Posted }
 // isOpen reports whether the item stays open after the import.
 func (it *item) isOpen() bool { return it.Status == imports.Open && !it.Matched }
 
+// isByHand reports whether the item stands, no import has posted it, and no row accounts for it.
+func (it *item) isByHand() bool {
+	return !it.Matched && !it.stated() && it.Reversed == 0 && it.Source == ""
+}
+
 func (it *item) claimKey() usedAt {
 	return (&entry{usedAt: usedAt{it.Index, it.Reference}, statement: it.Entry}).claimKey()
 }
@@ -170,17 +175,21 @@ func (c *checker) eachRow(visit func(*register, *bookfile.Entry, int) error) err
 func (c *checker) registerOf(account, currency string) *register {
 	g := c.registers[flowKey{account, currency}]
 	if g == nil {
-		g = &register{
-			flowKey: flowKey{strings.Clone(account), strings.Clone(currency)},
-			first:   lastDate, returns: lastDate, rebooked: map[string][]*item{},
-			lastPosted: map[transferKey]journal.Date{},
-			missingOn:  map[journal.Date]int{}, missingSums: map[journal.Date]juno.Amount{},
-		}
-		g.book = imports.NewBook(g.account, g.currency)
-		for _, r := range c.books.runs {
-			g.book.AddImport(r.origin(), r.statements)
-		}
+		g = c.newRegister(flowKey{strings.Clone(account), strings.Clone(currency)})
 		c.registers[g.flowKey], c.registerList = g, append(c.registerList, g)
+	}
+	return g
+}
+
+func (c *checker) newRegister(key flowKey) *register {
+	g := &register{
+		flowKey: key, first: lastDate, returns: lastDate, rebooked: map[string][]*item{},
+		lastPosted: map[transferKey]journal.Date{},
+		missingOn:  map[journal.Date]int{}, missingSums: map[journal.Date]juno.Amount{},
+	}
+	g.book = imports.NewBook(g.account, g.currency)
+	for _, r := range c.books.runs {
+		g.book.AddImport(r.origin(), r.statements)
 	}
 	return g
 }
@@ -293,7 +302,7 @@ func (c *checker) loadRegister(g *register) error {
 	if err != nil {
 		return err
 	}
-	from := min(g.book.From(), g.first)
+	from := c.firstDayOf(g)
 	g.lost = !c.books.followsSnapshot(bookfile.Date(from))
 	near := selection{
 		from: addDays(g.first, -c.options.days()), to: addDays(g.last, c.options.days()),
@@ -345,6 +354,16 @@ func (c *checker) loadRegister(g *register) error {
 	g.findAgreed()
 	c.withdrawOpenings(g)
 	return cmp.Or(err, g.book.Err)
+}
+
+// firstDayOf returns the first day whose entries a register needs. An opening entry must account
+// for all earlier transfers, however old they are.
+func (c *checker) firstDayOf(g *register) journal.Date {
+	o := c.openings[g.flowKey]
+	if o != nil && o.oldest && c.books.followsSnapshot(bookfile.Date(firstDate)) {
+		return firstDate
+	}
+	return min(g.book.From(), g.first)
 }
 
 func byDay(a, b *item) int {

@@ -98,7 +98,8 @@ func TestAFirstStatementFollowsATransfer(t *testing.T) {
 		return b
 	}
 	b, file := funded(), march("10,Fee,-1,5499;28,Interest,6,5505")
-	b.want(file, ofBank, "3 added…5000.00 USD…500.00 USD of earlier transfers")
+	b.want(file, ofBank, "3 added…is 5500.00 USD on 2025-03-10; 5000.00 USD is posted, because "+
+		"the books already have 500.00 USD of earlier transfers")
 	b.want(file, ofBank, "0 added…books agree")
 	b.wantOn("10", "5499")
 	b.wantOn("31", "5505")
