@@ -27,8 +27,14 @@ func (c *checker) earlierTransfers(g *register) []*item {
 	}
 	return without(g.items, func(it *item) bool {
 		return it.Matched || it.stated() || it.Reversed != 0 || it.Source == "" ||
-			it.Date > g.from || it.Date == g.from && (it.line != nil || c.mayArrive(g, it.Date))
+			it.Date > g.from || it.Date == g.from && c.isDoubtful(g, it)
 	})
+}
+
+// isDoubtful reports whether a transfer may not have arrived before the file. One that resembles a
+// row may have arrived with that row, unless the user has decided otherwise.
+func (c *checker) isDoubtful(g *register, it *item) bool {
+	return it.line != nil && !it.overruled || c.mayArrive(g, it.Date)
 }
 
 // mayArrive reports whether a transfer of some day may still arrive after all known statements.
@@ -51,8 +57,7 @@ func (c *checker) findArrived() map[flowKey]juno.Amount {
 	arrived := map[flowKey]juno.Amount{}
 	for _, g := range c.registerList {
 		o, all := c.openings[g.flowKey], c.earlierTransfers(g)
-		// A transfer that resembles a row may have arrived with that row.
-		isDoubtful := func(it *item) bool { return it.line != nil || c.mayArrive(g, it.Date) }
+		isDoubtful := func(it *item) bool { return c.isDoubtful(g, it) }
 		if o != nil && o.oldest && len(all) > 0 && !slices.ContainsFunc(all, isDoubtful) {
 			arrived[g.flowKey] = sumOf(all)
 		}
