@@ -80,7 +80,7 @@ func (i *importer) interimPath() string { return filepath.Join(i.path, interim.S
 func (i *importer) loadRecent(ctx context.Context, source *salvage.Recent) error {
 	s, err := source.Open(ctx)
 	if s == nil {
-		return errors.Join(errors.New("it cannot be read"), err)
+		return cmp.Or(err, errors.New("the export has been replaced"))
 	}
 	defer s.Close()
 	space, err := intake.NewSpaceLimit(i.fsys, i.path)

@@ -13,6 +13,7 @@ import (
 	"juno/internal/health"
 	"juno/internal/recovery/salvage"
 	"juno/internal/storage/archivefile"
+	"juno/internal/storage/interim"
 	"juno/internal/sys/inodes"
 )
 
@@ -89,6 +90,10 @@ func (l *Ledger) historyReport() juno.HistoryReport {
 	}
 	if l.awaitsHistory(l.db()) {
 		h.Rebuild = fmt.Sprintf("at entry %d of %d", l.backfill.reached.Load(), l.Head().Index)
+	}
+	if l.reader != nil && l.isRestored(l.db()) &&
+		!interim.Read(l.dir.Path).IsRunning(heartbeatLost) {
+		h.Rebuild = "but paused until you start a gateway or run: juno scrub " + l.dir.Path
 	}
 	// A damaged file counts as if nothing were archived.
 	noted, _ := l.dir.Archived()

@@ -188,6 +188,9 @@ func (p *promotion) leaveArchive(ctx context.Context, l *embedded.Ledger) error 
 		return err
 	}
 	if stays {
+		fmt.Fprintf(p.c.Err, "note: nothing archives %s until you give its gateway --archive, or "+
+			"run: juno archive %[1]s --to %s --follow\n", shellWord(p.path),
+			shellWord(salvage.NameOf(guard.Archive)))
 		state.Ended = state.Binds()
 		return state.Write(vfs.OS{}, p.path)
 	}

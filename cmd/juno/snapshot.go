@@ -49,8 +49,8 @@ var snapshotVerb = cli.Verb{
   juno snapshot export books books.juno --whole      all history
   juno snapshot export books books.juno --whole --with-snapshot
 
---with-snapshot attaches a signed snapshot to the whole history. The file is then about two and a
-half times as large, and a restore with the node's key takes payments several times sooner.
+--with-snapshot attaches a signed snapshot to the whole history. The file grows by the size of the
+compressed state, and a restore with the node's key takes payments sooner.
 `,
 			Setup: setupExportLedger,
 		},

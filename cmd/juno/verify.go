@@ -253,7 +253,11 @@ func (v *verifyCall) check(
 func (v *verifyCall) verdict(
 	ctx context.Context, c cli.Console, kind pathKind, path string, o files.Options,
 ) (*verify.Verdict, error) {
-	bar := startPhase(c, "verifying")
+	label := "verifying, KiB"
+	if salvage.KindOf(path) == salvage.Archive {
+		label = "verifying, entries"
+	}
+	bar := startPhase(c, label)
 	o.Progress = func(done, total int64) { bar.report(int(done>>10), int(total>>10)) }
 	verdict, err := v.verifyPath(ctx, c, kind, path, o)
 	bar.stop()

@@ -142,7 +142,8 @@ func (l *Local) Status(ctx context.Context) ([]juno.Fact, error) {
 		facts = append(facts, text("halted", "yes"))
 	}
 	if r.DeadlinesHeld {
-		facts = append(facts, text("deadlines", "held, until juno resume"))
+		facts = append(facts, text("deadlines",
+			"held, until juno resume (after a takeover, with --release-deadlines)"))
 	}
 	// If another directory has replaced this one, Storage.Damage has the reason for the fence
 	// that keeps this directory from writing.
