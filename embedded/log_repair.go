@@ -234,9 +234,14 @@ func (l *Ledger) checkTail(o *Options) error {
 	// alone is the remedy for a node that is not one voter among several.
 	alone := l.tailRemedy() + "put the log back from a copy"
 	if damage := l.log.wal().Damage(); len(damage) > 0 {
-		err = l.explainDamage(err, damage)
-		alone = "or " + cmp.Or((&wal.CorruptError{Reason: damage[0].Reason}).Remedy(),
+		alone = cmp.Or((&wal.CorruptError{Reason: damage[0].Reason}).Remedy(),
 			"put the log back from a copy")
+		// Sources can settle the end of a log only for the only voter.
+		if l.isOnlyVoter() {
+			err, alone = l.explainDamage(err, damage), "or "+alone
+		} else {
+			err = fmt.Errorf("%w; damaged: %s", err, joinDamage(describeDamage(damage)))
+		}
 	}
 	return l.advise(err, alone)
 }

@@ -37,8 +37,8 @@ func Copy(fsys vfs.FS, from, to string, cluster juno.ClusterID) (start, tip juno
 	return start, tip, err
 }
 
-// copyOnce makes one attempt. It copies DURABLE and the segments, and no other files, and then
-// opens the copy to check it.
+// copyOnce makes one attempt. It copies DURABLE and the segments, and no other files. It then gives
+// the copy its own TIP, and opens the copy to check it.
 func copyOnce(
 	fsys vfs.FS, from, to string, cluster juno.ClusterID,
 ) (start, tip juno.Pos, err error) {
@@ -61,6 +61,9 @@ func copyOnce(
 		return start, tip, err
 	}
 	if err := cutToStored(fsys, from, to, cluster); err != nil {
+		return start, tip, err
+	}
+	if err := createTip(fsys, to, cluster); err != nil {
 		return start, tip, err
 	}
 	r, err := OpenReader(fsys, to, cluster)
@@ -86,4 +89,19 @@ func cutToStored(fsys vfs.FS, from, to string, cluster juno.ClusterID) error {
 		return err
 	}
 	return errors.Join(f.Truncate(end), f.Sync(), f.Close())
+}
+
+// createTip writes the file TIP of a finished copy. Without it, damage to any record of the last
+// segment would leave the end of the copy unknown (Log.TailLost). The original's TIP would not do,
+// because it may describe more or less than was copied.
+func createTip(fsys vfs.FS, dir string, cluster juno.ClusterID) error {
+	c, err := load(fsys, dir, cluster)
+	if err != nil {
+		return err
+	}
+	v := c.view()
+	return vfs.WriteFile(fsys, filepath.Join(dir, tipName), appendTipCopy(nil, &tipCopy{
+		closed: true, start: v.start, header: v.last().header, states: v.stateRecords(),
+		summary: v.index.summarize(c.parser.end-c.parser.footerBytes, v.tip),
+	}))
 }

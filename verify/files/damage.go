@@ -3,6 +3,7 @@ package files
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"juno"
 	"juno/datadir"
@@ -16,9 +17,9 @@ import (
 // and identifies such a finding.
 const intactBytes = "bytes that their checksums confirm"
 
-// listDamage adds a finding for each damaged range of the log, if the verification has found
-// damage. The verification itself stops at the first damage. listDamage opens the log in the
-// tolerant mode, which reads past damage, and inserts its findings after that first one.
+// listDamage gives each damaged range of the log one finding, if the verification has found damage.
+// The verification itself stops at the first damage. listDamage opens the log in the tolerant mode,
+// which reads past damage. Its findings replace that first one if they cover the same file.
 func listDamage(path string, v *verify.Verdict) {
 	damaged := func(f juno.Finding) bool { return f.Expected == intactBytes }
 	n := slices.IndexFunc(v.Findings, damaged)
@@ -34,20 +35,29 @@ func listDamage(path string, v *verify.Verdict) {
 		return // the finding of the first damage has to suffice
 	}
 	defer log.Close()
+	first, rest := v.Findings[n], n
 	var all []juno.Finding
 	for _, d := range log.Damage() {
+		// Damage outside the entries counts at the entry where the verification has stopped.
 		f := juno.Finding{
-			Check: audit.CheckChain, FirstBad: d.First, Expected: intactBytes, Actual: d.Reason,
-			Detail: fmt.Sprintf("%s at byte %d: the damaged bytes are outside the entries; juno "+
-				"scrub repairs them", d.File, d.Offset),
+			Check: audit.CheckChain, FirstBad: first.FirstBad, Expected: intactBytes,
+			Actual: d.Reason,
 		}
-		// First is 0 if the damage affects no entry.
+		what := "the damaged bytes hold no entry, but the verification cannot pass them"
 		if d.First != 0 {
-			f.From, f.To = d.First, d.Last+1
-			f.Detail = fmt.Sprintf("%s at byte %d: entries %d to %d cannot be read; juno scrub "+
-				"repairs them from another copy", d.File, d.Offset, d.First, d.Last)
+			f.FirstBad, f.From, f.To = d.First, d.First, d.Last+1
+			what = fmt.Sprintf("entries %d to %d cannot be read", d.First, d.Last)
+		}
+		f.Detail = fmt.Sprintf("%s at byte %d: %s; run: juno scrub %s", d.File, d.Offset, what,
+			path)
+		// Only another copy can supply entries, or show where the log has ended.
+		if d.First != 0 || log.TailLost() {
+			f.Detail += " --from SOURCE"
 		}
 		all = append(all, f)
+		if strings.HasPrefix(first.Detail, d.File) {
+			rest = n + 1
+		}
 	}
-	v.Findings = slices.Insert(v.Findings, n+1, all...)
+	v.Findings = slices.Concat(v.Findings[:n], all, v.Findings[rest:])
 }

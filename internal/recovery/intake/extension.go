@@ -43,6 +43,8 @@ type Extension struct {
 	// Source is the newest position up to Start for which the source has a certificate or a
 	// snapshot. With it the caller can compare a source that has no new entries.
 	Source juno.Pos
+	// SourceProof is the source's certificate for Start, or nil. It is not verified.
+	SourceProof *juno.QuorumCertificate
 }
 
 var _ relay.Receiver = (*Extension)(nil)
@@ -146,6 +148,9 @@ func (x *Extension) Record(r juno.Record) error {
 	c, err := juno.ParseProof(r.Bytes)
 	if err == nil && x.Source.Index <= c.Pos.Index && c.Pos.Index <= x.Start.Index {
 		x.Source = c.Pos
+	}
+	if err == nil && c.Pos == x.Start {
+		x.SourceProof = c
 	}
 	return err
 }

@@ -3,7 +3,8 @@
 //
 // [Repairer.Fill], in repair.go, replaces damaged entries, which the log's own hash chain proves.
 // [Repairer.Complete], in tail.go, appends certified later entries to the log of a ledger's only
-// voter. Repair from peers belongs to the consensus core.
+// voter, and lost_tail.go decides where such a log ends if damage has left that unknown. Repair
+// from peers belongs to the consensus core.
 //
 // The sources are the archive that the directory's settings name, and the named sources, which an
 // operator has given explicitly. The tail is the entries after the end of the log. They are staged

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"juno"
-	"juno/cluster/consensus"
 	"juno/internal/recovery/intake"
 	"juno/internal/recovery/logswap"
 	"juno/internal/recovery/salvage"
@@ -35,9 +34,9 @@ func (r *Repairer) Complete(ctx context.Context, o wal.Options) (err error) {
 	o.Observer = nil
 	had := o.Held
 	log, err := wal.OpenUnmended(o)
-	o.Held = juno.Pos{}
 	// The log lacks the remembered position, so it is opened without that requirement.
-	if errors.Is(err, wal.ErrDiverged) {
+	if errors.Is(err, wal.ErrDiverged) || errors.Is(err, wal.ErrNoLog) {
+		o.Held = juno.Pos{}
 		log, err = wal.OpenUnmended(o)
 	}
 	if err != nil && !errors.Is(err, wal.ErrNoLog) {
@@ -64,6 +63,14 @@ func (r *Repairer) Complete(ctx context.Context, o wal.Options) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, x.Discard()) }()
+	// Nothing proves where a log with a lost tail ended. Only an operator, by naming sources, may
+	// decide that their end is the log's end.
+	var end *juno.QuorumCertificate
+	if log != nil && log.TailLost() && len(r.Named) > 0 {
+		if end, err = r.findEnd(ctx, o, x, had, sources); err != nil {
+			return err
+		}
+	}
 	if err := r.inheritMarks(ctx, x, had, sources); err != nil {
 		return err
 	}
@@ -73,6 +80,45 @@ func (r *Repairer) Complete(ctx context.Context, o wal.Options) (err error) {
 	if err != nil || log == nil {
 		return err
 	}
+	// Damage is repaired before anything is appended. A damaged segment cannot be sealed, so once
+	// another one follows it, the next start would also report its missing footer.
+	if x.Tip != x.Start || end != nil {
+		if err := r.mend(ctx, log, sources); err != nil {
+			return err
+		}
+	}
+	if err := r.appendTail(log, x, had); err != nil || end == nil {
+		return err
+	}
+	return r.settleTail(log, end)
+}
+
+// mend repairs the damage of a log that no ledger has opened, as far as the sources allow.
+func (r *Repairer) mend(ctx context.Context, log *wal.Log, sources []*salvage.Source) error {
+	if err := log.Mend(); err != nil || len(log.Damage()) == 0 {
+		return err
+	}
+	if err := salvage.Fill(ctx, r.Dir, log, sources); err != nil {
+		return err
+	}
+	epochs, err := salvage.Epochs(r.Dir, log)
+	if err != nil {
+		return err
+	}
+	var keep []juno.Record
+	for _, e := range epochs {
+		keep = append(keep, salvage.RecordOf(&e))
+	}
+	repaired, err := log.Repair(keep...)
+	for _, d := range repaired {
+		r.Repaired(d.String(), "")
+	}
+	return err
+}
+
+// appendTail appends the staged entries to the log, and reports that as a repair if it is one. had
+// is the remembered position.
+func (r *Repairer) appendTail(log *wal.Log, x *intake.Extension, had juno.Pos) error {
 	if err := x.AppendTo(log, true); err != nil {
 		return err
 	}
@@ -80,7 +126,7 @@ func (r *Repairer) Complete(ctx context.Context, o wal.Options) (err error) {
 	// source could supply earlier (package held). The log has that entry now, so a real
 	// position replaces it.
 	if had.Index > 0 && had.Hash == (juno.Hash{}) {
-		if err := held.Write(r.Guard.FS, r.Dir.Path, o.Cluster, log.Tip()); err != nil {
+		if err := held.Write(r.Guard.FS, r.Dir.Path, log.Cluster(), log.Tip()); err != nil {
 			return err
 		}
 	}
@@ -89,12 +135,7 @@ func (r *Repairer) Complete(ctx context.Context, o wal.Options) (err error) {
 	catchesUp := len(r.Named) == 0 && had.Index <= x.Start.Index &&
 		copymark.IsSet(r.Guard.FS, r.Dir.Path)
 	if last := log.LastIndex(); last > x.Start.Index && !catchesUp {
-		r.Repaired(o.Dir+" lacked "+salvage.Entries(x.Start.Index+1, last), "")
-	}
-	// Nothing proves where a log with a lost tail ended. Only an operator, by naming sources, may
-	// decide that their end is the log's end.
-	if len(r.Named) > 0 && log.TailLost() && had.Index > 0 {
-		return r.settleTail(ctx, log, sources)
+		r.Repaired(r.Dir.LogPath()+" lacked "+salvage.Entries(x.Start.Index+1, last), "")
 	}
 	return nil
 }
@@ -246,40 +287,4 @@ func checkTail(x *intake.Extension, had juno.Pos) error {
 		}
 	}
 	return err
-}
-
-// settleTail accepts the present end of a log that has lost its tail (wal.Log.TailLost). It does so
-// only if the sources repair all damage, and the last entry has a certificate.
-func (r *Repairer) settleTail(ctx context.Context, log *wal.Log, sources []*salvage.Source) error {
-	if err := log.Mend(); err != nil {
-		return err
-	}
-	if err := salvage.Fill(ctx, r.Dir, log, sources); err != nil {
-		return err
-	}
-	if _, err := log.Repair(); err != nil || len(log.Damage()) > 0 {
-		return err
-	}
-	last := log.LastIndex()
-	record, err := log.Find(juno.RecordProof, last)
-	if err != nil {
-		return fmt.Errorf("no source has a certificate for entry %d: %w", last, err)
-	}
-	proof, err := juno.ParseProof(record.Bytes)
-	if err != nil {
-		return err
-	}
-	// The lost tail may have had the voter's consensus records, so they are made anew from the
-	// certificate. They must be durable before AcceptTailLoss clears the mark of the loss.
-	records := consensus.AloneRecords(proof)
-	halt.Keep(log, records)
-	if err := log.AppendSync(&wal.Batch{Records: records}); err != nil {
-		return err
-	}
-	if err := log.AcceptTailLoss(); err != nil {
-		return err
-	}
-	r.Repaired(r.Dir.LogPath()+" had lost its end", fmt.Sprintf(", and now ends with entry %d, "+
-		"the newest that this directory and the sources know of", last))
-	return nil
 }
