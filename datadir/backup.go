@@ -86,13 +86,15 @@ func (d *Directory) fill(source *Directory, o *BackupOptions) (last juno.Index, 
 	// Remove the default settings that beginOn has written, so that the copy has the source's file
 	// or none. The other small files say which node this is, how the membership has changed, who
 	// has written the ledger, what is known of its archive, whether it is halted or was replaced by
-	// a recovery, and which times queries have asked for. Each of them may be missing.
+	// a recovery, which times queries have asked for, and which tokens are revoked. Each of them
+	// may be missing.
 	if err := d.fsys.Remove(filepath.Join(d.Path, settingsName)); err != nil {
 		return 0, err
 	}
 	for _, name := range []string{
 		settingsName, nodeFileName, epochsName, lineage.FileName, lineage.KnownName,
 		lineage.TimelineName, recovery.SupersededName, copymark.HaltName, clockfile.Name,
+		copymark.RevocationsName,
 	} {
 		err := vfs.Copy(d.fsys, filepath.Join(source.Path, name), filepath.Join(d.Path, name))
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {

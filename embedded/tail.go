@@ -184,9 +184,8 @@ func (l *Ledger) warnOfUploads(w *tail.Writer) {
 
 // unavailable wraps an error of the tail with tail.ErrUnavailable, and adds its remedy.
 func (l *Ledger) unavailable(err error) error {
-	leave := "stop every other gateway of this ledger, and run: juno promote " + l.dir.Path +
-		" --accept-loss\n" + tail.AcceptedLoss
-	remedy := ". Writes need the archive. Only if it is lost for good, " + leave
+	leave := "stop every other gateway of this ledger, and " + tail.AcceptLoss(l.dir.Path)
+	remedy := ". " + tail.OutageRemedy(l.dir.Path)
 	switch {
 	case errors.Is(err, tail.ErrTaken), errors.Is(err, juno.ErrNewer):
 		remedy = ""

@@ -197,6 +197,21 @@ func TestClientsSkipAheadWhenBehind(t *testing.T) {
 	})
 }
 
+func TestLookupOfANumberThatIsTooOld(t *testing.T) {
+	s := newSite(t, Options{})
+	s.submitAs("alice", 10_000)
+	s.submitAs("alice", 9_000)
+	s.expect("GET /v1/requests/alice/5905", "", 404, "It may still come")
+	s.expect("GET /v1/requests/alice/5904", "", 404, "never will be")
+	s.expect("GET /v1/requests/alice/5904", "", 404, `"reason":"number_too_old"`)
+	s.submitAs("alice", 5905)
+	s.submitAs("alice", 20_000)
+	s.expect("GET /v1/requests/alice/5905", "", 200, `"status":"refused"`)
+	if hint := problemOf(juno.ErrTooOld).Hint; !strings.Contains(hint, "a new number") {
+		t.Errorf("the conflict has the hint %q", hint)
+	}
+}
+
 func TestConflictHasAReason(t *testing.T) {
 	for err, want := range map[error]string{
 		juno.ErrReused: "number_used", juno.ErrTooOld: "number_too_old", juno.ErrBusy: "",

@@ -49,6 +49,9 @@ const (
 	reasonNoToken = "no_such_token"
 )
 
+const hintTooOld = "It was not executed, and never will be. Send the command again under a new " +
+	"number, or without one and with a reference or an Idempotency-Key."
+
 // reasonOf returns the Reason of an error, if it has one.
 func reasonOf(err error) string {
 	switch {
@@ -107,6 +110,8 @@ var problems = []struct {
 	// another server after 503, but stay with this one after 429.
 	{health.ErrUnfit, http.StatusServiceUnavailable, "GET /readyz says more.", time.Second},
 	{juno.ErrBusy, http.StatusTooManyRequests, "", time.Second},
+	// ErrTooOld also matches ErrReused.
+	{juno.ErrTooOld, http.StatusConflict, hintTooOld, 0},
 	{
 		juno.ErrReused, http.StatusConflict,
 		"If this is a retry, GET /v1/requests/{client}/{number} has the outcome of the first " +

@@ -126,6 +126,7 @@ const againByReference = "Only a request with a reference or an Idempotency-Key 
 	"again."
 
 func againByNumber(number juno.RequestID) string {
-	return fmt.Sprintf(`To send the text again, add "request":%d: then it is executed once.`,
-		number)
+	return fmt.Sprintf(`To send the text again, add "request":%d: then it is executed at most `+
+		"once. If that number is refused as too old, as after a failover, it was not executed: "+
+		"take a new one.", number)
 }

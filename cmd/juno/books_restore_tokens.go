@@ -17,6 +17,7 @@ import (
 	"juno/internal/serve/backend"
 	"juno/internal/serve/bookarchive"
 	"juno/internal/serve/bookroot"
+	"juno/internal/serve/revocations"
 	"juno/internal/storage/archivefile"
 	"juno/objects"
 	"juno/vfs"
@@ -34,7 +35,8 @@ type restoredTokens struct {
 	path, waiting string // of the restored book, and of the hidden file
 	// lists has the newest list of each archive that has one, by the archive's address.
 	lists       map[string]*archivefile.TokenList
-	acceptsLoss bool // the restore has --accept-loss
+	directories []string // the sources that are directories
+	acceptsLoss bool     // the restore has --accept-loss
 }
 
 var errNoTokenList = errors.New("no archive of --from has a list of its tokens")
@@ -48,7 +50,11 @@ func (t *restoredTokens) findLists(ctx context.Context, sources []string) error 
 	var failed error
 	t.lists = map[string]*archivefile.TokenList{}
 	for _, source := range sources {
-		if salvage.KindOf(source) != salvage.Archive {
+		kind := salvage.KindOf(source)
+		if kind == salvage.Directory {
+			t.directories = append(t.directories, source)
+		}
+		if kind != salvage.Archive {
 			continue
 		}
 		var list *archivefile.TokenList
@@ -120,6 +126,10 @@ func (t *restoredTokens) install() error {
 	}
 	if err == nil {
 		err = writeSeen(t.backup, t.path)
+	}
+	if err == nil {
+		// writeSeen has replaced what the restore of the ledger had inherited.
+		err = revocations.Inherit(t.path, t.directories...)
 	}
 	if err == nil {
 		// An interrupted restore may have staged the file before a revocation.

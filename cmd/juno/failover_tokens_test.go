@@ -104,7 +104,8 @@ func TestStandbyWithoutItsArchiveAdmitsNobody(t *testing.T) {
 	s.fails(1, "no token of leked", revoke("leked", "east.tokens", "east")...)
 
 	s.must(os.Rename(s.path("vault"), s.path("away")))
-	s.fails(1, "a standby may admit them", revoke("leaked", "east.tokens", "east")...)
+	s.fails(1, "a standby may admit them: cannot commit .* Is it mounted",
+		revoke("leaked", "east.tokens", "east")...)
 	s.awaitStatus(east.with("leaked"), "/v1/head", http.StatusUnauthorized)
 	west := serve("west")
 	s.awaitStatus(west.with("leaked"), "/v1/head", http.StatusServiceUnavailable)
@@ -123,13 +124,79 @@ func TestStandbyWithoutItsArchiveAdmitsNobody(t *testing.T) {
 	s.wantRevoked(west, "late")
 }
 
+func TestCopiesInheritRevocations(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	s.create("east")
+	s.writeTokens("old.tokens", "app", "leaked", "deleted")
+	s.writeTokens("tokens", "app", "leaked", "deleted")
+	east := s.serve("gateway", "east", "--archive=vault", "--tokens", "tokens")
+	s.run("backup", "east", "early")
+	s.run("restore", "early", "updated")
+	s.run("restore", "vault", "beside", "--keys", "east")
+	s.writeTokens("tokens", "app", "leaked")
+	s.run("token", "leaked", "revoke", "--tokens", "tokens", "--dir", "east")
+	s.must(east.Stop())
+	s.run("backup", "east", "backup")
+	s.run("restore", "vault", "archived", "--keys", "early")
+	s.run("restore", "early", "rewound", "--to", "2")
+	s.must(os.RemoveAll(s.path("vault")))
+
+	s.run("restore", "backup", "restored")
+	s.run("restore", "early", "keyed", "--keys", "backup")
+	s.run("restore", "backup", "updated", "--update")
+	s.run("restore", "backup", "sandbox", "--sandbox")
+	s.run("recover", "continue", "rewound", "continued")
+	s.must(os.Remove(s.path("continued/juno.conf"))) // it names the lost archive
+	copies := []string{"restored", "keyed", "updated", "archived", "beside", "backup"}
+	for _, dir := range copies {
+		out, err := s.command("promote", dir, "--accept-loss").CombinedOutput()
+		if err != nil || !strings.Contains(string(out), "revocations of tokens since") {
+			t.Errorf("the promotion of %s: %v\n%s", dir, err, out)
+		}
+	}
+	for _, dir := range append(copies, "sandbox", "continued") {
+		t.Log(dir)
+		p := s.serve("gateway", dir, "--tokens", "old.tokens", "--archive", dir+".vault")
+		s.wantRevoked(p, "leaked")
+		s.wantRevoked(p, "deleted")
+		s.awaitStatus(p.with("app"), "/v1/head", http.StatusOK)
+		p.Kill()
+	}
+}
+
+func TestRevokeCorrectsTheFileAndCanBeRepeated(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	s.create("east")
+	s.writeTokens("tokens", "app", "leaked", "deleted")
+	s.must(os.Chmod(s.path("tokens"), 0o640))
+	s.must(s.serve("gateway", "east", "--archive=vault", "--tokens", "tokens").Stop())
+	revoke := func(name string) []string {
+		return []string{"token", name, "revoke", "--tokens", "tokens", "--dir", "east"}
+	}
+	s.run(revoke("leaked")...)
+	valid, err := readLogins(s.path("tokens"))
+	s.must(err)
+	if info, _ := os.Stat(s.path("tokens")); len(valid) != 2 || info.Mode().Perm() != 0o640 {
+		t.Errorf("the file has the mode %v, and admits %v", info.Mode(), valid)
+	}
+	s.writeTokens("tokens", "app")
+	for _, name := range []string{"leaked", "deleted", "app", "app"} {
+		s.run(revoke(name)...)
+	}
+	s.fails(1, "no token of leked", revoke("leked")...)
+}
+
 func TestRevocationInTheShellOfABook(t *testing.T) {
 	testenv.Slow(t)
 	s := newSite(t)
 	p := s.serveManaged("tenants")
 	s.signUp(p, "acme")
 	p.Kill()
-	s.run("token", "web", "revoke", "--tokens", "tenants/acme/tokens")
+	for range 2 {
+		s.run("token", "web", "revoke", "--tokens", "tenants/acme/tokens")
+	}
 	s.run("restore", "--books", "vault", "new", "--master-key", "saved.key")
 	for _, root := range []string{"tenants", "new"} {
 		if valid, err := readLogins(s.path(root + "/acme/tokens")); err != nil || len(valid) > 0 {

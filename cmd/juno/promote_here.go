@@ -109,6 +109,7 @@ func (p *promotion) takeRole(ctx context.Context, l *embedded.Ledger) (plan star
 		if err := p.inheritHalt(ctx, l); err != nil {
 			return plan, err
 		}
+		p.inheritRevocations()
 	}
 	// A claim has checked the keys already, and cannot be undone.
 	if err := checkTakeoverKeys(p.c, l, p.acceptKeys || refusal == nil); err != nil {
@@ -132,8 +133,8 @@ func (p *promotion) takeRole(ctx context.Context, l *embedded.Ledger) (plan star
 func (p *promotion) claim(ctx context.Context, l *embedded.Ledger) (*embedded.Standby, error) {
 	if l.Internal().Guard().Archive == "" {
 		return nil, fmt.Errorf("%s has no setting archive, so it can neither catch up nor stop "+
-			"the old primary: add --archive ARCHIVE. To go on without one: juno promote %[1]s "+
-			"--accept-loss\n%s", p.path, tail.AcceptedLoss)
+			"the old primary: add --archive ARCHIVE. To go on without one, %s", p.path,
+			tail.AcceptLoss(p.path))
 	}
 	standby, err := l.Internal().Standby()
 	if err != nil {

@@ -46,6 +46,20 @@ func (p *promotion) revokeTokens(ctx context.Context) error {
 		return nil
 	}
 	return fmt.Errorf("nothing was promoted, because a revoked token might work again: %w\nIf the "+
-		"archive is lost, stop every gateway of this ledger, and add --accept-loss. %s", err,
+		"archive is lost, stop every gateway of this ledger, and add --accept-loss, which %s", err,
 		tail.AcceptedLoss)
+}
+
+// inheritRevocations is for a copy that is promoted with a loss. It takes the revocations from the
+// directory of its keys, which may be the old primary or a newer backup, and warns of the others.
+func (p *promotion) inheritRevocations() {
+	if !backend.IsCopy(p.path) {
+		return
+	}
+	if keys := tail.ReadState(vfs.OS{}, p.path).Keys; keys != "" {
+		// A source that cannot be read is part of the loss that the operator has accepted.
+		_ = revocations.Inherit(p.path, keys)
+	}
+	warnTo(p.c)("revocations of tokens since this copy was made or updated may be missing: " +
+		"check its token file before you serve it")
 }

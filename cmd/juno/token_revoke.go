@@ -48,20 +48,22 @@ func (t *tokenFlags) revoke(ctx context.Context, c cli.Console) error {
 	if err := r.check(tokens); err != nil {
 		return err
 	}
-	others, _ := bookroot.Replace(tokens, t.Name, "")
-	lines := bookroot.Difference(bookroot.LineHashes(tokens), bookroot.LineHashes(others))
-	if err := r.record().Revoke(lines); err != nil {
+	lines, err := r.record().RevokeName(tokens, t.Name)
+	if err != nil {
 		return fmt.Errorf("nothing was revoked: %w. Delete the token's line from %s", err, t.file)
 	}
-	// The archive is updated even without a line, because the line of an earlier run may be gone.
+	if err := r.correctFile(t.Name); err != nil {
+		warnTo(c)(fmt.Sprintf("delete the lines of %s from %s yourself: %v", t.Name, t.file, err))
+	}
+	// The archive is updated even for an unknown name, whose line a book may have lost by an edit.
 	archive, err := r.archive(ctx)
 	switch {
 	case err != nil:
 		return fmt.Errorf("%s refuses the tokens of %s, but a standby may admit them: %w\nRepeat "+
 			"the command on the primary when the archive works", r.dir.Path, t.Name, err)
 	case len(lines) == 0:
-		return fmt.Errorf("%s has no token of %s. Earlier revocations are stored in %s", t.file,
-			t.Name, archive)
+		return fmt.Errorf("%s has no token of %s, and none was revoked before: check the name",
+			t.file, t.Name)
 	}
 	fmt.Fprintf(c.Out, "revoked the tokens of %s, and stored that in %s\n", t.Name, archive)
 	return nil
@@ -86,12 +88,18 @@ func (r *revocation) record() *revocations.Directory {
 	return revocations.OfLedger(r.dir.Path)
 }
 
+// correctFile turns the revoked lines of a name into comments, so that the file is right even
+// without the directory.
+func (r *revocation) correctFile(name string) error {
+	if r.isBook {
+		return r.record().Correct()
+	}
+	return bookroot.Overwrite(r.file, name)
+}
+
 // archive adds a list to the archive in which the directory commits, and returns the name of the
 // place that now has the revocation.
 func (r *revocation) archive(ctx context.Context) (string, error) {
-	if r.isBook {
-		_ = r.record().Correct() // the record refuses the lines in any case
-	}
 	if !takeover.IsBound(vfs.OS{}, r.dir.Path) {
 		return r.dir.Path, nil
 	}

@@ -18,6 +18,7 @@ import (
 	"juno/datadir"
 	"juno/db"
 	"juno/embedded"
+	"juno/internal/serve/revocations"
 	"juno/internal/storage/statecopy"
 	"juno/internal/storage/walport"
 	"juno/vfs"
@@ -41,11 +42,21 @@ func Run(
 	for attempt := 1; ; attempt++ {
 		r := &run{ctx: ctx, source: source, warn: warn}
 		d, last, err = datadir.BackupWith(from, to,
-			datadir.BackupOptions{Progress: progress, BeforeLog: r.takeState, AfterLog: r.check})
+			datadir.BackupOptions{Progress: progress, BeforeLog: r.takeState, AfterLog: r.finish})
 		if !errors.Is(err, errOvertaken) || attempt == attemptsMax {
 			return d, last, err
 		}
 	}
+}
+
+// finish completes a copy whose log has dropped the entries up to dropped.
+func (r *run) finish(to *datadir.Directory, dropped juno.Index) error {
+	// The copy has the source's record already, which a restore reads. This is for a backup that
+	// is promoted itself, and must then refuse the deleted lines too.
+	if err := revocations.Inherit(to.Path, r.source.Path); err != nil {
+		r.warn(err.Error())
+	}
+	return r.check(to, dropped)
 }
 
 // run is one attempt to copy a directory.

@@ -7,6 +7,7 @@ import (
 
 	"juno/datadir"
 	"juno/internal/recovery/successor"
+	"juno/internal/serve/revocations"
 	"juno/internal/sys/tempdir"
 )
 
@@ -33,5 +34,8 @@ func (r *run) sandbox(ctx context.Context) (err error) {
 	})
 	r.result.Original, r.result.Cluster = r.ledger, made.Cluster
 	r.result.CanWrite, r.result.Rewound, r.result.Voters = true, false, 1
-	return err
+	if err != nil {
+		return err
+	}
+	return revocations.Inherit(path, original.Path)
 }

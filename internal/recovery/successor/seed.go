@@ -12,6 +12,7 @@ import (
 	"juno/embedded"
 	"juno/internal/recovery/logswap"
 	"juno/internal/recovery/salvage"
+	"juno/internal/serve/revocations"
 	"juno/internal/storage/archivefile"
 	"juno/internal/storage/coverage"
 	"juno/vfs"
@@ -58,6 +59,9 @@ func Seed(ctx context.Context, dir *datadir.Directory, from *Source, acceptLoss 
 		return fmt.Errorf("%s would lack %s, because the sources begin with a snapshot, and %w. "+
 			"Add an archive or a backup that has them as a further source, or add --accept-loss "+
 			"to go without them", dir.Path, lacking, cause)
+	}
+	if err := revocations.Inherit(dir.Path, from.directories()...); err != nil {
+		return err
 	}
 	made, err := datadir.Open(scratch)
 	if err != nil {

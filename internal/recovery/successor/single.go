@@ -15,6 +15,7 @@ import (
 	"juno/internal/keys/cosign"
 	"juno/internal/keys/keyfile"
 	"juno/internal/recovery"
+	"juno/internal/serve/revocations"
 	"juno/internal/storage/copymark"
 	"juno/vfs"
 )
@@ -48,7 +49,14 @@ func Continue(
 	if err := approveHere(c.recovery, from.Members, keys, old); err != nil {
 		return nil, err
 	}
-	install := func(l *embedded.Ledger) error { return installKeys(l.Directory(), keys, fresh) }
+	install := func(l *embedded.Ledger) error {
+		dir := l.Directory()
+		err := revocations.Inherit(dir.Path, append(from.directories(), keys.Path)...)
+		if err != nil {
+			return err
+		}
+		return installKeys(dir, keys, fresh)
+	}
 	_, err = c.importInto(ctx, path, from, embedded.ImportOptions{Open: o, Prepare: install})
 	return g, err
 }

@@ -168,3 +168,13 @@ func (s *Source) checkWhole(e *juno.Entry) error {
 	}
 	return err
 }
+
+// directories returns the paths of the directories among the source and those that complete it.
+func (s *Source) directories() (paths []string) {
+	for _, source := range append([]*salvage.Source{s.history.Source}, s.history.Others...) {
+		if source.Dir != nil {
+			paths = append(paths, source.Dir.Path)
+		}
+	}
+	return paths
+}

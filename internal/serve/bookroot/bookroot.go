@@ -21,13 +21,14 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/cli"
+	"juno/internal/storage/copymark"
 )
 
 const (
 	// TokensName is the file without which a book is not served.
 	TokensName = "tokens"
 	// SeenName is the file in which package revocations records what a directory knows.
-	SeenName = "tokens.seen"
+	SeenName = copymark.RevocationsName
 	// GenesisName is the file that makes a directory a ledger.
 	GenesisName = "genesis"
 )

@@ -1,11 +1,16 @@
 package bookroot
 
 import (
+	"bytes"
 	"crypto/sha256"
+	"errors"
 	"fmt"
+	"iter"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"juno/internal/text/textfile"
 )
@@ -20,13 +25,49 @@ func ReadTokens(book string) ([]byte, error) { return readRegular(filepath.Join(
 // lines. A hash covers the whole line, so a token that loses a right also gets another hash.
 func LineHashes(tokens []byte) []string {
 	hashes := []string{}
-	for _, line := range linesOf(tokens) {
-		if hash := hashOf(line); hash != "" {
-			hashes = append(hashes, hash)
-		}
+	for _, hash := range NamedLines(tokens) {
+		hashes = append(hashes, hash)
 	}
 	slices.Sort(hashes)
 	return slices.Compact(hashes)
+}
+
+// NamedLines yields the name and the hash of each line that is neither a comment nor empty.
+func NamedLines(tokens []byte) iter.Seq2[string, string] {
+	return func(yield func(name, hash string) bool) {
+		for _, line := range linesOf(tokens) {
+			if hash := hashOf(line); hash != "" && !yield(strings.Fields(line)[0], hash) {
+				return
+			}
+		}
+	}
+}
+
+// Overwrite replaces the lines of a name in a file of --tokens by comments of the same length. It
+// writes in place, because a new file could lose the owner, the permissions or the mount through
+// which the gateway reads it. That also keeps a line that is appended meanwhile.
+func Overwrite(path, name string) error {
+	tokens, err := os.ReadFile(path)
+	if _, own := Replace(tokens, name, ""); err != nil || own == nil {
+		return err
+	}
+	if !utf8.Valid(tokens) || len(linesOf(tokens)) != len(slices.Collect(bytes.Lines(tokens))) {
+		return fmt.Errorf("%s is not UTF-8 with line feeds", path)
+	}
+	file, err := os.OpenFile(path, os.O_WRONLY, 0)
+	if err != nil {
+		return err
+	}
+	var offset int64
+	for line := range bytes.Lines(tokens) {
+		if _, own := Replace(line, name, ""); own != nil && err == nil {
+			length := len(bytes.TrimRight(line, "\r\n"))
+			comment := revokedMark + name + strings.Repeat(" ", length)
+			_, err = file.WriteAt([]byte(comment[:length]), offset)
+		}
+		offset += int64(len(line))
+	}
+	return errors.Join(err, file.Sync(), file.Close())
 }
 
 // Revoke turns the lines into comments for whose hashes revoked is true, and returns the names of

@@ -143,7 +143,11 @@ func (d *Directory) mergeFrom(
 // Note remembers the lines of a file of --tokens. Once one of them is missing, Push revokes it.
 func (d *Directory) Note(tokens []byte) error {
 	lines := bookroot.LineHashes(tokens)
-	return d.update(func(r *record) { r.Had = union(r.Had, lines) })
+	return d.update(func(r *record) {
+		r.Had = union(r.Had, lines)
+		r.Deleted = bookroot.Difference(r.Had, lines)
+		r.noteNames(tokens)
+	})
 }
 
 // Push merges the archive's newest list, and then adds one for the token file that read returns,
@@ -177,11 +181,11 @@ func (d *Directory) push(ctx context.Context, a Archive, read func() (File, erro
 	file.Tokens, _ = d.Filter(file.Tokens)
 	r, update := d.read(), d.update
 	if a.Foreign {
-		r.Number, update = 0, func(func(*record)) error { return nil }
+		r.Number, r.Inherited, update = 0, 0, func(func(*record)) error { return nil }
 	}
 	// The numbers go on after a rollback of the archive, because a standby ignores a lower one.
 	next := d.listOf(r, file)
-	next.Number = max(newest.Number, r.Number) + 1
+	next.Number = max(newest.Number, r.Number, r.Inherited) + 1
 	stored := func(number uint64) func(*record) {
 		return func(r *record) { r.Number, r.Lines, r.Uploading = number, next.Lines, "" }
 	}

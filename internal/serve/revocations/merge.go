@@ -70,7 +70,10 @@ func (d *Directory) Merge(list *archivefile.TokenList, file []byte) (revoked []s
 	// The list counts as seen only after the last of the three steps, so a crash repeats them all.
 	c, seen := before.compare(list, isCopy), list.Lines
 	errFirst := d.update(func(r *record) {
-		r.Revoked = appendNew(bookroot.Difference(r.Revoked, c.added), c.revoked)
+		if list.Number > r.Inherited {
+			r.Revoked = bookroot.Difference(r.Revoked, c.added)
+		}
+		r.Revoked = appendNew(r.Revoked, c.revoked)
 	})
 	if d.book {
 		var has []string

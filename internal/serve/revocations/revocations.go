@@ -11,12 +11,14 @@
 // lacks is revoked. Any other gateway has a file of its own, which may have further tokens. Its
 // lists therefore name the revoked lines.
 //
-// Read revocations.go first, then merge.go and exchange.go.
+// Read revocations.go first, then merge.go, exchange.go and inherit.go.
 package revocations
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -48,6 +50,15 @@ type record struct {
 	Revoked []string `json:"revoked,omitempty"`
 	// Had has every line that was ever in the token file. It is empty in a book.
 	Had []string `json:"had,omitempty"`
+	// Deleted has the lines of Had that the file lacked when it was last read. A copy of the
+	// directory refuses them.
+	Deleted []string `json:"deleted,omitempty"`
+	// Names has the lines of Had, and those that RevokeName has read, by the hash of their token's
+	// name. It is a hash because the first word of an invalid line may be a secret.
+	Names map[string][]string `json:"names,omitempty"`
+	// Inherited is the newest list that a source of this copy had seen. Only a later one can put
+	// a line back.
+	Inherited uint64 `json:"inherited,omitempty"`
 	// Uploading is the digest of a list whose upload may have succeeded.
 	Uploading string `json:"uploading,omitempty"`
 }
@@ -78,10 +89,14 @@ func OfLedger(path string) *Directory { return &Directory{path: path} }
 // then not be replaced by the lists of a book.
 func HasOtherFile(path string) bool { return len(OfLedger(path).read().Had) > 0 }
 
-// Knows reports whether the directory's gateway has had a line of a token file; see Note.
+// Knows reports whether the directory's gateway has had a line of a token file; see Note. It knows
+// a file without lines if the gateway has no valid line left.
 func (d *Directory) Knows(tokens []byte) bool {
-	lines := bookroot.LineHashes(tokens)
-	return len(bookroot.Difference(lines, d.read().Had)) < len(lines)
+	lines, r := bookroot.LineHashes(tokens), d.read()
+	if len(lines) == 0 {
+		return len(r.Had) > 0 && len(bookroot.Difference(r.Had, union(r.Revoked, r.Deleted))) == 0
+	}
+	return len(bookroot.Difference(lines, r.Had)) < len(lines)
 }
 
 // Filter turns the revoked lines of a token file into comments, and returns their tokens' names.
@@ -105,10 +120,37 @@ func (d *Directory) Changed() bool {
 
 // Revoke refuses some lines from now on, even if they stay in the token file or return to it.
 func (d *Directory) Revoke(lines []string) error {
-	return d.update(func(r *record) {
-		r.Revoked, r.Lines = appendNew(r.Revoked, lines), union(r.Lines, lines)
-	})
+	return d.update(func(r *record) { r.revoke(lines) })
 }
+
+func (r *record) revoke(lines []string) {
+	r.Revoked, r.Lines = appendNew(r.Revoked, lines), union(r.Lines, lines)
+}
+
+// RevokeName is Revoke for the lines that a name has in a token file, or has had before. It returns
+// those lines, which are none for a name that the directory has never seen.
+func (d *Directory) RevokeName(tokens []byte, name string) (lines []string, _ error) {
+	err := d.update(func(r *record) {
+		r.noteNames(tokens)
+		if lines = r.Names[hashOfName(name)]; lines != nil {
+			r.revoke(lines)
+		}
+	})
+	return lines, err
+}
+
+// noteNames adds the lines of a token file to Names.
+func (r *record) noteNames(tokens []byte) {
+	for name, hash := range bookroot.NamedLines(tokens) {
+		if r.Names == nil {
+			r.Names = map[string][]string{}
+		}
+		key := hashOfName(name)
+		r.Names[key] = union(r.Names[key], []string{hash})
+	}
+}
+
+func hashOfName(name string) string { return fmt.Sprintf("%x", sha256.Sum256([]byte(name))) }
 
 // Edit is bookroot.EditTokens for a book's valid lines. It revokes the lines that edit removes.
 func (d *Directory) Edit(edit func(tokens []byte) ([]byte, error)) error {

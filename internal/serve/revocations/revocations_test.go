@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"juno/internal/serve/bookroot"
+	"juno/internal/storage/archivefile"
 	"juno/internal/storage/copymark"
 	"juno/internal/storage/storefault"
 	"juno/objects"
@@ -219,5 +220,41 @@ func TestRevokedLinesBoundary(t *testing.T) {
 		if _, got := m.Filter(all); !slices.Equal(got, names[max(0, removed-revokedMax):removed]) {
 			t.Errorf("after %d revocations, %d old lines are refused", removed, len(got))
 		}
+	}
+}
+
+func TestCopyInheritsRevocations(t *testing.T) {
+	east, west := newPair(t, OfLedger)
+	copyOf := func(source *machine) *machine {
+		m := &machine{T: t, Directory: OfLedger(t.TempDir()), archive: east.archive}
+		m.must(errors.Join(copymark.Write(vfs.OS{}, m.path, copymark.Notes{}),
+			Inherit(m.path, source.path)))
+		return m
+	}
+	// The archive has the deletion of a, but neither that of b nor the revocation of c.
+	east.wantRefused("b c", "")
+	east.must(errors.Join(east.Note(fileOf("c")), east.Revoke(bookroot.LineHashes(fileOf("c")))))
+	backup := copyOf(east)
+	copyOf(backup).wantRefused("a b c d", "a b c")
+
+	// A list from before the deletion does not undo it.
+	early := copyOf(backup)
+	_, err := early.Merge(&archivefile.TokenList{
+		Number: 1, Lines: bookroot.LineHashes(fileOf("a b c")),
+	}, nil)
+	early.must(err)
+	early.wantRefused("a b c", "a b c")
+
+	// A line that the primary puts back works again, even if the copy is updated from the backup.
+	east.wantRefused("a", "")
+	for _, m := range []*machine{copyOf(backup), west} {
+		m.wantRefused("a b c", "b c")
+		m.must(Inherit(m.path, backup.path))
+		m.wantRefused("a b c", "b c")
+	}
+
+	east.must(os.WriteFile(backup.file(), []byte("damaged"), 0o600))
+	if Inherit(t.TempDir(), backup.path) == nil {
+		t.Error("a damaged record counts as empty")
 	}
 }

@@ -26,6 +26,9 @@ const Name = "COPY"
 // HaltName is the file of package halt, which a copy takes along.
 const HaltName = "halt"
 
+// RevocationsName is the file of package revocations, which a copy takes along too.
+const RevocationsName = "tokens.seen"
+
 // Notes are what a backup or a restore leaves in the mark, for whatever continues the copy.
 type Notes struct {
 	// Backup says that the copy is kept for later, and is not meant to run now.

@@ -54,13 +54,24 @@ const UnfitStore = "Choose a store that " +
 	"this one, with juno archive --follow"
 
 // AcceptedLoss tells the reader of a refusal what juno promote --accept-loss gives up.
-const AcceptedLoss = "That gives up the entries, the halt and the revocations of tokens that " +
+const AcceptedLoss = "gives up the entries, the halt and the revocations of tokens that " +
 	"only the archive had"
+
+// AcceptLoss is the end of a remedy. It has one line, as a log needs, and ends with the command.
+func AcceptLoss(dir string) string {
+	return "run this, which " + AcceptedLoss + ": juno promote " + dir + " --accept-loss"
+}
+
+// OutageRemedy is the remedy for an ErrUnavailable in the archive of a directory.
+func OutageRemedy(dir string) string {
+	return "Writes need the archive. Is it mounted and reachable? Only if it is lost for good, " +
+		"stop every other gateway of this ledger, and " + AcceptLoss(dir)
+}
 
 // LostRemedy is the remedy for an ErrLost in the archive of a directory.
 func LostRemedy(dir string) string {
 	return "Correct the address, or put the files back. If they are lost, stop every gateway of " +
-		"this ledger, and run: juno promote " + dir + " --accept-loss\n" + AcceptedLoss
+		"this ledger, and " + AcceptLoss(dir)
 }
 
 // Tail is the tail of one ledger in one archive.

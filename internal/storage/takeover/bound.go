@@ -9,6 +9,7 @@ import (
 	"juno/internal/storage/copymark"
 	"juno/internal/storage/lineage"
 	"juno/internal/storage/tail"
+	"juno/objects"
 	"juno/vfs"
 )
 
@@ -69,7 +70,13 @@ func (g *Guard) CheckTail(ctx context.Context) error {
 		ctx, cancel = context.WithTimeout(ctx, archivefile.AnswerWithin)
 		defer cancel()
 	}
-	last, err := tail.In(store, g.Ledger).LastFrom(ctx, state.Number)
+	t := tail.In(store, g.Ledger)
+	last, err := t.LastFrom(ctx, state.Number)
+	if errors.Is(err, tail.ErrNone) {
+		if _, err := t.Folder.Names(ctx, ""); errors.Is(err, objects.ErrNoFolder) {
+			return missingFolder{err, g.Dir}
+		}
+	}
 	switch {
 	case errors.Is(err, tail.ErrNone), err == nil && !last.Ends() && last.End().Index < tip:
 		return fmt.Errorf("%w: %s lacks what %s has committed there, so writes are refused. %s",
@@ -82,6 +89,21 @@ func (g *Guard) CheckTail(ctx context.Context) error {
 	}
 	return nil
 }
+
+// missingFolder is the tail.ErrLost of a directory whose archive may only be unmounted. It reads
+// like the error of a running primary, which waits for the folder.
+type missingFolder struct {
+	cause error
+	dir   string
+}
+
+// Error implements error.
+func (e missingFolder) Error() string {
+	return fmt.Sprintf("%v: %v. %s", tail.ErrUnavailable, e.cause, tail.OutageRemedy(e.dir))
+}
+
+// Is serves errors.Is.
+func (missingFolder) Is(target error) bool { return target == tail.ErrLost }
 
 // replacedAtRest is the tail.ErrTaken of the directory with this path.
 type replacedAtRest string

@@ -28,7 +28,9 @@ func TestManagedBooks(t *testing.T) {
 	failed := inWorld(t.Context(), reference(testenv.Juno(t), juno.RulesVersion()), func(w *world) {
 		m := newManagedRoot(t, w)
 		random := rand.New(rand.NewPCG(1, 2))
-		for _, event := range []func(){m.writeBackOldTokens, m.restart, m.loseMachine} {
+		for _, event := range []func(){
+			m.writeBackOldTokens, m.restart, m.loseMachine, m.revokeAndLoseMachine,
+		} {
 			for range 6 {
 				m.change(fmt.Sprint("book", random.IntN(2)), fmt.Sprint("token", random.IntN(2)),
 					random.IntN(3) == 0)
@@ -135,6 +137,17 @@ func (m *managedRoot) writeBackOldTokens() {
 	await("the gateway to correct the file", func() bool {
 		return strings.Contains(string(must(os.ReadFile(path))), "# revoked: leaked")
 	})
+}
+
+// revokeAndLoseMachine revokes a token while no gateway runs that could archive the change.
+func (m *managedRoot) revokeAndLoseMachine() {
+	m.change("book0", "leaked", false)
+	m.gateway.Kill()
+	for range 2 {
+		m.juno("token", "leaked", "revoke", "--tokens", filepath.Join(m.root, "book0", "tokens"))
+	}
+	delete(m.valid["book0"], "leaked")
+	m.loseMachine()
 }
 
 func (m *managedRoot) restart() {

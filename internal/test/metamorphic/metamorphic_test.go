@@ -195,7 +195,7 @@ var otherSubcommands = map[string]string{
 	"server gateway": "sendAndKill runs them",
 	"init":           "runs call its function, datadir.CreateCluster",
 	"feed":           "checkConditions runs it, and the lines of /v1/entries are observed",
-	"token":          "it opens no ledger; observeLimited reads with the scope that a token has",
+	"token":          "TestManagedBooks revokes one; observeLimited reads with a token's scope",
 	"join admin":     "they set up the parties of a consortium, and change no account",
 	"witness":        "it signs checkpoints outside the ledger",
 
