@@ -74,9 +74,11 @@ type checker struct {
 	// openings has what the import does about the opening entry of each balance.
 	openings map[flowKey]*opening
 	// opened has the other balances with statements, and reopened those of them that get transfers
-	// before their statements (earlier_transfers.go).
+	// before their statements (other_openings.go). undone has the entries that an undo reverses,
+	// and is nil in an import.
 	opened   map[flowKey]*openedAccount
 	reopened []*openedAccount
+	undone   map[usedAt]bool
 	// reviews says that the known rows are examined too, for a plan, decisions or a reconciliation.
 	reviews bool
 	// doubled has the known rows that may be booked twice (doubled.go).
@@ -270,8 +272,10 @@ func (c *checker) add(e *bookfile.Entry, known bool, st *journal.Statement) erro
 	if err := c.redirect(e, c.Entries-1); err != nil {
 		return err
 	}
-	c.noteEarlierTransfer(e)
 	c.command(e, c.Entries-1, st)
+	if !e.IsOpening() {
+		c.noteEarlierEntry(e, st, e.Date, nil)
+	}
 	if c.books.references {
 		c.joinable.add(e, st)
 	}

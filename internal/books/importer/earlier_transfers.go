@@ -5,8 +5,6 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/books/bookfile"
-	"juno/internal/books/imports"
 	"juno/internal/command/journal"
 )
 
@@ -16,7 +14,7 @@ import (
 // opening entry of 5,000. A recent transfer may instead arrive after the statement.
 //
 // If the transfer is imported after that statement, its import replaces the opening entry, so that
-// the order of the two imports does not matter.
+// the order of the two imports does not matter (other_openings.go).
 
 // earlierTransfers returns the transfers before an account's oldest statement that no row accounts
 // for, oldest first. The statement's first day counts too, because an opening balance can be that
@@ -75,112 +73,4 @@ func (c *checker) transitRemedy(g *register) string {
 		}
 	}
 	return ""
-}
-
-// openedAccount is another balance with imported statements, and the transfers that the import
-// posts to it before them.
-type openedAccount struct {
-	oldest    *journal.BankStatement
-	transfers []*item
-	posting   bookfile.Posting // of one of the transfers
-	counter   string           // the other account of the file's own opening entry
-}
-
-// findOpened returns the oldest statement of each balance that the file is not a statement of.
-func (c *checker) findOpened() map[flowKey]*openedAccount {
-	all := map[flowKey]*openedAccount{}
-	for _, r := range c.books.runs {
-		for i, s := range r.statements {
-			key := flowKey{s.Account, s.Currency}
-			if a := all[key]; !r.undone && c.registers[key] == nil &&
-				(a == nil || s.From < a.oldest.From) {
-				all[key] = &openedAccount{oldest: &r.statements[i]}
-			}
-		}
-	}
-	return all
-}
-
-// noteEarlierTransfer records the postings of a missing row that precede the statements of their
-// accounts.
-func (c *checker) noteEarlierTransfer(e *bookfile.Entry) {
-	if c.file.Shape != bookfile.Statement || e.IsOpening() {
-		return
-	}
-	if c.opened == nil {
-		c.opened = c.findOpened()
-	}
-	for i, p := range e.Postings[1:] {
-		a, date := c.opened[flowKey{p.Account, p.Currency}], journal.Date(e.Date)
-		if a == nil || !a.oldest.HasBalance || date > a.oldest.From {
-			continue
-		}
-		if a.transfers == nil {
-			c.reopened = append(c.reopened, a)
-			a.posting, a.counter = e.Clone().Postings[1+i], bookfile.DefaultCounterAccount
-			if o := c.openings[flowKey{e.Postings[0].Account, p.Currency}]; o != nil {
-				a.counter = o.entry.Counter()
-			}
-		}
-		a.transfers = append(a.transfers, &item{Item: imports.Item{Date: date, Amount: p.Amount}})
-	}
-}
-
-// planOtherOpenings replaces the opening entries of the accounts whose oldest statements include
-// transfers that the import posts.
-func (c *checker) planOtherOpenings() error {
-	for _, a := range c.reopened {
-		if err := c.planOtherOpening(a); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func (c *checker) planOtherOpening(a *openedAccount) (err error) {
-	key, from := flowKey{a.oldest.Account, a.oldest.Currency}, a.oldest.From
-	if !c.books.limit.Covers(key.account) || !c.books.wasConfirmed(key) {
-		return nil
-	}
-	g, o := c.newRegister(key), &opening{oldest: true}
-	g.first, g.last, g.from, g.through = from, from, from, from
-	c.openings[key] = o
-	if err := c.loadRegister(g); err != nil {
-		return err
-	}
-	// The new amount is computed from all transfers, because the standing entry may have left out
-	// some that were undone since. If the books hold anything else that may be part of the opening
-	// balance, the new transfers stay open items.
-	mayArrive := func(it *item) bool { return c.mayArrive(g, it.Date) }
-	byHand := func(it *item) bool { return it.isByHand() && it.Date <= from }
-	posted, added := c.earlierTransfers(g), without(a.transfers, mayArrive)
-	if g.lost || len(added) == 0 || slices.ContainsFunc(posted, mayArrive) ||
-		slices.ContainsFunc(g.items, byHand) || g.book.First < from {
-		return nil
-	}
-	if o.stored, o.standing, err = c.books.loadOpenings(key); err != nil {
-		return err
-	}
-	amount, old := minus(a.oldest.Opening, plus(sumOf(posted), sumOf(added))), zero
-	for _, s := range o.standing {
-		old = plus(old, s.ownAmount())
-	}
-	if amount.Equal(old) {
-		return nil
-	}
-	o.entry = bookfile.Entry{Postings: []bookfile.Posting{a.posting}}
-	for _, s := range o.standing {
-		if a.counter, err = c.planWithdrawal(key, o, s, "an earlier transfer"); err != nil {
-			return err
-		}
-	}
-	c.Notes = append(c.Notes, fmt.Sprintf("the opening entry of %s on %s changes from %s to %s, "+
-		"because its opening balance includes transfers of this file", key.account, from,
-		bookfile.Money(old, key.currency), bookfile.Money(amount, key.currency)))
-	if amount.Sign() == 0 {
-		return nil
-	}
-	e := bookfile.Entry{Date: bookfile.Date(from), Memo: "Opening balance"}
-	e.Reference = o.freeReference(key.openingReference())
-	return c.planOpeningEntry(o, &e, amount, a.counter)
 }

@@ -35,8 +35,9 @@ func TestACardGoesBackAfterItsRepayments(t *testing.T) {
 	b.want(bankFeb, paysCard, "1 added")
 	bank := b.last
 	b.want(cardMar, ofCard, "is -380.00 USD on 2025-03-03; -800.00 USD is posted")
-	// The opening entry has left out the repayment once, and must not do so again.
+	// The opening entry must leave out the repayment exactly once.
 	b.undo(bank, "1 reversed")
+	b.wantCard("-450")
 	b.want(bankFeb, paysCard, "1 added")
 	b.wantCard("-450")
 	b.want(cardJan, ofCard, "missing statements")
@@ -51,12 +52,10 @@ func TestRepaymentsBeforeACardsOpeningBalanceKeepItsBalance(t *testing.T) {
 	b.want(cardMar, ofCard, "3 added")
 	card := b.last
 	b.want(bankFeb, paysCard, "2 added…changes from -380.00 USD to -600.00 USD")
-	february := b.last
 	b.want(bankJan, paysCard, "2 added…changes from -600.00 USD to -800.00 USD")
 	january := b.last
 	b.wantCard("-450")
 	b.want(cardMar, ofCard, "0 added…books agree]")
-	b.undo(february, "undo that first")
 	b.undo(january, "5 reversed")
 	b.wantCard("-450")
 	b.undo(card, "5 reversed")

@@ -231,9 +231,8 @@ func Check(
 	}
 	err = inTurn(c.refuseSuspects, func() error { return c.checkEntries(progress) },
 		c.checkRefunds, c.compareBalances, c.planWithdrawals, c.planStatements,
-		c.planLinks, c.planMoves,
-		c.planItemized, c.planAccounts, c.planTurn, c.checkAssignments, c.planPrices,
-		c.checkThirdParty)
+		c.planLinks, c.planMoves, c.planItemized, c.planOtherOpenings,
+		c.planAccounts, c.planTurn, c.checkAssignments, c.planPrices, c.checkThirdParty)
 	if err != nil {
 		c.dropSpool()
 		return nil, err
@@ -347,22 +346,27 @@ func (c *checker) learnFromBalances(o *Options) (again bool, err error) {
 	return len(unfit) > 0, nil
 }
 
+// blankChecker returns a checker that has planned nothing.
+func blankChecker(b *books, file *bookfile.File, o Options) *checker {
+	return &checker{
+		Plan: &Plan{
+			ledger: b.ledger, file: file, client: b.client, options: o,
+			renamed: map[int]string{}, toSuspense: map[int]bool{},
+		},
+		matching: newMatching(),
+		books:    b,
+		accounts: map[string]*account{}, flows: map[flowKey]*flow{},
+		categories: categories{map[int]int{}, map[int]string{}},
+		registers:  map[flowKey]*register{}, suspended: map[string]suspended{},
+	}
+}
+
 // newChecker reads what every check needs from the ledger, and makes the checks of the file as a
 // whole.
 func newChecker(
 	ctx context.Context, ledger Ledger, file *bookfile.File, client string, o Options,
 ) (*checker, error) {
-	c := &checker{
-		Plan: &Plan{
-			ledger: ledger, file: file, client: client, options: o, renamed: map[int]string{},
-			toSuspense: map[int]bool{},
-		},
-		matching: newMatching(),
-		books:    &books{ctx: ctx, ledger: ledger, client: client},
-		accounts: map[string]*account{}, flows: map[flowKey]*flow{},
-		categories: categories{map[int]int{}, map[int]string{}},
-		registers:  map[flowKey]*register{}, suspended: map[string]suspended{},
-	}
+	c := blankChecker(&books{ctx: ctx, ledger: ledger, client: client}, file, o)
 	// A plan, decisions and a reconciliation also need verdicts on the known rows.
 	c.evidenceOf, c.reviews = map[int]*evidence{}, o.purpose != importing || o.Decisions != nil
 	c.outside = o.outside

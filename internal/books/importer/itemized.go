@@ -42,7 +42,7 @@ func (c *checker) planItemized() error {
 		postings := slices.Clone(e.Postings)
 		postings[0].Account = bookfile.DefaultCounterAccount
 		moved[total]++
-		return c.addMove(e, total, len(earlier)+moved[total], postings)
+		return c.addMove(e, total, earlier, len(earlier)+moved[total], postings)
 	})
 	c.noteTally(left, "is not moved to the account of its rule, since the total of its batch may "+
 		"have left suspense, or its day is closed", "")

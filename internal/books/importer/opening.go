@@ -2,7 +2,6 @@ package importer
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -65,7 +64,6 @@ func (b *books) loadOpenings(key flowKey) (stored, standing []*entry, err error)
 		}
 	}, key.account+imports.OpeningInfix)
 	slices.SortFunc(stored, func(p, q *entry) int { return p.compare(q.usedAt) })
-	byDate := map[journal.Date][]*entry{}
 	for _, s := range stored {
 		// The state lacks the dates of the entries that were applied before juno.RulesAtomic.
 		if s.date == 0 && err == nil {
@@ -73,6 +71,14 @@ func (b *books) loadOpenings(key flowKey) (stored, standing []*entry, err error)
 			held, err = b.heldAt([]int64{s.index})
 			s.date = held[s.usedAt].date
 		}
+	}
+	return stored, standingOpenings(key, stored), err
+}
+
+// standingOpenings returns the opening entries that are neither reversed nor withdrawn, by date.
+func standingOpenings(key flowKey, stored []*entry) (standing []*entry) {
+	byDate := map[journal.Date][]*entry{}
+	for _, s := range stored {
 		switch {
 		case s.reversedBy != 0:
 		case s.isWithdrawal(key):
@@ -84,7 +90,7 @@ func (b *books) loadOpenings(key flowKey) (stored, standing []*entry, err error)
 	for _, date := range slices.Sorted(maps.Keys(byDate)) {
 		standing = append(standing, byDate[date]...)
 	}
-	return stored, standing, err
+	return standing
 }
 
 func (e *entry) isWithdrawal(of flowKey) bool {
@@ -300,7 +306,7 @@ func (c *checker) planWithdrawals() error {
 				"because the file begins earlier", money(s.ownAmount()), s.date))
 		}
 	}
-	return c.planOtherOpenings()
+	return nil
 }
 
 // planWithdrawal plans the entry that takes back the opening entry s, from the account to which
@@ -330,7 +336,7 @@ func (c *checker) planOpeningEntry(
 		}
 	}
 	var st journal.Statement
-	c.statement(e, &st)
+	new(Plan).statement(e, &st) // the sides of an opening entry do not depend on Plan.Wallets
 	c.follow(e, &st, nil)
 	c.withdrawals = append(c.withdrawals, st.String())
 	o.stored = append(o.stored, &entry{usedAt: usedAt{reference: e.Reference}})
@@ -372,7 +378,7 @@ func (c *checker) openingRemedy(g *register) string {
 
 // addWithdrawals adds to an undo the withdrawals of its opening entries, which later imports have
 // posted. They would otherwise take back money that the books lack. An opening entry that the
-// import of another account has put in the place of such an entry goes too.
+// import or undo of another account has put in the place of such an entry goes too.
 func (u *undoing) addWithdrawals() error {
 	own := slices.Clone(u.entries)
 	for i := 0; i < len(u.entries); i++ {
@@ -387,26 +393,34 @@ func (u *undoing) addWithdrawals() error {
 		}
 		at := slices.IndexFunc(stored, func(w *entry) bool {
 			return w.reversedBy == 0 && w.isWithdrawal(key) && w.cancels(s) &&
-				u.books.runAt(w.index, w.actor) != nil
+				(w.actor == u.books.client || u.books.runAt(w.index, w.actor) != nil)
 		})
 		if at < 0 {
 			continue
 		}
+		// r is nil if an undo has posted the withdrawal.
 		w := stored[at]
 		r := u.books.runAt(w.index, w.actor)
-		replaced := fmt.Sprintf("import %s has replaced its opening entry of %s: undo that first",
-			r.id, key.account)
+		isStatement := r != nil && r.isOf(key.account)
+		// The undo would bring back an earlier opening entry, which planOtherOpenings corrects only
+		// if neither import is of the account itself.
+		revives := (isStatement || u.run.isOf(key.account)) &&
+			slices.ContainsFunc(own, func(e *entry) bool { return e.isWithdrawal(key) })
+		const replaced = "import %s has replaced its opening entry of %s: undo that first"
 		switch {
 		case w.actor != u.books.client:
-			return fmt.Errorf("%s, with --as %s", replaced, signerOf(w.actor))
-		// The undo would bring back an earlier opening entry beside that of the later import.
-		case slices.ContainsFunc(own, func(e *entry) bool { return e.isWithdrawal(key) }):
-			return errors.New(replaced)
+			return fmt.Errorf(replaced+", with --as %s", r.id, key.account, signerOf(w.actor))
+		case revives && r != nil:
+			return fmt.Errorf(replaced, r.id, key.account)
+		case revives:
+			return fmt.Errorf("an undo has corrected the opening entry of %s: undo the import of "+
+				"its next statement first", key.account)
 		}
 		u.entries = append(u.entries, w)
 		for _, next := range stored[at+1:] {
-			if next.reversedBy == 0 && !next.isWithdrawal(key) && !r.isOf(key.account) &&
-				u.books.runAt(next.index, next.actor) == r {
+			if next.reversedBy == 0 && !next.isWithdrawal(key) && !isStatement &&
+				u.books.runAt(next.index, next.actor) == r &&
+				(r != nil || next.index == w.index+1) {
 				u.entries = append(u.entries, next)
 			}
 		}

@@ -173,11 +173,13 @@ func (c *checker) planMove(e *bookfile.Entry, s *entry, earlier []*entry) error 
 	if err := c.checkMovedTransfer(e, s); err != nil {
 		return err
 	}
-	return c.addMove(e, s, len(earlier)+1, postings)
+	return c.addMove(e, s, earlier, len(earlier)+1, postings)
 }
 
-// addMove plans the nth move of an entry, for a row.
-func (c *checker) addMove(e *bookfile.Entry, s *entry, n int, postings []bookfile.Posting) error {
+// addMove plans the nth move of an entry, for a row. earlier are the moves that the ledger has.
+func (c *checker) addMove(
+	e *bookfile.Entry, s *entry, earlier []*entry, n int, postings []bookfile.Posting,
+) error {
 	m := &bookfile.Entry{
 		Reference: fmt.Sprint(moveStem(s.usedAt), n), Memo: e.Memo, Postings: postings,
 		Date: bookfile.Date(c.books.openDate(journal.Date(e.Date))), DateCell: e.DateCell,
@@ -195,6 +197,7 @@ func (c *checker) addMove(e *bookfile.Entry, s *entry, n int, postings []bookfil
 		c.unruled.add(e)
 	}
 	c.follow(m, &st, nil)
+	c.noteEarlierEntry(m, &st, e.Date, append([]*entry{s}, earlier...))
 	c.movedRows = append(c.movedRows, s)
 	c.moves, c.Moved = append(c.moves, st.String()), c.Moved+1
 	return nil

@@ -92,7 +92,8 @@ func (u *undoing) plan(id string) error {
 		u.Notes = append(u.Notes, "import "+id+" was undone before")
 		return nil
 	}
-	if err := inTurn(u.refuseThirdParty, u.planReversals, u.planUnlinking); err != nil {
+	err := inTurn(u.refuseThirdParty, u.planReversals, u.planOtherOpenings, u.planUnlinking)
+	if err != nil {
 		return err
 	}
 	record := imports.Record{ID: id, Part: imports.UndoPart, Account: u.run.account}
