@@ -24,7 +24,6 @@ type backupScene struct {
 }
 
 func newBackupScene(t *testing.T) backupScene {
-	testenv.Slow(t)
 	s := newSite(t)
 	s.create("books")
 	pay := func(reference string) {
@@ -108,6 +107,7 @@ func (s backupScene) repair(name, source string) (findings int) {
 }
 
 func TestThePrintedRemedyRepairsABackup(t *testing.T) {
+	testenv.Slow(t)
 	s := newBackupScene(t)
 	// The rounds divide the log evenly, and go through all combinations of the other choices.
 	const rounds = 24
@@ -126,6 +126,7 @@ func TestThePrintedRemedyRepairsABackup(t *testing.T) {
 
 // The original may be gone, so damage that spares the entries must need no source.
 func TestABackupRepairsItsRecordsAlone(t *testing.T) {
+	testenv.Slow(t)
 	s := newBackupScene(t)
 	s.damage("copy", len(s.segment)-200, len(s.segment), true)
 	if findings := s.repair("copy", "missing"); findings != 1 {
@@ -135,6 +136,7 @@ func TestABackupRepairsItsRecordsAlone(t *testing.T) {
 
 // A source that ends too early must not make a shorter history pass for the whole backup.
 func TestAnOlderSourceLeavesABackupUnchanged(t *testing.T) {
+	testenv.Slow(t)
 	s := newBackupScene(t)
 	last := bytes.LastIndex(s.segment, []byte("third"))
 	for name, to := range map[string]int{"entry": last + 1, "batch": last + 400} {
