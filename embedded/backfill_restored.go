@@ -31,11 +31,12 @@ const heartbeatEvery = time.Second
 // isRestored reports whether a state lacks history that the log has.
 func (l *Ledger) isRestored(s *db.Ledger) bool { return s.FirstEntry() > 1 && l.Dropped() == 0 }
 
-// LacksHistory reports whether the ledger was restored from a snapshot, and has yet to execute the
-// entries up to it.
-func (i internals) LacksHistory() bool {
-	return i.l.view.Load() != nil && i.l.isRestored(i.l.db())
-}
+// lacksHistory reports whether the ledger was restored from a snapshot, and has yet to execute the
+// entries up to it. It is false while the ledger is being opened, and has no state yet.
+func (l *Ledger) lacksHistory() bool { return l.view.Load() != nil && l.isRestored(l.db()) }
+
+// LacksHistory is lacksHistory for the subcommands.
+func (i internals) LacksHistory() bool { return i.l.lacksHistory() }
 
 // replayComparing is replay for the backfill. In a restored ledger it stops at each signed
 // checkpoint and at the snapshot of the interim state, and returns errOtherState if the state has
@@ -126,7 +127,7 @@ func (l *Ledger) historyRefusal() error {
 	if halt := l.backfill.halt.Load(); halt != nil {
 		return *halt
 	}
-	if l.reader != nil && l.Internal().LacksHistory() {
+	if l.reader != nil && l.lacksHistory() {
 		return l.checkHistoryAgrees()
 	}
 	return nil
@@ -136,7 +137,7 @@ func (l *Ledger) historyRefusal() error {
 // far it has got.
 func (l *Ledger) publishProgress() {
 	b := &l.backfill
-	if time.Since(b.published) >= heartbeatEvery && l.isRestored(l.db()) &&
+	if time.Since(b.published) >= heartbeatEvery && l.lacksHistory() &&
 		b.problem.Load() == nil {
 		b.published = time.Now()
 		l.publishBackfill(interim.Progress(juno.Index(b.reached.Load())))

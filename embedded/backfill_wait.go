@@ -60,7 +60,7 @@ func (l *Ledger) awaitEntry(ctx context.Context, index juno.Index) error {
 // ensureBackfill starts the backfill of a restored ledger without a node, which has none until its
 // history is needed.
 func (l *Ledger) ensureBackfill() {
-	if !l.readOnly || !l.isRestored(l.db()) {
+	if !l.readOnly || !l.lacksHistory() {
 		return
 	}
 	l.backfill.control.Lock()

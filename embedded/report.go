@@ -91,7 +91,7 @@ func (l *Ledger) historyReport() juno.HistoryReport {
 	if l.awaitsHistory(l.db()) {
 		h.Rebuild = fmt.Sprintf("at entry %d of %d", l.backfill.reached.Load(), l.Head().Index)
 	}
-	if l.reader != nil && l.isRestored(l.db()) &&
+	if l.reader != nil && l.lacksHistory() &&
 		!interim.Read(l.dir.Path).IsRunning(heartbeatLost) {
 		h.Rebuild = "but paused until you start a gateway or run: juno scrub " + l.dir.Path
 	}
