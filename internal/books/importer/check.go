@@ -73,11 +73,11 @@ type checker struct {
 	ambiguity error
 	// openings has what the import does about the opening entry of each balance.
 	openings map[flowKey]*opening
-	// opened has the other balances with statements, and reopened those of them that get transfers
-	// before their statements (other_openings.go). undone has the entries that an undo reverses,
-	// and is nil in an import.
-	opened   map[flowKey]*openedAccount
-	reopened []*openedAccount
+	// earlier has the postings of moves and reversals, and earliest is the first date of a missing
+	// entry, or 0 (other_openings.go). undone has the entries that an undo reverses, and is nil in
+	// an import.
+	earlier  []earlierPosting
+	earliest journal.Date
 	undone   map[usedAt]bool
 	// reviews says that the known rows are examined too, for a plan, decisions or a reconciliation.
 	reviews bool
@@ -260,6 +260,7 @@ func (c *checker) add(e *bookfile.Entry, known bool, st *journal.Statement) erro
 		return c.refuseClosed(e, c.Entries-1)
 	}
 	c.latest.add(e)
+	c.earliest = min(cmp.Or(c.earliest, lastDate), journal.Date(e.Date))
 	c.countCategory(e)
 	if e.Joined != nil {
 		c.joined.addCell(*e.Joined)
@@ -273,9 +274,6 @@ func (c *checker) add(e *bookfile.Entry, known bool, st *journal.Statement) erro
 		return err
 	}
 	c.command(e, c.Entries-1, st)
-	if !e.IsOpening() {
-		c.noteEarlierEntry(e, st, e.Date, nil)
-	}
 	if c.books.references {
 		c.joinable.add(e, st)
 	}

@@ -231,7 +231,7 @@ func Check(
 	}
 	err = inTurn(c.refuseSuspects, func() error { return c.checkEntries(progress) },
 		c.checkRefunds, c.compareBalances, c.planWithdrawals, c.planStatements,
-		c.planLinks, c.planMoves, c.planItemized, c.planOtherOpenings,
+		c.planLinks, c.planMoves, c.planItemized, c.recheckRepeated, c.planOtherOpenings,
 		c.planAccounts, c.planTurn, c.checkAssignments, c.planPrices, c.checkThirdParty)
 	if err != nil {
 		c.dropSpool()

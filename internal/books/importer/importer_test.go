@@ -21,6 +21,8 @@ type bench struct {
 	t    testing.TB
 	last string // the id of the last import
 	name string // of the next file
+	// resumes says that an import of known entries may write what an interrupted one has not.
+	resumes bool
 	// decisions, if not empty, is the edited plan that imports apply.
 	decisions string
 	// send, if not nil, stands between the importer and the ledger.
@@ -99,7 +101,7 @@ func (b *bench) run(text, options string) string {
 			err = fmt.Errorf("%s: %w", plan.Written(r), err)
 		}
 		if err != nil || plan.Known < plan.Entries || plan.Matched+plan.Moved > 0 ||
-			plan.restates {
+			plan.restates || b.resumes {
 			before = b.cells(commands)
 		}
 	}

@@ -260,13 +260,17 @@ func (g *register) linksDownloads() bool {
 func (b *books) wasConfirmed(key flowKey) bool {
 	for _, r := range b.runs {
 		for _, s := range r.statements {
-			if !r.undone && (flowKey{s.Account, s.Currency}) == key && s.HasBalance &&
-				len(s.Cleared) > 0 && s.Cleared[0].Cleared.Equal(s.Closing) {
+			if !r.undone && (flowKey{s.Account, s.Currency}) == key && didAgree(&s) {
 				return true
 			}
 		}
 	}
 	return false
+}
+
+// didAgree reports whether the books agreed with a statement when it was imported.
+func didAgree(s *journal.BankStatement) bool {
+	return s.HasBalance && len(s.Cleared) > 0 && s.Cleared[0].Cleared.Equal(s.Closing)
 }
 
 // freeReference returns the first reference of a series that no stored entry has.

@@ -8,120 +8,147 @@ import (
 	"juno/internal/books/bookfile"
 	"juno/internal/books/imports"
 	"juno/internal/command/journal"
-	"juno/internal/command/submit"
 )
 
 // An import, a recategorization or an undo can post to another account before that account's oldest
 // statement. The bank's opening balance stays what it was, so the opening entry must change by the
-// opposite amount. All three pass their postings to noteEarlier, and then call planOtherOpenings.
+// opposite amount. The correction also covers what the books already have there and the opening
+// entry does not allow for, so that repeating an interrupted command completes it.
 
-// openedAccount is another balance with imported statements, and the postings that the command
-// makes to it before them.
-type openedAccount struct {
-	flowKey
-	from     journal.Date // the first day of its oldest statement
-	postings []earlierPosting
-	cells    bookfile.Posting // has the cells that an error names
-	counter  string           // the other account of a first opening entry
-}
-
-// earlierPosting is a posting before the statements of its account, as a debit less a credit.
+// earlierPosting is a posting that may precede the statements of its balance, as a debit less a
+// credit. One without an amount only has the balance checked.
 type earlierPosting struct {
+	flowKey
 	date   journal.Date
 	amount juno.Amount
+	cells  bookfile.Posting // has the cells that an error names
 	// takesBack has the entries whose postings to the account it cancels, if they have any.
 	takesBack []*entry
 }
 
-// findOpened returns the balances with statements, other than those of the file.
-func (c *checker) findOpened() map[flowKey]*openedAccount {
-	all := map[flowKey]*openedAccount{}
-	for _, r := range c.books.runs {
-		for _, s := range r.statements {
-			key := flowKey{s.Account, s.Currency}
-			if a := all[key]; !r.undone && c.registers[key] == nil &&
-				(a == nil || s.From < a.from) {
-				all[key] = &openedAccount{
-					flowKey: key, from: s.From, counter: bookfile.DefaultCounterAccount,
-				}
-			}
-		}
+// postingsOf returns the postings of e, whose command is st. The money has moved on the given date.
+func postingsOf(
+	e *bookfile.Entry, st *journal.Statement, date bookfile.Date, takesBack []*entry,
+) (all []earlierPosting) {
+	cells := e.Clone().Postings
+	for i, p := range st.Entry.Postings {
+		all = append(all, earlierPosting{
+			flowKey{cells[i].Account, cells[i].Currency},
+			journal.Date(date), p.Change().Neg(),
+			cells[i], takesBack,
+		})
 	}
 	return all
 }
 
-// noteEarlier records a posting if it precedes the statements of its balance, and then returns that
-// balance.
-func (c *checker) noteEarlier(key flowKey, p earlierPosting) *openedAccount {
-	if c.opened == nil {
-		c.opened = c.findOpened()
-	}
-	a := c.opened[key]
-	if a == nil || p.date > a.from {
+// recheck has the other balances checked to which an import has posted, even if it is reversed.
+func (c *checker) recheck(r *run) error {
+	first := map[flowKey]int{} // the index of the balance in c.earlier
+	return c.books.eachOfRun(r, func(s *entry) {
+		for _, p := range s.postings {
+			key := flowKey{p.Account, p.Currency}
+			if i, found := first[key]; found {
+				c.earlier[i].date = min(c.earlier[i].date, s.date)
+			} else if !r.isOf(p.Account) {
+				first[key] = len(c.earlier)
+				c.earlier = append(c.earlier, earlierPosting{flowKey: key, date: s.date})
+			}
+		}
+	})
+}
+
+// recheckRepeated calls recheck for the earlier imports of the file, which may have been
+// interrupted. It spares that work if no other account can have a statement.
+func (c *checker) recheckRepeated() error {
+	repeated := without(c.books.runs, func(r *run) bool {
+		return r.undone || r.digest != c.file.Digest || r.account != c.account
+	})
+	if len(repeated) == 0 {
 		return nil
 	}
-	if a.postings == nil {
-		c.reopened = append(c.reopened, a)
+	others := slices.ContainsFunc(c.books.runs, func(r *run) bool { return r.account != c.account })
+	// The references before the first record can be those of unrecorded imports.
+	query := fmt.Sprintf("SELECT 1 FROM entry_references WHERE log_index < %d LIMIT 1",
+		c.books.runs[0].index)
+	err := c.books.each(query, func([]juno.Value) error {
+		others = true
+		return nil
+	})
+	for i := 0; others && err == nil && i < len(repeated); i++ {
+		err = c.recheck(repeated[i])
 	}
-	a.postings = append(a.postings, p)
-	return a
+	return err
 }
 
-// noteEarlierEntry calls noteEarlier for the postings of e, whose command is st. The money has
-// moved on the given date.
-func (c *checker) noteEarlierEntry(
-	e *bookfile.Entry, st *journal.Statement, date bookfile.Date, takesBack []*entry,
-) {
-	for i, p := range st.Entry.Postings {
-		a := c.noteEarlier(flowKey{p.Account, p.Currency},
-			earlierPosting{journal.Date(date), p.Change().Neg(), takesBack})
-		if a == nil || len(a.postings) > 1 {
-			continue
-		}
-		a.cells = e.Clone().Postings[i]
-		if o := c.openings[flowKey{c.account, p.Currency}]; o != nil {
-			a.counter = o.entry.Counter()
-		}
-	}
-}
-
-// planOtherOpenings replaces the opening entries of the balances that noteEarlier has found.
+// planOtherOpenings replaces the opening entries of the confirmed balances to which c.earlier or
+// the missing entries of the file post before their statements.
 func (c *checker) planOtherOpenings() error {
-	for _, a := range c.reopened {
-		if !c.books.limit.Covers(a.account) || !c.books.wasConfirmed(a.flowKey) {
-			continue
-		}
-		change, err := c.changeBefore(a)
-		if err == nil {
-			err = c.planOtherOpening(a, change)
-		}
-		if err != nil {
-			return err
+	opened, err := c.findOpened()
+	if err != nil {
+		return err
+	}
+	var reopened []*openedAccount
+	note := func(postings []earlierPosting) {
+		for _, p := range postings {
+			if a := opened[p.flowKey]; a != nil && p.date <= a.from {
+				if a.postings = append(a.postings, p); len(a.postings) == 1 {
+					reopened = append(reopened, a)
+				}
+			}
 		}
 	}
-	return nil
+	if slices.ContainsFunc(c.flowList, func(f *flow) bool {
+		return opened[f.flowKey] != nil && c.earliest != 0 && c.earliest <= opened[f.flowKey].from
+	}) {
+		err = c.eachMissingEntry(func(_ int, e *bookfile.Entry, st *journal.Statement) error {
+			if !e.IsOpening() {
+				note(postingsOf(e, st, e.Date, nil))
+			}
+			return nil
+		})
+	}
+	note(c.earlier)
+	for i := 0; err == nil && i < len(reopened); i++ {
+		var change juno.Amount
+		if change, err = c.changeBefore(reopened[i]); err == nil {
+			err = c.planOtherOpening(reopened[i], change)
+		}
+	}
+	return err
 }
 
-// changeBefore returns the amount that the command adds to the entries which the opening balance of
-// a includes.
-func (c *checker) changeBefore(a *openedAccount) (change juno.Amount, _ error) {
+// changeBefore returns the amount by which the books would exceed the opening balance of a after
+// the command.
+func (c *checker) changeBefore(a *openedAccount) (change juno.Amount, err error) {
+	// With reviews, a register keeps the items that have rows.
+	defer func(reviews bool) { c.reviews = reviews }(c.reviews)
+	c.reviews = true
 	g := c.newRegister(a.flowKey)
 	g.first, g.last, g.from, g.through = a.from, a.from, a.from, a.from
 	if err := c.loadRegister(g); err != nil {
 		return zero, err
 	}
+	if a.stored, _, err = c.books.loadOpenings(a.flowKey); err != nil {
+		return zero, err
+	}
 	// The statements of an earlier release may begin before the recorded ones.
 	a.from = g.book.First
-	g.book.Settle(lastDate)
 	items, transit := map[int64]*item{}, zero
 	for _, it := range g.items {
-		items[it.Index] = it
+		if items[it.Index] = it; it.stated() && !isOpening(it.Reference) {
+			g.through = max(g.through, it.Day)
+		}
+	}
+	if len(g.book.Settle(lastDate)) > 0 {
+		change = c.includeOpen(a, g)
+	} else {
+		change = c.changeSinceConfirmed(a, g, items)
 	}
 	for _, p := range a.postings {
 		var undone *item
 		for _, s := range p.takesBack {
 			if it := items[s.index]; it != nil && it.Amount.Equal(p.amount.Neg()) {
-				undone, it.Matched = it, true
+				undone = it
 			}
 		}
 		switch {
@@ -134,12 +161,6 @@ func (c *checker) changeBefore(a *openedAccount) (change juno.Amount, _ error) {
 			change = plus(change, p.amount)
 		}
 	}
-	// A transfer that was left in transit, and has had no row since, had arrived after all.
-	for _, it := range c.earlierTransfers(g) {
-		if change.Sign() != 0 && it.isOpen() && !c.mayArrive(g, it.Date) {
-			change = plus(change, it.Amount)
-		}
-	}
 	if transit.Sign() != 0 {
 		c.Notes = append(c.Notes, fmt.Sprintf("%s that is posted to %s before its opening balance "+
 			"of %s may still be in transit, and is an open item until a statement has it",
@@ -149,20 +170,21 @@ func (c *checker) changeBefore(a *openedAccount) (change juno.Amount, _ error) {
 }
 
 // planOtherOpening takes change out of the opening entry of a.
-func (c *checker) planOtherOpening(a *openedAccount, change juno.Amount) error {
-	stored, standing, err := c.books.loadOpenings(a.flowKey)
-	if err != nil {
-		return err
-	}
-	old := sumOwn(standing)
+func (c *checker) planOtherOpening(a *openedAccount, change juno.Amount) (err error) {
+	stored, old := a.stored, sumOwn(standingOpenings(a.flowKey, a.stored))
 	amount := minus(old, change)
+	// A command that posts nothing there leaves closed days as they are.
+	posts := func(p earlierPosting) bool { return p.amount.Sign() != 0 }
+	if a.from <= c.books.closed && !slices.ContainsFunc(a.postings, posts) {
+		return nil
+	}
 	if !amount.Equal(old) {
 		c.Notes = append(c.Notes, fmt.Sprintf("the opening entry of %s on %s changes from %s to "+
 			"%s, so that the account keeps the bank's balance", a.account, a.from,
 			bookfile.Money(old, a.currency), bookfile.Money(amount, a.currency)))
 	}
 	// An undo may reverse opening entries and withdrawals, which often is all that is needed.
-	standing = standingOpenings(a.flowKey, without(stored, func(s *entry) bool {
+	standing := standingOpenings(a.flowKey, without(stored, func(s *entry) bool {
 		return c.undone[s.usedAt]
 	}))
 	switch {
@@ -175,12 +197,18 @@ func (c *checker) planOtherOpening(a *openedAccount, change juno.Amount) error {
 	// The other signer could not undo its own import afterwards.
 	case c.undone != nil &&
 		slices.ContainsFunc(standing, func(s *entry) bool { return s.actor != c.client }):
-		return a.refuseUndo("another signer has posted it")
+		return fmt.Errorf("the opening entry of %s would have to change, but another signer has "+
+			"posted it: undo the imports of that account first, and repeat them afterwards",
+			a.account)
 	}
-	a.cells.Account, a.cells.Currency = a.account, a.currency
-	o := &opening{stored: stored, entry: bookfile.Entry{Postings: []bookfile.Posting{a.cells}}}
+	cells, counter := a.postings[0].cells, bookfile.DefaultCounterAccount
+	cells.Account, cells.Currency = a.account, a.currency
+	if own := c.openings[flowKey{c.account, a.currency}]; own != nil {
+		counter = own.entry.Counter()
+	}
+	o := &opening{stored: stored, entry: bookfile.Entry{Postings: []bookfile.Posting{cells}}}
 	for _, s := range standing {
-		if a.counter, err = c.planWithdrawal(a.flowKey, o, s, "an earlier transfer"); err != nil {
+		if counter, err = c.planWithdrawal(a.flowKey, o, s, "an earlier transfer"); err != nil {
 			return err
 		}
 	}
@@ -189,7 +217,7 @@ func (c *checker) planOtherOpening(a *openedAccount, change juno.Amount) error {
 	}
 	e := bookfile.Entry{Date: bookfile.Date(a.from), Memo: "Opening balance"}
 	e.Reference = o.freeReference(a.openingReference())
-	return c.planOpeningEntry(o, &e, amount, a.counter)
+	return c.planOpeningEntry(o, &e, amount, counter)
 }
 
 func sumOwn(entries []*entry) (sum juno.Amount) {
@@ -199,44 +227,31 @@ func sumOwn(entries []*entry) (sum juno.Amount) {
 	return sum
 }
 
-func (a *openedAccount) refuseUndo(reason string) error {
-	return fmt.Errorf("the opening entry of %s would have to change, but %s: undo the imports of "+
-		"that account first, and repeat them afterwards", a.account, reason)
-}
-
 // planOtherOpenings adds to an undo the corrections of other accounts' opening entries.
 func (u *undoing) planOtherOpenings() error {
 	if u.closed {
 		return nil
 	}
 	c := blankChecker(u.books, new(bookfile.File), Options{Create: true})
-	// With reviews, a register keeps the items that have rows.
-	c.undone, c.reviews = map[usedAt]bool{}, true
+	c.undone = map[usedAt]bool{}
 	for _, s := range u.entries {
 		c.undone[s.usedAt] = true
 		for _, p := range s.postings {
 			if !u.run.isOf(p.Account) && !isOpening(s.reference) {
-				c.noteEarlier(flowKey{p.Account, p.Currency},
-					earlierPosting{s.date, p.Change(), []*entry{s}})
+				c.earlier = append(c.earlier, earlierPosting{
+					flowKey: flowKey{p.Account, p.Currency}, date: s.date, amount: p.Change(),
+					takesBack: []*entry{s},
+				})
 			}
 		}
 	}
-	if err := c.planOtherOpenings(); err != nil {
+	// A person, or an interrupted undo, may have reversed some of the entries.
+	if err := inTurn(func() error { return c.recheck(u.run) }, c.planOtherOpenings); err != nil {
 		return err
 	}
 	clear(c.flows) // they lack the reversals, so only the ledger can check the limits
-	if err := c.planAccounts(); err != nil {
-		return err
-	}
+	err := c.planAccounts()
 	u.texts = slices.Concat(u.texts, c.Accounts, c.withdrawals)
 	u.Notes = append(u.Notes, c.Notes...)
-	// The rest of an interrupted undo would not know of the transfers that are reversed already.
-	size := 0
-	for _, text := range u.texts {
-		size += len(text)
-	}
-	if len(c.withdrawals) > 0 && submit.CheckAtomic(len(u.texts), size) != nil {
-		return c.reopened[0].refuseUndo("the undo does not fit one atomic batch")
-	}
-	return nil
+	return err
 }

@@ -197,7 +197,7 @@ func (c *checker) addMove(
 		c.unruled.add(e)
 	}
 	c.follow(m, &st, nil)
-	c.noteEarlierEntry(m, &st, e.Date, append([]*entry{s}, earlier...))
+	c.earlier = append(c.earlier, postingsOf(m, &st, e.Date, append([]*entry{s}, earlier...))...)
 	c.movedRows = append(c.movedRows, s)
 	c.moves, c.Moved = append(c.moves, st.String()), c.Moved+1
 	return nil

@@ -131,22 +131,36 @@ func (c *checker) nameRun() error {
 // standing returns the entries of an import that are not reversed, except by imported refunds,
 // oldest first. It reads the state, so it also finds those before a snapshot.
 func (b *books) standing(r *run) (all []*entry, err error) {
-	if len(r.batches) == 0 {
-		return nil, nil
-	}
-	first, last := r.batches[0][0], r.batches[0][1]
-	for _, span := range r.batches {
-		first, last = min(first, span[0]), max(last, span[1])
-	}
-	where := fmt.Sprintf("log_index BETWEEN %d AND %d", first, last)
-	err = b.eachStored(where, func(s *entry) {
-		stands := s.reversedBy == 0 || b.isImportedRefund(s.reversedBy)
-		if stands && b.runAt(s.index, s.actor) == r {
+	err = b.eachOfRun(r, func(s *entry) {
+		if s.reversedBy == 0 || b.isImportedRefund(s.reversedBy) {
 			all = append(all, s)
 		}
 	})
 	slices.SortFunc(all, func(p, q *entry) int { return p.compare(q.usedAt) })
 	return all, err
+}
+
+// eachOfRun visits the entries of an import, even the reversed ones.
+func (b *books) eachOfRun(r *run, visit func(*entry)) error {
+	first := r.lastIndex()
+	for _, span := range r.batches {
+		first = min(first, span[0])
+	}
+	where := fmt.Sprintf("log_index BETWEEN %d AND %d", first, r.lastIndex())
+	return b.eachStored(where, func(s *entry) {
+		if b.runAt(s.index, s.actor) == r {
+			visit(s)
+		}
+	})
+}
+
+// lastIndex returns the last log index that an import has written.
+func (r *run) lastIndex() int64 {
+	last := r.index
+	for _, span := range r.batches {
+		last = max(last, span[1])
+	}
+	return last
 }
 
 // undoLine returns the command that undoes an import.
