@@ -173,9 +173,15 @@ func (c *checker) changeBefore(a *openedAccount) (change juno.Amount, err error)
 func (c *checker) planOtherOpening(a *openedAccount, change juno.Amount) (err error) {
 	stored, old := a.stored, sumOwn(standingOpenings(a.flowKey, a.stored))
 	amount := minus(old, change)
-	// A command that posts nothing there leaves closed days as they are.
+	// A command that posts nothing there leaves closed days as they are. A refusal would not help,
+	// because nothing that the user can post would end it.
 	posts := func(p earlierPosting) bool { return p.amount.Sign() != 0 }
 	if a.from <= c.books.closed && !slices.ContainsFunc(a.postings, posts) {
+		if change.Sign() != 0 {
+			c.Notes = append(c.Notes, fmt.Sprintf("the books differ by %s from the opening "+
+				"balance of %s on %s, and that day is closed: reconcile that account",
+				bookfile.Money(change, a.currency), a.account, a.from))
+		}
 		return nil
 	}
 	if !amount.Equal(old) {

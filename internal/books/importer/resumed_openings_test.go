@@ -155,3 +155,27 @@ func TestARepeatedImportRecordsAnOldBalance(t *testing.T) {
 	b.want("date,debit account,credit account,amount\n2025-01-05,assets:bank,suspense,30\n", "",
 		"from 0.00 USD to -30.00 USD")
 }
+
+func TestAnImportThatIsResumedAfterACloseNamesTheDifference(t *testing.T) {
+	testenv.Slow(t)
+	named := 0
+	for n, stopped := 1, true; stopped; n++ {
+		t.Run(fmt.Sprint(n), func(t *testing.T) {
+			b := newShop(t)
+			b.want(cardMar, ofCard, "3 added")
+			end := b.stopAfter(n)
+			b.run(bankFeb, paysCard)
+			stopped, b.resumes = end(), true
+			b.do("CloseBooks 2025-03-31")
+			switch got := b.run(bankFeb, paysCard); {
+			case strings.Contains(got, "from the opening balance of liabilities:card"):
+				named++
+			case strings.Contains(got, " added, "):
+				b.wantCard("-450")
+			}
+		})
+	}
+	if named == 0 {
+		t.Error("no interruption has left a difference")
+	}
+}
