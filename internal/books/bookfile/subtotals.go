@@ -113,7 +113,8 @@ func withoutCancelling(rows []term) []term {
 		}
 		for back := sum; ; {
 			back, kept = back-kept[len(kept)-1].print, kept[:len(kept)-1]
-			if delete(passed, back); back == sum {
+			delete(passed, back)
+			if back == sum {
 				break
 			}
 		}

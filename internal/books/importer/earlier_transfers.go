@@ -17,8 +17,8 @@ import (
 // the order of the two imports does not matter (other_openings.go).
 
 // earlierTransfers returns the transfers before an account's oldest statement that no row accounts
-// for, oldest first. The statement's first day counts too, because an opening balance can be that
-// of the end of this day.
+// for, oldest first. The statement's first day counts too, because an opening balance can refer
+// to the end of this day.
 func (c *checker) earlierTransfers(g *register) []*item {
 	if g.book.First < g.from {
 		return nil

@@ -194,8 +194,8 @@ type Plan struct {
 
 	id, account string // the import's id, and the account of a statement
 	parts       int    // the number of atomic batches applied so far
-	// withdrawals take opening entries back, or replace those of other accounts. They, moves, links
-	// and tags are the commands that follow the entries.
+	// withdrawals take opening entries back, also in other accounts. They, moves, links and tags
+	// are the commands that follow the entries.
 	withdrawals, moves, links, tags []string
 	// statements describe the days and balances of the file, for the record of the first batch.
 	// restates says that they must be recorded even if the import has no other command.

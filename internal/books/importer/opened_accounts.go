@@ -22,7 +22,7 @@ type openedAccount struct {
 	postings  []earlierPosting
 }
 
-// findOpened returns the confirmed balances that the client can see, other than those of the file.
+// findOpened returns the confirmed balances that the client can see, except the file's own.
 func (c *checker) findOpened() (map[flowKey]*openedAccount, error) {
 	all := map[flowKey]*openedAccount{}
 	add := func(key flowKey, from journal.Date, confirmed int64) {
@@ -69,7 +69,7 @@ func (c *checker) findOpened() (map[flowKey]*openedAccount, error) {
 	return all, err
 }
 
-// isUnrecorded reports whether an opening entry is that of a statement whose cleared balance has no
+// isUnrecorded reports whether an opening entry belongs to a statement whose cleared balance has no
 // record. Release 0.4.0 recorded only the import, and below juno.RulesAtomic not even that is kept.
 func (b *books) isUnrecorded(s *entry) bool {
 	if r := b.runAt(s.index, s.actor); r != nil {

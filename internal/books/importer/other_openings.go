@@ -67,7 +67,7 @@ func (c *checker) recheckRepeated() error {
 		return nil
 	}
 	others := slices.ContainsFunc(c.books.runs, func(r *run) bool { return r.account != c.account })
-	// The references before the first record can be those of unrecorded imports.
+	// The references before the first record can belong to unrecorded imports.
 	query := fmt.Sprintf("SELECT 1 FROM entry_references WHERE log_index < %d LIMIT 1",
 		c.books.runs[0].index)
 	err := c.books.each(query, func([]juno.Value) error {

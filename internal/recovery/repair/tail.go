@@ -83,7 +83,7 @@ func (r *Repairer) Complete(ctx context.Context, o wal.Options) (err error) {
 	// Damage is repaired before anything is appended. A damaged segment cannot be sealed, so once
 	// another one follows it, the next start would also report its missing footer.
 	if x.Tip != x.Start || end != nil {
-		if err := r.mend(ctx, log, sources); err != nil {
+		if err := r.fixDamage(ctx, log, sources); err != nil {
 			return err
 		}
 	}
@@ -93,8 +93,8 @@ func (r *Repairer) Complete(ctx context.Context, o wal.Options) (err error) {
 	return r.settleTail(log, end)
 }
 
-// mend repairs the damage of a log that no ledger has opened, as far as the sources allow.
-func (r *Repairer) mend(ctx context.Context, log *wal.Log, sources []*salvage.Source) error {
+// fixDamage repairs the damage of a log that no ledger has opened, as far as the sources allow.
+func (r *Repairer) fixDamage(ctx context.Context, log *wal.Log, sources []*salvage.Source) error {
 	if err := log.Mend(); err != nil || len(log.Damage()) == 0 {
 		return err
 	}

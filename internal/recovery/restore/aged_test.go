@@ -93,7 +93,7 @@ func TestAnOldArchiveCostsNoMorePages(t *testing.T) {
 	o := from(agedBucket, 0)
 	o.Import.Keys = b.path
 	end := must(Run(t.Context(), t.TempDir(), o)).Tip
-	atMost(older/1000+15, "a restore")
+	atMost(older/1000+16, "a restore") // one listing, and single pages for markers and snapshots
 
 	follower := must(embedded.OpenFor(takeover.Follow, backup, embedded.Options{}))
 	must(0, errors.Join(must(follower.Internal().Standby()).CatchUp(t.Context()), follower.Close()))
