@@ -103,7 +103,8 @@ func (c *checker) changeSinceConfirmed(
 	var then []*entry
 	for _, s := range a.stored {
 		if old := *s; s.index <= a.confirmed {
-			if then = append(then, &old); s.reversedBy > a.confirmed {
+			then = append(then, &old)
+			if s.reversedBy > a.confirmed {
 				old.reversedBy = 0
 			}
 		}

@@ -135,7 +135,8 @@ func (c *checker) changeBefore(a *openedAccount) (change juno.Amount, err error)
 	a.from = g.book.First
 	items, transit := map[int64]*item{}, zero
 	for _, it := range g.items {
-		if items[it.Index] = it; it.stated() && !isOpening(it.Reference) {
+		items[it.Index] = it
+		if it.stated() && !isOpening(it.Reference) {
 			g.through = max(g.through, it.Day)
 		}
 	}
