@@ -175,7 +175,7 @@ func TestPrimaryWithoutItsStateAndItsArchive(t *testing.T) {
 	if strings.Contains(said, "--detach") {
 		t.Errorf("a remedy needs the lost tail: %s", said)
 	}
-	s.follows(said, "and run: ")
+	s.follows(said, "archive had: ")
 	s.run("shell", "books", "-c", `Open "after"`)
 	s.run("status", "books")
 }
@@ -183,7 +183,8 @@ func TestPrimaryWithoutItsStateAndItsArchive(t *testing.T) {
 // Under log_kept = certified, the state and the archive are two losses, each with its own remedy.
 func TestCertifiedLogWithoutItsStateAndItsArchive(t *testing.T) {
 	testenv.Slow(t)
-	for name, remedy := range map[string]string{"backup": "lost for good: ", "tail": "and run: "} {
+	remedies := map[string]string{"backup": "lost for good: ", "tail": "archive had: "}
+	for name, remedy := range remedies {
 		t.Run(name, func(t *testing.T) {
 			s := newSite(t)
 			s.createShortened("vault")
