@@ -84,5 +84,6 @@ func retainBeforeReset(dir *datadir.Directory, settings *datadir.Settings) error
 		log: log, dir: dir, settings: settings, fatal: func(error) {}, warn: closed.warn,
 		readBack: readBack{Ledger: closed},
 	}
+	l.options.FS = closed.fsys
 	return l.retainIfNeeded()
 }
