@@ -243,8 +243,18 @@ func TestPagesByRequestID(t *testing.T) {
 		}
 	}
 	check()
-	// The column shows these ids as the same number.
+	// If the ids ascend, the page needs little more than its own entries.
 	applied := len(w.log.entries)
+	for id := range juno.RequestID(700) {
+		send(5*window + id)
+	}
+	mustApply(t, l, w.log.entries[applied:]...)
+	check()
+	if n := entriesRead(t, fast, &log.readLog, texts[0], false); n > window/8 {
+		t.Errorf("ascending ids: the page reads %d entries", n)
+	}
+	// The column shows these ids as the same number.
+	applied = len(w.log.entries)
 	send(math.MaxInt64+1, math.MaxInt64+3, math.MaxInt64+2, math.MaxInt64-7)
 	mustApply(t, l, w.log.entries[applied:]...)
 	check()

@@ -3,6 +3,7 @@ package sql
 import (
 	"math"
 
+	"juno"
 	"juno/internal/command/cost"
 )
 
@@ -11,7 +12,8 @@ import (
 //
 // No index has that order, but the log nearly has it: a command is admitted only if its id is less
 // than cost.WindowRequests below the client's highest id. So the log is read from the end at which
-// the page begins, until the ids are that far beyond the page.
+// the page begins, until the ids are that far beyond the page. A descending scan stops earlier if
+// the view knows where the client's ids first reached the page.
 type requestPage struct {
 	reader
 	table *tableInfo
@@ -22,6 +24,14 @@ type requestPage struct {
 	// least and greatest bound the ids that were read until the page was full. They are 0 before
 	// the first row.
 	least, greatest int64
+	// first is an entry before which all ids are below least. It is 0 until the page is full.
+	first juno.Index
+}
+
+// requestView is a View that knows how the request ids of a client have risen along the log.
+type requestView interface {
+	// FirstWithRequest returns an entry before which the client has used only lower ids, or 0.
+	FirstWithRequest(client string, id juno.RequestID) (juno.Index, error)
 }
 
 // openRequestPage returns nil unless a scan of commands should be read as a requestPage.
@@ -31,6 +41,9 @@ func (r *run) openRequestPage(t *tableInfo, s *scan) (reader, error) {
 		return nil, nil
 	}
 	c := &requestPage{table: t, scan: *s, place: t.column("request_id")}
+	if s.page.Descending {
+		c.scan.RowsHint = int(s.page.Wanted)
+	}
 	if err := c.open(s.page.Descending); err != nil {
 		return nil, err
 	}
@@ -71,10 +84,30 @@ func (c *requestPage) next() (bool, error) {
 	switch {
 	case page.Found < page.Wanted:
 		c.least, c.greatest = min(c.least, id), max(c.greatest, id)
-	case page.Descending:
-		return !c.scan.Descending || c.least-id < cost.WindowRequests, nil
-	default:
+	case !page.Descending:
 		return id-c.greatest < cost.WindowRequests, nil
+	case c.scan.Descending:
+		err := c.findFirst()
+		c.column(c.table.described.Position, &c.cell)
+		more := juno.Index(c.cell.Int) >= c.first && c.least-id < cost.WindowRequests
+		return more && err == nil, err
 	}
 	return true, nil
+}
+
+// findFirst sets c.first, unless that has been done.
+func (c *requestPage) findFirst() error {
+	if c.first != 0 {
+		return nil
+	}
+	v, err := c.scan.run.view(c.scan.at)
+	if err != nil {
+		return err
+	}
+	defer c.scan.run.release(v)
+	if requests, ok := v.View.(requestView); ok {
+		c.first, err = requests.FirstWithRequest(c.scan.client, juno.RequestID(c.least))
+	}
+	c.first = max(c.first, 1)
+	return err
 }

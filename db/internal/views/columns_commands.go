@@ -88,9 +88,12 @@ func (s *commandScan) Dictionary(c columns.Column) columns.Dictionary {
 
 // NewReader implements columns.Scan.
 func (s *commandScan) NewReader() columns.Reader {
+	// The entries between the gaps are read, but need no decoding.
+	d := s.v.newDecoder(depthResult)
+	d.lazy = true
 	return &commandReader{
 		commandScan: s, stored: s.journal.NewReader(), held: s.v.buffer(),
-		log: rangeScan{ctx: s.v.ctx, decoder: s.v.newDecoder(depthResult), held: s.v.buffer()},
+		log: rangeScan{ctx: s.v.ctx, decoder: d, held: s.v.buffer()},
 	}
 }
 
@@ -193,7 +196,8 @@ func (r *commandReader) entry(index, to juno.Index) (_ *decoded, err error) {
 			return nil, err
 		}
 	}
-	return &r.ahead[index-r.ahead[0].Index], nil
+	e := &r.ahead[index-r.ahead[0].Index]
+	return e, r.log.decoder.finish(e, &r.log.decoder.verbs)
 }
 
 // readLog adds the commands among the entries [from, to).

@@ -27,6 +27,24 @@ func (l *Ledger) Find(
 	return l.findRequest(ctx, client, id, from, until)
 }
 
+// FirstWithRequest returns an entry before which a client has used only request ids below id, or 0
+// if it knows none.
+func (v *View) FirstWithRequest(client string, id juno.RequestID) (juno.Index, error) {
+	// A command with a revoked key has a row, but its id has no effect on the anchors. That matters
+	// only if the client went on with another key.
+	keys := 0
+	for _, owner := range *v.l.signers.Load() { // order: a count
+		if owner == client {
+			keys++
+		}
+	}
+	if keys != 1 || v.fromLog {
+		return 0, nil
+	}
+	from, _, err := v.l.store.RequestRange(client, id, v.l.base, v.at+1)
+	return from, err
+}
+
 // readings caches, by client, the requests that were found while searching the log. A client that
 // asks for one request usually asks for its neighbours too. One that has lost its connection asks
 // for thousands, and reading the same entries again for each would keep the node busy for seconds.
