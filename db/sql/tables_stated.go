@@ -47,12 +47,13 @@ func assertionsTable() *tableInfo {
 			func(o *result, r *row) { o.string(r.Account) }),
 		f("currency", kindText, pushNone, "what the balance is in",
 			func(o *result, r *row) { o.string(r.Currency) }),
-		f("asserted", kindExact, pushNone, "the book balance that was asserted",
-			func(o *result, r *row) { o.amount(r.Asserted) }),
-		f("actual", kindExact, pushNone, "the book balance of that day, with all later entries",
-			func(o *result, r *row) { o.amount(r.Actual) }),
-		f("holds", kindBoolean, pushNone, "the two are equal",
-			func(o *result, r *row) { o.bool(r.Asserted.Equal(r.Actual)) }),
+		needing(needKind, f("asserted", kindExact, pushNone, "the book balance that was asserted",
+			func(o *result, r *row) { o.amount(r.Asserted) })),
+		needing(needKind|needDetails, f("actual", kindExact, pushNone,
+			"the book balance of that day, with all later entries",
+			func(o *result, r *row) { o.amount(r.Actual) })),
+		needing(needDetails, f("holds", kindBoolean, pushNone, "the two are equal",
+			func(o *result, r *row) { o.bool(r.Asserted.Equal(r.Actual)) })),
 		f("actor", kindText, pushNone, "who signed the command",
 			func(o *result, r *row) { o.text(r.Actor) }),
 		f("log_index", kindIndex, pushNone, "log entry that asserted it",
@@ -64,6 +65,7 @@ func assertionsTable() *tableInfo {
 		}
 		return b.Assertions(books.AssertionScan{
 			Account: s.account, DateFrom: s.entries.DateFrom, DateTo: s.entries.DateTo,
+			NoActual: s.omits(needDetails), NoKind: s.omits(needKind),
 		})
 	})
 }

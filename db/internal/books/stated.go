@@ -28,4 +28,7 @@ type Assertion struct {
 type AssertionScan struct {
 	Account          string
 	DateFrom, DateTo string // YYYY-MM-DD, both inclusive
+	// NoActual says that the caller does not read Actual. NoKind says that it at most compares
+	// Actual with Asserted, so that both may have the stored sign.
+	NoActual, NoKind bool
 }

@@ -1,11 +1,12 @@
 package views
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 
+	"juno"
 	"juno/db/internal/books"
-	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/db/state"
 	"juno/internal/access/scope"
@@ -66,31 +67,71 @@ func (v *View) assertions(scan books.AssertionScan, shown scope.Scope) sql.Curso
 				!books.Only(scan.Account).Covers(of.Account) {
 				return nil, err
 			}
-			return v.assertion(of, s)
+			return v.assertion(of, s, &scan)
 		})
 }
 
-// assertion returns an assertion together with the actual balance on its day. It computes that as
-// the state machine does: from the present balance and the state's daily sums of postings. Both
-// amounts get the sign that reports show for the account's kind.
-func (v *View) assertion(of journal.BalanceDay, s journal.Signed) (*books.Assertion, error) {
-	a, _, errAccount := store.Parsed(v.l.store, state.AppendAccountKey(nil, of.Account), v.at,
-		state.ParseAccount)
-	present, _, errBalance := store.Parsed(v.l.store,
-		state.AppendBalanceKey(nil, of.Account, of.Currency), v.at, state.ParseBalance)
-	// The daily key without a date has the sum of the postings that are in no daily sum.
-	key := journal.AppendDailyKey(nil,
-		journal.BalanceDay{Account: of.Account, Currency: of.Currency})
-	undated, _, errUndated := store.Parsed(v.l.store, key, v.at, journal.ParseUndated)
-	terms := termsOf(&a)
-	if err := cmp.Or(errAccount, errBalance, errUndated); err != nil {
-		return nil, err
+// assertion returns an assertion together with the actual balance on its day. Both amounts get the
+// sign that reports show for the account's kind.
+func (v *View) assertion(
+	of journal.BalanceDay, s journal.Signed, scan *books.AssertionScan,
+) (_ *books.Assertion, err error) {
+	row := &books.Assertion{BalanceDay: of, Asserted: s.Amount, Actor: s.Signer, LogIndex: s.Index}
+	if !scan.NoActual {
+		row.Actual, err = v.balanceOn(of)
 	}
-	actual, err := undated.BalanceOn(of, present.Amount, v.l.store.StateAt(v.at).Scan, v.ctx.Err)
-	return &books.Assertion{
-		BalanceDay: of, Asserted: terms.Kind.Book(s.Amount), Actual: terms.Kind.Book(actual),
-		Actor: s.Signer, LogIndex: s.Index,
-	}, err
+	if scan.NoKind || err != nil {
+		return row, err
+	}
+	a, err := parsedElement(v, state.AppendAccountKey(nil, of.Account), state.ParseAccount)
+	kind := termsOf(&a).Kind
+	row.Asserted, row.Actual = kind.Book(row.Asserted), kind.Book(row.Actual)
+	return row, err
+}
+
+// balanceOn returns a stored balance at the end of a day. It computes that as the state machine
+// does: from the present balance and the state's daily sums of postings.
+func (v *View) balanceOn(of journal.BalanceDay) (juno.Amount, error) {
+	present, errBalance := parsedElement(v, state.AppendBalanceKey(nil, of.Account, of.Currency),
+		state.ParseBalance)
+	// The daily key without a date has the sum of the postings that are in no daily sum. It is the
+	// prefix of the other daily keys, so one walk reads them all.
+	prefix := journal.AppendDailyKey(nil,
+		journal.BalanceDay{Account: of.Account, Currency: of.Currency})
+	w := v.l.store.NewWalk(prefix, v.at)
+	defer w.Close()
+	more, err := w.Seek(prefix)
+	if err = cmp.Or(errBalance, err); err != nil {
+		return juno.Amount{}, err
+	}
+	var undated journal.Undated
+	if more && len(w.Key) == len(prefix) {
+		if undated, err = journal.ParseUndated(w.Value); err != nil {
+			return juno.Amount{}, v.l.store.Damaged(fmt.Errorf("element %.80q: %w", prefix, err))
+		}
+	}
+	later := func(_, from []byte, yield func(key, value []byte) bool) (err error) {
+		if more && bytes.Compare(w.Key, from) < 0 {
+			more, err = w.Seek(from)
+		}
+		for more && err == nil && yield(w.Key, w.Value) {
+			more, err = w.Next()
+		}
+		return err
+	}
+	return undated.BalanceOn(of, present.Amount, later, v.ctx.Err)
+}
+
+// parsedElement is like store.Parsed at the view's index, but uses the cache where it may.
+func parsedElement[T any](v *View, key []byte, parse func([]byte) (T, error)) (t T, _ error) {
+	value, _, err := v.element(key, v.at)
+	if value == nil || err != nil {
+		return t, err
+	}
+	if t, err = parse(value); err != nil {
+		err = v.l.store.Damaged(fmt.Errorf("element %.80q: %w", key, err))
+	}
+	return t, err
 }
 
 // Prices returns all prices, which every reader needs for its reports.
