@@ -1,10 +1,12 @@
 package hopper
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/hex"
 	"fmt"
 	"math"
+	"strconv"
 	"strings"
 	"time"
 
@@ -153,6 +155,21 @@ func (a Rat) String() string {
 // decimal returns the number in a form such as 12.5 if at most 40 decimal places give it exactly,
 // and otherwise as a ratio.
 func (a Rat) decimal() string {
+	// Most numbers have a few places, and need no big arithmetic.
+	const scaleMax = 1_000_000
+	if a.large == nil && a.den > 0 && scaleMax%a.den == 0 &&
+		-math.MaxInt64/scaleMax < a.num && a.num < math.MaxInt64/scaleMax {
+		scaled, b := a.num*(scaleMax/a.den), make([]byte, 0, 32)
+		if scaled < 0 {
+			scaled, b = -scaled, append(b, '-')
+		}
+		b = strconv.AppendInt(b, scaled/scaleMax, 10)
+		// Adding scaleMax keeps the leading zeros of the places. The point replaces its digit 1.
+		point := len(b)
+		b = strconv.AppendInt(b, scaleMax+scaled%scaleMax, 10)
+		b[point] = '.'
+		return string(b[:max(len(bytes.TrimRight(b, "0")), point+2)])
+	}
 	r := a.Big()
 	if places, exact := r.FloatPrec(); exact && places <= 40 {
 		return r.FloatString(max(places, 1))
