@@ -38,6 +38,14 @@ func holdBooks(seed uint64, entries int) *writer {
 			payer, account())
 	}
 	for n := 0; len(w.log.entries) < entries; n++ {
+		switch n % 50 {
+		case 10:
+			w.text(`(emit! "seen" (tuple %d "%s"))`, n, strings.Repeat("x", n%300))
+		case 20:
+			w.asBob(`Group by "eve" { Open "bob:%d"; Do "(emit! \"opened\" %[1]d)" }`, n)
+		case 30:
+			w.text(`Void by "eve" %q`, name(n-1))
+		}
 		earlier := name(n - r.IntN(1+[]int{10, n}[r.IntN(2)]))
 		switch kind := r.IntN(24); kind {
 		case 0:
@@ -90,10 +98,14 @@ SELECT n, (SELECT count(*) FROM pending_postings $t WHERE log_index $n = n) FROM
 SELECT n, (SELECT max(log_index $n) FROM pending_entries $t WHERE log_index $n < n) FROM $g
 SELECT * FROM pending_changes $t WHERE account $s = $a
 SELECT * FROM pending_changes $t WHERE account $s = $a ORDER BY log_index DESC LIMIT 20
-SELECT * FROM account_changes $t WHERE account $s = $a`
+SELECT * FROM account_changes $t WHERE account $s = $a
+SELECT * FROM events $t
+SELECT * FROM events $t ORDER BY log_index DESC, op DESC LIMIT 5
+SELECT * FROM callers $t`
 
 const uncommittedHolds = `Group { Post ref "u1" pending debit "bob" 1 USD, credit "shop" 1 USD; ` +
 	`Post ref "1u" pending debit "ann" 1 USD, credit "cy" 1 USD; Void "1u"; ` +
+	`Do "(emit! \"uncommitted\" 1)"; ` +
 	`SetAccount "shop" kind income; SetAccount "ann" kind income }`
 
 // checkIndexedQueries compares each query with one that scans: at the head, at an earlier entry, in
@@ -158,7 +170,7 @@ func rowsOfQuery(ctx context.Context, t *testing.T, e *sql.Engine, q juno.Query)
 
 var secondaryIndexes = []byte{
 	store.IndexAltered, store.IndexCosigned, store.IndexCreated, store.IndexOpen, store.IndexPlaced,
-	store.IndexReversed,
+	store.IndexReversed, store.IndexCalled, store.IndexEvents,
 }
 
 // secondaryRecords returns every version of every record of the secondary indexes.
@@ -224,6 +236,8 @@ func TestSecondaryIndexesAgreeWithScans(t *testing.T) {
 	checkIndexedQueries(t, l, r)
 	checkQueries(t, mustEngine(t, l), []queryCase{
 		{"SELECT count(*) > 1200 FROM pending_postings WHERE account = 'shop'", "1"},
+		{"SELECT count(DISTINCT name) FROM events", "2"},
+		{"SELECT count(DISTINCT actor) FROM callers", "2"},
 		{"SELECT count(DISTINCT event) FROM pending_changes", "5"},
 		{
 			"SELECT count(*) > 3 FROM pending_changes c JOIN pending_entries e " +

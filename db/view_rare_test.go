@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/db/internal/store"
 	"juno/db/sql"
 	sqlquery "juno/internal/query"
 	"juno/internal/test/testenv"
@@ -114,6 +115,11 @@ func TestRareEntriesAreIndexed(t *testing.T) {
 			t.Errorf("%s reads %d entries", text, n)
 		}
 	}
+	// These rules have no stored index of events, but the whole chunks have been searched.
+	const events = "SELECT * FROM events WHERE log_index < 8000"
+	if n := entriesRead(t, e, &log.readLog, events, false); n > 0 {
+		t.Errorf("a repeated query of events reads %d entries", n)
+	}
 }
 
 // Results that are too large to search leave their entries to be read.
@@ -155,25 +161,85 @@ func TestOpenItemsReadOnlyTheirAccount(t *testing.T) {
 	}
 }
 
-func TestCallersSkipEarlierRules(t *testing.T) {
+// The indexes of callers and events begin with the upgrade of the rules.
+func TestCallersAndEventsAroundAnUpgrade(t *testing.T) {
 	testenv.Slow(t)
-	const entries = 7500 // the last part that is searched begins shortly before
+	const entries = 3000
 	w := rareBooks(t, entries)
+	w.text(`(emit! "early" 1)`)
+	w.text(`Post by "refused" debit "a" 1 USD, credit "b" 1 USD`)
 	upgrade := juno.ModeChange{Rules: juno.RulesShares, Nonce: 1}
 	w.log.append(w.entry(juno.EntryMode, upgrade.Payload()))
-	for _, name := range []string{"ann", "ben"} {
-		w.text(`Post by %q debit "a" 1 USD, credit "b" 1 USD`, name)
+	for i := range entries {
+		switch i % 1000 {
+		case 0:
+			w.text(`Post by "ann" debit "a" %d USD, credit "b" 1 USD`, 1+i%3)
+		case 1:
+			w.text(`(emit! "long" %q)`, strings.Repeat("x", 300))
+		case 2:
+			w.text(`Group { %s Do "(emit! \"late\" 1)" }`,
+				strings.Repeat(`Post debit "a" 1 USD, credit "b" 1 USD; `, 31+i/1000))
+		default:
+			w.text([]string{
+				`(emit! "short" %d)`, `Post memo "by %d" debit "a" 1 USD, credit "b" 1 USD`,
+			}[i%2], i)
+		}
 	}
 	l, e, log := countedLedger(t, w)
 	l.columns.stop()
-	for _, order := range []string{"", " ORDER BY 1 DESC"} {
-		text := "SELECT * FROM callers" + order
-		got, want := rowsFrom(t, e, text, false), rowsFrom(t, e, text, true)
-		if len(got) != 2 || !slices.Equal(got, want) {
-			t.Errorf("%s\n got %q\nwant %q", text, got, want)
+	for _, table := range []string{"callers", "events"} {
+		for _, rest := range []string{
+			"", "ORDER BY 1 DESC", "AS OF 3500", "WHERE log_index BETWEEN 2900 AND 4200",
+		} {
+			text := "SELECT * FROM " + table + " " + rest
+			got, want := rowsFrom(t, e, text, false), rowsFrom(t, e, text, true)
+			if !slices.Equal(got, want) {
+				t.Errorf("%s\n got %.999q\nwant %.999q", text, got, want)
+			}
+			if n := entriesRead(t, e, &log.readLog, text, false); n > entries/30 {
+				t.Errorf("%s reads %d entries", text, n)
+			}
 		}
-		if n := entriesRead(t, e, &log.readLog, text, false); n > entries/4 {
-			t.Errorf("%s reads %d entries", text, n)
+	}
+	checkQueries(t, e, []queryCase{
+		{"SELECT count(*) FROM callers", "3"},
+		{"SELECT sum(op) FROM events WHERE name = 'late'", "192"},
+	})
+	// Release 0.9.0 compares the records of a ledger whose rules it knows.
+	for _, r := range secondaryRecords(t, l) {
+		index := store.SecondaryIndexOf(r.Key)
+		if (index == store.IndexCalled || index == store.IndexEvents) && r.Version < entries+4 {
+			t.Errorf("the record %q precedes the upgrade", r.Key)
+		}
+	}
+}
+
+// A view that reads only the log takes every value of diffs from the store.
+func TestDiffsCarryTheirValues(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	w := holdBooks(7, 600)
+	for i := range 5 {
+		w.text(`(transfer! "ann" "shop" "USD" 0.25)`)
+		w.text(`Post debit "ann" 1.05 USD, credit "shop" 1.05 USD`)
+		w.text(`Post debit "ann" 1 USD, credit "ann" 1 USD`)
+		w.text(`Group { Do "(transfer! \"ann\" \"cy\" \"USD\" 0.5)"; Open "o%d" }`, i)
+		w.transfer("ann", fmt.Sprint("o", i), 1)
+	}
+	_, e, _ := countedLedger(t, w)
+	checkQueries(t, e, []queryCase{
+		{"SELECT max(status) FROM commands WHERE log_index > last_index() - 25", "applied"},
+	})
+	for _, text := range []string{
+		"SELECT * FROM diffs",
+		"SELECT log_index, item FROM diffs",
+		"SELECT * FROM diffs AS OF 500 WHERE log_index > 300",
+		"SELECT * FROM diffs ORDER BY log_index DESC",
+		"SELECT d.* FROM commands c JOIN diffs d USING (log_index) WHERE c.kind = 'Capture'",
+	} {
+		got, want := rowsFrom(t, e, text, false), rowsFrom(t, e, text, true)
+		if !slices.Equal(got, want) {
+			t.Errorf("%s\n got %.999q\nwant %.999q", text, got, want)
 		}
 	}
 }

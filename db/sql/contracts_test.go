@@ -80,7 +80,8 @@ func (v *ledgerView) Call(function string, args []juno.Value) (juno.Value, error
 }
 
 // Diffs implements View.
-func (v *ledgerView) Diffs(r Range) (Cursor[DiffRow], error) {
+func (v *ledgerView) Diffs(scan DiffScan) (Cursor[DiffRow], error) {
+	r := scan.Range
 	v.check(r)
 	rows := entries(v.l.contracts.diffs, r, func(d *DiffRow) juno.Index { return d.LogIndex })
 	return cursorOf(v.l, rows).backward(r.Descending), nil

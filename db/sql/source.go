@@ -99,7 +99,7 @@ type View interface {
 	// Operations returns what commands did, in order of (log index, op); kind "" stands for all.
 	Operations(scan Range, kind string) (Cursor[OperationRow], error)
 	// Diffs returns what commands changed, in order of log index.
-	Diffs(scan Range) (Cursor[DiffRow], error)
+	Diffs(scan DiffScan) (Cursor[DiffRow], error)
 	// Records returns the rows of a contract's table, in byte order of their keys.
 	Records(scan RecordScan) (Cursor[RecordRow], error)
 
@@ -204,6 +204,12 @@ type LogScan struct {
 	Range
 	NoChain   bool // Hash and PrevHash
 	NoPayload bool // Payload and PayloadHash
+}
+
+// DiffScan is a range of the table diffs.
+type DiffScan struct {
+	Range
+	NoValues bool // the caller reads neither Before nor After
 }
 
 // ProofScan narrows proofs.

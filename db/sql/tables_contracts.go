@@ -136,15 +136,17 @@ func diffsTable() *tableInfo {
 			func(o *result, r *row) { o.index(r.LogIndex) }),
 		f("item", kindText, pushNone, "what changed, as bal/alice/USD or row/hold/holds/h1",
 			func(o *result, r *row) { o.string(r.Item) }),
-		f("before", kindText, pushNone, "what it was; NULL: it was not there",
-			func(o *result, r *row) { o.text(r.Before) }),
-		f("after", kindText, pushNone, "what it is; NULL: it is gone",
-			func(o *result, r *row) { o.text(r.After) }),
+		needing(needBody, f("before", kindText, pushNone, "what it was; NULL: it was not there",
+			func(o *result, r *row) { o.text(r.Before) })),
+		needing(needBody, f("after", kindText, pushNone, "what it is; NULL: it is gone",
+			func(o *result, r *row) { o.text(r.After) })),
 		f("actor", kindText, pushNone, "who signed the command",
 			func(o *result, r *row) { o.text(r.Actor) }),
 		f("committed_at", kindInstant, pushTime, "commit time of the entry",
 			func(o *result, r *row) { o.time(r.CommittedAt) }),
-	}, func(v View, s *scan) (Cursor[row], error) { return v.Diffs(s.Range) })
+	}, func(v View, s *scan) (Cursor[row], error) {
+		return v.Diffs(DiffScan{Range: s.Range, NoValues: s.omits(needBody)})
+	})
 }
 
 // contractTable defines the SQL table for a table that a module declares. name must not be in use.

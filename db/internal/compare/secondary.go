@@ -8,17 +8,9 @@ import (
 	"juno/db/internal/store"
 )
 
-// indexesCommands reports whether a key belongs to one of the two secondary indexes that are built
-// from the commands in the log: the index of entries that may have changed an account, and the
-// index of commands with several signatures.
-func indexesCommands(key []byte) bool {
-	index := store.SecondaryIndexOf(key)
-	return index == store.IndexAltered || index == store.IndexCosigned
-}
-
 // firstIndexed returns the log entry from which a stored ledger has the indexes that
-// indexesCommands selects, and from which its queries trust them. It is later than the base if the
-// log had been shortened when they were built.
+// store.IndexesCommands selects, and from which its queries trust them. It is later than the base
+// if the log had been shortened when they were built.
 func (c *comparison) firstIndexed(l Ledger) (juno.Index, error) {
 	// The argument false asks for the newest sync point up to c.to.
 	point, _, err := l.Store().PointAt(c.to, false)

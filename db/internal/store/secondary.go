@@ -8,16 +8,19 @@ import (
 )
 
 // These bytes name the secondary indexes, which find pending entries, reversed entries, changes of
-// accounts and cosigned commands, which several clients have signed. Package views computes their
-// records. The comment of each constant gives the rest of its keys, in which account stands for the
-// hash of an account's name.
+// accounts, events, commands that name a caller, and cosigned commands, which several clients have
+// signed. Package views computes their records. The comment of each constant gives the rest of its
+// keys, in which account stands for the hash of an account's name.
 //
 // A key begins with H, 0 and one of these bytes. In the key of a spilled change, H is followed by a
 // length that is never 0. Earlier releases neither read nor compare keys with H and 0, so they can
-// still open and verify the store, and it needs no newer version.
+// still open and verify the store, and it needs no newer version. IndexCalled and IndexEvents
+// have records only under juno.RulesShares, so no release without them writes to such a store.
 const (
 	IndexAltered  = 'a' // account | index (8): the entry may have changed that existing account
+	IndexCalled   = 'b' // index (8): the entry is a command that names a caller
 	IndexCosigned = 'c' // index (8): the entry is a command with cosigners
+	IndexEvents   = 'e' // index (8): the events of the entry
 	indexComplete = 'i' // the others are complete, at sync points
 	IndexCreated  = 'n' // index (8): the entry made an account
 	IndexOpen     = 'o' // level (1) | number (8): counts of open pending entries
@@ -59,15 +62,25 @@ func SecondaryIndexOf(key []byte) byte {
 	return key[len(secondaryPrefix)]
 }
 
+// IndexesCommands reports whether a key belongs to a secondary index that is computed from the
+// commands in the log, and not from the state. Such a key ends with the index of its entry.
+func IndexesCommands(key []byte) bool {
+	switch SecondaryIndexOf(key) {
+	case IndexAltered, IndexCalled, IndexCosigned, IndexEvents:
+		return true
+	}
+	return false
+}
+
 // KeyComplete is the key of the record that says how far the secondary indexes reach.
 var KeyComplete = IndexPrefix(indexComplete)
 
 const completeVersion = 1
 
 // CompleteRecord returns the record which says that the secondary indexes are complete up to the
-// sync point at. IndexAltered and IndexCosigned are computed from the commands in the log, which
-// may lack its early entries. So those two are complete only from the entry first on. The bytes are
-// the version (1) and first (8).
+// sync point at. Some indexes are computed from the commands in the log (see IndexesCommands),
+// which may lack its early entries. So those are complete only from the entry first on. The bytes
+// are the version (1) and first (8).
 func CompleteRecord(first, at juno.Index) Record {
 	return RecordAt(KeyComplete, juno.AppendU64([]byte{completeVersion}, uint64(first)), at)
 }

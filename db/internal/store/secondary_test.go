@@ -12,7 +12,8 @@ func TestSecondaryIndexBytes(t *testing.T) {
 		"480070e3b0c44298fc1c14": AccountPrefix(IndexPlaced, AnyAccount),
 		"480061ca978112ca1bbdca": AccountPrefix(IndexAltered, "a"),
 		"480063":                 IndexPrefix(IndexCosigned), "48006e": IndexPrefix(IndexCreated),
-		"480072": IndexPrefix(IndexReversed),
+		"480072": IndexPrefix(IndexReversed), "480062": IndexPrefix(IndexCalled),
+		"480065": IndexPrefix(IndexEvents),
 	} {
 		if hex.EncodeToString(got) != want {
 			t.Errorf("got %x, want %s", got, want)

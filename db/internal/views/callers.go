@@ -1,7 +1,10 @@
 package views
 
 import (
+	"bytes"
+
 	"juno"
+	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/db/state"
 	"juno/internal/command/journal"
@@ -26,14 +29,41 @@ func (d *decoder) cutCaller(e *decoded) error {
 	return nil
 }
 
-// calledEntries returns a superset of the entries of a range that name a caller. That leaves out
-// the history from before the ledger had rules that know callers.
+var callerWord = []byte("by")
+
+// namesCaller reports whether an entry is a journal command with the clause "by".
+func namesCaller(e *juno.Entry) bool {
+	if e.Type != juno.EntryCommand || !bytes.Contains(e.Payload, callerWord) {
+		return false
+	}
+	c, malformed := juno.ParseCommand(e.Payload)
+	if malformed != nil || c.Language != juno.LanguageJournal {
+		return false
+	}
+	caller, _ := journal.CutCaller(c.Text)
+	return caller != ""
+}
+
+// calledEntries returns a superset of the entries of a range that name a caller.
 func (v *View) calledEntries(in span) (spans, error) {
-	rules, err := state.Rules(v.l.store.StateAt(min(in.to-1, v.at)))
-	if rules < juno.RulesShares {
+	indexed, err := v.indexedUnderShares()
+	if err != nil {
 		return nil, err
 	}
-	return spans{in}, err
+	// The entries before the index need not be read if their rules know no callers.
+	if end := min(in.to, indexed.from); in.from < end {
+		rules, _, err := v.rulesAt(end - 1)
+		if err != nil {
+			return nil, err
+		}
+		if rules < juno.RulesShares {
+			in.from = end
+		}
+	}
+	if in.from == in.to {
+		return nil, nil
+	}
+	return v.rareEntries(store.IndexPrefix(store.IndexCalled), indexed.from, in)
 }
 
 // callerRows is commandRows for the commands that name a caller.

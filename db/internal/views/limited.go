@@ -410,8 +410,8 @@ func (l *limitedView) Operations(r sql.Range, kind string) (sql.Cursor[sql.Opera
 }
 
 // Diffs returns the changes of the accounts in the scope, of their terms, balances and sums.
-func (l *limitedView) Diffs(r sql.Range) (sql.Cursor[sql.DiffRow], error) {
-	rows, err := l.v.Diffs(r)
+func (l *limitedView) Diffs(scan sql.DiffScan) (sql.Cursor[sql.DiffRow], error) {
+	rows, err := l.v.Diffs(scan)
 	return filtered(l, rows, err, func(r *sql.DiffRow) (sql.DiffRow, bool) {
 		return sql.DiffRow{
 			LogIndex: r.LogIndex, Item: r.Item, Before: r.Before, After: r.After,

@@ -41,13 +41,7 @@ func (m *movedBalances) add(of balanceOf, change juno.Amount) {
 			m.places[m.all[i].balanceOf] = i
 		}
 	}
-	i, found := m.places[of]
-	if m.places == nil {
-		i = slices.IndexFunc(m.all, func(b movedBalance) bool { return b.balanceOf == of })
-		found = i >= 0
-	}
-	if found {
-		b := &m.all[i]
+	if b := m.find(of); b != nil {
 		sum, err := b.delta.Add(change)
 		b.delta, b.tooLarge = sum, b.tooLarge || err != nil
 		return
@@ -56,6 +50,19 @@ func (m *movedBalances) add(of balanceOf, change juno.Amount) {
 		m.places[of] = len(m.all)
 	}
 	m.all = append(m.all, movedBalance{balanceOf: of, delta: change})
+}
+
+// find returns the sum of a balance, or nil.
+func (m *movedBalances) find(of balanceOf) *movedBalance {
+	i, found := m.places[of]
+	if m.places == nil {
+		i = slices.IndexFunc(m.all, func(b movedBalance) bool { return b.balanceOf == of })
+		found = i >= 0
+	}
+	if !found {
+		return nil
+	}
+	return &m.all[i]
 }
 
 // touched returns the balances that an entry may have changed, each once. An account that the entry

@@ -56,20 +56,26 @@ func (s *rareScan) next() (*decoded, error) {
 
 // search sets s.found to the entries that find returns for the next part.
 func (s *rareScan) search() error {
-	n := min(s.size, s.r.To-s.r.From)
+	part := cutPart(&s.r, s.size)
 	s.size *= 2
-	part := span{s.r.From, s.r.From + n}
-	if s.r.Descending {
-		part, s.r.To = span{s.r.To - n, s.r.To}, s.r.To-n
-	} else {
-		s.r.From += n
-	}
 	found, err := s.find(part)
 	s.found = found.normalize().intersect(spans{part})
 	if s.r.Descending {
 		slices.Reverse(s.found)
 	}
 	return err
+}
+
+// cutPart removes up to n entries from the end of a range at which its scan begins, and returns
+// them.
+func cutPart(r *sql.Range, n juno.Index) span {
+	n = min(n, r.To-r.From)
+	if r.Descending {
+		r.To -= n
+		return span{r.To, r.To + n}
+	}
+	r.From += n
+	return span{r.From - n, r.From}
 }
 
 func (s *rareScan) close() { s.current.close() }

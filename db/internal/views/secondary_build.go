@@ -228,7 +228,8 @@ func (b *builder) addCommands(first juno.Index) error {
 		}
 		for i := range chunk {
 			e := &chunk[i]
-			if b.records, err = AppendRare(b.records, &e.Entry, &e.result); err != nil {
+			after := b.v.l.store.StateAt(e.Index)
+			if b.records, err = AppendRare(b.records, &e.Entry, &e.result, after); err != nil {
 				return b.v.l.store.Damaged(fmt.Errorf("its result does not fit the log: %w", err))
 			}
 		}

@@ -10,6 +10,7 @@ import (
 	"juno"
 	"juno/db/hopper"
 	"juno/db/internal/store"
+	"juno/db/state"
 	"juno/internal/command/effects"
 	"juno/internal/command/form"
 	"juno/internal/command/journal"
@@ -17,17 +18,42 @@ import (
 
 // The state shows neither cosignatures, nor an account setting that a group has changed and then
 // changed back. The secondary indexes of cosigned commands and altered accounts are therefore
-// computed from the commands and their results. This file also has the queries for those two
-// indexes and for the index of created accounts.
+// computed from the commands and their results, like the indexes of callers and events. This file
+// also has the queries for the first two indexes and for the index of created accounts.
 
 var setAccountWord = []byte(journal.SetAccount.String())
 
 // present is the value of an index record whose key has all the information.
 var present = []byte{1}
 
-// AppendRare appends the index records of an entry that is cosigned or may have changed an existing
-// account. It appends nothing for other entries.
-func AppendRare(all []store.Record, e *juno.Entry, r *juno.Result) ([]store.Record, error) {
+// AppendRare appends the index records that follow from an entry and its result, which are none for
+// most entries. after is the state right after the entry.
+func AppendRare(
+	all []store.Record, e *juno.Entry, r *juno.Result, after state.View,
+) ([]store.Record, error) {
+	all, err := appendCosignedAndAltered(all, e, r)
+	called, emits := namesCaller(e), mayEmit(r)
+	if !called && !emits || err != nil {
+		return all, err
+	}
+	// Releases that lack the other two indexes can write to a ledger of earlier rules.
+	if rules, err := state.Rules(after); rules < juno.RulesShares || err != nil {
+		return all, err
+	}
+	if called {
+		all = append(all, entryRecord(store.IndexPrefix(store.IndexCalled), e.Index))
+	}
+	if emits {
+		return appendEventRecord(all, e, r)
+	}
+	return all, nil
+}
+
+// appendCosignedAndAltered appends the index records of an entry that is cosigned or may have
+// changed an existing account.
+func appendCosignedAndAltered(
+	all []store.Record, e *juno.Entry, r *juno.Result,
+) ([]store.Record, error) {
 	if e.Type != juno.EntryCommand {
 		return all, nil
 	}
@@ -119,6 +145,15 @@ func (v *View) rareEntries(prefix []byte, first juno.Index, in span) (found span
 		found = append(found, span{in.from, indexed.from}, span{indexed.to, in.to})
 		return found.normalize().intersect(spans{in}), err
 	}
+}
+
+// indexedUnderShares returns the entries that the indexes of callers and events cover in the view.
+func (v *View) indexedUnderShares() (span, error) {
+	rules, since, err := v.rulesAt(v.at)
+	if rules < juno.RulesShares || !v.hasSecondary() {
+		return span{v.at + 1, v.at + 1}, err
+	}
+	return span{max(since, v.l.secondary.first), v.l.secondary.last + 1}, err
 }
 
 // creatingEntries returns a superset of the entries of a range that create an account. In an open
