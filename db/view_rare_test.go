@@ -136,6 +136,37 @@ func TestEventsAmongLargeResults(t *testing.T) {
 	}
 }
 
+// The entries of a busy account are not read from the log to find its few reversals.
+func TestOpenItemsOfABusyAccount(t *testing.T) {
+	testenv.Slow(t)
+	const rounds = 1500
+	const pay = `date 2020-01-01 debit "a" 5 USD, credit "bank" 5 USD`
+	w := cardBooks(0)
+	w.text(`Group { Open "a" floor none; Open "b"; Open "bank" kind asset floor none }`)
+	w.text(`Group ref "both" { Post ref "one" %s; Post ref "two" %[1]s }`, pay)
+	for i := range rounds {
+		w.text(`Post ref "b%d" %s`, i, pay)
+		w.text(`Post ref "c%d" debit "a" 1 USD, credit "b" 1 USD`, i)
+		w.text(`Reverse "c%d" ref "r%[1]d"`, i)
+	}
+	w.text(`Reverse "b7" ref "whole" date 2020-01-02`)
+	w.text(`Reverse "b8" ref "part" date 2020-01-02 amount 2 USD`)
+	w.text(`Reverse "both" ref "group" date 2020-01-02`)
+	l, e, log := countedLedger(t, w)
+	l.columns.stop()
+	const text = "SELECT reference, amount FROM open_items('bank', '2020-12-31')"
+	got, want := rowsFrom(t, e, text, false), rowsFrom(t, e, text, true)
+	if !slices.Equal(got, want) {
+		t.Errorf("%d rows differ from the %d rows of the log", len(got), len(want))
+	}
+	checkQueries(t, e, []queryCase{
+		{text + " WHERE reference NOT LIKE 'b%' OR reference IN ('b7', 'b8')", "b8|-5;part|2"},
+	})
+	if n := entriesRead(t, e, &log.readLog, text, false); n > rounds/5 {
+		t.Errorf("it reads %d entries", n)
+	}
+}
+
 // The open items of an account do not depend on the reversals of other accounts.
 func TestOpenItemsReadOnlyTheirAccount(t *testing.T) {
 	testenv.Slow(t)

@@ -33,11 +33,14 @@ func (r *reportSource) Postings(s books.PostingScan) (books.Cursor[books.Posting
 		Range: logRange(s.Range), Account: s.Account, DateFrom: s.DateFrom, DateTo: s.DateTo,
 		Entry: s.Entry, NoBalance: true,
 	})
-	// The lines of an account statement need only some columns of the blocks, so the others are not
-	// read. Reference and memo are read only if the query shows or tests them.
-	if blocks, ok := rows.(columns.Cursor); ok && s.ForLines {
-		read := columns.All &^ (1<<columns.TransferOp | 1<<columns.Actor | 1<<columns.CommittedAt)
-		if r.omits(needDetails) {
+	// Reports need only some columns of the blocks, so the others are not read. The lines of an
+	// account statement need reference and memo only if the query shows or tests them.
+	if blocks, ok := rows.(columns.Cursor); ok {
+		read := columns.All &^ (1<<columns.TransferOp | 1<<columns.CommittedAt)
+		if s.ForLines {
+			read &^= 1 << columns.Actor
+		}
+		if s.ForLines && r.omits(needDetails) {
 			read &^= 1<<columns.Reference | 1<<columns.Memo
 		}
 		blocks.Narrow(read, nil)

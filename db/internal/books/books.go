@@ -58,6 +58,8 @@ type Lists struct {
 	Accounts []string
 	// Reversed asks only for entries that another reverses.
 	Reversed bool
+	// Reversals asks only for entries that reverse another, wholly or in part.
+	Reversals bool
 	// Tag, unless its Key is empty, asks only for entries that have the tag. An empty Value stands
 	// for any value.
 	Tag journal.Tag

@@ -145,7 +145,7 @@ func (c *clearing) readReversals() error {
 	var targets []juno.Index
 	entries, err := c.Source.Journal(c.retained(), EntryScan{
 		NoReversedBy: true, NoTags: true, NoCaptures: true,
-		Lists: &Lists{Accounts: []string{c.account}},
+		Lists: &Lists{Accounts: []string{c.account}, Reversals: true},
 	})
 	err = ForEach(entries, err, func(e *Entry) error {
 		if e.Reverses == 0 {
