@@ -90,6 +90,30 @@ func TestClosedPeriodIgnoresTheTagsOfClients(t *testing.T) {
 	})
 }
 
+// A few changes of accounts are found by their index, and many by a walk over all accounts.
+func TestChangesOfKindAmongOtherChanges(t *testing.T) {
+	for _, others := range []int{0, 20} {
+		w := closableBooks()
+		w.text(`SetAccount "rent" kind asset`)
+		w.text("CloseBooks 2021-12-31")
+		w.text(`Group { SetAccount "usd" kind liability; SetAccount "sales" kind equity }`)
+		w.text(`SetAccount "usd" kind asset`)
+		w.text(`SetAccount "rent" tag "a" "b"`)
+		for i := range others {
+			w.text(`SetAccount "till" tag "a" "%d"`, i)
+		}
+		checkQueries(t, engineOf(t, w), []queryCase{
+			{
+				"SELECT log_index, step, subject, new_value FROM restatements",
+				"10|0|sales|equity;10|1|usd|liability;11|0|usd|asset",
+			},
+			{"SELECT subject FROM restatements AS OF 10", "sales;usd"},
+			{"SELECT subject FROM restatements WHERE log_index > 10", "usd"},
+			{asTill + "SELECT count(*) FROM restatements", "0"},
+		})
+	}
+}
+
 func TestClosedPeriodIsRestated(t *testing.T) {
 	w := closableBooks()
 	w.text(`Post date 2022-01-02 debit "unused" 1 EUR, credit "capital" 1 EUR`)

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"juno"
 	"juno/db/internal/books"
@@ -19,8 +20,8 @@ import (
 // A restatement is a change that alters reports of days that were already closed. There are three
 // kinds: a new price (exchange rate) for such a day, a new kind for an account with postings on
 // such days, and a change of the tag closing on an entry of such a day. They are found from the
-// versions of prices and accounts in the store, and from the index of tags, so the log need not be
-// searched for them.
+// versions of prices and accounts in the store, and from the indexes of tags and of altered
+// accounts, so the log need not be searched for them.
 
 // restatementBytes is about what a restatement takes in memory.
 const restatementBytes = 512
@@ -266,24 +267,68 @@ func (s *restatementSearch) addPrice(r books.Restatement, p *journal.Price) erro
 // findKinds adds the changes of the kinds of accounts.
 func (s *restatementSearch) findKinds() error {
 	prefix := string([]byte{byte(state.KindAccount)})
-	return s.eachChanged(prefix, s.Accounts, func(w *keyWalk) error {
-		a, err := state.ParseAccount(w.Value)
-		if err != nil {
-			return s.v.l.store.Damaged(fmt.Errorf("account %.80q: %w", w.Key, err))
+	names, err := s.alteredAccounts()
+	if err == errTooMany {
+		return s.eachChanged(prefix, s.Accounts, func(w *keyWalk) error {
+			return s.findKindsOf(w.Key, store.Change{Index: w.Changed, Value: w.Value})
+		})
+	}
+	for i := 0; i < len(names) && err == nil; i++ {
+		key, newest := state.AppendAccountKey(nil, names[i]), store.Change{}
+		newest.Value, newest.Index, err = s.v.l.store.Element(key, s.v.at)
+		if err == nil && newest.Value != nil {
+			err = s.findKindsOf(key, newest)
 		}
-		name := string(w.rest())
-		// The kind cannot have changed if the account is as it was created, or has no terms.
-		if a.Created == w.Changed || a.Terms() == nil || !s.shown.Covers(name) {
-			return nil
+	}
+	return err
+}
+
+// alteredAccounts returns the sorted names of the accounts that the entries of the range may have
+// changed. It returns errTooMany if a walk over the wanted accounts is likely to be cheaper, or if
+// the log lacks some of those entries.
+func (s *restatementSearch) alteredAccounts() (names []string, _ error) {
+	// The number of accounts is unknown, so the length of the log stands in for it.
+	const entriesPerChange, namesMax = 1024, 1024
+	if s.Accounts != (books.Keys{}) || !s.v.hasSecondary() || s.From < s.v.l.FirstEntry() {
+		return nil, errTooMany
+	}
+	found, err := s.v.alteringEntries(store.AnyAccount, span{s.From, s.To})
+	if err != nil || found.count() > uint64(PointCost+s.v.at/entriesPerChange) {
+		return nil, cmp.Or(err, errTooMany)
+	}
+	entries := &spanScan{v: s.v, rest: found}
+	defer entries.close()
+	for len(names) <= namesMax {
+		e, err := entries.next()
+		if e == nil || err != nil {
+			slices.Sort(names)
+			return slices.Compact(names), err
 		}
-		all, err := s.changes(w.Key, s.kindText)
-		for i := 0; i < len(all) && err == nil; i++ {
-			if all[i].LogIndex > a.Created {
-				err = s.addKind(all[i], name)
-			}
+		for _, name := range alteredBy(e.statements) {
+			names = append(names, strings.Clone(name))
 		}
-		return err
-	})
+	}
+	return nil, errTooMany
+}
+
+// findKindsOf adds the changes of the kind of one account, given its key and its newest version.
+func (s *restatementSearch) findKindsOf(key []byte, newest store.Change) error {
+	a, err := state.ParseAccount(newest.Value)
+	if err != nil {
+		return s.v.l.store.Damaged(fmt.Errorf("account %.80q: %w", key, err))
+	}
+	name := string(key[1:])
+	// The kind cannot have changed if the account is as it was created, or has no terms.
+	if a.Created == newest.Index || a.Terms() == nil || !s.shown.Covers(name) {
+		return nil
+	}
+	all, err := s.changes(key, s.kindText)
+	for i := 0; i < len(all) && err == nil; i++ {
+		if all[i].LogIndex > a.Created {
+			err = s.addKind(all[i], name)
+		}
+	}
+	return err
 }
 
 func (s *restatementSearch) kindText(value []byte) (string, error) {
