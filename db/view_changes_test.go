@@ -96,3 +96,50 @@ func TestAccountChangesGiveTheAccounts(t *testing.T) {
 		}
 	}
 }
+
+// A scan takes the earlier versions of accounts from a walk over the store. That walk meets only
+// some versions of an account that was changed often, or whose changes were spilled before a
+// restart.
+func TestAccountChangesOfManyVersions(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	w, values := rareBooks(t, 0), map[int]string{}
+	var want []string
+	change := func(account int) {
+		value := fmt.Sprintf("%0200d", len(want))
+		w.text(`SetAccount "n%d" tag "k" %q`, account, value)
+		want = append(want, fmt.Sprintf("n%d|%s|%s", account, values[account], value))
+		values[account] = value
+	}
+	for account := range 40 {
+		w.text(`Open "n%d"`, account)
+	}
+	for account := range 40 {
+		for range account {
+			change(account)
+		}
+	}
+	for range 200 {
+		change(5)
+	}
+	o := w.options(t.TempDir())
+	l := mustOpen(t, o)
+	mustApply(t, l, w.log.entries...)
+	if err := l.Close(); err != nil {
+		t.Fatal(err)
+	}
+	l, applied := mustOpen(t, o), len(w.log.entries)
+	for range 3 {
+		change(5)
+	}
+	mustApply(t, l, w.log.entries[applied:]...)
+	e := mustEngine(t, l)
+	for _, order := range []string{"", " ORDER BY log_index DESC"} {
+		got := query(t, e, "SELECT account, coalesce(old_value, ''), new_value "+
+			"FROM account_changes WHERE field = 'tag/k'"+order)
+		if !slices.Equal(got, want) {
+			t.Errorf("order %q: %d rows differ from the %d changes", order, len(got), len(want))
+		}
+		slices.Reverse(want)
+	}
+}

@@ -63,6 +63,7 @@ type Walk struct {
 	Value   []byte
 	Changed juno.Index
 	steps   int
+	tagged  bool // whether later changes may be spilled after badger's current record
 }
 
 // NewWalk returns a walk over the keys that begin with prefix, which is not empty. It must be
@@ -132,7 +133,12 @@ func (w *Walk) Seek(key []byte) (bool, error) {
 
 // Next goes to the next key, and reports whether there is one. On a new walk it goes to the first
 // key.
-func (w *Walk) Next() (bool, error) {
+func (w *Walk) Next() (bool, error) { return w.NextPassing(nil) }
+
+// NextPassing is like Next, and gives earlier versions of the key that it leaves to passed, which
+// may be nil. They come newest first and without gaps, but may end anywhere, because the walk reads
+// only those that it steps over anyway. passed owns their values.
+func (w *Walk) NextPassing(passed func(Change)) (bool, error) {
 	if w.merge != nil {
 		return w.merge.next(w)
 	}
@@ -149,6 +155,18 @@ func (w *Walk) Next() (bool, error) {
 		w.it.Next()
 		if !w.it.Valid() || !bytes.Equal(w.it.Item().Key(), w.Key) {
 			return w.take()
+		}
+		if passed == nil || w.tagged {
+			continue
+		}
+		item := w.it.Item()
+		value, err := w.s.value(item, nil)
+		if err != nil {
+			return false, fmt.Errorf("db: read %.40q of %s: %w", w.Key, w.s.dir, err)
+		}
+		// The changes that were spilled after a tagged record would be a gap.
+		if w.tagged = tagsSpill(w.Key, value); !w.tagged {
+			passed(Change{IndexOf(item.Version()), value})
 		}
 	}
 	// The key has many versions. Seek to the smallest key after it.
@@ -177,6 +195,7 @@ func (w *Walk) take() (bool, error) {
 	if w.Value, err = w.s.value(item, w.Value[:0]); err != nil {
 		return false, fmt.Errorf("db: read %.40q of %s: %w", w.Key, w.s.dir, err)
 	}
+	w.tagged = tagsSpill(w.Key, w.Value)
 	c, err := w.later.latest(w.Key, Change{IndexOf(item.Version()), w.Value}, w.at)
 	if err != nil {
 		return false, err

@@ -12,13 +12,15 @@ import (
 )
 
 // accountReader reads the accounts that a scan of the log meets. Most accounts never change, so it
-// keeps the newest version of each, and looks up only the older ones. It must be closed.
+// keeps the newest version of each. It must be closed.
 //
-// A walk over all accounts reads ten in the time of one lookup, but most of them may not be needed.
-// So a long scan walks a few steps for each lookup, until the walk has made lookups unnecessary.
+// A walk over all accounts reads many in the time of one lookup, with their recent versions, but
+// most of them may not be needed. So a long scan walks a few steps for each lookup, until the walk
+// has made lookups unnecessary.
 type accountReader struct {
-	v      *View
-	newest scanCache[string, store.Change]
+	v *View
+	// versions has the newest versions of some accounts in the view, newest first and without gaps.
+	versions scanCache[string, []store.Change]
 	// walks is set while the walk is worth continuing. walk is nil before its first step.
 	walks   bool
 	walk    *store.Walk
@@ -29,7 +31,7 @@ type accountReader struct {
 func (v *View) newAccountReader(r sql.Range) accountReader {
 	const longShare = 64 // a scan of a smaller part of the log meets few of the accounts
 	return accountReader{
-		v: v, newest: scanCache[string, store.Change]{held: v.buffer()},
+		v: v, versions: scanCache[string, []store.Change]{held: v.buffer()},
 		walks: r.To > r.From+v.at/longShare,
 	}
 }
@@ -38,7 +40,7 @@ func (r *accountReader) close() {
 	if r.walk != nil {
 		r.walk.Close()
 	}
-	r.newest.held.Release()
+	r.versions.held.Release()
 }
 
 // storedAccount is one version of an account. The zero value is an account that does not exist.
@@ -50,10 +52,7 @@ type storedAccount struct {
 
 // at returns an account as it was right after an entry.
 func (r *accountReader) at(name string, index juno.Index) (a storedAccount, _ error) {
-	c, err := r.newestOf(name)
-	if c.Index > index && err == nil {
-		c.Value, c.Index, err = r.v.l.store.Element(state.AppendAccountKey(nil, name), index)
-	}
+	c, err := r.versionOf(name, index)
 	if c.Value == nil || err != nil {
 		return a, err
 	}
@@ -64,44 +63,64 @@ func (r *accountReader) at(name string, index juno.Index) (a storedAccount, _ er
 	return a, nil
 }
 
-// newestOf returns the element of an account in the view.
-func (r *accountReader) newestOf(name string) (c store.Change, err error) {
-	if known := r.newest.get(name); known != nil {
-		return *known, nil
+// versionOf returns the element of an account as it was right after an entry.
+func (r *accountReader) versionOf(name string, index juno.Index) (c store.Change, err error) {
+	known := r.versions.get(name)
+	if known == nil {
+		c.Value, c.Index, err = r.v.l.store.Element(state.AppendAccountKey(nil, name), r.v.at)
+		if err != nil {
+			return c, err
+		}
+		r.keep(strings.Clone(name), []store.Change{c})
+		if err := r.walkOn(); err != nil || c.Index <= index {
+			return c, err
+		}
+	} else {
+		for _, c := range *known {
+			if c.Index <= index {
+				return c, nil
+			}
+		}
 	}
-	key := state.AppendAccountKey(nil, name)
-	if c.Value, c.Index, err = r.v.l.store.Element(key, r.v.at); err != nil {
+	c.Value, c.Index, err = r.v.l.store.Element(state.AppendAccountKey(nil, name), index)
+	if err != nil {
 		return c, err
 	}
-	r.keep(strings.Clone(name), c)
 	return c, r.walkOn()
 }
 
-// keep caches an element. Once memory is scarce, more elements would only displace others.
-func (r *accountReader) keep(name string, c store.Change) {
-	const elementBytes = 128
-	r.walks = !r.newest.trim() && r.walks
-	r.newest.put(name, c, elementBytes+len(name)+len(c.Value))
+// keep caches the versions of an account, in place of any others. Once memory is scarce, more
+// accounts would only displace others.
+func (r *accountReader) keep(name string, versions []store.Change) {
+	const accountBytes, versionBytes = 128, 64
+	r.walks = !r.versions.trim() && r.walks
+	bytes := accountBytes + len(name)
+	for _, c := range versions {
+		bytes += versionBytes + len(c.Value)
+	}
+	r.versions.remove(name)
+	r.versions.put(name, versions, bytes)
 }
 
 // walkOn follows a lookup with some steps of the walk.
-func (r *accountReader) walkOn() error {
-	const lookupsBefore, stepsPerLookup = 16, 12
+func (r *accountReader) walkOn() (err error) {
+	const lookupsBefore, stepsPerLookup = 16, 24
 	r.lookups++
 	if r.lookups <= lookupsBefore || !r.walks {
 		return nil
 	}
 	if r.walk == nil {
 		r.walk = r.v.l.store.NewWalk([]byte{byte(state.KindAccount)}, r.v.at)
+		r.walks, err = r.walk.Next()
 	}
 	for n := 0; n < stepsPerLookup && r.walks; n++ {
-		if more, err := r.walk.Next(); !more {
-			r.walks = false
+		name := string(r.walk.Key[1:])
+		versions := []store.Change{{Index: r.walk.Changed, Value: slices.Clone(r.walk.Value)}}
+		r.walks, err = r.walk.NextPassing(func(c store.Change) { versions = append(versions, c) })
+		if err != nil {
 			return err
 		}
-		if name := string(r.walk.Key[1:]); r.newest.get(name) == nil {
-			r.keep(name, store.Change{Index: r.walk.Changed, Value: slices.Clone(r.walk.Value)})
-		}
+		r.keep(name, versions)
 	}
-	return nil
+	return err
 }

@@ -163,7 +163,8 @@ func (d *differ) change(item hopper.Item, index juno.Index) (c hopper.Change, _ 
 		d.balances.remove(of)
 	// Each pending entry may have created its accounts, but few have.
 	case item.Kind == hopper.ItemAccount:
-		if newest, err := d.accounts.newestOf(item.Name); newest.Index < index || err != nil {
+		newest, err := d.accounts.versionOf(item.Name, d.v.at)
+		if newest.Index < index || err != nil {
 			return c, false, err
 		}
 	}
