@@ -109,3 +109,63 @@ func TestFirstCallsDoNotGrow(t *testing.T) {
 		}
 	}
 }
+
+// Open entries that are close together are found by a walk that passes over the ended ones.
+func TestDenseOpenEntriesAreWalked(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	const holds, openEvery = 3000, 3
+	w := cardBooks(0)
+	for i := range holds {
+		w.text(`Post ref "h%d" pending debit "all" 5 USD, credit "shop" 5 USD`, i)
+		if i%openEvery != 0 {
+			w.text([]string{`Capture "h%d"`, `Void "h%d"`}[i%2], i)
+		}
+	}
+	l := mustOpen(t, w.options(t.TempDir()))
+	mustApply(t, l, w.log.entries...)
+	if err := l.Flush(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	ctx := &stepContext{Context: t.Context()}
+	v := l.views.NewView(ctx, l.Applied())
+	defer v.Close()
+	all, err := v.PendingEntries(books.PendingScan{Open: true})
+	rows := int64(0)
+	err = books.ForEach(all, err, func(*books.Pending) error {
+		rows++
+		return nil
+	})
+	if err != nil || rows != holds/openEvery || ctx.steps > rows+rows/2 {
+		t.Errorf("%d rows in %d steps, %v", rows, ctx.steps, err)
+	}
+}
+
+// A join that changes from lookups to a hash table of its range keeps the rows at both ends.
+func TestJoinWithARangeOfPendingEntries(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	e := engineOf(t, cardBooks(3000))
+	const text = "SELECT count(*), count(h.state), min(h.reference), max(h.reference) " +
+		"FROM commands c LEFT JOIN pending_entries h ON h.log_index = c.log_index " +
+		"WHERE c.log_index BETWEEN 402 AND 602"
+	checkQueries(t, e, []queryCase{{text, "201|101|h200|h300"}})
+}
+
+// The greatest name is found from the end of the table, where the conditions may drop rows.
+func TestGreatestNameOfManyAccounts(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	w := cardBooks(0)
+	for i := range 3000 {
+		w.text(`Open "z:%04d" kind %s`, i, []string{"asset", "income"}[min(i/2500, 1)])
+	}
+	checkQueries(t, engineOf(t, w), []queryCase{
+		{"SELECT max(name) FROM accounts", "z:2999"},
+		{"SELECT max(name) FROM accounts AS OF 2902", "z:2899"},
+		{"SELECT max(name) FROM accounts WHERE kind = 'asset'", "z:2499"},
+		{"SELECT max(name) FROM accounts WHERE name < 'z:2700'", "z:2699"},
+		{"SELECT max(name) FROM accounts WHERE kind = 'equity'", "NULL"},
+		{`SET STATEMENT scope = '"ann"' FOR SELECT max(name) FROM accounts`, "ann"},
+	})
+}

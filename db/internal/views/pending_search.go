@@ -17,10 +17,18 @@ import (
 // of a busy account. A scan therefore begins with a walk over all pending entries, reads some of
 // the index with every row, and can switch to lookups once it has all names. That costs about twice
 // as much as the better of the two ways.
+//
+// The open entries of all accounts are a special case. The index takes a seek and a node of its
+// tree for each, and the walk passes an ended entry without parsing it. So the index is read at
+// once only as long as the open entries are far apart in the log, and otherwise slowly.
 
 const (
 	// namesFirst is how many names are read before the first row, and namesPerRow with each row.
 	namesFirst, namesPerRow = 1024, 8
+	// For the open entries of all accounts, openFirst names are read before the first row. One more
+	// is read for every openSpacing log entries that the index has passed, and one for every
+	// stepsPerOpen steps of the walk.
+	openFirst, openSpacing, stepsPerOpen = 64, 256, 1024
 	// stepsPerLookup is how many pending entries a walk reads in the time of one lookup.
 	stepsPerLookup = 6
 	// namesFree is the number of names at which counting their memory begins.
@@ -106,24 +114,33 @@ type pendingWalk struct {
 	v      *View
 	walk   *keyWalk
 	search *nameSearch // nil if the index is not used
-	ahead  int         // how many names are read before the next row
+	open   bool        // whether only open entries are wanted
+	// first is how many names are read before the first step of the walk, and steps is the number
+	// of steps so far.
+	first, steps int
+	everyOpen    bool // whether the search is for the open entries of all accounts
 	// saved is how many steps the walk has saved so far, compared with looking up the wanted rows.
 	saved   int
 	looksUp bool // whether it has switched from the walk to lookups
 }
 
 func (v *View) walkPending(scan *books.PendingScan) *pendingWalk {
-	w := &pendingWalk{v: v, walk: v.walkKeys([]byte(journal.PendingPrefix), scan.Keys, v.at)}
+	w := &pendingWalk{
+		v: v, walk: v.walkKeys([]byte(journal.PendingPrefix), scan.Keys, v.at), open: scan.Open,
+	}
 	// The index helps only if the scan has a condition that it serves. A scan of one reference is
 	// short anyway.
 	byReference := scan.From != "" && scan.Keys == books.Only(scan.From)
 	in := v.placedIn(scan)
 	narrows := scan.Account != "" || scan.Open || in != span{1, v.at + 1}
 	if narrows && !byReference && v.hasSecondary() {
-		w.search = v.newNameSearch(scan, in)
+		w.search, w.first = v.newNameSearch(scan, in), namesFirst
+		if scan.Open && scan.Account == "" && in == (span{1, v.at + 1}) {
+			w.first, w.everyOpen = openFirst, true
+		}
 		// One step of the walk may pass over all that was placed after the view, so as many names
 		// may be read first at no greater cost.
-		w.ahead = namesFirst + int(v.newest()-v.at)
+		w.first += int(v.newest() - v.at)
 	}
 	return w
 }
@@ -137,21 +154,44 @@ func (w *pendingWalk) close() {
 
 // next returns the next pending entry and its name, which is empty at the end.
 func (w *pendingWalk) next() (name string, entry journal.Pending, err error) {
-	if s := w.search; s != nil {
-		if err := s.read(w.ahead); err != nil {
+	for {
+		if s := w.search; s != nil {
+			if err := w.searchOn(); err != nil {
+				return "", entry, err
+			}
+			if s.complete && w.prefersLookups() {
+				return w.lookUp()
+			}
+		}
+		if more, err := w.walk.advance(); !more {
 			return "", entry, err
 		}
-		w.ahead = namesPerRow
-		if s.complete && w.prefersLookups() {
-			return w.lookUp()
+		w.saved, w.steps = w.saved-1, w.steps+1
+		if !w.open || !journal.HasEnded(w.walk.Value) {
+			entry, err = w.v.parsePending(w.walk)
+			return string(w.walk.rest()), entry, err
+		}
+		if w.steps%entriesPerLook == 0 && w.v.ctx.Err() != nil {
+			return "", entry, w.v.ctx.Err()
 		}
 	}
-	if more, err := w.walk.advance(); !more {
-		return "", entry, err
+}
+
+// searchOn reads the names that are due before the next step of the walk.
+func (w *pendingWalk) searchOn() error {
+	for s := w.search; s.cursor != nil; {
+		due := w.first + w.steps*namesPerRow
+		if w.everyOpen {
+			due = w.first + int(s.cursor.index/openSpacing) + w.steps/stepsPerOpen
+		}
+		if due <= len(s.names) {
+			break
+		}
+		if err := s.read(due - len(s.names)); err != nil {
+			return err
+		}
 	}
-	w.saved--
-	entry, err = w.v.parsePending(w.walk)
-	return string(w.walk.rest()), entry, err
+	return nil
 }
 
 // prefersLookups reports whether to switch to lookups, and drops the names that the walk has

@@ -179,6 +179,12 @@ func ParsePendingHead(value []byte) (p Pending, err error) {
 	return p, named(d.Err(), "pending entry")
 }
 
+// HasEnded reports whether the value of a pending entry has a final state. It looks at no other
+// field.
+func HasEnded(value []byte) bool {
+	return len(value) > 1 && StatePending < State(value[1]) && State(value[1]) <= StateExpired
+}
+
 func (p *Pending) readHead(d *juno.Decoder, value []byte) (version uint8) {
 	version = takeVersion(d, value, pendingSignersVersion, "pending entry")
 	p.State, p.Scheduled, p.Holder = State(d.U8()), d.Bool(), d.Name()
