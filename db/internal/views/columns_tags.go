@@ -36,7 +36,7 @@ func (v *View) newTagScan(
 		stored.Close()
 		return nil, err
 	}
-	return &tagScan{Scan: stored, table: table, later: &v.later, memory: v.memory}, nil
+	return &tagScan{Scan: stored, table: table, later: &v.later.laterTags, memory: v.memory}, nil
 }
 
 // Only implements columns.TagScan.

@@ -1,6 +1,7 @@
 package views
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"hash/maphash"
@@ -16,6 +17,9 @@ import (
 
 // The verb Tag changes the tags of an earlier entry. These are its later tags, called annotations
 // in the state, which has the newest value of each key.
+
+// isLaterTags reports whether a key belongs to the later tags of an entry.
+func isLaterTags(key []byte) bool { return bytes.HasPrefix(key, []byte(journal.AnnotationsPrefix)) }
 
 // retagged returns the tags of an entry, given those that it was written with and its later ones.
 func retagged(written []journal.Tag, later []journal.Annotation) []journal.Tag {
@@ -54,7 +58,7 @@ func (v *View) tagsOf(
 // laterTagsOf returns the later tags of an entry: from memory if the view has read all of them, and
 // otherwise from the store.
 func (v *View) laterTagsOf(name journal.Name) ([]journal.Annotation, error) {
-	if v.later.byEntry != nil {
+	if v.hasLaterTags() {
 		return v.later.of(name), nil
 	}
 	key := journal.AppendPairKey(nil, journal.AnnotationsPrefix, name.Reference, name.Client)
@@ -62,13 +66,21 @@ func (v *View) laterTagsOf(name journal.Name) ([]journal.Annotation, error) {
 	return later, err
 }
 
-// laterTags holds the later tags of all entries.
+// laterTags holds the later tags of all entries. Statements share it, so nothing modifies it once
+// it is complete.
 type laterTags struct {
 	byEntry map[journal.Name][]journal.Annotation // nil until all are read
 	// filter is a Bloom filter of the references in byEntry, with one bit for each.
-	filter  []uint64
-	keys    map[string]bool // the keys of all later tags
-	atLeast juno.Index      // at least so many entries have later tags, or memory was scarce
+	filter []uint64
+	keys   map[string]bool // the keys of all later tags
+	at     juno.Index      // the index at which they were read
+	bytes  int64           // about their memory
+}
+
+// laterTagsUse is what a view knows of the later tags.
+type laterTagsUse struct {
+	laterTags
+	atLeast juno.Index // at least so many entries have later tags, or memory was scarce
 	held    budget.Buffer
 }
 
@@ -107,11 +119,40 @@ func (t *laterTags) set(all map[journal.Name][]journal.Annotation) {
 	}
 }
 
+// hasLaterTags reports whether v.later has the later tags of all entries. It takes them from an
+// earlier statement if no Tag statement lies between the two indexes.
+func (v *View) hasLaterTags() bool {
+	t, shared := &v.later, v.l.shared
+	if t.byEntry != nil {
+		return true
+	}
+	known := shared.later.Load()
+	if known == nil || !v.mayShare(v.at) ||
+		known.at != v.at && juno.Index(shared.laterChanged.Load()) > min(known.at, v.at) {
+		return false
+	}
+	// The view counts the memory too, because it keeps the tags even if the cache is emptied.
+	if t.held.Account = v.memory; !v.memory.Spare() || hold(&t.held, known.bytes) != nil {
+		return false
+	}
+	t.laterTags = *known
+	return true
+}
+
+// shareLaterTags offers the complete v.later to other statements.
+func (v *View) shareLaterTags() {
+	cache := &v.l.shared.later
+	// A read of the past must not evict the present.
+	if known := cache.Load(); v.mayShare(v.at) && (known == nil || known.at < v.at) {
+		cache.Store(new(v.later.laterTags), v.later.bytes)
+	}
+}
+
 // readLaterTags reads the later tags of all entries into v.later. Unless they have been read
 // already, it reports false if more than limit entries have such tags, or if memory is scarce.
 func (v *View) readLaterTags(limit juno.Index) (ok bool, _ error) {
 	t := &v.later
-	if t.byEntry != nil || !v.l.features.annotations.Load() {
+	if !v.l.features.annotations.Load() || v.hasLaterTags() {
 		return true, nil
 	}
 	if t.atLeast > limit {
@@ -128,6 +169,8 @@ func (v *View) readLaterTags(limit juno.Index) (ok bool, _ error) {
 		}
 		if !more {
 			t.set(all)
+			t.at, t.bytes = v.at, int64(size)
+			v.shareLaterTags()
 			return true, nil
 		}
 		later, err := journal.ParseAnnotations(w.Value)

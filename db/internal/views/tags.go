@@ -3,6 +3,7 @@ package views
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"juno"
@@ -30,8 +31,9 @@ func (q *lookup) tagPrefix(mark string) []byte {
 	return AppendTagValuePrefix(nil, mark+q.TagKey, q.TagValue)
 }
 
-// byTag returns a superset of the log entries whose journal entries have had the lookup's tag at
-// some time, or errTooMany for more than about limit.
+// byTag returns a superset of the log entries whose journal entries have the lookup's tag or were
+// posted with it, or errTooMany for more than about limit. Unless q.Tagged is set, it includes
+// those that have had the tag at any time.
 func (v *View) byTag(q *lookup, limit int) (spans, error) {
 	found, err := v.tagged(q.tagPrefix(""), limit)
 	if err != nil || !v.l.features.annotations.Load() {
@@ -46,13 +48,47 @@ func (v *View) byTag(q *lookup, limit int) (spans, error) {
 			return nil, err
 		}
 	}
-	// Each Tag costs four reads: the Tag, its reference, the tagged entry and its tags.
-	later, err := v.tagged(q.tagPrefix(laterMark), limit/4)
+	// Each Tag costs four reads: the Tag, its reference, the tagged entry and its tags. The first
+	// and the last are saved if all later tags are in memory.
+	later, err := v.tagged(q.tagPrefix(laterMark), limit/2)
 	if err != nil {
 		return nil, err
 	}
+	count := later.count()
+	if q.Tagged && count > PointCost {
+		worth := juno.Index(count * laterTagsPerLookup)
+		if ok, err := v.readLaterTags(worth); err != nil {
+			return nil, err
+		} else if ok && juno.Index(len(v.later.byEntry)) <= worth {
+			return v.addRetagged(found, q)
+		}
+	}
+	if count > uint64(limit/4) {
+		return nil, errTooMany
+	}
 	held := spans{{v.firstEntry(1), v.at + 1}}
 	return v.addTargets(found, later.normalize().intersect(held))
+}
+
+// laterTagsPerLookup is how many entries' later tags can be read in order for the cost of looking
+// up one Tag statement and the tags that it has changed.
+const laterTagsPerLookup = 16
+
+// addRetagged adds to found the entries that have the lookup's tag in v.later.
+func (v *View) addRetagged(found spans, q *lookup) (_ spans, err error) {
+	wanted := func(a journal.Annotation) bool {
+		return a.Value != "" && cmp.Or(q.TagKey, a.Key) == a.Key &&
+			cmp.Or(q.TagValue, a.Value) == a.Value
+	}
+	for name, later := range v.later.byEntry { // order: a set
+		if slices.ContainsFunc(later, wanted) {
+			found, err = v.addReferenced(found, name)
+		}
+		if err = cmp.Or(err, v.ctx.Err()); err != nil {
+			return nil, err
+		}
+	}
+	return found, nil
 }
 
 // addTargets adds to found the entries that are tagged by the Tag statements in the log entries
