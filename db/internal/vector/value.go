@@ -62,18 +62,24 @@ func (w *worker) column(c columns.Column) scalar {
 		}
 	}
 	// The column is counted. Formatting a value is costly, so the previous one is reused if it
-	// repeats.
-	var last types.Value
-	var lastN int64
-	var lastScale int
+	// repeats. Backdated entries make dates alternate, so more of those are kept.
+	type formatted struct {
+		value types.Value
+		n     int64
+		scale int
+	}
+	const recentDates = 128 // a power of two
+	recent := grown[formatted](w, nil, max(1, recentDates*oneIf(c == columns.Date)))
 	return func(r row) types.Value {
 		if c == columns.Amount && w.isExact(r) {
 			return types.Str(w.exact[r].String())
 		}
-		if n := w.ints[c][r]; n != lastN || w.scale != lastScale || last.IsNull() {
-			last, lastN, lastScale = valueOf(c, n, w.scale), n, w.scale
+		n := w.ints[c][r]
+		last := &recent[int(n)&(len(recent)-1)]
+		if n != last.n || w.scale != last.scale || last.value.IsNull() {
+			*last = formatted{valueOf(c, n, w.scale), n, w.scale}
 		}
-		return last
+		return last.value
 	}
 }
 
