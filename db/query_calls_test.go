@@ -32,6 +32,7 @@ type shop struct {
 	// blocks counts the reads of column blocks by fragments, journals the scans of the journal, and
 	// histories the scans of the history of all accounts.
 	blocks, journals, histories atomic.Int64
+	wholeReferences             atomic.Int64 // the scans of all references
 }
 
 const shopWallets, shopBlockEntries = 20, 64

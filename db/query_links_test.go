@@ -160,6 +160,7 @@ func TestLinksAreNotReadFromTheLog(t *testing.T) {
 	for _, text := range []string{
 		"SELECT count(reverses), max(reversed_by) FROM journal",
 		"SELECT memo, reversed_by FROM journal WHERE reverses IS NULL",
+		"SELECT max(reverses_actor), max(reverses_entry), count(refunded) FROM journal",
 	} {
 		if n := entriesRead(t, e, &log.readLog, text, false); n > 600 {
 			t.Errorf("%s reads %d entries", text, n)

@@ -28,6 +28,7 @@ func (s *scan) narrowDate(op byte, text string) {
 	if op != '>' && op != 'g' && (s.entries.DateTo == "" || text < s.entries.DateTo) {
 		s.entries.DateTo = text
 	}
+	s.none = s.none || s.entries.DateTo != "" && s.entries.DateTo < s.entries.DateFrom
 }
 
 // dateArgument returns the n-th argument of a function as a date; 0 if it is optional and NULL.

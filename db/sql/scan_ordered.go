@@ -35,6 +35,8 @@ type orderedRows struct {
 	ahead *books.Reference // the next reference of the index; nil at its end
 	last  string           // the reference that was opened last
 	left  int              // how many more references may be opened before a full scan is faster
+	// passed counts the references that needed no scan.
+	passed int
 	// forward counts down the rows that nextForward may return. before is how many of them have met
 	// the query's conditions; they do not count for the page.
 	forward int
@@ -44,6 +46,9 @@ type orderedRows struct {
 	series    string
 	witnessed int64
 }
+
+// passesPerLookup is how many references of the index cost as much as the scan for one of them.
+const passesPerLookup = 8
 
 // followsIndex reports whether a page of a scan should be read as orderedRows.
 func (s *scan) followsIndex(t *tableInfo, page *execute.Page) bool {
@@ -271,13 +276,24 @@ func (c *orderedRows) skipToLonger() (_ bool, err error) {
 // openNext opens the rows of the reference in c.ahead. Several clients may have used that
 // reference, so the scan covers the log from the first of their entries to the last.
 func (c *orderedRows) openNext() (err error) {
-	s, from, to := c.scan, c.ahead.LogIndex, juno.Index(0)
+	from, to := c.ahead.LogIndex, juno.Index(0)
+	unposted := c.table.name == "journal" || c.table.name == "postings"
 	for c.last = c.ahead.Reference; c.ahead != nil && c.ahead.Reference == c.last; {
 		from, to = min(from, c.ahead.LogIndex), max(to, c.ahead.LogIndex+1)
+		unposted = unposted && c.ahead.Unposted
 		if c.ahead, err = c.index.Next(); err != nil {
 			return err
 		}
 	}
+	// These tables have no row with the reference of a pending entry. Passing over it takes only a
+	// fraction of the cost that goOn has deducted from c.left.
+	if unposted {
+		if c.passed++; c.passed%passesPerLookup != 0 {
+			c.left++
+		}
+		return nil
+	}
+	s := c.scan
 	if c.table.pagesByKey {
 		s.name, s.keyRange = c.last, keyRange{}
 	} else {

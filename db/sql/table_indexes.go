@@ -13,6 +13,10 @@ import (
 // (scan.rare).
 var rareColumns = map[string]string{"journal": "reversed_by", "commands": "cosigners"}
 
+// linkColumns are the columns of journal that name another entry, and that column blocks can
+// filter. Most rows have NULL in them.
+var linkColumns = []string{"reverses", "reversed_by", "reverses_reference", "captures_reference"}
+
 // selectivities estimates how many rows an equality leaves, for each push that has an index.
 var selectivities = map[push]execute.Selectivity{
 	pushIndex: execute.FewRows, pushTime: execute.FewRows, pushName: execute.FewRows,
@@ -28,7 +32,7 @@ func (t *tableInfo) describe() *tableInfo {
 	d := &execute.Table{
 		Handle: t, Backward: t.backward, Position: -1, Computed: t.computed, Omits: t.omitted,
 		Cheap: t.foreign || t.name == "generate_series", KeepsTies: t.keepsTies,
-		Derived: t.reorders,
+		Derived: t.reorders, Long: t.ofLog() || t.name == "entry_references",
 	}
 	for _, name := range t.order {
 		d.Order = append(d.Order, t.column(name))
@@ -47,6 +51,7 @@ func (t *tableInfo) describe() *tableInfo {
 			Required:        t.name == "trial" && (c.push == pushAccount || c.push == pushClient),
 			Historic:        slices.Contains(changeColumns, c.name),
 			Costly:          c.needs&(needEntry|needDetails) != 0,
+			Sparse:          t.name == "journal" && slices.Contains(linkColumns, c.name),
 			KeepsTableOrder: c.push == pushParty || c.push == pushState || c.push == pushPlaced,
 		}
 		column.Pages = c.push == pushReference && t.takesPrefix(i) || c.push == pushPlaced ||

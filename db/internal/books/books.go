@@ -110,6 +110,9 @@ type Reference struct {
 	Digest               journal.Digest
 	Postings             []journal.Posting // the postings of its entry; none for a group
 	Date                 journal.Date      // the commit day if it is not stored
+	// Unposted is set by the index of references for a pending entry whose reference names no
+	// journal entry.
+	Unposted bool
 }
 
 // Balance is what an account held in one currency at the end of an accounting date.

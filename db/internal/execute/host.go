@@ -148,6 +148,8 @@ type Table struct {
 	// Derived is true if a whole scan computes each row from the log and the state, whereas a
 	// lookup on the column with an Order reads stored rows.
 	Derived bool
+	// Long is true if the table has about a row for each log entry, whatever its order.
+	Long bool
 	// Omits tells EXPLAIN which costly parts a scan of some columns leaves out. It may be nil.
 	Omits func(columns []int) []string
 }
@@ -176,6 +178,8 @@ type Column struct {
 	Historic bool
 	// Pages is true if the table may be able to serve a Page in the order of this column.
 	Pages bool
+	// Sparse is true if most rows have NULL in this column.
+	Sparse bool
 	// Costly is true if the stored rows of a Derived table lack this column, so that a lookup must
 	// read the log or the state for each row.
 	Costly bool

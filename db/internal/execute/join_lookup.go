@@ -16,6 +16,7 @@ const (
 	derivedRowCost   = 240 // a row of a whole scan of a Derived table, read from the log
 	storedRowCost    = 24  // a row from the log or the state, read in order
 	blockRowCost     = 2   // a row from a column block
+	hashedRowCost    = 24  // to add a row to a large hash table
 	entriesPerCost   = 8   // a long scan passes over this many entries for one unit
 	// buildPace is how many times the cost of the lookups may be spent on building the hash table.
 	// The build pauses at that limit, so that a table of unknown size is not read to its end for
@@ -92,26 +93,36 @@ func (c *compiler) addLookups(j *join, a *actual, own, outer []*tree.Expr, keys 
 			sortKey{c.collationOf(o.Expr), 0, o.Descending, o.NullsFirst})
 	}
 	j.hashThreshold = j.firstThreshold()
+	// Without a filter, the hash table of a join by log index gets a row for about every entry.
+	if merges && j.building.blockFilter == nil {
+		j.fillCost = j.costOfLog(hashedRowCost)
+	}
 	if merges && j.hashed.order == nil {
 		j.merge = &merge{join: j, rows: s.newCursor(), ahead: make([]value, len(j.slots))}
 	}
 }
 
 // firstThreshold returns the cost of lookups at which a join begins to hash its table. It has a
-// fixed part, and for a table of the log a part that estimates the cost of reading it. Both are
+// fixed part, and for a long table a part that estimates the cost of reading it. Both are
 // multiples of HashCostMin, so that one setting scales them.
 func (j *join) firstThreshold() int {
-	const leastCosts, entriesPerMinimum = 8, 1024
+	const leastCosts = 8
 	threshold, rowCost := j.Limits.HashCostMin*leastCosts, j.lookup.rowCost()
 	// A block filter may leave few rows for firstRows.
 	if j.first != nil && j.building.blockFilter == nil {
 		rowCost += firstRowsCost
 	}
-	// A table of the log takes longer to hash the more entries the log has.
-	if j.side.table.Position >= 0 {
-		threshold += j.Limits.HashCostMin * int(j.Last) / entriesPerMinimum * rowCost / 2
+	// A long table takes longer to hash the more entries the log has.
+	if j.side.table.Long {
+		threshold += j.costOfLog(rowCost)
 	}
 	return threshold
+}
+
+// costOfLog returns how much lookups may cost to avoid a cost for each entry of the log.
+func (j *join) costOfLog(perEntry int) int {
+	const entriesPerMinimum = 1024
+	return j.Limits.HashCostMin * int(j.Last) / entriesPerMinimum * perEntry / 2
 }
 
 // buildingScan returns the scan that fills the hash table of a join whose lookups use the scan s.
@@ -165,7 +176,7 @@ func (j *join) adapt() bool {
 	case !held:
 	case !j.hashed.sealed() && low == high && j.merge.serves(low):
 		return j.merge.probe(low)
-	case !j.hashed.sealed() && (j.spent <= j.hashThreshold || !j.build()):
+	case !j.hashed.sealed() && (j.spent-j.fillCost <= j.hashThreshold || !j.build()):
 		// Hashing does not pay yet, or the hash table is still incomplete.
 	case j.position == nil:
 		return j.probe(0, math.MaxUint64)

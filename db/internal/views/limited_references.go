@@ -22,7 +22,7 @@ func (l *limitedView) reversedReference(r *books.Entry) string {
 
 // ReferenceIndex is not filtered, because it only narrows scans whose rows are masked afterwards.
 func (l *limitedView) ReferenceIndex(names books.Keys) (sql.Cursor[books.Reference], error) {
-	return l.v.ReferenceHeads(names)
+	return l.v.ReferenceIndex(names)
 }
 
 // plainPostsMax bounds the references that maskedDigests remembers.

@@ -207,11 +207,8 @@ func decodePostings(d *juno.Decoder) (all []Posting) {
 func ParseReference(value []byte) (r Reference, err error) {
 	d := juno.NewDecoder(value)
 	r.readHead(d, value)
-	if d.Bool() {
-		r.Group = new(Digest)
-		copy(r.Group[:], d.Fixed(len(r.Group)))
-	}
-	r.Value, r.Postings = d.Text(juno.ResultTextBytesMax), decodePostings(d)
+	r.readGroupAndValue(d)
+	r.Postings = decodePostings(d)
 	for _, of := range r.Refunds {
 		if of.From > of.To || of.To > len(r.Lines()) {
 			d.Fail("a refund of the postings [%d,%d) of %d", of.From, of.To, len(r.Lines()))
@@ -233,6 +230,25 @@ func ParseReferenceHead(value []byte) (r Reference, err error) {
 	d := juno.NewDecoder(value)
 	r.readHead(d, value)
 	return r, named(d.Err(), "reference")
+}
+
+// ParseReferenceOutline is ParseReference for the fields before Postings. It also reports whether
+// there are any postings.
+func ParseReferenceOutline(value []byte) (r Reference, hasPostings bool, err error) {
+	d := juno.NewDecoder(value)
+	r.readHead(d, value)
+	r.readGroupAndValue(d)
+	hasPostings = d.Count(d.Rest()) > 0
+	return r, hasPostings, named(d.Err(), "reference")
+}
+
+// readGroupAndValue decodes the fields between Content and Postings.
+func (r *Reference) readGroupAndValue(d *juno.Decoder) {
+	if d.Bool() {
+		r.Group = new(Digest)
+		copy(r.Group[:], d.Fixed(len(r.Group)))
+	}
+	r.Value = d.Text(juno.ResultTextBytesMax)
 }
 
 // readHead decodes the fields up to Content. value is the whole input of d.
