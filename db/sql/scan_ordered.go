@@ -288,7 +288,8 @@ func (c *orderedRows) openNext() (err error) {
 	// These tables have no row with the reference of a pending entry. Passing over it takes only a
 	// fraction of the cost that goOn has deducted from c.left.
 	if unposted {
-		if c.passed++; c.passed%passesPerLookup != 0 {
+		c.passed++
+		if c.passed%passesPerLookup != 0 {
 			c.left++
 		}
 		return nil

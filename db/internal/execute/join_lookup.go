@@ -93,8 +93,9 @@ func (c *compiler) addLookups(j *join, a *actual, own, outer []*tree.Expr, keys 
 			sortKey{c.collationOf(o.Expr), 0, o.Descending, o.NullsFirst})
 	}
 	j.hashThreshold = j.firstThreshold()
-	// Without a filter, the hash table of a join by log index gets a row for about every entry.
-	if merges && j.building.blockFilter == nil {
+	// Without a filter, the hash table of a join that bounds the log index gets a row for about
+	// every entry.
+	if j.position != nil && j.ranged == t.table.Position && j.building.blockFilter == nil {
 		j.fillCost = j.costOfLog(hashedRowCost)
 	}
 	if merges && j.hashed.order == nil {

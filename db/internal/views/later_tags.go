@@ -132,7 +132,8 @@ func (v *View) hasLaterTags() bool {
 		return false
 	}
 	// The view counts the memory too, because it keeps the tags even if the cache is emptied.
-	if t.held.Account = v.memory; !v.memory.Spare() || hold(&t.held, known.bytes) != nil {
+	t.held.Account = v.memory
+	if !v.memory.Spare() || hold(&t.held, known.bytes) != nil {
 		return false
 	}
 	t.laterTags = *known
