@@ -80,10 +80,14 @@ func create(
 			return nil, store.Point{}, fmt.Errorf("%w: %w", ErrBase, err)
 		}
 		before = append(before[:0], e.Key...)
-		hash.Add(e.Key, e.Value)
+		f, filed := store.FileSetOf(e.Key)
+		// The writer of a file hashes its elements, and those hashes are added at the end.
+		if !filed || f == store.Tags {
+			hash.Add(e.Key, e.Value)
+		}
 		// Balances go into their history, the elements of a store.FileSet into its sorted file, and
 		// all other elements into badger.
-		switch f, filed := store.FileSetOf(e.Key); {
+		switch {
 		case store.IsBalance(e.Key):
 			err = balances.Add(history.Change{Key: e.Key, Index: at, Value: e.Value})
 		case filed:
@@ -101,24 +105,37 @@ func create(
 			return nil, store.Point{}, err
 		}
 	}
+	for _, file := range files {
+		hash.AddSet(file.Hash())
+	}
 	if err := checkBase(base, progress, hash); err != nil {
 		return nil, store.Point{}, err
 	}
 	records = append(records, store.RecordAt(store.KeyLanes, hash.AppendBytes(nil), at))
-	id := &store.Identity{Version: store.IdentityVersionFenced, Cluster: cluster, Base: base.Pos}
-	for f := range store.FileSets {
-		// accounted are the records by which the sync point refers to the file. An empty set has
-		// none, and so needs no newer version of the store.
-		accounted, failed := files[f].Finish()
-		records, err = append(records, accounted...), errors.Join(err, failed)
-		if accounted != nil {
-			id.Version = max(id.Version, f.Version())
-		}
-	}
+	accounted, version, err := finishFiles(files)
+	records = append(records, accounted...)
+	id := &store.Identity{Version: version, Cluster: cluster, Base: base.Pos}
 	if err := errors.Join(err, s.Write(records), balances.Finish()); err != nil {
 		return nil, store.Point{}, err
 	}
 	return s.Settle(id, store.Point{Pos: base.Pos, Time: progress.Time, StateHash: hash.Hash()})
+}
+
+// finishFiles makes the files of a new store durable. It returns the records by which the sync
+// point refers to them, and the version that the store needs.
+func finishFiles(
+	files [store.FileSets]*store.FileWriter,
+) (records []store.Record, version byte, err error) {
+	version = store.IdentityVersionFenced
+	for f := range store.FileSets {
+		// An empty set has no records, and so needs no newer version of the store.
+		accounted, failed := files[f].Finish()
+		records, err = append(records, accounted...), errors.Join(err, failed)
+		if accounted != nil {
+			version = max(version, f.Version())
+		}
+	}
+	return records, version, err
 }
 
 // beginning returns the state that the log begins with: the genesis, or the snapshot from

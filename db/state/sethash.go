@@ -34,6 +34,9 @@ func (h *SetHash) Add(key, value []byte) {
 	h.lanes.Add(&digest)
 }
 
+// AddSet puts the elements of another set into the set, which must have none of them.
+func (h *SetHash) AddSet(other *SetHash) { h.lanes.AddSum(&other.lanes) }
+
 // Remove takes an element out of the set.
 func (h *SetHash) Remove(key, value []byte) {
 	digest := sethash.Digest(key, value)

@@ -28,6 +28,19 @@ func TestSetHashGolden(t *testing.T) {
 	}
 }
 
+func TestSetHashOfAUnion(t *testing.T) {
+	var whole SetHash
+	var parts [2]SetHash
+	for i := range byte(9) {
+		whole.Add([]byte{i}, []byte("v"))
+		parts[i%2].Add([]byte{i}, []byte("v"))
+	}
+	parts[0].AddSet(&parts[1])
+	if !parts[0].Equal(&whole) {
+		t.Errorf("the union has the hash %s, want %s", parts[0].Hash(), whole.Hash())
+	}
+}
+
 // TestSetHashAgainstLanes adds up lane by lane, with AES block by block.
 func TestSetHashAgainstLanes(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {

@@ -48,14 +48,22 @@ func (s *Sum) Add(key *Key) { s.add(fastest, key) }
 // Sub undoes Add.
 func (s *Sum) Sub(key *Key) { s.sub(fastest, key) }
 
+// AddSum adds the lanes of another sum, modulo 2^16.
+func (s *Sum) AddSum(other *Sum) {
+	for i, b := range &other.Words {
+		s.Words[i] = addWords(s.Words[i], b)
+	}
+}
+
 func (s *Sum) addPortable(key *Key) {
 	s.fillStream(key)
 	for i, a := range &s.Words {
-		b := binary.LittleEndian.Uint64(s.stream[8*i:])
-		// Add without a carry from lane to lane: the top bits are added apart.
-		s.Words[i] = ((a &^ tops) + (b &^ tops)) ^ ((a ^ b) & tops)
+		s.Words[i] = addWords(a, binary.LittleEndian.Uint64(s.stream[8*i:]))
 	}
 }
+
+// addWords adds without a carry from lane to lane: the top bits are added apart.
+func addWords(a, b uint64) uint64 { return ((a &^ tops) + (b &^ tops)) ^ ((a ^ b) & tops) }
 
 func (s *Sum) subPortable(key *Key) {
 	s.fillStream(key)
