@@ -301,6 +301,42 @@ func TestPagesShareTheNewestEntries(t *testing.T) {
 	}
 }
 
+func TestShortStatementsShareOlderEntries(t *testing.T) {
+	s := newShop(t, 3)
+	s.commit(`Open "old"`)
+	opened := s.Applied()
+	for i := range 1500 {
+		text := `Post debit "bank" 1 USD, credit "w:1" 1 USD`
+		if i%20 == 0 && i < 400 {
+			text = fmt.Sprintf(`Post ref "old%d" debit "bank" 2 USD, credit "old" 2 USD`, i)
+		}
+		s.commit(text)
+	}
+	page := strings.Replace(bankPage, "bank", "old", 1)
+	if n := s.ask(page); n.entries < 3 {
+		t.Errorf("the first page reads %d entries, want at least 3", n.entries)
+	}
+	if n := s.ask(page); n.entries != 0 {
+		t.Errorf("the second page reads %d entries", n.entries)
+	}
+	// A view with many lookups shares only its first entries.
+	v := s.views.NewView(t.Context(), s.Applied())
+	defer v.Close()
+	for index := opened + 1; index < opened+400; index++ {
+		rows, err := v.Operations(sql.Range{From: index, To: index + 1}, "")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, err := rows.Next(); err != nil {
+			t.Fatal(err)
+		}
+		rows.Close()
+	}
+	if shared, err := s.views.CheckRecent(); shared < 256 || shared > 256+8 || err != nil {
+		t.Errorf("%d entries are shared: %v", shared, err)
+	}
+}
+
 // Every table that is built from decoded entries leaves them as they were, for every reader.
 func TestStatementsDoNotModifySharedEntries(t *testing.T) {
 	w := auditBooks(1, 40)

@@ -28,7 +28,8 @@ func (l *Ledger) StepsExecuted() int64 { return l.shared.steps.Load() }
 // differs from the log.
 func (l *Ledger) CheckRecent() (count int, _ error) {
 	for index := l.FirstEntry(); index <= l.Applied(); index++ {
-		if shared := l.shared.recentEntry(index); shared != nil {
+		shared := cmp.Or(l.shared.newest.entry(index), l.shared.older.entry(index))
+		if shared != nil {
 			fresh, err := l.newDecoder(depthOps).readChunk(context.Background(), index, index+1)
 			if err != nil {
 				return count, err
