@@ -245,11 +245,12 @@ func TestCallersAndEventsAroundAnUpgrade(t *testing.T) {
 	}
 }
 
-// A view that reads only the log takes every value of diffs from the store.
-func TestDiffsCarryTheirValues(t *testing.T) {
+// A view that reads only the log takes every value of diffs from the store, and parses each command
+// in memory of its own.
+func TestLongScansOfDiffsAndOperations(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	w := holdBooks(7, 600)
+	w := holdBooks(7, 1100)
 	for i := range 5 {
 		w.text(`(transfer! "ann" "shop" "USD" 0.25)`)
 		w.text(`Post debit "ann" 1.05 USD, credit "shop" 1.05 USD`)
@@ -262,6 +263,8 @@ func TestDiffsCarryTheirValues(t *testing.T) {
 		{"SELECT max(status) FROM commands WHERE log_index > last_index() - 25", "applied"},
 	})
 	for _, text := range []string{
+		"SELECT * FROM operations",
+		"SELECT * FROM operations ORDER BY log_index DESC, op DESC",
 		"SELECT * FROM diffs",
 		"SELECT log_index, item FROM diffs",
 		"SELECT * FROM diffs AS OF 500 WHERE log_index > 300",
@@ -272,5 +275,21 @@ func TestDiffsCarryTheirValues(t *testing.T) {
 		if !slices.Equal(got, want) {
 			t.Errorf("%s\n got %.999q\nwant %.999q", text, got, want)
 		}
+	}
+}
+
+// The blocks of journal lack every second command here. Those are read from the log in one pass.
+func TestBlocksOfCommandsReadTheLogOnce(t *testing.T) {
+	testenv.Slow(t)
+	const entries = 6000
+	w := rareBooks(t, 0)
+	for i := range entries {
+		w.text(`Post memo %q debit "a" 1 USD, credit "b" %d USD`, strings.Repeat("x", 100), 1+i%2)
+	}
+	l, e, log := countedLedger(t, w)
+	l.columns.stop()
+	const text = "SELECT status, count(*) FROM commands GROUP BY 1"
+	if n := entriesRead(t, e, &log.readLog, text, false); n > entries*5/4 {
+		t.Errorf("it reads %d entries", n)
 	}
 }

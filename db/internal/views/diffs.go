@@ -19,7 +19,7 @@ func (v *View) Diffs(scan sql.DiffScan) (sql.Cursor[sql.DiffRow], error) {
 		accounts: v.newAccountReader(scan.Range),
 	}
 	d.sums.held = v.buffer()
-	c := rowsOfRange(v, scan.Range, depthOps, d.ofEntry)
+	c := rowsOfStatements(v, scan.Range, true, d.ofEntry)
 	c.end = func() {
 		c.scan.close()
 		d.forget()

@@ -21,8 +21,9 @@ func (v *View) Operations(scan sql.Range, kind string) (sql.Cursor[sql.Operation
 func (v *View) operations(
 	scan sql.Range, kind string, keep func(*sql.OperationRow, *hopper.Op) (bool, error),
 ) sql.Cursor[sql.OperationRow] {
+	var all []hopper.Op
 	make := func(rows []sql.OperationRow, e *decoded) ([]sql.OperationRow, error) {
-		all := e.operations()
+		all = e.appendOperations(all[:0])
 		for i := range all {
 			if kind != "" && kind != string(all[i].Kind) {
 				continue
@@ -50,7 +51,7 @@ func (v *View) operations(
 	if kind == string(hopper.OpEvent) && !v.fromLog && scan.To > scan.From+chunkEntriesMin {
 		return rowsOfEntries(v, v.newEventScan(scan), scan.Descending, make)
 	}
-	return rowsOfRange(v, scan, depthOps, make)
+	return rowsOfStatements(v, scan, false, make)
 }
 
 // effects returns what a program did, nil for every other entry.
@@ -65,26 +66,22 @@ func (e *decoded) effects() (*hopper.Effects, error) {
 	return did, nil
 }
 
-// operations returns what a command did, whether it was a program or a verb.
-func (e *decoded) operations() []hopper.Op {
+// appendOperations appends what a command did, whether it was a program or a verb.
+func (e *decoded) appendOperations(all []hopper.Op) []hopper.Op {
 	if !e.applied() {
-		return nil
+		return all
 	}
-	if e.command.Language == juno.LanguageJournal || !e.isCommand {
-		var all []hopper.Op
+	if e.command.Language == juno.LanguageJournal || len(e.statements) > 0 {
 		for i := range e.statements {
-			all = append(all, e.statements[i].Operations()...)
+			all = e.statements[i].AppendOperations(all)
 		}
 		return all
 	}
-	if len(e.statements) > 0 {
-		return e.statements[0].Ops
-	}
 	st, refusal := state.Parse(e.command.Language, e.command.Text)
 	if refusal != nil {
-		return nil // a change of keys is no statement
+		return all // a change of keys is no statement
 	}
-	return st.Did()
+	return append(all, st.Did()...)
 }
 
 func operationRow(number int, o *hopper.Op) sql.OperationRow {

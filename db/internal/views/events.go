@@ -47,7 +47,7 @@ func appendEventRecord(all []store.Record, e *juno.Entry, r *juno.Result) ([]sto
 	if err != nil {
 		return nil, fmt.Errorf("entry %d: %w", e.Index, err)
 	}
-	ops := d.operations()
+	ops := d.appendOperations(nil)
 	if !slices.ContainsFunc(ops, isEvent) {
 		return all, nil
 	}

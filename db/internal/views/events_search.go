@@ -65,7 +65,7 @@ func (s *eventScan) ofChunk(first juno.Index) ([]eventEntry, error) {
 		if err != nil {
 			return nil, err
 		}
-		if ops := e.operations(); slices.ContainsFunc(ops, isEvent) {
+		if ops := e.appendOperations(nil); slices.ContainsFunc(ops, isEvent) {
 			c.record, _ = encodeEvents(&emitted{e.Time, e.command.Key, ops})
 			found = append(found, c)
 		}

@@ -283,39 +283,42 @@ func AppendPostings(all []journal.Posting, o *hopper.Op) []journal.Posting {
 
 // Operations returns what the statement did, as the operations of a program. A statement that
 // cannot move money, such as SetAccount, gets one operation that describes it.
-func (a *Applied) Operations() []hopper.Op {
+func (a *Applied) Operations() []hopper.Op { return a.AppendOperations(nil) }
+
+// AppendOperations appends the Operations.
+func (a *Applied) AppendOperations(ops []hopper.Op) []hopper.Op {
 	switch {
 	case a.Existed:
-		return []hopper.Op{{Kind: opExists, Account: a.Account.Name}}
+		return append(ops, hopper.Op{Kind: opExists, Account: a.Account.Name})
 	case a.Verb == journal.Open:
-		return []hopper.Op{{Kind: hopper.OpAccount, Account: a.Account.Name}}
+		return append(ops, hopper.Op{Kind: hopper.OpAccount, Account: a.Account.Name})
 	case a.Verb == journal.SetAccount:
-		return []hopper.Op{{Kind: opSetAccount, Account: a.Account.Name}}
+		return append(ops, hopper.Op{Kind: opSetAccount, Account: a.Account.Name})
 	case a.Verb == journal.CloseBooks:
-		return []hopper.Op{{Kind: opCloseBooks, Name: a.Period()}}
+		return append(ops, hopper.Op{Kind: opCloseBooks, Name: a.Period()})
 	case a.Verb == journal.SetQuota:
-		return []hopper.Op{{Kind: opSetQuota, Name: a.Client}}
+		return append(ops, hopper.Op{Kind: opSetQuota, Name: a.Client})
 	case a.Verb == journal.SetScope:
-		return []hopper.Op{{Kind: opSetScope, Name: a.Client}}
+		return append(ops, hopper.Op{Kind: opSetScope, Name: a.Client})
 	case a.Verb == journal.SetPrice: // an Amount would say that money moved
 		p := a.Price
 		rate := hopper.Text(p.Currency + " " + p.Rate.String() + " " + p.Quote)
-		return []hopper.Op{{Kind: opPrice, Name: p.Date.String(), Value: rate}}
+		return append(ops, hopper.Op{Kind: opPrice, Name: p.Date.String(), Value: rate})
 	case a.Verb == journal.Assert:
 		of := a.Assertion
 		held := of.Amount.String() + " " + of.Currency + " on " + of.Date.String()
 		if of.Cleared {
 			held += " cleared"
 		}
-		return []hopper.Op{{Kind: opAssert, Account: of.Account, Value: hopper.Text(held)}}
+		return append(ops, hopper.Op{Kind: opAssert, Account: of.Account, Value: hopper.Text(held)})
 	case a.Entry.Hold != nil:
-		return []hopper.Op{{Kind: opPending, Name: a.Entry.Reference}}
+		return append(ops, hopper.Op{Kind: opPending, Name: a.Entry.Reference})
 	case a.Target != nil && a.Verb != journal.Capture:
-		return []hopper.Op{a.targetOp()}
+		return append(ops, a.targetOp())
 	case a.Verb == journal.Do || a.Entry.Program != "":
-		return a.Ops
+		return append(ops, a.Ops...)
 	}
-	return appendPostingOps(nil, a.Entry.Postings)
+	return appendPostingOps(ops, a.Entry.Postings)
 }
 
 // appendPostingOps appends a debit or a credit for each posting.
