@@ -44,7 +44,9 @@ func (c *checker) takeCorrection(s *entry, p *bookfile.Posting) (*item, error) {
 func (b *books) loadCorrections(account string) (queues[string], error) {
 	found := queues[string]{}
 	err := b.eachEntry(selection{account, firstDate, lastDate}, func(e *entry) {
-		if e.reversed != 0 || b.runAt(e.index, e.actor) != nil || bookfile.IsDerived(e.reference) {
+		// An undo, which is no import, can post opening entries.
+		if e.reversed != 0 || b.runAt(e.index, e.actor) != nil || bookfile.IsDerived(e.reference) ||
+			isOpening(e.reference) {
 			return
 		}
 		for _, p := range e.postings {

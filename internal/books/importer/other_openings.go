@@ -110,8 +110,9 @@ func (c *checker) planOtherOpenings() error {
 	note(c.earlier)
 	for i := 0; err == nil && i < len(reopened); i++ {
 		var change juno.Amount
-		if change, err = c.changeBefore(reopened[i]); err == nil {
-			err = c.planOtherOpening(reopened[i], change)
+		a := reopened[i]
+		if change, err = c.changeBefore(a); err == nil {
+			err = c.correctOpening(a, sumOwn(standingOpenings(a.flowKey, a.stored)), change)
 		}
 	}
 	return err
@@ -170,9 +171,8 @@ func (c *checker) changeBefore(a *openedAccount) (change juno.Amount, err error)
 	return change, nil
 }
 
-// planOtherOpening takes change out of the opening entry of a.
-func (c *checker) planOtherOpening(a *openedAccount, change juno.Amount) (err error) {
-	stored, old := a.stored, sumOwn(standingOpenings(a.flowKey, a.stored))
+// correctOpening takes change out of the opening entry of a, whose amount is old.
+func (c *checker) correctOpening(a *openedAccount, old, change juno.Amount) (err error) {
 	amount := minus(old, change)
 	// A command that posts nothing there leaves closed days as they are. A refusal would not help,
 	// because nothing that the user can post would end it.
@@ -185,15 +185,17 @@ func (c *checker) planOtherOpening(a *openedAccount, change juno.Amount) (err er
 		}
 		return nil
 	}
-	if !amount.Equal(old) {
-		c.Notes = append(c.Notes, fmt.Sprintf("the opening entry of %s on %s changes from %s to "+
-			"%s, so that the account keeps the bank's balance", a.account, a.from,
-			bookfile.Money(old, a.currency), bookfile.Money(amount, a.currency)))
+	if change.Sign() != 0 {
+		what := "changes from " + bookfile.Money(old, a.currency) + " to"
+		if old.Sign() == 0 {
+			what = "is posted with"
+		}
+		c.Notes = append(c.Notes, fmt.Sprintf("the opening entry of %s on %s %s %s, so that the "+
+			"account keeps the bank's balance", a.account, a.from, what,
+			bookfile.Money(amount, a.currency)))
 	}
 	// An undo may reverse opening entries and withdrawals, which often is all that is needed.
-	standing := standingOpenings(a.flowKey, without(stored, func(s *entry) bool {
-		return c.undone[s.usedAt]
-	}))
+	standing := c.standingAfterUndo(a)
 	switch {
 	case amount.Equal(sumOwn(standing)):
 		return nil
@@ -213,7 +215,7 @@ func (c *checker) planOtherOpening(a *openedAccount, change juno.Amount) (err er
 	if own := c.openings[flowKey{c.account, a.currency}]; own != nil {
 		counter = own.entry.Counter()
 	}
-	o := &opening{stored: stored, entry: bookfile.Entry{Postings: []bookfile.Posting{cells}}}
+	o := &opening{stored: a.stored, entry: bookfile.Entry{Postings: []bookfile.Posting{cells}}}
 	for _, s := range standing {
 		if counter, err = c.planWithdrawal(a.flowKey, o, s, "an earlier transfer"); err != nil {
 			return err
@@ -227,38 +229,16 @@ func (c *checker) planOtherOpening(a *openedAccount, change juno.Amount) (err er
 	return c.planOpeningEntry(o, &e, amount, counter)
 }
 
+// standingAfterUndo returns the opening entries of a that stand once c.undone is reversed.
+func (c *checker) standingAfterUndo(a *openedAccount) []*entry {
+	return standingOpenings(a.flowKey, without(a.stored, func(s *entry) bool {
+		return c.undone[s.usedAt]
+	}))
+}
+
 func sumOwn(entries []*entry) (sum juno.Amount) {
 	for _, s := range entries {
 		sum = plus(sum, s.ownAmount())
 	}
 	return sum
-}
-
-// planOtherOpenings adds to an undo the corrections of other accounts' opening entries.
-func (u *undoing) planOtherOpenings() error {
-	if u.closed {
-		return nil
-	}
-	c := blankChecker(u.books, new(bookfile.File), Options{Create: true})
-	c.undone = map[usedAt]bool{}
-	for _, s := range u.entries {
-		c.undone[s.usedAt] = true
-		for _, p := range s.postings {
-			if !u.run.isOf(p.Account) && !isOpening(s.reference) {
-				c.earlier = append(c.earlier, earlierPosting{
-					flowKey: flowKey{p.Account, p.Currency}, date: s.date, amount: p.Change(),
-					takesBack: []*entry{s},
-				})
-			}
-		}
-	}
-	// A person, or an interrupted undo, may have reversed some of the entries.
-	if err := inTurn(func() error { return c.recheck(u.run) }, c.planOtherOpenings); err != nil {
-		return err
-	}
-	clear(c.flows) // they lack the reversals, so only the ledger can check the limits
-	err := c.planAccounts()
-	u.texts = slices.Concat(u.texts, c.Accounts, c.withdrawals)
-	u.Notes = append(u.Notes, c.Notes...)
-	return err
 }

@@ -38,7 +38,7 @@ func TestEarlierEntriesOfAnyOriginKeepAnOpeningBalance(t *testing.T) {
 	b.do(`Open "liabilities:card" kind liability floor none`, `Open "equity" floor none`,
 		`Post date 2025-01-01 debit "equity" 380 USD, credit "liabilities:card" 380 USD`)
 	b.want(cardMar, ofCard, "2 added")
-	b.want(bankFeb, paysCard, "from 0.00 USD to -220.00 USD")
+	b.want(bankFeb, paysCard, "is posted with -220.00 USD")
 	b.wantCardConfirmed()
 
 	b = newShop(t)
@@ -82,10 +82,10 @@ func TestAnUndoKeepsAnOpeningBalance(t *testing.T) {
 	b.want(bankFeb, paysCard, "2 added")
 	february = b.last
 	b.want(header+"2025-03-28,Fuel,-50,170\n", ofCard+"; positive-balance credit", "1 added")
-	b.undo(february, "from 0.00 USD to 220.00 USD")
+	b.undo(february, "is posted with 220.00 USD")
 	b.wantCard("170")
 
-	// The undo of the older statement would bring back an entry that counts an undone transfer.
+	// The undo of the older statement brings back an entry that counts an undone transfer.
 	b = newShop(t)
 	b.want(bankJan, paysCard, "2 added")
 	january = b.last
@@ -95,10 +95,19 @@ func TestAnUndoKeepsAnOpeningBalance(t *testing.T) {
 	older := b.last
 	b.undo(january, "from -510.00 USD to -310.00 USD")
 	b.wantCard("-450")
-	b.undo(older, "undo the import of its next statement first")
+	b.undo(older, "from -580.00 USD to -380.00 USD")
+	b.wantCardConfirmed()
 	b.undo(card, "<nil>")
-	b.undo(older, "<nil>")
 	b.wantCard("0")
+
+	// The later statement opens with zero, so the undo brings back no opening entry.
+	b = newShop(t)
+	b.want(header+"2025-03-03,Shop,-20,-20\n2025-03-28,Fuel,-50,-70\n", ofCard, "2 added")
+	b.want(header+"2025-02-03,Shop,-10,-40\n2025-02-22,Refund,40,0\n", ofCard, "books agree")
+	older = b.last
+	b.want(bankJan, paysCard, "from -30.00 USD to -230.00 USD")
+	b.undo(older, "is posted with -200.00 USD")
+	b.wantCard("-70")
 }
 
 func TestAnUndoReplacesNoOpeningEntryOfAnotherSigner(t *testing.T) {

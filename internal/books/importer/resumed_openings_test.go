@@ -153,7 +153,7 @@ func TestARepeatedImportRecordsAnOldBalance(t *testing.T) {
 	b := newBenchWithRent(t, juno.RulesJournal, rentWithID)
 	b.want(rentWithID, ofBank+"; balance -450; on 2025-03-02", "0 added…books agree")
 	b.want("date,debit account,credit account,amount\n2025-01-05,assets:bank,suspense,30\n", "",
-		"from 0.00 USD to -30.00 USD")
+		"is posted with -30.00 USD")
 }
 
 func TestAnImportThatIsResumedAfterACloseNamesTheDifference(t *testing.T) {

@@ -29,6 +29,8 @@ type undoing struct {
 	run     *run
 	entries []*entry // in the order of their reversal
 	texts   []string
+	// corrections has what the undo takes back of other commands' work on its opening entries.
+	corrections []correction
 	// closed says that an entry, or the row of a link, is of a closed day.
 	closed bool
 }
@@ -92,7 +94,7 @@ func (u *undoing) plan(id string) error {
 		u.Notes = append(u.Notes, "import "+id+" was undone before")
 		return nil
 	}
-	err := inTurn(u.refuseThirdParty, u.planReversals, u.planOtherOpenings, u.planUnlinking)
+	err := inTurn(u.refuseThirdParty, u.planReversals, u.planOpenings, u.planUnlinking)
 	if err != nil {
 		return err
 	}

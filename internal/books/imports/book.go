@@ -166,8 +166,10 @@ func (b *Book) Add(it *Item, o Origin) {
 	}
 	if isRow {
 		it.By = o.Index
-		// The entry that takes an opening balance back lies after the days of its statement.
-		if !b.movesOpening(it) {
+		// The entry that takes an opening balance back lies after the days of its statement. An
+		// opening entry that the import of another account has corrected belongs to no statement.
+		corrected := !Covers(o.Account, b.Account) && strings.Contains(it.Reference, OpeningInfix)
+		if !b.movesOpening(it) && !corrected {
 			it.Day = b.dayOf(it.Date, o.Index)
 		}
 		b.noteRow(it)
