@@ -172,7 +172,7 @@ func (l *Ledger) startAll(o Options) (err error) {
 	if err := l.syncNames(); err != nil {
 		return err
 	}
-	if err := cmp.Or(l.checkHistoryAgrees(), l.warnOfSharedKeys()); err != nil {
+	if err := cmp.Or(l.checkHistoryAgrees(), l.protectKeys()); err != nil {
 		return err
 	}
 	if err := l.readIdentity(o.keyless); err != nil {
@@ -325,22 +325,6 @@ func (l *Ledger) syncNames() error {
 		return err
 	}
 	return l.fsys.SyncDir(l.dir.Path)
-}
-
-// warnOfSharedKeys warns of key files that other users may read. Only the operator knows whether
-// that matters, so it is no error.
-func (l *Ledger) warnOfSharedKeys() error {
-	paths, err := l.dir.SharedKeys()
-	if err != nil || len(paths) == 0 {
-		return err
-	}
-	others := ""
-	if n := len(paths) - 1; n > 0 {
-		others = fmt.Sprintf(" and %d more", n)
-	}
-	l.warn(fmt.Sprintf("%s%s can be read by others than the owner, who can then sign with it; "+
-		"chmod 600 it, and rotate the key if it may have been read", paths[0], others))
-	return nil
 }
 
 // openLog opens the log without removing its torn tail. It first finishes an interrupted

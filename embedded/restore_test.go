@@ -139,6 +139,15 @@ func TestKeysThatOthersMayReadAreWarnedOf(t *testing.T) {
 			t.Errorf("%s: warnings %q, want %q", name, warnings, want)
 		}
 	}
+	key := keyPath(path, "alice")
+	if err := os.Chmod(key, 0o644); err != nil {
+		t.Fatal(err)
+	}
+	opened()
+	if info, err := os.Stat(key); err != nil || info.Mode().Perm() != 0o600 ||
+		!strings.HasPrefix(warnings[0], key+" could be read by all users") {
+		t.Errorf("a key that all could read: %v, %v, %q", info, err, warnings)
+	}
 }
 
 // The log of an open ledger is copied as juno backup does it: DURABLE first, then the segments

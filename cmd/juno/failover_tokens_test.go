@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"net/http"
 	"os"
+	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -140,6 +142,11 @@ func TestCopiesInheritRevocations(t *testing.T) {
 	s.run("backup", "east", "backup")
 	s.run("restore", "vault", "archived", "--keys", "early")
 	s.run("restore", "early", "rewound", "--to", "2")
+	lists, err := filepath.Glob(s.path("vault/*/tokens-*"))
+	s.must(err)
+	s.must(os.WriteFile(slices.Max(lists), []byte("damaged"), 0o600))
+	s.fails(1, "may have revocations.*--accept-loss", "restore", "early", "blind", "--sandbox")
+	s.run("restore", "early", "blind", "--sandbox", "--accept-loss")
 	s.must(os.RemoveAll(s.path("vault")))
 
 	s.run("restore", "backup", "restored")

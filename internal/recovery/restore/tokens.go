@@ -25,7 +25,8 @@ func (r *run) inheritRevocations(ctx context.Context, path string) error {
 		}
 	}
 	// Such a copy becomes another ledger, whose gateway never reads the lists of this one.
-	if r.result.Rewound || r.Sandbox {
+	another := r.result.Rewound || r.Sandbox
+	if another {
 		for _, place := range r.history.Earlier {
 			if store, err := archivefile.Open(place); err == nil {
 				archives = append(archives, store)
@@ -34,10 +35,14 @@ func (r *run) inheritRevocations(ctx context.Context, path string) error {
 	}
 	for _, store := range archives {
 		list, err := archivefile.NewestTokenList(ctx, store, r.ledger)
-		if err != nil {
-			r.Warn(fmt.Sprintf("%s may have revocations of tokens that the copy lacks: %v", store,
-				err))
-		} else if list != nil {
+		const lacks = "%s may have revocations of tokens that the copy lacks: %v"
+		switch {
+		case err != nil && another && !r.AcceptLoss:
+			return fmt.Errorf(lacks+"; make that archive readable, or add --accept-loss and give "+
+				"the copy the newest token file", store, err)
+		case err != nil:
+			r.Warn(fmt.Sprintf(lacks, store, err))
+		case list != nil:
 			if err := revocations.InheritList(path, list); err != nil {
 				return err
 			}
