@@ -71,7 +71,8 @@ func (u *undoing) replacements(
 			return nil, nil, fmt.Errorf(replacedBy+", with --as %s", r.id, key.account,
 				signerOf(w.actor))
 		}
-		if later = append(later, w); r != nil && r.isOf(key.account) {
+		later = append(later, w)
+		if r != nil && r.isOf(key.account) {
 			return later, r, nil
 		}
 		s = nil
