@@ -43,7 +43,7 @@ func (l *Ledger) anchor(s *session, w *state.Write, index juno.Index) error {
 // Find returns the applied entry that holds a client's request, and whether there is one. It reads
 // one range of the log, in which the client has made at most a few thousand requests.
 func (l *Ledger) Find(client string, request juno.RequestID) (juno.Index, bool, error) {
-	index, err := l.views.Find(context.Background(), client, request, l.Applied()+1)
+	index, err := l.views.Find(context.Background(), client, request, 1, l.Applied()+1)
 	return index, index != 0 && err == nil, err
 }
 

@@ -108,7 +108,8 @@ func (s *scan) narrow(c *columnInfo, op byte, v types.Value) error {
 		s.entries.Entry = int(v.Int) + 1
 	case c.push == pushReverses:
 		s.entries.Reverses = juno.Index(v.Int)
-	case c.push == pushRequest:
+	// The column shows all ids from math.MaxInt64 on as that number, so it names no single request.
+	case c.push == pushRequest && v.Int < math.MaxInt64:
 		s.request = juno.RequestID(v.Int)
 	}
 	return nil

@@ -8,11 +8,11 @@ import (
 	"juno"
 )
 
-// Find returns the entry in [base+1, to) that holds a client's request, or 0 if there is none. A
-// client numbers its commands with request ids. The store has only the range in which a request may
-// be, so that range of the log is searched.
+// Find returns the entry in [first, to) and after the base that holds a client's request, or 0 if
+// there is none. A client numbers its commands with request ids. The store has only the range in
+// which a request may be, so that range of the log is searched.
 func (l *Ledger) Find(
-	ctx context.Context, client string, id juno.RequestID, to juno.Index,
+	ctx context.Context, client string, id juno.RequestID, first, to juno.Index,
 ) (juno.Index, error) {
 	if to <= l.base+1 || id == 0 {
 		return 0, nil
@@ -24,21 +24,15 @@ func (l *Ledger) Find(
 	if err != nil || from == 0 {
 		return 0, err
 	}
-	return l.findRequest(ctx, client, id, from, until)
+	return l.findRequest(ctx, client, id, max(from, first), until)
 }
 
 // FirstWithRequest returns an entry before which a client has used only request ids below id, or 0
 // if it knows none.
 func (v *View) FirstWithRequest(client string, id juno.RequestID) (juno.Index, error) {
-	// A command with a revoked key has a row, but its id has no effect on the anchors. That matters
-	// only if the client went on with another key.
-	keys := 0
-	for _, owner := range *v.l.signers.Load() { // order: a count
-		if owner == client {
-			keys++
-		}
-	}
-	if keys != 1 || v.fromLog {
+	// Every logged command has entered its client's window, and so counts for the anchors, because
+	// state.Prefix keeps a command with an ended key or a used id out of the log.
+	if v.fromLog {
 		return 0, nil
 	}
 	from, _, err := v.l.store.RequestRange(client, id, v.l.base, v.at+1)
