@@ -55,10 +55,35 @@ func (c *cache) search(index juno.Index) (int, bool) {
 	})
 }
 
-// find returns the chunk that has an entry, or nil.
-func (c *cache) find(index juno.Index) *chunk {
+// has reports whether an entry is cached. That counts as a use of its chunk.
+func (c *cache) has(index juno.Index) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	return c.find(index) != nil
+}
+
+// acquire returns the chunk that has an entry, or nil. The chunk's file stays until the caller
+// calls release, even if the chunk is evicted, replaced or discarded before that.
+func (c *cache) acquire(index juno.Index) *chunk {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	k := c.find(index)
+	if k != nil {
+		k.readers++
+	}
+	return k
+}
+
+// release ends a read of a chunk that acquire has returned.
+func (c *cache) release(k *chunk) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	k.readers--
+	c.deleteIfUnused(k)
+}
+
+// find returns the chunk that has an entry, or nil. The caller holds c.mu.
+func (c *cache) find(index juno.Index) *chunk {
 	i, _ := c.search(index)
 	if i == len(c.chunks) || c.chunks[i].after.Index >= index {
 		return nil
@@ -124,20 +149,28 @@ func (c *cache) publish(k *chunk) {
 	k.used, c.chunks = c.clock, slices.Insert(c.chunks, i, k)
 }
 
-// discard removes a chunk, published or not. Whoever is reading it fetches it again.
+// discard removes a chunk, published or not.
 func (c *cache) discard(k *chunk) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.remove(k)
 }
 
-// remove deletes a chunk and its file. A second call for the same chunk does no harm. The caller
+// remove takes a chunk out of the cache. A second call for the same chunk does no harm. The caller
 // holds c.mu.
 func (c *cache) remove(k *chunk) {
 	if i, known := c.search(k.last.Index); known && c.chunks[i] == k {
 		c.chunks = slices.Delete(c.chunks, i, i+1)
 	}
 	c.bytes, k.bytes = c.bytes-k.bytes, 0
-	// If this fails, clear removes the file later.
-	_ = c.fsys.Remove(k.path)
+	c.deleteIfUnused(k)
+}
+
+// deleteIfUnused deletes the file of a chunk that has been removed and has no readers. The caller
+// holds c.mu.
+func (c *cache) deleteIfUnused(k *chunk) {
+	if k.bytes == 0 && k.readers == 0 {
+		// If this fails, clear removes the file later.
+		_ = c.fsys.Remove(k.path)
+	}
 }

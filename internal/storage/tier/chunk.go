@@ -32,9 +32,10 @@ type chunk struct {
 	proofs  []*proofPage
 	path    string
 
-	// The cache's mutex guards these.
-	bytes int64
-	used  uint64
+	// The cache's mutex guards these. bytes is 0 once the chunk has been removed from the cache.
+	bytes   int64
+	used    uint64
+	readers int // between acquire and release
 }
 
 // page is the bytes [offset, end) of a chunk's file, with their CRC-32C.
@@ -65,19 +66,16 @@ func (k *chunk) pageOf(index juno.Index) int {
 	}) - 1
 }
 
-// cacheError is a file of the cache that is gone or damaged.
-type cacheError struct{ error }
-
 // read returns the bytes from the start of one page to the end of another.
 func (k *chunk) read(fsys vfs.FS, first, last *page) ([]byte, error) {
 	f, err := fsys.Open(k.path)
 	if err != nil {
-		return nil, cacheError{err}
+		return nil, err
 	}
 	defer f.Close()
 	b := make([]byte, last.end-first.offset)
 	if n, err := f.ReadAt(b, int64(first.offset)); n < len(b) {
-		return nil, cacheError{fmt.Errorf("read %s: %w", k.path, err)}
+		return nil, fmt.Errorf("read %s: %w", k.path, err)
 	}
 	return b, nil
 }
@@ -87,7 +85,7 @@ func (k *chunk) read(fsys vfs.FS, first, last *page) ([]byte, error) {
 func (k *chunk) cut(b []byte, p *page) (_ *juno.Decoder, rest []byte, err error) {
 	b, rest = b[:p.end-p.offset], b[p.end-p.offset:]
 	if crc32.Checksum(b, castagnoli) != p.sum {
-		return nil, nil, cacheError{fmt.Errorf("%s is damaged at byte %d", k.path, p.offset)}
+		return nil, nil, fmt.Errorf("%s is damaged at byte %d", k.path, p.offset)
 	}
 	return juno.NewDecoder(b), rest, nil
 }

@@ -41,7 +41,7 @@ type fetcher struct {
 // without that file.
 func (f *fetcher) fetch(index juno.Index) error {
 	f.listed, f.cold, f.excluded = false, false, map[string]error{}
-	for f.cache.find(index) == nil {
+	for !f.cache.has(index) {
 		err := f.attempt(index)
 		wrong, isFile := errors.AsType[*fileError](err)
 		switch {
@@ -83,7 +83,7 @@ func (f *fetcher) attempt(index juno.Index) error {
 	capacity := f.cache.bytesMax / chunkBytesMax
 	for len(spans) <= int(min(passedSpansMax, capacity)) {
 		before := spans[len(spans)-1].after.Index
-		if before < c.next || f.cache.find(before) != nil {
+		if before < c.next || f.cache.has(before) {
 			break
 		}
 		s := f.anchors.spanOf(before)

@@ -3,7 +3,6 @@ package tier
 import (
 	"context"
 	"errors"
-	"io/fs"
 	"iter"
 	"sort"
 	"time"
@@ -37,8 +36,7 @@ func (t *Tier) Below(ctx context.Context, start juno.Pos, timeout time.Duration)
 }
 
 // use calls read with the chunk that has an entry. If read fails, the chunk is discarded and
-// fetched again, for at most triesMax calls. A cache file that is gone causes no warning, because
-// it may just have been evicted.
+// fetched again, for at most triesMax calls.
 func (r Reader) use(index juno.Index, read func(*chunk) error) error {
 	t := r.tier
 	for try := 1; ; try++ {
@@ -46,13 +44,15 @@ func (r Reader) use(index juno.Index, read func(*chunk) error) error {
 		if err != nil {
 			return err
 		}
-		if err = read(k); err == nil {
+		err = read(k)
+		t.cache.release(k)
+		if err == nil {
 			return nil
 		}
 		t.cache.discard(k)
 		if wrong, ok := errors.AsType[*fileError](err); ok {
 			t.blame(wrong)
-		} else if c, _ := errors.AsType[cacheError](err); !errors.Is(c.error, fs.ErrNotExist) {
+		} else if t.ctx.Err() == nil { // Close deletes the files without waiting for readers
 			t.warn(t.o.CacheDir, "cache: "+err.Error())
 		}
 		if try == triesMax {

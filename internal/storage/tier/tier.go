@@ -211,12 +211,13 @@ func (t *Tier) run() {
 var errClosed = errors.New("the ledger is closed")
 
 // chunk returns the chunk that has an entry, and fetches it if the cache lacks it. If timeout is
-// above zero, it does not wait for a fetch that has been running for longer than that.
+// above zero, it does not wait for a fetch that has been running for longer than that. The caller
+// must release the chunk.
 func (t *Tier) chunk(
 	ctx context.Context, index juno.Index, timeout time.Duration,
 ) (*chunk, error) {
 	for first := true; ; first = false {
-		if c := t.cache.find(index); c != nil {
+		if c := t.cache.acquire(index); c != nil {
 			return c, nil
 		}
 		j, joined := t.jobFor(index)
