@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"runtime"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -318,34 +319,45 @@ func withPage(
 	return append(out, "PAR1"...)
 }
 
-// A footer that says that it has two billion columns has a hundred bytes.
+// A small footer can claim or describe far more than fits in memory.
 func TestHostileFooter(t *testing.T) {
+	fileOf := func(footer []byte) []byte {
+		file := append([]byte("PAR1"), footer...)
+		return append(binary.LittleEndian.AppendUint32(file, uint32(len(footer))), "PAR1"...)
+	}
+	// This row group does have all the column chunks that it claims, so the library would decode
+	// them. Each takes three bytes in the file, and several hundred in memory.
+	const chunks = 2 << 20
+	manyChunks := slices.Concat([]byte{0x49, 0x1c, 0x19, 0xfc}, binary.AppendUvarint(nil, chunks),
+		bytes.Repeat([]byte{0x26, 0, 0}, chunks), []byte{0, 0})
 	for _, footer := range [][]byte{
+		manyChunks,
 		append([]byte{0x15, 2, 0x19, 0xfc}, binary.AppendUvarint(nil, 1<<31-1)...),
 		append([]byte{0x15, 2, 0x18}, binary.AppendUvarint(nil, 1<<31-1)...),
 		bytes.Repeat([]byte{0x1c}, 1<<19),
 		bytes.Repeat([]byte{0x19, 0x1c}, 1<<18),
 		nil,
 	} {
-		file := append([]byte("PAR1"), footer...)
-		file = binary.LittleEndian.AppendUint32(file, uint32(len(footer)))
-		if readHostile(t, "footer", append(file, "PAR1"...)) == nil {
+		if readHostile(t, "footer", fileOf(footer)) == nil {
 			t.Errorf("%.20x was read", footer)
 		}
 	}
-	// The library takes memory for the path of each column, which here has all before it.
-	nested := format.FileMetaData{Version: 2, Schema: make([]format.SchemaElement, 12_000)}
-	for i := range nested.Schema {
-		nested.Schema[i].NumChildren = thrift.New(int32(1))
+	// The library limits the depth of a schema, but accepts 65,535 columns side by side.
+	const columns = 12_000
+	wide := format.FileMetaData{Version: 2, Schema: make([]format.SchemaElement, 1+columns)}
+	wide.Schema[0].NumChildren = thrift.New(int32(columns))
+	for i := range columns {
+		wide.Schema[1+i] = format.SchemaElement{
+			Name: "column" + strconv.Itoa(i), Type: thrift.New(format.Int64),
+			RepetitionType: thrift.New(format.Optional),
+		}
 	}
-	footer, err := thrift.Marshal(&thrift.CompactProtocol{}, &nested)
+	footer, err := thrift.Marshal(&thrift.CompactProtocol{}, &wide)
 	if err != nil {
 		t.Fatal(err)
 	}
-	file := append([]byte("PAR1"), footer...)
-	file = append(binary.LittleEndian.AppendUint32(file, uint32(len(footer))), "PAR1"...)
-	if readHostile(t, "nested", file) == nil {
-		t.Error("12,000 columns, one in the other, were read")
+	if readHostile(t, "wide", fileOf(footer)) == nil {
+		t.Error("12,000 columns were read")
 	}
 	if _, err := openParquet(bytes.NewReader(nil), 0); !errors.Is(err, errWrong) {
 		t.Errorf("an empty file: %v", err)

@@ -113,7 +113,7 @@ func checkFooter(r io.ReaderAt, size int64) error {
 	if err := thrift.Unmarshal(&thrift.CompactProtocol{}, footer, &says); err != nil {
 		return wrongf("no Parquet file: %w", err)
 	}
-	// The library stores the path of each column, which can take memory quadratic in their number.
+	// Each column takes memory for its path and its reader, and columnsOf is quadratic in them.
 	if n := len(says.Schema) - 1; n > columnsMax { // rule: parquet-columns
 		return wrongf("it has %d columns, want at most %d", n, columnsMax)
 	}

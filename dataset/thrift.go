@@ -2,8 +2,9 @@ package dataset
 
 import "encoding/binary"
 
-// The library that parses Parquet metadata allocates as many items as a list claims to have, before
-// it reads them. So this file first walks through the bytes to check those claims.
+// The library that parses Parquet metadata decodes lists of any length, and an item of a few bytes
+// can take several hundred in memory. So this file first walks through the bytes to count the
+// items.
 
 // The types of values in Thrift's compact protocol.
 const (
