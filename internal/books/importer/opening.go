@@ -228,14 +228,11 @@ func (c *checker) fitsOpening(g *register, o *opening) bool {
 	}
 	isLater := func(s imports.Statement) bool { return s.Through >= g.through }
 	booked := g.book.BookedOn(addDays(g.from, -1))
-	// repeats says that the file only repeats rows which were imported without this entry.
-	repeats := g.rows > 0 && !o.redated &&
-		(g.missing == 0 || g.missing == 1 && g.prepended.Sign() != 0)
 	switch {
 	case slices.ContainsFunc(g.items, mayOpen):
 		return false
 	// Repeating an import changes nothing, unless the user asks for that.
-	case repeats && !c.options.postOpening:
+	case g.repeatsRows() && !o.redated && !c.options.postOpening:
 		return false
 	// The books have the opening balance already, and a row only resembles one of its entries.
 	case booked.Sign() != 0 && booked.Equal(g.balance.Amount):
@@ -246,6 +243,23 @@ func (c *checker) fitsOpening(g *register, o *opening) bool {
 		return false
 	}
 	return o.older || g.version == 0 || g.book.First >= g.from && g.excess.Sign() == 0
+}
+
+// repeatsRows reports whether the file only repeats rows that were imported without its opening
+// entry. An earlier release may have stored the rows in another form, such as the total of a batch,
+// so matched rows count too if it has accepted a statement of these days that the books differed
+// from. Otherwise they may be the rows of an interim report, which precedes the first statement.
+func (g *register) repeatsRows() bool {
+	added := g.missing
+	if slices.ContainsFunc(g.book.Statements, func(s imports.Statement) bool {
+		return s.HasBalance && !didAgree(s.BankStatement) &&
+			s.From <= g.through && g.through <= s.Through
+	}) {
+		for _, e := range g.matches {
+			added -= len(e.rows)
+		}
+	}
+	return g.rows > 0 && (added == 0 || added == 1 && g.prepended.Sign() != 0)
 }
 
 // linksDownloads reports whether some row is taken for the row of another download.
