@@ -171,11 +171,12 @@ func (b books) importMonth(random *rand.Rand, text string, options ...string) {
 	}
 	ledger := importingClient{queried{b}, client}
 	options = append(options, "counter-account equity:suspense")
-	mistakes := [][]string{{"negate", "balance-rows post"}, {}, {"account asset:receivable"}}
+	mistakes := [][]string{{"negate"}, {}, {"account asset:receivable"}}
 	if n := random.IntN(2 * len(mistakes)); n < len(mistakes) {
 		wrong := strings.ReplaceAll(text, " Q", " W")
-		// The import would refuse most mistakes, unless its checks are switched off.
-		forced := append(mistakes[n], "match none", "columns Balance=-")
+		// The import would refuse most mistakes, unless its checks are switched off. Without the
+		// balances, a row of a short statement can look like the sum of the others.
+		forced := append(mistakes[n], "match none", "columns Balance=-", "balance-rows post")
 		for _, id := range b.importText(ledger, wrong, append(options, forced...)...) {
 			_, err := importer.Undo(b.t.Context(), ledger, "bank", id, importer.Options{})
 			if err != nil {
