@@ -26,24 +26,24 @@ func check(t *testing.T, err error) {
 
 // openWith returns a new ledger that has run some commands.
 func openWith(t *testing.T, commands []string) *embedded.Ledger {
-	ledger, err := embedded.Open(ledgerWith(t, commands), embedded.Options{})
+	dir := filepath.Join(t.TempDir(), "books")
+	_, err := datadir.Create(dir, datadir.Options{Open: true})
+	check(t, err)
+	applyTo(t, dir, commands)
+	ledger, err := embedded.Open(dir, embedded.Options{})
 	check(t, err)
 	t.Cleanup(func() { check(t, ledger.Close()) })
 	return ledger
 }
 
-// ledgerWith returns the directory of a closed ledger that has applied some commands.
-func ledgerWith(t *testing.T, commands []string) string {
-	dir := filepath.Join(t.TempDir(), "books")
-	_, err := datadir.Create(dir, datadir.Options{Open: true})
-	check(t, err)
+// applyTo applies some commands to the ledger in a directory, and closes it.
+func applyTo(t *testing.T, dir string, commands []string) {
 	ledger, err := embedded.Open(dir, embedded.Options{})
 	check(t, err)
 	client, err := ledger.Client("operator")
 	check(t, err)
 	_, err = client.SubmitEach(t.Context(), commands, juno.Batch, nil)
 	check(t, errors.Join(err, ledger.Close()))
-	return dir
 }
 
 // serve returns a ledger with the first commands of testdata/ledger.txt, and a connection to its

@@ -78,7 +78,10 @@ func compareWithRelease(
 	generate func(seed uint64, side string) string,
 ) {
 	released, current, _ := strings.Cut(*programs, ",")
-	dir := ledgerWith(t, commands)
+	// The release creates the ledger, so that it knows the ledger's rules.
+	dir := filepath.Join(t.TempDir(), "books")
+	check(t, exec.CommandContext(t.Context(), released, "init", dir, "--open").Run())
+	applyTo(t, dir, commands)
 	counts := map[string]int{}
 	theirs, ours := startProgram(t, released, dir), startProgram(t, current, dir)
 	for i := 0; i < 2*n && counts["different"] < 100; i++ {
@@ -99,6 +102,9 @@ func compareWithRelease(
 				verdict = "decided by the plan"
 			}
 		}
+		if verdict == "different" && isListedChange(text, writing, got) {
+			verdict = "a listed change"
+		}
 		if verdict == "different" {
 			t.Errorf("seed %d: %s\n got %s\nwant %s", seed, text, got.from(want), want.from(got))
 		}
@@ -108,9 +114,30 @@ func compareWithRelease(
 	if counts["the same"] < n {
 		t.Error("fewer than half of the statements have the same rows in the same order")
 	}
+	if got, limit := counts["a listed change"], 5+n/25; got > limit {
+		t.Errorf("%d statements meet a listed change, want at most %d", got, limit)
+	}
 	if got, limit := counts["decided by the plan"], 5+n/100; got > limit {
 		t.Errorf("the plan decides the result of %d statements, want at most %d", got, limit)
 	}
+}
+
+// isListedChange reports whether CHANGELOG.md announces an outcome that differs from the release's.
+func isListedChange(text string, writing bool, got outcome) bool {
+	inJuno := strings.Contains(text, "dialect = 'juno'")
+	switch got.code {
+	case "22P02": // a text is no number
+		return inJuno
+	case "22007": // date, strftime and their kin meet a text that is no such time
+		return strings.Contains(got.message, "are compared with a text")
+	case "42883", "22003": // only the dialect juno has the operator, or widens the integer
+		return !inJuno
+	case "0A000": // the result depends on uncommitted log indexes
+		return writing
+	case "": // adding months to the 31st ends in the intended month
+		return inJuno && strings.Contains(text, "|| ' months')")
+	}
+	return false
 }
 
 func verdictOf(run ties.Runner, text string, got, want outcome) string {
