@@ -77,12 +77,12 @@ PLANTED ?=
 
 # The packages with goroutines in them; the pure packages may have none (internal/test/tidy), and
 # the simulator is one goroutine by design. `make test-libzmq` covers cluster/zmq.
-RACE = cluster cluster/stream cluster/wire cluster/rpc internal/command/submit server db/internal/columns \
-	shell feed postgres $(RACE_$(RACE_MODE))
+RACE = cluster cluster/stream cluster/wire cluster/rpc internal/write/submit internal/node/server \
+	db/internal/columns shell internal/serve/feed internal/serve/postgres $(RACE_$(RACE_MODE))
 # The tests of these mostly compute, ten times slower under the race detector. The mode slow runs
 # only those that use them from several goroutines.
 RACE_strict = $(RACE_SOME) cluster/tls snapshot db/sql wal
-RACE_SOME = client gateway db db/internal/history db/internal/store
+RACE_SOME = client internal/serve/gateway db db/internal/history db/internal/store
 RACE_TESTS = Beside|UnderWrites|CheckpointWaits|Compaction|DropPrefix|SharedKey|NumbersOf|ReadEndsWith|AtOnce|ManyFollow
 # Not instrumented: SQLite's engine, whose memory is outside Go's heap, where the race detector
 # sees nothing, and field arithmetic on local variables.
@@ -111,7 +111,7 @@ RECEIPTS ?= 500
 # The packages whose tests break the rules of the protocol, and of what is proven, one at a time
 # (internal/test/mutate).
 MUTATED = ./cluster/consensus ./cluster/sim ./verify/forge ./db/hopper/soundness \
-	./witness ./archive ./dataset
+	./internal/node/witness ./internal/archive ./internal/books/dataset
 
 # The packages with generated assembly, and for one of them its generator and its file.
 ASSEMBLY = db/internal/lanes internal/sys/cpuid internal/sys/sha internal/sys/shabatch
@@ -199,9 +199,9 @@ test-sql-clients: setup-clients clients/postgres/node_modules
 test-other-clients: setup-clients clients/typescript/node_modules clients/dataset/node_modules
 	npm --prefix clients/typescript test
 	.ci/test one ./cmd/juno -test.run 'Test(Alerts$$|Dashboard)' -promtool
-	.ci/test one ./gateway/explorer -test.run 'Test(Browser|Nginx)' -browser
-	.ci/test one ./gateway -test.run 'TestClients' -clients
-	.ci/test one ./dataset -test.run 'TestClients' -clients
+	.ci/test one ./internal/serve/explorer -test.run 'Test(Browser|Nginx)' -browser
+	.ci/test one ./internal/serve/gateway -test.run 'TestClients' -clients
+	.ci/test one ./internal/books/dataset -test.run 'TestClients' -clients
 	.ci/test one ./internal/books/handover -test.run 'TestClients' -clients
 	.ci/test one ./internal/books/exporter -test.run 'Test(RandomBooks|ConvertedReports|AYearOfStatements)' -clients -seeds 20
 	.ci/test one ./cmd/juno -test.run 'Test(DemoShell|StandbyTakesOverByItself|Clients(Wallet|Scratch|CardIssuer|Deal|WarnOfStaleNode))' -clients
@@ -209,11 +209,11 @@ test-other-clients: setup-clients clients/typescript/node_modules clients/datase
 	.ci/test one ./cmd/juno -test.run 'TestScriptsLong/^(successor|restore|sandbox)$$' -clients
 
 test-browser: setup-clients clients/typescript/node_modules
-	.ci/test one ./gateway/explorer -test.run 'TestBrowserPages$$' -browser
+	.ci/test one ./internal/serve/explorer -test.run 'TestBrowserPages$$' -browser
 
 # Test failed syncs and a frozen volume on loop devices; skipped without root.
 test-devices: setup-clients
-	.ci/test one ./embedded -test.v -test.run 'TestDevice' -loop
+	.ci/test one ./internal/node -test.v -test.run 'TestDevice' -loop
 
 clients/%/node_modules: clients/%/package-lock.json | setup-clients
 	cd $(@D) && npm ci --no-audit --no-fund
@@ -224,9 +224,9 @@ test-services failovers test-kubernetes test-psql lint-scripts: export SERVICES_
 # Test against MinIO on loopback, and run the Helm chart's pods as processes.
 test-services:
 	@.ci/setup services
-	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./objects -services
-	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./archive -test.run Cold -services
-	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./embedded -test.run Tier -services
+	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./internal/archive/objects -services
+	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./internal/archive -test.run Cold -services
+	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./internal/node -test.run Tier -services
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./cmd/juno -test.run 'FailoversOnS3|BucketWithVersions' -services
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./internal/test/chart -helm
 
@@ -304,7 +304,7 @@ setup-check: setup-cc setup-clients clients/typescript/node_modules clients/post
 
 # Make the README's picture of the pages anew.
 picture: setup-clients
-	go test -count=1 -run 'TestBrowserPicture' ./gateway/explorer -browser -picture $(CURDIR)/docs/books/explorer.png
+	go test -count=1 -run 'TestBrowserPicture' ./internal/serve/explorer -browser -picture $(CURDIR)/docs/books/explorer.png
 
 fmt: setup ## format the code
 	go tool gofumpt -l -w .
@@ -315,7 +315,7 @@ generate: setup
 
 # One package at a time, because two of them write the same page.
 references: setup ## write the manual's tables of functions, columns, metrics, routes, shell commands, settings and limits
-	go test -p 1 ./internal/sql/resolve ./gateway ./shell ./datadir ./internal/test/tidy \
+	go test -p 1 ./internal/sql/resolve ./internal/serve/gateway ./shell ./datadir ./internal/test/tidy \
 		-run '^Test((Functions|NewerColumns|Metrics|Routes|Settings)Table|CommandTables|Limits)$$' -rewrite
 
 fmt-check: setup
@@ -364,7 +364,7 @@ CONCURRENT = $(shell git grep -lE '^\s*go [a-z]|\.Go\b|AfterFunc' -- '*.go' ':!*
 	':!bench' ':!engines' | xargs -n 1 dirname | sort -u | sed 's|^|./|')
 # Run the quick and slow tests of PACKAGES, or of all concurrent ones, under the race detector.
 race-all: setup-cc
-	TEST_MODE=slow CGO_ENABLED=1 go test $(RACEFLAGS) $(or $(PACKAGES),./embedded ./internal/serve/... $(CONCURRENT))
+	TEST_MODE=slow CGO_ENABLED=1 go test $(RACEFLAGS) $(or $(PACKAGES),./internal/node ./internal/serve/... $(CONCURRENT))
 	$(if $(PACKAGES),,CGO_ENABLED=1 go -C engines/cometbft test -mod=mod $(RACEFLAGS) . -seed $(SEED))
 
 RACE_TEST = TEST_MODE=$(RACE_MODE) CGO_ENABLED=1 go test -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) $(RACEFLAGS)
@@ -420,7 +420,7 @@ planted-faults: setup
 # Remove every rule of what is proven, and of contracts, and want it noticed.
 rules: setup
 	go run ./internal/test/mutate test -count=1 -v -run 'TestRules$$' ./verify/forge ./db/hopper/soundness \
-	./witness ./archive ./dataset
+	./internal/node/witness ./internal/archive ./internal/books/dataset
 
 # Show FORGERIES forged ledgers and receipts to the verifier (make forge FORGERIES=20000).
 forge: setup
@@ -442,19 +442,19 @@ heal: setup
 # Compare QUERIES generated statements with PostgreSQL (make sql-differential QUERIES=200000), and
 # COLLISIONS statements whose names collide.
 sql-differential: setup-clients
-	go test -count=1 -timeout 0 -v -run 'Test(Generated|Guards|CollidingNames)$$' ./internal/sql/oracle -queries $(QUERIES) \
+	go test -count=1 -timeout 0 -v -run 'Test(Generated|Guards|CollidingNames)$$' ./internal/test/oracle -queries $(QUERIES) \
 		-collisions $(COLLISIONS) -seed $(SEED)
 
 # Compare QUERIES generated statements with the reference executor, and as many with SQLite.
 sql-reference: setup
-	go test -count=1 -timeout 0 -v -run 'Test(Reference|SQLite)$$' ./internal/sql/oracle -seed $(SEED) \
+	go test -count=1 -timeout 0 -v -run 'Test(Reference|SQLite)$$' ./internal/test/oracle -seed $(SEED) \
 		-reference-queries $(QUERIES) -sqlite-queries $(QUERIES)
 
 # Compare QUERIES generated statements in each dialect with the program of the last release.
 sql-released: setup
 	old=$$(mktemp -d) && trap 'rm -rf "$$old"' EXIT && git archive $(LAST_RELEASE) | tar -x -C "$$old" && \
 		go -C "$$old" build -o released ./cmd/juno && go build -o "$$old/current" ./cmd/juno && \
-		go test -count=1 -timeout 0 -v -run AgainstRelease ./internal/sql/oracle -queries $(QUERIES) \
+		go test -count=1 -timeout 0 -v -run AgainstRelease ./internal/test/oracle -queries $(QUERIES) \
 			-seed $(SEED) -programs "$$old/released,$$old/current"
 
 # Compare generated joins with the fast paths off, and with the nodes of the last release.

@@ -7,7 +7,7 @@
 //
 // An application imports this package for its types, and one or two of these:
 //
-//   - [juno/embedded] opens a ledger directory in the application's own process.
+//   - [juno/internal/node] opens a ledger directory in the application's own process.
 //   - [juno/client] connects to a cluster.
 //   - [juno/datadir] creates a ledger directory.
 //   - [juno/verify] checks a receipt without access to the ledger.

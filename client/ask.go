@@ -8,7 +8,7 @@ import (
 	"juno"
 	"juno/cluster/rpc"
 	"juno/internal/access/scope"
-	"juno/internal/command/typed"
+	"juno/internal/write/typed"
 )
 
 // ask sends a request to one node and waits for its one answer.

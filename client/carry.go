@@ -10,7 +10,7 @@ import (
 	"juno"
 	"juno/cluster/rpc"
 	"juno/internal/command/replay"
-	"juno/internal/command/submit"
+	"juno/internal/write/submit"
 )
 
 // Carry relays a command that any client of the ledger has signed, and waits until f+1 voters have

@@ -6,8 +6,8 @@ import (
 
 	"juno"
 	"juno/cluster/rpc"
-	"juno/internal/command/submit"
 	"juno/internal/sys/transit"
+	"juno/internal/write/submit"
 )
 
 // A node answers a client that relays somebody else's batch only when the batch arrives a second

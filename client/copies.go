@@ -7,7 +7,7 @@ import (
 	"juno"
 	"juno/cluster/rpc"
 	"juno/internal/command/outcome"
-	"juno/internal/command/verdict"
+	"juno/internal/write/verdict"
 )
 
 // copies counts the copies of one signed submission that were sent to nodes, collects the nodes'

@@ -22,7 +22,7 @@ func TestNoDatabase(t *testing.T) {
 	}
 	for _, p := range packages {
 		for _, tree := range []string{
-			"juno/embedded", "juno/db", "juno/snapshot", "juno/shell", "juno/server",
+			"juno/internal/node", "juno/db", "juno/snapshot", "juno/shell",
 			"juno/cluster/consensus", "github.com/dgraph-io/badger", "modernc.org",
 			"go.etcd.io/bbolt",
 		} {

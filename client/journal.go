@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"juno"
-	"juno/internal/command/typed"
+	"juno/internal/write/typed"
 )
 
 // Post posts a journal entry and waits for its outcome.

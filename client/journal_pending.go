@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"juno"
-	"juno/internal/command/typed"
+	"juno/internal/write/typed"
 )
 
 // PostPending reserves the money of an entry, which needs a Reference and has no ID or Date. It

@@ -13,7 +13,7 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/command/submit"
+	"juno/internal/write/submit"
 )
 
 // KeyStep is a point during a change of keys at which the directory holds the new key, beside the

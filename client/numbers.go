@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/command/submit"
+	"juno/internal/write/submit"
 )
 
 // A request number identifies one command of a client. Programs that share a directory take their

@@ -7,7 +7,7 @@ import (
 	"juno"
 	"juno/cluster/rpc"
 	"juno/internal/command/replay"
-	"juno/internal/command/verdict"
+	"juno/internal/write/verdict"
 )
 
 // command tracks one request number that awaits its outcome, or got it recently.

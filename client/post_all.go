@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"juno"
-	"juno/internal/command/typed"
+	"juno/internal/write/typed"
 )
 
 // PostAll posts up to juno.AtomicCommandsMax journal entries in order, all or none. Once they are

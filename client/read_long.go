@@ -6,8 +6,8 @@ import (
 	"sync"
 	"time"
 
+	"juno/internal/access/budget"
 	"juno/internal/access/caller"
-	"juno/internal/sys/budget"
 )
 
 // A node serves 32 requests of a session at once. A gateway, the server for HTTP and PostgreSQL

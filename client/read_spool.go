@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"juno/cluster/rpc"
-	"juno/internal/sys/budget"
-	"juno/vfs"
+	"juno/internal/access/budget"
+	"juno/internal/sys/vfs"
 )
 
 const (

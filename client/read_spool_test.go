@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/cluster/rpc"
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 )
 
 const spooledRows = 40

@@ -6,10 +6,10 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/node/server"
 	"juno/internal/test/testcluster"
 	"juno/internal/test/testcluster/servers"
 	"juno/internal/test/testenv"
-	"juno/server"
 	"juno/verify"
 )
 

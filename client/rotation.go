@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/command/submit"
+	"juno/internal/write/submit"
 )
 
 const (

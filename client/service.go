@@ -6,7 +6,7 @@ import (
 
 	"juno"
 	"juno/client/api"
-	"juno/internal/command/service"
+	"juno/internal/write/service"
 )
 
 // Apply sends a command, which the cosigners sign too, and returns what Post returns.

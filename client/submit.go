@@ -13,9 +13,9 @@ import (
 	"juno/internal/access/scope"
 	"juno/internal/command/calltag"
 	"juno/internal/command/cost"
-	"juno/internal/command/submit"
-	"juno/internal/command/typed"
 	"juno/internal/keys/signing"
+	"juno/internal/write/submit"
+	"juno/internal/write/typed"
 )
 
 const (

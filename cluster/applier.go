@@ -10,7 +10,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
 )
 
 // applier is the goroutine that executes committed entries, takes checkpoints, and ends tickets

@@ -2,7 +2,7 @@ package cluster
 
 import (
 	"juno"
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
 )
 
 // incompleteBytes returns how many bytes have arrived so far of a frame with entries or commands

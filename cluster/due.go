@@ -6,8 +6,8 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
+	"juno/internal/access/optional"
 	"juno/internal/command/cost"
-	"juno/internal/sys/optional"
 )
 
 // A pending entry is a payment that has reserved money and not moved it yet. It can have a

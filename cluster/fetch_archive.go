@@ -7,7 +7,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
 )
 
 // errLogContinued ends a fetch before it begins, because the archive has continued the log. The

@@ -6,7 +6,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
 	"juno/internal/sys/transit"
 )
 

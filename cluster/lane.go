@@ -5,8 +5,8 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
+	"juno/internal/access/optional"
 	"juno/internal/command/cost"
-	"juno/internal/sys/optional"
 )
 
 // This file shares execution time fairly between clients. Entries are executed in log order, so the

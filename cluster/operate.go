@@ -7,7 +7,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
 )
 
 // This file has the means to run a function in the loop, and the operators' actions that use them.

@@ -5,7 +5,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
 )
 
 // Log is the durable log. The node writes it from one goroutine, while others read. After the first

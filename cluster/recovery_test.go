@@ -10,7 +10,7 @@ import (
 	"juno"
 	"juno/cluster/consensus"
 	"juno/db/state"
-	"juno/internal/recovery"
+	"juno/internal/directory/recovery"
 )
 
 func must[T any](v T, err error) T {

@@ -2,7 +2,7 @@ package cluster
 
 import (
 	"juno"
-	"juno/internal/health"
+	"juno/internal/node/health"
 )
 
 // removal tracks whether the node has been removed from the cluster. It belongs to the loop.

@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
 )
 
 // repairsMax bounds the repair jobs that wait for the log. It can be small, because the core has

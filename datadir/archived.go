@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // Archived records which entries of the ledger were written to an archive and then read back from

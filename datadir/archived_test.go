@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // TestArchived wants a note that anything has happened to, or that another ledger's directory had,

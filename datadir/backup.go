@@ -10,15 +10,15 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/directory/clockfile"
+	"juno/internal/directory/copymark"
+	"juno/internal/directory/held"
+	"juno/internal/directory/lineage"
+	"juno/internal/directory/recovery"
+	"juno/internal/directory/walport"
 	"juno/internal/keys/keyfile"
-	"juno/internal/recovery"
-	"juno/internal/storage/clockfile"
-	"juno/internal/storage/copymark"
-	"juno/internal/storage/folder"
-	"juno/internal/storage/held"
-	"juno/internal/storage/lineage"
-	"juno/internal/storage/walport"
-	"juno/vfs"
+	"juno/internal/sys/folder"
+	"juno/internal/sys/vfs"
 	"juno/wal"
 )
 

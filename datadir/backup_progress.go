@@ -1,6 +1,6 @@
 package datadir
 
-import "juno/vfs"
+import "juno/internal/sys/vfs"
 
 // countingFS reports the bytes that vfs.Copy writes. One goroutine uses it.
 type countingFS struct {

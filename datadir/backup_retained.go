@@ -5,8 +5,8 @@ import (
 	"io/fs"
 	"path/filepath"
 
-	"juno/internal/storage/folder"
-	"juno/vfs"
+	"juno/internal/sys/folder"
+	"juno/internal/sys/vfs"
 )
 
 // retainedName is the folder with the logs that a node has replaced and retained. Each of them is a

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 	"juno/wal"
 )
 

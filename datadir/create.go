@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/storage/walport"
-	"juno/vfs"
+	"juno/internal/directory/walport"
+	"juno/internal/sys/vfs"
 )
 
 // Options describe a new ledger. The zero value is valid.

@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/sys/vfs"
 	"juno/internal/test/testenv"
-	"juno/vfs"
 )
 
 // counted returns a source of secrets that are all different and the same in every run.

@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 
 	"juno"
+	"juno/internal/sys/vfs"
 	"juno/verify"
-	"juno/vfs"
 )
 
 // The file "epochs" has the proofs of the membership changes (juno.AppendEpochChanges). It lets a

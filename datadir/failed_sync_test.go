@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"testing"
 
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // TestRetryAfterFailure fails each operation of a write in turn and repeats the call, as the next

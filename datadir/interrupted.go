@@ -5,8 +5,8 @@ import (
 	"path/filepath"
 
 	"juno"
-	"juno/internal/storage/interim"
-	"juno/vfs"
+	"juno/internal/directory/interim"
+	"juno/internal/sys/vfs"
 )
 
 // BeginImport is like Begin, but keeps the state that an interrupted import has computed.

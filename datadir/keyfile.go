@@ -9,7 +9,7 @@ import (
 
 	"juno"
 	"juno/internal/keys/keyfile"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // The name of a key file is a name and a suffix. Administrators' keys have their own suffix,

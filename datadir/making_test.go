@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/sys/vfs"
 	"juno/internal/test/testenv"
-	"juno/vfs"
 )
 
 // clusters are the ways to lay out the directories of a cluster.

@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/sys/vfs"
 	"juno/internal/text/textfile"
-	"juno/vfs"
 )
 
 // The file "node" has the id of the member to which a directory belongs, in two lines:

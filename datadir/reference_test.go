@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 	"juno/internal/test/testenv"
 )
 

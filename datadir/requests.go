@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // The ledger identifies a command by its client and its request number, and executes it only once.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"sync"
 
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // A file of request numbers is created under the lock on keys/. Otherwise one program could replace

@@ -5,7 +5,7 @@ import (
 	"log/slog"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // repairGap is how many request numbers the repair of a damaged NAME.requests skips. Programs may

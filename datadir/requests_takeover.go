@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // A copy that takes over does not know which request numbers the former primary has handed out

@@ -16,8 +16,8 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/sys/vfs"
 	"juno/internal/test/testenv"
-	"juno/vfs"
 )
 
 // Whatever fails on the way, and whenever the machine loses power: no number that was noted is

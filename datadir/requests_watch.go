@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // watchFor is how long a watch keeps its file open. Opening costs several times as much as reading,

@@ -12,11 +12,11 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
+	"juno/internal/sys/vfs"
 	"juno/internal/text/redact"
 	"juno/internal/text/textfile"
 	"juno/verify"
-	"juno/vfs"
 )
 
 // Settings are the options that an operator can set for one node. They never change the contents of

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"juno/internal/storage/lineage"
+	"juno/internal/directory/lineage"
 )
 
 // trailingComment matches " # nightly" after a value.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 func TestArchiveSettings(t *testing.T) {

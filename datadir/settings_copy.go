@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // CopySettings replaces the settings file by the one of another directory, if that has one. The

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 func TestCacheFollowsMemory(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // The transport is written in the place of the line that is there, and of no other.

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"juno/db/state"
-	"juno/internal/query/eager"
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
+	"juno/internal/sql/eager"
 	"juno/internal/test/testenv"
 )
 

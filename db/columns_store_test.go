@@ -11,12 +11,12 @@ import (
 	"testing"
 
 	"juno"
+	"juno/db/effects"
 	"juno/db/internal/columns"
 	"juno/db/internal/store"
 	"juno/db/sql"
-	"juno/internal/command/effects"
 	sqlquery "juno/internal/query"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // paidLedger returns a ledger with blocks of 16 entries, in which hot pays many accounts.

@@ -9,8 +9,8 @@ import (
 	"juno/db/internal/columns"
 	"juno/db/internal/compare"
 	"juno/db/internal/store"
-	"juno/internal/sys/budget"
-	"juno/internal/sys/optional"
+	"juno/internal/access/budget"
+	"juno/internal/access/optional"
 )
 
 // CheckTables is the name of the finding of CompareWithReplay.

@@ -11,7 +11,7 @@ import (
 	"juno"
 	"juno/db/internal/columns"
 	"juno/db/internal/store"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // CopyTables copies a store, which may be open in another process, to a directory that does not

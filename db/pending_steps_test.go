@@ -10,11 +10,11 @@ import (
 
 	"juno"
 	"juno/db/sql"
+	"juno/internal/access/budget"
 	"juno/internal/access/scope"
 	"juno/internal/command/journal"
 	"juno/internal/command/replay"
 	sqlquery "juno/internal/query"
-	"juno/internal/sys/budget"
 	"juno/internal/test/testenv"
 )
 

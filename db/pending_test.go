@@ -13,8 +13,8 @@ import (
 	"juno/db/internal/store"
 	"juno/db/internal/views"
 	"juno/db/sql"
+	"juno/internal/access/budget"
 	sqlquery "juno/internal/query"
-	"juno/internal/sys/budget"
 	"juno/internal/test/reference"
 	"juno/internal/test/testenv"
 )

@@ -15,9 +15,9 @@ import (
 	"juno/db/internal/vector"
 	"juno/db/internal/views"
 	"juno/db/sql"
+	"juno/internal/access/budget"
 	"juno/internal/access/scope"
 	sqlquery "juno/internal/query"
-	"juno/internal/sys/budget"
 	"juno/internal/test/reference"
 )
 

@@ -12,12 +12,12 @@ import (
 
 	"juno"
 	"juno/db/audit"
+	"juno/db/executor"
 	"juno/db/internal/store"
 	"juno/db/internal/views"
 	"juno/db/sql"
 	"juno/db/state"
 	"juno/internal/access/scope"
-	"juno/internal/storage/executor"
 	"juno/internal/sys/workers"
 	"juno/verify"
 )

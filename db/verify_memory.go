@@ -8,7 +8,7 @@ import (
 
 	"juno/db/audit"
 	"juno/db/internal/views"
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 )
 
 // auditing is a semaphore of capacity 1. It is held while a client's audit runs outside the memory

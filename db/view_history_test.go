@@ -12,9 +12,9 @@ import (
 	"juno"
 	"juno/db/internal/books"
 	"juno/db/sql"
+	"juno/internal/access/budget"
 	"juno/internal/access/scope"
 	sqlquery "juno/internal/query"
-	"juno/internal/sys/budget"
 	"juno/internal/test/reference"
 	"juno/internal/test/testenv"
 )

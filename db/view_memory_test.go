@@ -10,7 +10,7 @@ import (
 	"juno"
 	"juno/db/hopper"
 	"juno/db/sql"
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 	"juno/internal/test/testenv"
 )
 

@@ -5,8 +5,8 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/internal/command/typed"
-	"juno/postgres/dialect"
+	"juno/internal/sql/dialect"
+	"juno/internal/write/typed"
 )
 
 // past is the setting juno.as_of: its text, such as "2026-03-31", and the log index that it stands

@@ -10,7 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/command/outcome"
-	"juno/internal/command/transaction"
+	"juno/internal/write/transaction"
 )
 
 // bulkAtOnce is how many commands are submitted at once, so that ten million outcomes are never in

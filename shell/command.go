@@ -12,7 +12,7 @@ import (
 	"juno"
 	"juno/internal/command/journal"
 	"juno/internal/command/outcome"
-	"juno/internal/command/transaction"
+	"juno/internal/write/transaction"
 )
 
 // command sends one ledger command and prints its outcome.

@@ -12,9 +12,9 @@ import (
 
 	"juno"
 	"juno/internal/query"
-	"juno/internal/sql/expand"
 	"juno/internal/sys/home"
 	"juno/internal/text/spreadsheet"
+	"juno/shell/expand"
 )
 
 // copyCommand is \copy, which is COPY on one line.

@@ -8,9 +8,9 @@ import (
 
 	"juno"
 	"juno/internal/query"
+	"juno/internal/query/csvrow"
 	"juno/internal/sql/parse"
 	"juno/internal/sql/types"
-	"juno/internal/text/csvrow"
 )
 
 const (

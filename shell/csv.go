@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/text/csvrow"
+	"juno/internal/query/csvrow"
 )
 
 // AppendCSVHeader appends the record of the columns' names to b, as RFC 4180 with LF at its end.

@@ -8,8 +8,8 @@ import (
 
 	"juno"
 	"juno/internal/query"
+	"juno/internal/sql/dialect"
 	"juno/internal/sql/times"
-	"juno/postgres/dialect"
 )
 
 // timeZoneSetting is the name under which dialect.Read reports SET TIME ZONE.

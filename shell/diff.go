@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/query/diff"
+	"juno/internal/books/diff"
 	"juno/internal/query/find"
-	"juno/internal/sql/expand"
 	"juno/internal/sys/home"
+	"juno/shell/expand"
 )
 
 const diffUsage = `usage: \diff N, \diff [--why] FROM TO [query], or \diff [--why] RECEIPT`

@@ -3,7 +3,7 @@ package shell
 import (
 	"time"
 
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
 )
 
 // idleAfter is how long a shell waits for input before it releases the lock of its directory, which

@@ -8,8 +8,8 @@ import (
 	"os"
 	"time"
 
-	"juno/internal/command/transaction"
 	"juno/internal/query"
+	"juno/internal/write/transaction"
 )
 
 // Options configure a run of the shell.

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/command/transaction"
+	"juno/internal/write/transaction"
 )
 
 // The exit codes of Run, on which scripts can rely.

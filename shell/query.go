@@ -12,7 +12,7 @@ import (
 
 	"juno"
 	"juno/internal/query"
-	"juno/internal/sql/expand"
+	"juno/shell/expand"
 )
 
 // flushPeriod is how long printed rows may wait in a buffer while an answer goes on.

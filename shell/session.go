@@ -12,12 +12,12 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/command/transaction"
-	"juno/internal/command/typed"
 	"juno/internal/query"
-	"juno/internal/sql/expand"
 	"juno/internal/sys/home"
 	"juno/internal/text/spreadsheet"
+	"juno/internal/write/transaction"
+	"juno/internal/write/typed"
+	"juno/shell/expand"
 )
 
 // session is one run of the shell: its settings, and what it writes to.

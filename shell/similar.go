@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/command/transaction"
 	"juno/internal/query"
 	"juno/internal/sql/parse"
+	"juno/internal/write/transaction"
 )
 
 // A hint must not delay a refusal, so the search for a similar account is bounded.

@@ -9,12 +9,12 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/access/optional"
 	"juno/internal/command/journal"
-	"juno/internal/command/transaction"
-	"juno/internal/command/typed"
 	"juno/internal/query"
-	"juno/internal/sys/optional"
-	"juno/postgres/dialect"
+	"juno/internal/sql/dialect"
+	"juno/internal/write/transaction"
+	"juno/internal/write/typed"
 )
 
 // Package transaction has the rules of transactions, and the statements that control them have

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/command/transaction"
-	"juno/internal/sql/expand"
+	"juno/internal/write/transaction"
+	"juno/shell/expand"
 )
 
 // The ledger knows neither temporary views nor the files that read_csv reads. This file keeps the

@@ -8,8 +8,8 @@ import (
 	"strconv"
 
 	"juno"
-	"juno/internal/command/transaction"
 	"juno/internal/query"
+	"juno/internal/write/transaction"
 )
 
 // refusalsShown is how many refused rows of one statement are explained.

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // step is the directory as a process that was killed before one of Create's operations leaves it.

@@ -13,7 +13,7 @@ import (
 
 	"juno"
 	"juno/internal/sys/owner"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 const (

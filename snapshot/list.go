@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // manifestBytesMax bounds a manifest file.

@@ -7,7 +7,7 @@ import (
 	"iter"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // Snapshot is an open snapshot whose state file has the hash that its manifest states. It is safe

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/internal/known"
+	"juno/internal/query/known"
 )
 
 // Known requires the receipt's chain to lead from its entry to at, a position that the caller

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/internal/known"
+	"juno/internal/query/known"
 )
 
 // Assumption is what every proof depends on, whether of a whole ledger or of one entry. It is not

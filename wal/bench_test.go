@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // benchPayloadBytes is about what a transfer in a client batch takes.

@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 
 	"juno"
-	"juno/internal/storage/folder"
-	"juno/vfs"
+	"juno/internal/sys/folder"
+	"juno/internal/sys/vfs"
 )
 
 // copiesMax limits the attempts of Copy.

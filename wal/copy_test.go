@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 func TestCopyLeavesAnExistingDestinationAlone(t *testing.T) {

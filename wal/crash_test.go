@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/sys/vfs"
 	"juno/internal/test/testenv"
-	"juno/vfs"
 )
 
 // journal is what a run has appended, and how much of it was promised.

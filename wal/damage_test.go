@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/sys/vfs"
 	"juno/internal/test/testenv"
-	"juno/vfs"
 )
 
 // smallLog writes a few segments, the last batch of which is promised, and returns the disk, the

@@ -6,7 +6,7 @@ import (
 	"math"
 
 	"juno"
-	"juno/internal/storage/headers"
+	"juno/internal/command/headers"
 )
 
 // encoder turns batches into bytes. Its fields are the state of a segment after its last batch: the

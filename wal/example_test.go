@@ -6,7 +6,7 @@ import (
 	"os"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 	"juno/wal"
 )
 

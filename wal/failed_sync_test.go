@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // failSync makes the nth sync from now fail, and reports whether it has.

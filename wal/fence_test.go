@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // A fence outlasts new segments, dropped ones and restarts, and loses no entry.

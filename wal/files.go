@@ -4,7 +4,7 @@ import (
 	"errors"
 	"sync"
 
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // filesOpenMax is how many segments are kept open for reading, with their indexes. That takes about

@@ -2,7 +2,7 @@ package wal
 
 import (
 	"juno"
-	"juno/internal/storage/headers"
+	"juno/internal/command/headers"
 	"juno/internal/sys/shabatch"
 )
 

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // contents is what load found in a directory, before anything in it was changed.

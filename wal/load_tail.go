@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // readEnd reads the last segment of a damaged log, and decides whether the tip and the state are

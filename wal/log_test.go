@@ -12,8 +12,8 @@ import (
 	"pgregory.net/rapid"
 
 	"juno"
+	"juno/internal/sys/vfs"
 	"juno/internal/test/testenv"
-	"juno/vfs"
 )
 
 func noop(i juno.Index) juno.Entry {

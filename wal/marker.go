@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // DURABLE has a slot at offset 0 and one at 512, which are written alternately:

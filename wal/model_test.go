@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // testDir is where tests on a file system in memory keep their log.

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // offersMax limits the sources whose unproven entries a region keeps. The proof may have to try

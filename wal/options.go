@@ -6,7 +6,7 @@ import (
 	"io"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 const (

@@ -3,7 +3,7 @@ package wal
 import (
 	"fmt"
 
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // CheckPath returns an error if the segment that is being written is not at its path: it was

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // OpenReadOnly opens a log for reading as it is now, even while another process writes it. It takes

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // watched runs a hook before one of the steps in which a reader looks at a directory.

@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/sys/vfs"
 	"juno/internal/test/testenv"
-	"juno/vfs"
 )
 
 func tolerantOptions(fsys vfs.FS, seed uint64) Options {

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // TestSegmentLeavesItsPath: no write is acknowledged that the next Open would not find, and

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // rewriteBatchBytes is the length of the batches in a rewritten segment. Each batch ends with a

@@ -6,7 +6,7 @@ import (
 	"io/fs"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // newSegment is a segment that was just created, with the state that the writer needs to append to

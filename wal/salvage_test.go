@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // TestSalvage damages a log at every byte, one at a time. Whoever reads it gets the damage, and

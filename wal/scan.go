@@ -7,7 +7,7 @@ import (
 	"syscall"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // item is a batch header, a record or a trailer whose checksum is right, or a hole between them. A

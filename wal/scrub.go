@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // scrubPieceBytes is how much Scrub reads at a time.

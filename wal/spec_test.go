@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 var rewrite = flag.Bool("rewrite", false, "rewrite testdata/format.golden with what is written now")

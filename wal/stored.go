@@ -5,7 +5,7 @@ import (
 	"io"
 	"syscall"
 
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // storedReader is a file that can be read from the device, bypassing the page cache.

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // parking counts the syncs that hold no processor.

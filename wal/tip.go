@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // After each sync, the file TIP gets a copy of the last segment's header and summary and of the

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // A process that was killed has left an up-to-date TIP, which the boot id shows.

@@ -7,7 +7,7 @@ import (
 	"sync"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // VerifyOptions name the log to verify, and the callbacks that receive its contents.

@@ -53,7 +53,7 @@ var parts = []part{
 	})},
 	{Name: "contracts", Minutes: 0.5, measure: results(ofJuno("programs" + briefly))},
 	{Name: "datasets", Minutes: 1, measure: results(step{
-		goTest + "-run TestSpeed$ ./dataset -speed OUT", "-transfers 2000",
+		goTest + "-run TestSpeed$ ./internal/books/dataset -speed OUT", "-transfers 2000",
 	})},
 }
 
@@ -186,7 +186,7 @@ func comet(j *job) error {
 // holds measures pending entries, and the wait behind an atomic batch.
 func holds(j *job) error {
 	metrics := func(name, flags string) error {
-		text, err := j.output(goTest+"./embedded -run ^$ -bench "+name+"$ -count 3 "+flags,
+		text, err := j.output(goTest+"./internal/node -run ^$ -bench "+name+"$ -count 3 "+flags,
 			"-count 1 -benchtime 1x")
 		return errors.Join(err, j.addMetrics(name, string(text)))
 	}

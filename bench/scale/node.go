@@ -13,23 +13,23 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/node"
 )
 
 // garbagePercent is the setting of Go's collector in the juno command.
 const garbagePercent = 50
 
-// node is the ledger that a worker process has open.
-type node struct {
-	ledger *embedded.Ledger
+// subject is the ledger that a worker process has open.
+type subject struct {
+	ledger *node.Ledger
 }
 
-var operations = map[string]func(*node, request) error{
-	"create":  (*node).create,
-	"open":    (*node).open,
-	"restart": (*node).restart,
-	"load":    (*node).load,
-	"close":   func(n *node, _ request) error { return n.ledger.Close() },
+var operations = map[string]func(*subject, request) error{
+	"create":  (*subject).create,
+	"open":    (*subject).open,
+	"restart": (*subject).restart,
+	"load":    (*subject).load,
+	"close":   func(n *subject, _ request) error { return n.ledger.Close() },
 }
 
 // serve answers requests until standard input ends.
@@ -38,7 +38,7 @@ func serve() error {
 		debug.SetGCPercent(garbagePercent)
 	}
 	in, out := json.NewDecoder(os.Stdin), json.NewEncoder(os.Stdout)
-	var n node
+	var n subject
 	for {
 		var q request
 		if err := in.Decode(&q); errors.Is(err, io.EOF) {
@@ -58,15 +58,15 @@ func serve() error {
 
 func clientName(key int) string { return fmt.Sprint("c", key) }
 
-func (n *node) open(q request) (err error) {
-	n.ledger, err = embedded.Open(q.Dir, embedded.Options{
+func (n *subject) open(q request) (err error) {
+	n.ledger, err = node.Open(q.Dir, node.Options{
 		Warn: func(text string) { say("warning: %s", text) },
 	})
 	return err
 }
 
 // restart opens the ledger and commits one transfer, so that work put off until then counts.
-func (n *node) restart(q request) error {
+func (n *subject) restart(q request) error {
 	if err := n.open(q); err != nil {
 		return err
 	}
@@ -74,7 +74,7 @@ func (n *node) restart(q request) error {
 }
 
 // initialize makes and opens a ledger with a currency and no accounts.
-func (n *node) initialize(q request) error {
+func (n *subject) initialize(q request) error {
 	o := datadir.Options{Clients: []string{"operator"}, Open: true}
 	for key := range batchClients {
 		o.Clients = append(o.Clients, clientName(key))
@@ -89,7 +89,7 @@ func (n *node) initialize(q request) error {
 }
 
 // create makes a ledger and funds its accounts.
-func (n *node) create(q request) error {
+func (n *subject) create(q request) error {
 	if err := n.initialize(q); err != nil {
 		return err
 	}
@@ -106,9 +106,9 @@ func (n *node) create(q request) error {
 }
 
 // load commits exactly q.Transfers transfers.
-func (n *node) load(q request) (err error) {
+func (n *subject) load(q request) (err error) {
 	w := q.Workload
-	clients := make([]*embedded.Client, batchClients)
+	clients := make([]*node.Client, batchClients)
 	for key := range clients {
 		if clients[key], err = n.ledger.Client(clientName(key)); err != nil {
 			return err
@@ -133,7 +133,7 @@ func (n *node) load(q request) (err error) {
 	return errors.Join(errs...)
 }
 
-func (n *node) submitAs(name string, mode juno.Mode, texts ...string) error {
+func (n *subject) submitAs(name string, mode juno.Mode, texts ...string) error {
 	client, err := n.ledger.Client(name)
 	if err != nil {
 		return err
@@ -142,7 +142,7 @@ func (n *node) submitAs(name string, mode juno.Mode, texts ...string) error {
 }
 
 // submit fails unless every command is applied, and for the first time.
-func submit(client *embedded.Client, mode juno.Mode, texts []string) error {
+func submit(client *node.Client, mode juno.Mode, texts []string) error {
 	outcomes, err := client.SubmitEach(context.Background(), texts, mode, nil)
 	if err != nil {
 		return err

@@ -2,7 +2,7 @@ package api
 
 import (
 	"juno"
-	"juno/internal/command/typed"
+	"juno/internal/write/typed"
 )
 
 // Command is an argument of Apply, ApplyAll, ApplyEach and DryRun. The functions that return one

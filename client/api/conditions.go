@@ -2,7 +2,7 @@ package api
 
 import (
 	"juno"
-	"juno/internal/command/typed"
+	"juno/internal/write/typed"
 )
 
 // Condition is an argument of Command.Expect. Version, BalanceMin, BalanceMax and AvailableMin

@@ -16,7 +16,7 @@ import (
 
 	"juno"
 	"juno/db/sql"
-	"juno/embedded"
+	"juno/internal/node"
 )
 
 // story is what happens in the ledger that clients ask: who says what.
@@ -73,9 +73,9 @@ func makeLedger(
 	return dir, indexes
 }
 
-func openBooks(t *testing.T, dir string) *embedded.Ledger {
+func openBooks(t *testing.T, dir string) *node.Ledger {
 	t.Helper()
-	ledger, err := embedded.Open(dir, embedded.Options{})
+	ledger, err := node.Open(dir, node.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -128,7 +128,7 @@ func copyBooks(
 
 // tablesOf returns the tables of a ledger and, with a dot in their names, of its contracts, whose
 // first columns are keys.
-func tablesOf(t *testing.T, ledger *embedded.Ledger) []juno.TableInfo {
+func tablesOf(t *testing.T, ledger *node.Ledger) []juno.TableInfo {
 	t.Helper()
 	tables := sql.Tables()
 	rows, err := ledger.Query(t.Context(), juno.Query{

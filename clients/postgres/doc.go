@@ -32,5 +32,6 @@
 //
 // # What it does not do
 //
-// It does not look at the bytes between client and server. That is for the tests of juno/postgres.
+// It does not look at the bytes between client and server. That is for the tests of
+// juno/internal/serve/postgres.
 package postgres

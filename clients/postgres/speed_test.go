@@ -18,8 +18,8 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
 	"juno/internal/bench/stats"
+	"juno/internal/node"
 	"juno/internal/test/testenv"
 )
 
@@ -139,7 +139,7 @@ func fillSpeed(t *testing.T, dir string, accounts, rows int) juno.Index {
 	if _, err := datadir.Create(dir, datadir.Options{Open: true}); err != nil {
 		t.Fatal(err)
 	}
-	ledger, err := embedded.Open(dir, embedded.Options{})
+	ledger, err := node.Open(dir, node.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -56,7 +56,7 @@ var here = strings.NewReplacer("$transfers", "'transfers'::regclass", "stat.n_li
 // askAsTools asks both servers what tools ask that cannot run here.
 func askAsTools(t *testing.T, servers pair) {
 	t.Helper()
-	text, err := os.ReadFile("../../postgres/catalog/testdata/clients/tools.txt")
+	text, err := os.ReadFile("../../internal/serve/postgres/catalog/testdata/clients/tools.txt")
 	if err != nil {
 		t.Fatal(err)
 	}

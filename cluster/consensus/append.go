@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/storage/headers"
+	"juno/internal/command/headers"
 )
 
 // AppendHeader is the signed part of an Append, which corresponds to Raft's AppendEntries. It names

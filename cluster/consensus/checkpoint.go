@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/health/statecheck"
-	"juno/internal/sys/optional"
+	"juno/cluster/statecheck"
+	"juno/internal/access/optional"
 )
 
 // Checkpoint is a voter's signature of its state hash at a checkpoint (Y4).

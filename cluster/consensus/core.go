@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
 )
 
 // The core follows these conventions:

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/storage/headers"
+	"juno/internal/command/headers"
 )
 
 // Catching up has these terms:

@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
 )
 
 // After a disaster recovery, the new ledger (the successor) inherits the epochs of the old one (its

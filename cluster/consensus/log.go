@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/storage/headers"
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
+	"juno/internal/command/headers"
 )
 
 // chain is the node's log. Its end is in memory: some of the newest committed entries, and all

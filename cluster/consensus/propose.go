@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/storage/headers"
+	"juno/internal/command/headers"
 )
 
 // Entries and batches have these terms:

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
 )
 
 // A node fetches the entries and records that its log has lost from the other members (X2). The log

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
 )
 
 // restore rebuilds the durable state from the log. A restart makes a node merely slow, and never

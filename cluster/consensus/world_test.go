@@ -9,7 +9,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
 )
 
 // world runs several cores in memory, step by step: it delivers, loses, holds back and forges

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
 )
 
 // Export asks for the entries after After, up to the first commit certificate at or beyond Upto.

@@ -5,8 +5,8 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/internal/access/optional"
 	"juno/internal/access/scope"
-	"juno/internal/sys/optional"
 )
 
 // asReader returns a context that carries the current scope of a session. A scope is the set of

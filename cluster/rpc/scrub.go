@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
 )
 
 // Scrub asks the node to read all its files now and check them for damage, which is called a scrub.

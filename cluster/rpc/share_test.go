@@ -7,7 +7,7 @@ import (
 	"testing/synctest"
 
 	"juno"
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 )
 
 // sharing is a ledger that reports whose budget each request draws on.

@@ -4,7 +4,7 @@ import (
 	"sync"
 
 	"juno"
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 )
 
 // slots limits the requests that are being answered, in total and for each key. It is safe for

@@ -6,7 +6,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/recovery"
+	"juno/internal/directory/recovery"
 )
 
 // archive holds the certificates and certified states that correct nodes have produced in a ledger

@@ -7,7 +7,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/recovery"
+	"juno/internal/directory/recovery"
 	"juno/verify"
 )
 

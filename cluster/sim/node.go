@@ -7,10 +7,10 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
+	"juno/cluster/statecheck"
 	"juno/db/state"
-	"juno/internal/health/statecheck"
-	"juno/internal/recovery"
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
+	"juno/internal/directory/recovery"
 )
 
 // party is an identity: a member of the cluster, correct or not. hosts are its processes. A correct

@@ -5,8 +5,8 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/storage/walport"
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
+	"juno/internal/directory/walport"
 )
 
 // This file connects a core that repairs its log to the simulated disk, as package cluster does for

@@ -8,9 +8,9 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/storage/walport"
-	"juno/internal/sys/optional"
-	"juno/vfs"
+	"juno/internal/access/optional"
+	"juno/internal/directory/walport"
+	"juno/internal/sys/vfs"
 	"juno/wal"
 )
 

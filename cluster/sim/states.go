@@ -2,7 +2,7 @@ package sim
 
 import (
 	"juno"
-	"juno/internal/health/statecheck"
+	"juno/cluster/statecheck"
 )
 
 // Nodes sample the hash of their state once in samplePeriod of the ledger's time, and compare their

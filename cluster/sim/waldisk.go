@@ -9,8 +9,8 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/storage/walport"
-	"juno/vfs"
+	"juno/internal/directory/walport"
+	"juno/internal/sys/vfs"
 	"juno/wal"
 )
 

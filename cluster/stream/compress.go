@@ -8,8 +8,8 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 
+	"juno/internal/access/optional"
 	"juno/internal/sys/network"
-	"juno/internal/sys/optional"
 )
 
 // If the handshake has negotiated compression, a frame that begins with zstd's magic number is a

@@ -4,7 +4,7 @@ import (
 	"sync"
 
 	"juno/cluster/wire"
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
 )
 
 // answersMax is how many answers to hellos may wait to be sent. A connection sends only one hello,

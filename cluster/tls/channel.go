@@ -13,7 +13,7 @@ import (
 	"juno"
 	"juno/cluster/stream"
 	"juno/cluster/wire"
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
 )
 
 const (

@@ -9,7 +9,7 @@ import (
 	"sync/atomic"
 
 	"juno"
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
 )
 
 // Transport is the interface through which an Endpoint or a Conn uses a transport.

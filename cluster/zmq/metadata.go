@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"juno/cluster/stream"
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
 )
 
 // These are the socket types of the connecting end and of the listening end.

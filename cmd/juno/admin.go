@@ -8,9 +8,9 @@ import (
 	"text/tabwriter"
 
 	"juno"
+	"juno/internal/admin/cosign"
+	"juno/internal/admin/enrol"
 	"juno/internal/cli"
-	"juno/internal/keys/cosign"
-	"juno/internal/keys/enrol"
 )
 
 var adminVerb = cli.Verb{

@@ -7,7 +7,7 @@ import (
 
 	"juno"
 	"juno/internal/recovery/salvage"
-	"juno/internal/storage/relay"
+	"juno/snapshot/relay"
 )
 
 // refuseLaterPart returns an error for a well-formed archive file that continues earlier ones.

@@ -8,12 +8,12 @@ import (
 	"os"
 
 	"juno/datadir"
+	"juno/internal/admin/backup"
+	"juno/internal/admin/inventory"
+	"juno/internal/archive/coverage"
 	"juno/internal/cli"
-	"juno/internal/keys/inventory"
-	"juno/internal/recovery/backup"
-	"juno/internal/storage/coverage"
-	"juno/internal/storage/takeover"
-	"juno/vfs"
+	"juno/internal/recovery/takeover"
+	"juno/internal/sys/vfs"
 )
 
 var backupVerb = cli.Verb{

@@ -11,8 +11,8 @@ import (
 	"sync"
 
 	"juno"
+	"juno/internal/admin/bookroot"
 	"juno/internal/cli"
-	"juno/internal/serve/bookroot"
 	"juno/shell"
 )
 

@@ -13,14 +13,14 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/admin/bookroot"
+	"juno/internal/admin/restore"
+	"juno/internal/archive/archivefile"
+	"juno/internal/archive/objects"
+	"juno/internal/archive/tail"
 	"juno/internal/cli"
-	"juno/internal/recovery/restore"
 	"juno/internal/serve/bookarchive"
-	"juno/internal/serve/bookroot"
-	"juno/internal/storage/archivefile"
-	"juno/internal/storage/tail"
-	"juno/objects"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // This file restores the books that a managing token has created, from nothing but their archive

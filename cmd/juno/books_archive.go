@@ -6,11 +6,11 @@ import (
 	"slices"
 	"time"
 
-	"juno/embedded"
+	"juno/internal/admin/bookroot"
 	"juno/internal/cli"
+	"juno/internal/node"
 	"juno/internal/serve/archiver"
 	"juno/internal/serve/backend"
-	"juno/internal/serve/bookroot"
 )
 
 // booksArchiver archives every book of a root to one location. The books share o.Store, because a
@@ -29,7 +29,7 @@ type booksArchiver struct {
 // bookArchiver is the open log of one book, and its archiver.
 type bookArchiver struct {
 	*archiver.Archiver
-	log *embedded.Ledger
+	log *node.Ledger
 }
 
 // archiveBooks is juno archive for all books of a root. With o.Repeats, every round looks for books

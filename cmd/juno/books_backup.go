@@ -12,13 +12,13 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/admin/backup"
+	"juno/internal/admin/bookroot"
+	"juno/internal/archive/archivefile"
 	"juno/internal/cli"
-	"juno/internal/health"
-	"juno/internal/recovery/backup"
+	"juno/internal/node/health"
 	"juno/internal/serve/bookarchive"
-	"juno/internal/serve/bookroot"
-	"juno/internal/storage/archivefile"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // backupBooks copies every book of a root, with its tokens and its name, to a new directory. The

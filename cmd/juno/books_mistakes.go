@@ -8,10 +8,10 @@ import (
 	"path/filepath"
 
 	"juno/datadir"
+	"juno/internal/admin/bookroot"
 	"juno/internal/cli"
 	"juno/internal/recovery/salvage"
-	"juno/internal/serve/bookroot"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // explainingBooks corrects the advice of an action that fails because it was given a root, or a

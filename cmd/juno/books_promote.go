@@ -8,11 +8,11 @@ import (
 	"slices"
 
 	"juno/datadir"
+	"juno/internal/admin/bookroot"
+	"juno/internal/archive/objects"
 	"juno/internal/cli"
 	"juno/internal/recovery/salvage"
-	"juno/internal/serve/bookroot"
-	"juno/objects"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // setupPromoteBooks is setupPromote with the flag --books.

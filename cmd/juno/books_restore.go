@@ -13,17 +13,17 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/admin/bookroot"
+	"juno/internal/admin/restore"
+	"juno/internal/archive/archivefile"
+	"juno/internal/archive/objects"
 	"juno/internal/cli"
-	"juno/internal/recovery/restore"
 	"juno/internal/recovery/salvage"
+	"juno/internal/recovery/takeover"
 	"juno/internal/serve/backend"
 	"juno/internal/serve/bookarchive"
-	"juno/internal/serve/bookroot"
-	"juno/internal/storage/archivefile"
-	"juno/internal/storage/takeover"
-	"juno/objects"
+	"juno/internal/sys/vfs"
 	"juno/snapshot"
-	"juno/vfs"
 )
 
 // singleRestoreFlags are the flags of juno restore that do not go with --books.

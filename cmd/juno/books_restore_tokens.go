@@ -12,15 +12,15 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/admin/bookroot"
+	"juno/internal/admin/revocations"
+	"juno/internal/archive/archivefile"
+	"juno/internal/archive/objects"
 	"juno/internal/cli"
 	"juno/internal/recovery/salvage"
 	"juno/internal/serve/backend"
 	"juno/internal/serve/bookarchive"
-	"juno/internal/serve/bookroot"
-	"juno/internal/serve/revocations"
-	"juno/internal/storage/archivefile"
-	"juno/objects"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // restoredTokens puts the tokens of one book of a backup into a root, and applies the changes that

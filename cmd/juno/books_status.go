@@ -14,11 +14,11 @@ import (
 	"text/tabwriter"
 
 	"juno"
-	"juno/internal/access/manage"
+	"juno/internal/admin/bookroot"
+	"juno/internal/admin/diagnosis"
 	"juno/internal/cli"
-	"juno/internal/health/diagnosis"
+	"juno/internal/command/manage"
 	"juno/internal/serve/backend"
-	"juno/internal/serve/bookroot"
 )
 
 // bookStatus is one row of juno status --books.

@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 
 	"juno/datadir"
+	"juno/internal/admin/bookroot"
 	"juno/internal/cli"
-	"juno/internal/serve/bookroot"
 )
 
 // bindingLine returns the line with the ledger's hash that binds a book's token file to that

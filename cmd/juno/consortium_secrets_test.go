@@ -16,7 +16,7 @@ import (
 
 	"juno"
 	"juno/internal/keys/keyfile"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // secretSearch checks that a private key is only ever in key files, all in one party's home. It

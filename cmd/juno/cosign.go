@@ -12,11 +12,11 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/admin/cosign"
 	"juno/internal/cli"
 	"juno/internal/command/cost"
 	"juno/internal/command/deal"
 	"juno/internal/command/journal"
-	"juno/internal/keys/cosign"
 	"juno/internal/serve/backend"
 )
 

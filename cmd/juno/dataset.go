@@ -10,15 +10,15 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/dataset"
-	"juno/embedded"
 	"juno/internal/access/scope"
+	"juno/internal/archive/objects"
+	"juno/internal/books/dataset"
 	"juno/internal/cli"
+	"juno/internal/node"
 	"juno/internal/recovery/salvage"
 	"juno/internal/serve/backend"
-	"juno/objects"
+	"juno/internal/sys/vfs"
 	"juno/shell"
-	"juno/vfs"
 )
 
 var datasetVerb = cli.Verb{
@@ -92,11 +92,11 @@ func setupDataset(set *flag.FlagSet) cli.Action {
 		// Without --follow, an export or an archive is restored into a temporary ledger first. No
 		// key signs such a dataset.
 		if d.connect == "" && salvage.KindOf(path) != salvage.Directory && !d.follow {
-			write := func(l *embedded.Ledger) error {
+			write := func(l *node.Ledger) error {
 				o.ID = l.Directory().Genesis.ID()
 				return d.run(ctx, c, backend.NewLocal(l), o)
 			}
-			return withHistory(ctx, c, path, embedded.ImportOptions{}, write)
+			return withHistory(ctx, c, path, node.ImportOptions{}, write)
 		}
 		source, closing, err := openSource(ctx, c, path, *as, d.connect != "", &o)
 		if err != nil {

@@ -13,8 +13,8 @@ import (
 	"juno/contracts"
 	"juno/db/hopper"
 	"juno/internal/cli"
-	"juno/internal/command/typed"
 	"juno/internal/serve/backend"
+	"juno/internal/write/typed"
 	"juno/shell"
 )
 

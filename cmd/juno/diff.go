@@ -10,10 +10,10 @@ import (
 
 	"juno"
 	"juno/client"
+	"juno/internal/books/diff"
 	"juno/internal/books/handover"
 	"juno/internal/cli"
 	"juno/internal/query"
-	"juno/internal/query/diff"
 	"juno/internal/recovery/salvage"
 	"juno/internal/serve/backend"
 	"juno/internal/sql/times"

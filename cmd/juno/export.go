@@ -13,11 +13,11 @@ import (
 	"time"
 
 	"juno"
-	"juno/dataset"
 	"juno/db/sql"
-	"juno/embedded"
+	"juno/internal/books/dataset"
 	"juno/internal/books/exporter"
 	"juno/internal/cli"
+	"juno/internal/node"
 	"juno/internal/query"
 	"juno/internal/serve/backend"
 	"juno/internal/text/spreadsheet"
@@ -213,7 +213,7 @@ func (e *exportCall) query() (string, error) {
 
 // at returns the index at which the table is read: the point of --as-of, or the head if that flag
 // is absent or 0.
-func (e *exportCall) at(ctx context.Context, ledger *embedded.Ledger) (juno.Index, error) {
+func (e *exportCall) at(ctx context.Context, ledger *node.Ledger) (juno.Index, error) {
 	if e.asOf == "" || e.asOf == "0" {
 		return ledger.Head().Index, nil
 	}

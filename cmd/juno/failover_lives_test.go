@@ -23,7 +23,7 @@ import (
 	"testing"
 	"time"
 
-	"juno/internal/storage/copymark"
+	"juno/internal/directory/copymark"
 	"juno/internal/sys/launch"
 	"juno/internal/test/awstest"
 	"juno/internal/test/testcluster"

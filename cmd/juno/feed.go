@@ -11,9 +11,9 @@ import (
 	"strings"
 
 	"juno"
-	"juno/feed"
 	"juno/internal/cli"
 	"juno/internal/serve/backend"
+	"juno/internal/serve/feed"
 	"juno/internal/text/textfile"
 )
 

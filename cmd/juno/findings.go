@@ -6,7 +6,7 @@ import (
 	"io"
 
 	"juno"
-	"juno/internal/known"
+	"juno/internal/query/known"
 )
 
 // printFindings prints the results of a verification: one line for each check, and three for a

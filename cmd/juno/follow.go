@@ -9,8 +9,8 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/node"
 	"juno/internal/serve/archiver"
 )
 
@@ -65,7 +65,7 @@ func repeat(
 // directory was removed, or now has another ledger. If the refresh itself fails, the log may be
 // unreadable or may have been replaced, which looks the same to an open reader. refreshReader then
 // opens the directory again to tell the two apart.
-func refreshReader(c cli.Console, ledger *embedded.Ledger) error {
+func refreshReader(c cli.Console, ledger *node.Ledger) error {
 	dir := ledger.Directory()
 	now, err := datadir.Open(dir.Path)
 	if errors.Is(err, datadir.ErrNoLedger) {

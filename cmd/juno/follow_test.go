@@ -12,8 +12,8 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/node"
 )
 
 // A stopped follower takes in what was written since its last round, and fails if it cannot.
@@ -50,7 +50,7 @@ func TestFollowedLedgerIsReplaced(t *testing.T) {
 	}
 	path, old := filepath.Join(t.TempDir(), "books"), filepath.Join(t.TempDir(), "old")
 	write := func(text string) {
-		ledger, err := embedded.Open(path, embedded.Options{})
+		ledger, err := node.Open(path, node.Options{})
 		must(err)
 		bank, err := ledger.Client("bank")
 		must(err)

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/admin/cosign"
 	"juno/internal/cli"
-	"juno/internal/keys/cosign"
 	"juno/internal/serve/backend"
 )
 

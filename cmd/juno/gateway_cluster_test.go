@@ -17,14 +17,14 @@ import (
 	"juno"
 	"juno/client"
 	"juno/datadir"
-	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/node"
+	"juno/internal/node/server"
 	"juno/internal/serve"
 	"juno/internal/serve/backend"
 	"juno/internal/test/testcluster"
 	"juno/internal/test/testcluster/servers"
 	"juno/internal/test/testenv"
-	"juno/server"
 )
 
 // village is a cluster that subcommands and foreign clients reach, and so runs in real time.
@@ -82,7 +82,7 @@ func (v *village) serve(flags ...string) {
 
 // serveNode serves a ledger in this process over HTTP, on a free port.
 func serveNode(
-	t *testing.T, ledger *embedded.Ledger, report func(context.Context) (*juno.NodeReport, error),
+	t *testing.T, ledger *node.Ledger, report func(context.Context) (*juno.NodeReport, error),
 	signAs string,
 ) (*serve.Server, error) {
 	node := backend.NewNode(backend.Options{}, ledger, report)

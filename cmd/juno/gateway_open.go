@@ -6,12 +6,12 @@ import (
 	"log/slog"
 
 	"juno"
-	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/node"
+	"juno/internal/recovery/takeover"
 	"juno/internal/serve/archiver"
 	"juno/internal/serve/backend"
 	"juno/internal/serve/service"
-	"juno/internal/storage/takeover"
 )
 
 // openServed opens a directory for a gateway, and returns a function that closes it. archive is the
@@ -54,7 +54,7 @@ type servedDirectory struct {
 
 // attach lets other programs write through the directory's socket, and keeps asking the ledger's
 // witnesses for cosignatures.
-func (s servedDirectory) attach(ctx context.Context, ledger *embedded.Ledger) (detach func()) {
+func (s servedDirectory) attach(ctx context.Context, ledger *node.Ledger) (detach func()) {
 	unshare := service.Share(s.log, ledger)
 	unwitness := keepWitnessed(ctx, cli.Console{Err: s.options.Err}, ledger)
 	return func() {
@@ -83,7 +83,7 @@ func (s servedDirectory) openStandby(
 func (s servedDirectory) openCopy(
 	ctx context.Context,
 ) (_ backend.Backend, close func() error, _ error) {
-	standby, err := backend.OpenStandby(s.options, s.path, func(l *embedded.Ledger) func() {
+	standby, err := backend.OpenStandby(s.options, s.path, func(l *node.Ledger) func() {
 		detach := s.attach(ctx, l)
 		// After a promotion the directory commits in its archive, and so needs rounds.
 		finish := func() error { return nil }

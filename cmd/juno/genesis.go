@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"os"
 
+	"juno/internal/admin/enrol"
 	"juno/internal/cli"
-	"juno/internal/keys/enrol"
 )
 
 var genesisVerb = cli.Verb{

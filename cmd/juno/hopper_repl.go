@@ -14,8 +14,8 @@ import (
 	"juno/contracts"
 	"juno/db/hopper"
 	"juno/db/hopper/script"
-	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/node"
 	"juno/shell"
 )
 
@@ -54,7 +54,7 @@ type repl struct {
 	// path is the ledger's directory, or "" for a test ledger.
 	path string
 	// ledger is a reader of that directory.
-	ledger *embedded.Ledger
+	ledger *node.Ledger
 	// signs is the form that sets the first signer, such as (as $alice).
 	signs   string
 	session *script.Session

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"juno/embedded"
+	"juno/internal/node"
 )
 
 // keyedAnswer is the response to a command with an Idempotency-Key.
@@ -21,7 +21,7 @@ type keyedAnswer struct {
 // sendKeyed serves a ledger for as long as it takes to send pairs of a key and a text.
 func sendKeyed(t *testing.T, path string, calls ...[2]string) (answers []keyedAnswer) {
 	t.Helper()
-	ledger, err := embedded.Open(path, embedded.Options{})
+	ledger, err := node.Open(path, node.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

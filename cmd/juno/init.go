@@ -12,8 +12,8 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/admin/enrol"
 	"juno/internal/cli"
-	"juno/internal/keys/enrol"
 )
 
 var initVerb = cli.Verb{

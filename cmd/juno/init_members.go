@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/internal/admin/enrol"
 	"juno/internal/cli"
-	"juno/internal/keys/enrol"
 )
 
 // initMembers implements juno init --member: it creates a genesis from the key requests in files.

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/admin/enrol"
 	"juno/internal/cli"
-	"juno/internal/keys/enrol"
 )
 
 var joinVerb = cli.Verb{

@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"path/filepath"
 
+	"juno/internal/admin/enrol"
 	"juno/internal/cli"
-	"juno/internal/keys/enrol"
 	"juno/internal/keys/keyfile"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 var keyEncryptVerb = cli.Verb{

@@ -8,11 +8,11 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/admin/cosign"
+	"juno/internal/admin/enrol"
 	"juno/internal/cli"
-	"juno/internal/command/submit"
-	"juno/internal/keys/cosign"
-	"juno/internal/keys/enrol"
 	"juno/internal/serve/backend"
+	"juno/internal/write/submit"
 )
 
 var enrolVerb = cli.Verb{

@@ -6,10 +6,10 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/internal/admin/enrol"
 	"juno/internal/cli"
-	"juno/internal/keys/enrol"
 	"juno/internal/keys/keyfile"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 var keyGenerateVerb = cli.Verb{

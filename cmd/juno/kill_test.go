@@ -18,8 +18,8 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/node"
 	"juno/internal/test/testenv"
 	"juno/verify/files"
 )
@@ -40,7 +40,7 @@ func payer() {
 }
 
 func pay(path, seed string) error {
-	ledger, err := embedded.Open(path, embedded.Options{
+	ledger, err := node.Open(path, node.Options{
 		Warn: func(text string) { fmt.Fprintln(os.Stderr, "warning:", text) },
 	})
 	if err != nil {
@@ -64,7 +64,7 @@ func pay(path, seed string) error {
 
 // payments are what the goroutines of the payer share.
 type payments struct {
-	ledger *embedded.Ledger
+	ledger *node.Ledger
 	mu     sync.Mutex
 	err    error
 }
@@ -154,7 +154,7 @@ func TestKillUpkeep(t *testing.T) {
 		t.Fatal(err)
 	}
 	k := &killing{t: t, path: path, random: rand.New(rand.NewPCG(*killSeed, 9))}
-	k.inLedger(func(l *embedded.Ledger) {
+	k.inLedger(func(l *node.Ledger) {
 		k.submit(l, "CreateAccount a", "CreateAccount b", "AdjustAccount a 1000000%1")
 	})
 	for round := range rounds {
@@ -184,7 +184,7 @@ func (k *killing) round(n int) {
 		k.t.Errorf("verify what the kill left: %+v, %v", v, err)
 		return
 	}
-	k.inLedger(func(l *embedded.Ledger) {
+	k.inLedger(func(l *node.Ledger) {
 		for _, want := range k.acknowledged {
 			if got, err := l.Position(want.Index); got != want {
 				k.t.Errorf("%s was acknowledged, the log has %s (%v)", want, got, err)
@@ -253,8 +253,8 @@ func (k *killing) killPayer(round int) (acknowledged []juno.Pos) {
 }
 
 // inLedger opens the ledger in this process, as the next start would.
-func (k *killing) inLedger(do func(l *embedded.Ledger)) {
-	ledger, err := embedded.Open(k.path, embedded.Options{})
+func (k *killing) inLedger(do func(l *node.Ledger)) {
+	ledger, err := node.Open(k.path, node.Options{})
 	if err != nil {
 		k.t.Fatalf("open: %v", err)
 	}
@@ -264,7 +264,7 @@ func (k *killing) inLedger(do func(l *embedded.Ledger)) {
 	}
 }
 
-func (k *killing) submit(l *embedded.Ledger, texts ...string) {
+func (k *killing) submit(l *node.Ledger, texts ...string) {
 	client, err := l.Client("payer")
 	if err != nil {
 		k.t.Fatal(err)
@@ -278,7 +278,7 @@ func (k *killing) submit(l *embedded.Ledger, texts ...string) {
 	}
 }
 
-func (k *killing) query(l *embedded.Ledger, text, want string) {
+func (k *killing) query(l *node.Ledger, text, want string) {
 	rows, err := l.Query(context.Background(), juno.Query{Text: text})
 	if err != nil {
 		k.t.Errorf("%s: %v", text, err)

@@ -10,9 +10,9 @@ import (
 	"juno/datadir"
 	"juno/db/state"
 	"juno/internal/cli"
+	"juno/internal/sys/vfs"
 	"juno/snapshot"
 	"juno/verify/files"
-	"juno/vfs"
 	"juno/wal"
 )
 

@@ -15,9 +15,9 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/cli"
-	"juno/internal/recovery"
+	"juno/internal/directory/recovery"
 	"juno/internal/serve/backend"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 	"juno/wal"
 )
 

@@ -9,10 +9,10 @@ import (
 
 	"juno"
 	"juno/client"
+	"juno/internal/admin/cosign"
+	"juno/internal/admin/diagnosis"
+	"juno/internal/admin/enrol"
 	"juno/internal/cli"
-	"juno/internal/health/diagnosis"
-	"juno/internal/keys/cosign"
-	"juno/internal/keys/enrol"
 	"juno/internal/serve/backend"
 )
 

@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/admin/cosign"
+	"juno/internal/admin/diagnosis"
 	"juno/internal/cli"
-	"juno/internal/health/diagnosis"
-	"juno/internal/keys/cosign"
 	"juno/internal/serve/backend"
 )
 

@@ -10,9 +10,9 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/admin/cosign"
 	"juno/internal/cli"
-	"juno/internal/keys/cosign"
-	"juno/internal/recovery"
+	"juno/internal/directory/recovery"
 )
 
 // cosigningHelp ends the help of the subcommands that change the membership.

@@ -8,7 +8,7 @@ import (
 	"juno/client"
 	"juno/datadir"
 	"juno/internal/cli"
-	"juno/internal/health"
+	"juno/internal/node/health"
 )
 
 // inheritRetention copies the setting archive to the directory of a new node, if enough voters

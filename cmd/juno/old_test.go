@@ -15,8 +15,8 @@ import (
 	"testing"
 
 	"juno/datadir"
+	"juno/internal/admin/diagnosis"
 	"juno/internal/cli"
-	"juno/internal/health/diagnosis"
 	"juno/internal/test/testenv"
 )
 

@@ -8,11 +8,11 @@ import (
 	"slices"
 	"strings"
 
-	"juno/embedded"
+	"juno/internal/admin/restore"
+	"juno/internal/admin/unpack"
 	"juno/internal/cli"
-	"juno/internal/recovery/restore"
+	"juno/internal/node"
 	"juno/internal/recovery/salvage"
-	"juno/internal/recovery/unpack"
 	"juno/internal/serve/backend"
 	"juno/internal/sys/tempdir"
 	"juno/verify"
@@ -32,23 +32,23 @@ func unlimitedOptions(c cli.Console) backend.Options {
 }
 
 // openLedger opens a directory, and starts its node.
-func openLedger(c cli.Console, path string) (*embedded.Ledger, error) {
+func openLedger(c cli.Console, path string) (*node.Ledger, error) {
 	return backend.OpenLedger(backendOptions(c), path)
 }
 
 // openReader opens a directory without writing to it.
-func openReader(c cli.Console, path string) (*embedded.Ledger, error) {
+func openReader(c cli.Console, path string) (*node.Ledger, error) {
 	return backend.OpenReader(backendOptions(c), path)
 }
 
 // openPresent is openReader for a subcommand that queries no history.
-func openPresent(c cli.Console, path string) (*embedded.Ledger, error) {
+func openPresent(c cli.Console, path string) (*node.Ledger, error) {
 	return backend.OpenPresent(backendOptions(c), path)
 }
 
 // openBooks is openReader for a subcommand that shows or exports balances. It warns of deadlines
 // that have passed.
-func openBooks(c cli.Console, path string) (*embedded.Ledger, error) {
+func openBooks(c cli.Console, path string) (*node.Ledger, error) {
 	ledger, err := openReader(c, path)
 	if err != nil {
 		return nil, err
@@ -58,13 +58,13 @@ func openBooks(c cli.Console, path string) (*embedded.Ledger, error) {
 
 // openBooksShowing is openBooks for a long task that queries no history. If the directory must
 // first be replayed, as a backup must, it shows the progress even if standard error is no terminal.
-func openBooksShowing(c cli.Console, path string) (*embedded.Ledger, error) {
+func openBooksShowing(c cli.Console, path string) (*node.Ledger, error) {
 	if err := backend.WantEntries(path); err != nil {
 		return nil, err
 	}
 	progress := phases{console: c}
-	o := embedded.Options{Warn: warnTo(c), Progress: progress.of("replaying the log")}
-	ledger, err := embedded.OpenPresent(path, o)
+	o := node.Options{Warn: warnTo(c), Progress: progress.of("replaying the log")}
+	ledger, err := node.OpenPresent(path, o)
 	progress.stop()
 	if err != nil {
 		return nil, err
@@ -75,7 +75,7 @@ func openBooksShowing(c cli.Console, path string) (*embedded.Ledger, error) {
 // warnOfBooks warns if the cluster's node in a reader's directory may be out of date, warns of
 // overdue pending entries, and returns the reader. If the check for those entries fails, it closes
 // the reader.
-func warnOfBooks(c cli.Console, ledger *embedded.Ledger) (*embedded.Ledger, error) {
+func warnOfBooks(c cli.Console, ledger *node.Ledger) (*node.Ledger, error) {
 	backend.WarnStale(backendOptions(c), ledger)
 	if _, err := backend.WarnOverdue(backendOptions(c), ledger); err != nil {
 		return nil, errors.Join(err, ledger.Close())
@@ -104,7 +104,7 @@ func checkReader(set *flag.FlagSet) error {
 }
 
 // actAs returns the named client of a ledger. An empty name stands for the directory's only client.
-func actAs(ledger *embedded.Ledger, name string) (*embedded.Client, error) {
+func actAs(ledger *node.Ledger, name string) (*node.Client, error) {
 	name, err := backend.SignerName(ledger.Directory(), name)
 	if err != nil {
 		return nil, err
@@ -133,8 +133,8 @@ func place(words []string, connect, word string) (path, value string, err error)
 // withHistory calls use with a reader of a directory, an export or an archive. An export or an
 // archive is first restored into a temporary directory.
 func withHistory(
-	ctx context.Context, c cli.Console, path string, o embedded.ImportOptions,
-	use func(*embedded.Ledger) error,
+	ctx context.Context, c cli.Console, path string, o node.ImportOptions,
+	use func(*node.Ledger) error,
 ) error {
 	source, err := salvage.Identify(ctx, path, o.Pinned, o.Pinned, warnTo(c))
 	if err != nil {
@@ -142,9 +142,9 @@ func withHistory(
 	}
 	progress := phases{console: c}
 	defer progress.stop()
-	o.Open = embedded.Options{Warn: warnTo(c), Progress: progress.of("executing")}
+	o.Open = node.Options{Warn: warnTo(c), Progress: progress.of("executing")}
 	history := &salvage.History{Source: source}
-	return unpack.With(ctx, history, o, "", func(l *embedded.Ledger) error {
+	return unpack.With(ctx, history, o, "", func(l *node.Ledger) error {
 		progress.stop()
 		return use(l)
 	})
@@ -182,7 +182,7 @@ func withDownload(
 	defer scratch.Remove()
 	o := restore.Options{Sources: []string{*path}, Warn: warnTo(c)}
 	// restore.Run requires this function, but there is nothing to inspect here.
-	o.Inspect = func(*embedded.Ledger) error { return nil }
+	o.Inspect = func(*node.Ledger) error { return nil }
 	*path = filepath.Join(scratch.Path, "copy-of-"+filepath.Base(*path))
 	err = withCluster(ctx, c, name, &o, func() error {
 		_, err := restore.Run(ctx, *path, o)

@@ -9,15 +9,15 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/admin/bookroot"
+	"juno/internal/admin/cosign"
 	"juno/internal/cli"
-	"juno/internal/keys/cosign"
+	"juno/internal/directory/copymark"
 	"juno/internal/recovery/salvage"
+	"juno/internal/recovery/takeover"
 	"juno/internal/serve/archiver"
 	"juno/internal/serve/backend"
-	"juno/internal/serve/bookroot"
-	"juno/internal/storage/copymark"
-	"juno/internal/storage/takeover"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 var promoteVerb = cli.Verb{

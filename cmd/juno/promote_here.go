@@ -10,20 +10,20 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
-	"juno/internal/keys/cosign"
-	"juno/internal/keys/inventory"
+	"juno/internal/admin/cosign"
+	"juno/internal/admin/inventory"
+	"juno/internal/archive/archivefile"
+	"juno/internal/archive/halt"
+	"juno/internal/archive/objects"
+	"juno/internal/archive/tail"
+	"juno/internal/directory/copymark"
+	"juno/internal/node"
 	"juno/internal/recovery/repair"
 	"juno/internal/recovery/salvage"
+	"juno/internal/recovery/takeover"
 	"juno/internal/serve/archiver"
 	"juno/internal/serve/backend"
-	"juno/internal/storage/archivefile"
-	"juno/internal/storage/copymark"
-	"juno/internal/storage/halt"
-	"juno/internal/storage/tail"
-	"juno/internal/storage/takeover"
-	"juno/objects"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // This file promotes a directory in which no gateway runs.
@@ -81,7 +81,7 @@ type startPlan struct {
 
 // takeRole claims the tail of the archive, or else accepts the loss. Whatever an operator must
 // confirm is asked before the directory changes its role.
-func (p *promotion) takeRole(ctx context.Context, l *embedded.Ledger) (plan startPlan, err error) {
+func (p *promotion) takeRole(ctx context.Context, l *node.Ledger) (plan startPlan, err error) {
 	guard := l.Internal().Guard()
 	if text := guard.Check(ctx).Superseded(); text != "" {
 		if err := confirmTakeover(p.c, p.yes, text); err != nil {
@@ -130,7 +130,7 @@ func (p *promotion) takeRole(ctx context.Context, l *embedded.Ledger) (plan star
 
 // claim makes the directory the primary of its archive's tail. The standby is nil without an
 // archive.
-func (p *promotion) claim(ctx context.Context, l *embedded.Ledger) (*embedded.Standby, error) {
+func (p *promotion) claim(ctx context.Context, l *node.Ledger) (*node.Standby, error) {
 	if l.Internal().Guard().Archive == "" {
 		return nil, fmt.Errorf("%s has no setting archive, so it can neither catch up nor stop "+
 			"the old primary: add --archive ARCHIVE. To go on without one, %s", p.path,
@@ -153,7 +153,7 @@ func (p *promotion) claim(ctx context.Context, l *embedded.Ledger) (*embedded.St
 // inheritHalt is for a directory that is about to leave its archive, where its start would have
 // found a halt. It takes one from what is left of that archive, and from the directory of its keys,
 // which may be the old primary or a newer backup.
-func (p *promotion) inheritHalt(ctx context.Context, l *embedded.Ledger) error {
+func (p *promotion) inheritHalt(ctx context.Context, l *node.Ledger) error {
 	if l.Membership().AdminThreshold == 0 {
 		return nil
 	}
@@ -176,7 +176,7 @@ func (p *promotion) inheritHalt(ctx context.Context, l *embedded.Ledger) error {
 
 // leaveArchive prepares the takeover of a directory that cannot claim a tail. The directory stays
 // with an archive that is only a backup, and whose entries it continues.
-func (p *promotion) leaveArchive(ctx context.Context, l *embedded.Ledger) error {
+func (p *promotion) leaveArchive(ctx context.Context, l *node.Ledger) error {
 	dir, guard := l.Directory(), l.Internal().Guard()
 	state := tail.ReadState(vfs.OS{}, p.path)
 	stays := guard.Check(ctx).Continues() && guard.IsOnlyBackup(ctx)
@@ -208,7 +208,7 @@ func (p *promotion) leaveArchive(ctx context.Context, l *embedded.Ledger) error 
 
 // planHold returns the signed mode change that holds the deadlines, or nil if none can be logged.
 func (p *promotion) planHold(
-	ctx context.Context, ledger *embedded.Ledger, o *overdue,
+	ctx context.Context, ledger *node.Ledger, o *overdue,
 ) (*juno.ModeChange, error) {
 	// A hold is logged as a resume, which would end a halt. A halted ledger acts on no deadline.
 	halted, err := isHalted(ctx, ledger)
@@ -227,7 +227,7 @@ func (p *promotion) planHold(
 
 // isHalted reports whether the ledger is halted, according to the directory or to a signed mode
 // change in its archive.
-func isHalted(ctx context.Context, ledger *embedded.Ledger) (bool, error) {
+func isHalted(ctx context.Context, ledger *node.Ledger) (bool, error) {
 	halted, number, err := ledger.Halted(ctx)
 	if err != nil {
 		return false, err
@@ -250,7 +250,7 @@ func (p *promotion) approveHold(members *juno.EpochConfig) (*juno.ModeChange, er
 
 // round archives the first entry of a directory that has stayed with its backup archive. Other
 // directories that read that archive then refuse to start.
-func (p *promotion) round(ctx context.Context, ledger *embedded.Ledger, address string) error {
+func (p *promotion) round(ctx context.Context, ledger *node.Ledger, address string) error {
 	store, err := objects.Open(address, vfs.OS{})
 	if err != nil {
 		return err

@@ -10,9 +10,9 @@ import (
 	"testing"
 
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/archive/storefault"
 	"juno/internal/cli"
-	"juno/internal/storage/storefault"
+	"juno/internal/node"
 	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
@@ -169,7 +169,7 @@ func TestRoundFencesRunningPrimaryWithoutSetting(t *testing.T) {
 	s.must("shell", s.east, "-c", `Open "first"`)
 	s.must("archive", s.east, "--to", s.vault)
 	s.must("restore", s.east, s.west, "--update")
-	east, err := embedded.Open(s.east, embedded.Options{})
+	east, err := node.Open(s.east, node.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,14 +6,14 @@ import (
 	"fmt"
 	"os"
 
+	"juno/internal/admin/bookroot"
+	"juno/internal/admin/revocations"
+	"juno/internal/archive/archivefile"
+	"juno/internal/archive/objects"
+	"juno/internal/archive/tail"
 	"juno/internal/serve/backend"
 	"juno/internal/serve/bookarchive"
-	"juno/internal/serve/bookroot"
-	"juno/internal/serve/revocations"
-	"juno/internal/storage/archivefile"
-	"juno/internal/storage/tail"
-	"juno/objects"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // revokeTokens gives a standby the revocations of its primary. It must precede the promotion, after

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"os"
 
-	"juno/internal/storage/archivefile"
-	"juno/objects"
-	"juno/vfs"
+	"juno/internal/archive/archivefile"
+	"juno/internal/archive/objects"
+	"juno/internal/sys/vfs"
 )
 
 // checkVersions refuses a promotion if the directory's bucket hides or has replaced files, or may

@@ -13,10 +13,10 @@ import (
 	"juno/internal/cli"
 	"juno/internal/query"
 	"juno/internal/serve/backend"
-	"juno/internal/sql/expand"
 	"juno/internal/sql/restate"
 	"juno/internal/sql/ties"
 	"juno/shell"
+	"juno/shell/expand"
 )
 
 // queryFlags are the flags of juno receipt that describe a statement.

@@ -7,10 +7,10 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/admin/successor"
+	"juno/internal/archive/archivefile"
 	"juno/internal/cli"
 	"juno/internal/recovery/salvage"
-	"juno/internal/recovery/successor"
-	"juno/internal/storage/archivefile"
 )
 
 // warnOfArchived warns of entries after head that a recovery would lose. It looks for them in each

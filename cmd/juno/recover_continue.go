@@ -8,10 +8,10 @@ import (
 	"path/filepath"
 
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/admin/successor"
 	"juno/internal/cli"
-	"juno/internal/recovery"
-	"juno/internal/recovery/successor"
+	"juno/internal/directory/recovery"
+	"juno/internal/node"
 )
 
 var continueVerb = cli.Verb{
@@ -65,7 +65,7 @@ func setupContinue(set *flag.FlagSet) cli.Action {
 		}
 		progress := phases{console: c}
 		g, err := successor.Continue(ctx, from, keys, words[1],
-			embedded.Options{Warn: warnTo(c), Progress: progress.of("executing")})
+			node.Options{Warn: warnTo(c), Progress: progress.of("executing")})
 		progress.stop()
 		if err != nil {
 			return explainRestore(c, words[0], words[1], err)

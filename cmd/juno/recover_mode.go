@@ -6,11 +6,11 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/embedded"
+	"juno/internal/admin/restore"
+	"juno/internal/admin/successor"
 	"juno/internal/cli"
-	"juno/internal/recovery"
-	"juno/internal/recovery/restore"
-	"juno/internal/recovery/successor"
+	"juno/internal/directory/recovery"
+	"juno/internal/node"
 )
 
 // recoveryMode holds the flags that decide whether a recovered ledger begins halted, or with its
@@ -48,7 +48,7 @@ func (m *recoveryMode) choose(
 	// refusal is set if deadlines are to be held, but the ledger's rules cannot hold them. It is
 	// kept apart from err, which is only a warning below.
 	var refusal error
-	err = best.Inspect(ctx, m.spare, func(l *embedded.Ledger) (err error) {
+	err = best.Inspect(ctx, m.spare, func(l *node.Ledger) (err error) {
 		if mode.HoldDeadlines {
 			refusal = restore.CheckHold(ctx, l)
 		}

@@ -10,11 +10,11 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/admin/enrol"
+	"juno/internal/admin/successor"
 	"juno/internal/cli"
-	"juno/internal/keys/enrol"
-	"juno/internal/recovery"
+	"juno/internal/directory/recovery"
 	"juno/internal/recovery/salvage"
-	"juno/internal/recovery/successor"
 )
 
 func printSources(c cli.Console, all []*successor.Source) {

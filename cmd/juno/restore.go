@@ -10,11 +10,11 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/db/audit"
-	"juno/embedded"
+	"juno/internal/admin/restore"
+	"juno/internal/admin/unpack"
 	"juno/internal/cli"
-	"juno/internal/recovery/restore"
+	"juno/internal/node"
 	"juno/internal/recovery/salvage"
-	"juno/internal/recovery/unpack"
 	"juno/shell"
 	"juno/snapshot"
 	"juno/verify"
@@ -272,7 +272,7 @@ func restoreOnce(
 	r, progress, inspect := &restored{path: path}, phases{console: c}, o.Inspect
 	o.Import.Progress = func(n uint64) { progress.report("reading", int(n), 0) }
 	o.Import.Open.Progress = progress.of("executing")
-	o.Inspect = func(l *embedded.Ledger) (err error) {
+	o.Inspect = func(l *node.Ledger) (err error) {
 		r.time, r.first = l.Head().Time, l.Internal().FirstState()
 		archive := ""
 		if salvage.KindOf(o.Sources[0]) == salvage.Archive {
@@ -324,7 +324,7 @@ func explainRestore(c cli.Console, source, path string, err error) error {
 		return refuse(c, source, fmt.Errorf("%w. %s", err, unprovenExportAdvice), "text")
 	case errors.Is(err, verify.ErrPin), isUndecided(err):
 		return refuse(c, source, err, "text")
-	case errors.Is(err, embedded.ErrNotProven):
+	case errors.Is(err, node.ErrNotProven):
 		return refuseSource(c, source, err)
 	case errors.Is(err, audit.ErrMemory):
 		return fmt.Errorf("%w; --memory raises that", err)

@@ -11,22 +11,22 @@ import (
 	"time"
 
 	"juno"
-	"juno/archive"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/admin/inventory"
+	"juno/internal/admin/restore"
+	"juno/internal/archive"
+	"juno/internal/archive/archivefile"
+	"juno/internal/archive/tail"
 	"juno/internal/cli"
-	"juno/internal/keys/inventory"
-	"juno/internal/known"
-	"juno/internal/recovery/restore"
+	"juno/internal/directory/lineage"
+	"juno/internal/node"
+	"juno/internal/query/known"
 	"juno/internal/recovery/salvage"
+	"juno/internal/recovery/takeover"
 	"juno/internal/serve/archiver"
 	"juno/internal/serve/backend"
 	"juno/internal/serve/standby"
-	"juno/internal/storage/archivefile"
-	"juno/internal/storage/lineage"
-	"juno/internal/storage/tail"
-	"juno/internal/storage/takeover"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // takeoverPoll is the interval at which a standby checks, between updates, whether it has taken
@@ -265,7 +265,7 @@ func (f *follower) warnOfLogKept() {
 // writeSetting stores the source as the standby's setting archive. It runs inside an update whose
 // source was verified. So a mistyped source never becomes the setting, and a new standby never
 // exists without it.
-func (f *follower) writeSetting(l *embedded.Ledger) error {
+func (f *follower) writeSetting(l *node.Ledger) error {
 	return archiver.WriteSetting(l.Directory(), f.source)
 }
 

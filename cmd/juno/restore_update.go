@@ -10,11 +10,11 @@ import (
 	"juno"
 	"juno/db"
 	"juno/db/audit"
-	"juno/embedded"
+	"juno/internal/admin/unpack"
 	"juno/internal/cli"
+	"juno/internal/node"
 	"juno/internal/recovery/salvage"
-	"juno/internal/recovery/unpack"
-	"juno/internal/storage/takeover"
+	"juno/internal/recovery/takeover"
 	"juno/snapshot"
 	"juno/verify"
 )
@@ -26,7 +26,7 @@ func explainUpdate(c cli.Console, source, path string, err error) error {
 	case unpack.IsFull(err):
 		return fmt.Errorf("%w\n%s is intact, and may lack entries: free space, and repeat the "+
 			"command", err, path)
-	case errors.Is(err, db.ErrDamaged) && !errors.Is(err, embedded.ErrHistoryLost):
+	case errors.Is(err, db.ErrDamaged) && !errors.Is(err, node.ErrHistoryLost):
 		return fmt.Errorf("%w\nthe state of the copy is damaged: delete %s, and repeat the command",
 			err, filepath.Join(path, "state"))
 	case isRefusal(err):
@@ -75,7 +75,7 @@ func checkAbandoned(ctx context.Context, c cli.Console, source, path string, ref
 
 // isRefusal reports whether an update has read its source, and cannot accept the history there.
 func isRefusal(err error) bool {
-	return errors.Is(err, embedded.ErrNotProven) || errors.Is(err, snapshot.ErrCorrupt) ||
+	return errors.Is(err, node.ErrNotProven) || errors.Is(err, snapshot.ErrCorrupt) ||
 		errors.Is(err, verify.ErrPin) || errors.Is(err, juno.ErrNewer) || isUndecided(err) ||
 		errors.As(err, new(*abandonedError))
 }

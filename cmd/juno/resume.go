@@ -10,10 +10,10 @@ import (
 	"juno"
 	"juno/client"
 	"juno/datadir"
+	"juno/internal/admin/cosign"
 	"juno/internal/cli"
-	"juno/internal/keys/cosign"
+	"juno/internal/recovery/takeover"
 	"juno/internal/serve/backend"
-	"juno/internal/storage/takeover"
 )
 
 var resumeVerb = cli.Verb{

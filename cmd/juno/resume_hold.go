@@ -6,7 +6,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // A plain juno resume lets a copy take over, and may hold its deadlines. If the same command also

@@ -9,7 +9,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/recovery/salvage"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 	"juno/wal"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"juno"
 	"juno/client"
-	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/node"
 	"juno/internal/recovery/salvage"
 	"juno/internal/serve/backend"
 )
@@ -54,10 +54,10 @@ func (s source) with(ctx context.Context, c cli.Console, use func(*backend.Sessi
 		if s.name != "" {
 			return cli.Usagef("--as: %v", refusal)
 		}
-		read := func(l *embedded.Ledger) error {
+		read := func(l *node.Ledger) error {
 			return use(backend.NewLocal(l).ReadingSession(name, refusal))
 		}
-		return withHistory(ctx, c, s.path, embedded.ImportOptions{}, read)
+		return withHistory(ctx, c, s.path, node.ImportOptions{}, read)
 	}
 	d, err := backend.OpenSession(backendOptions(c), s.path, s.name)
 	if err != nil {

@@ -10,8 +10,8 @@ import (
 
 	"juno"
 	"juno/internal/cli"
-	"juno/internal/command/transaction"
 	"juno/internal/serve/backend"
+	"juno/internal/write/transaction"
 	"juno/shell"
 	"juno/wal"
 )

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/embedded"
+	"juno/internal/node"
 	"juno/internal/test/testenv"
 )
 
@@ -32,7 +32,7 @@ func (s site) createShortened(vault string) {
 // shorten sends the texts, and then pays until the log of books has dropped the entry after index.
 func (s site) shorten(vault string, index juno.Index, texts []string) {
 	for dropped := juno.Index(0); dropped <= index; texts = nil {
-		l, err := embedded.Open(s.path("books"), embedded.Options{SegmentBytes: 4 << 10})
+		l, err := node.Open(s.path("books"), node.Options{SegmentBytes: 4 << 10})
 		s.must(err)
 		bank, err := l.Client("bank")
 		s.must(err)
@@ -135,7 +135,7 @@ func TestStateThatIsOlderThanAShortenedLog(t *testing.T) {
 	s.createShortened("")
 	s.run("backup", "books", "monday")
 	s.run("status", "monday")
-	l, err := embedded.Open(s.path("books"), embedded.Options{})
+	l, err := node.Open(s.path("books"), node.Options{})
 	s.must(err)
 	head := l.Head().Index
 	s.must(l.Close())

@@ -8,11 +8,11 @@ import (
 	"regexp"
 	"strings"
 
+	"juno/internal/admin/cosign"
+	"juno/internal/admin/enrol"
 	"juno/internal/cli"
-	"juno/internal/keys/cosign"
-	"juno/internal/keys/enrol"
 	"juno/internal/serve/backend"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // signing holds the flags with which administrators sign a change.

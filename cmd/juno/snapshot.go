@@ -9,8 +9,8 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/node"
 	"juno/internal/serve/backend"
 	"juno/shell"
 )
@@ -86,7 +86,7 @@ func setupPrune(set *flag.FlagSet) cli.Action {
 }
 
 func setupExportLedger(set *flag.FlagSet) cli.Action {
-	var r embedded.ExportRequest
+	var r node.ExportRequest
 	set.BoolVar(&r.Whole, "whole", false, "export the whole history, from the first entry")
 	set.BoolVar(&r.WithSnapshot, "with-snapshot", false,
 		"with --whole, attach a snapshot for a quick restore")
@@ -124,7 +124,7 @@ func listSnapshots(c cli.Console, path string) error {
 	if err != nil {
 		return err
 	}
-	all, err := embedded.Snapshots(dir)
+	all, err := node.Snapshots(dir)
 	if err != nil {
 		return err
 	}
@@ -146,7 +146,7 @@ func pruneSnapshots(c cli.Console, path string, keep int) error {
 	if err != nil {
 		return err
 	}
-	if err := embedded.PruneSnapshots(dir, keep); err != nil {
+	if err := node.PruneSnapshots(dir, keep); err != nil {
 		return err
 	}
 	// Only a terminal gets the heading, because scripts expect one snapshot on each line.
@@ -157,7 +157,7 @@ func pruneSnapshots(c cli.Console, path string, keep int) error {
 }
 
 func exportLedger(
-	ctx context.Context, c cli.Console, path, file string, r embedded.ExportRequest,
+	ctx context.Context, c cli.Console, path, file string, r node.ExportRequest,
 ) (err error) {
 	ledger, err := openBooksShowing(c, path)
 	if err != nil {
@@ -190,7 +190,7 @@ func exportLedger(
 }
 
 func printExport(
-	c cli.Console, w io.Writer, file string, r embedded.ExportRequest, info embedded.ExportInfo,
+	c cli.Console, w io.Writer, file string, r node.ExportRequest, info node.ExportInfo,
 ) {
 	what := fmt.Sprintf("entries %d to %d", info.From, info.To-1)
 	if info.To <= info.From {

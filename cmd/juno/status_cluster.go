@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
+	"juno/internal/admin/diagnosis"
 	"juno/internal/cli"
-	"juno/internal/health/diagnosis"
 	"juno/internal/serve/backend"
 )
 

@@ -9,8 +9,8 @@ import (
 	"text/tabwriter"
 
 	"juno"
+	"juno/internal/admin/diagnosis"
 	"juno/internal/cli"
-	"juno/internal/health/diagnosis"
 )
 
 // statusFormats maps each value of --format to the function that prints a cluster's status.

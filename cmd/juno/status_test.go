@@ -16,12 +16,12 @@ import (
 	"juno/client"
 	"juno/cluster"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/admin/diagnosis"
 	"juno/internal/cli"
-	"juno/internal/health/diagnosis"
+	"juno/internal/node"
+	"juno/internal/sys/vfs"
 	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
-	"juno/vfs"
 )
 
 // write commits a command, and waits until every running node has executed it.
@@ -149,7 +149,7 @@ func TestStoppedLogIsAnOutage(t *testing.T) {
 		}
 		return nil
 	})
-	ledger, err := embedded.Open(path, embedded.Options{FS: disk})
+	ledger, err := node.Open(path, node.Options{FS: disk})
 	if err != nil {
 		t.Fatal(err)
 	}

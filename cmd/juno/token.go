@@ -9,10 +9,10 @@ import (
 	"io"
 	"os"
 
-	"juno/gateway"
-	"juno/internal/access/manage"
 	"juno/internal/cli"
-	"juno/postgres"
+	"juno/internal/command/manage"
+	"juno/internal/serve/gateway"
+	"juno/internal/serve/postgres"
 )
 
 var tokenVerb = cli.Verb{

@@ -9,14 +9,14 @@ import (
 	"path/filepath"
 
 	"juno/datadir"
+	"juno/internal/admin/bookroot"
+	"juno/internal/admin/revocations"
+	"juno/internal/archive/objects"
 	"juno/internal/cli"
+	"juno/internal/recovery/takeover"
 	"juno/internal/serve/backend"
 	"juno/internal/serve/bookarchive"
-	"juno/internal/serve/bookroot"
-	"juno/internal/serve/revocations"
-	"juno/internal/storage/takeover"
-	"juno/objects"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // revocation is one run of juno token NAME revoke. Unlike an editor, it can wait for the archive.

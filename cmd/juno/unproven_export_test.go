@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/node"
 	"juno/snapshot"
 )
 
@@ -71,11 +71,11 @@ func TestUnprovenExportForged(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer f.Close()
-	info, err := embedded.ImportFrom(t.Context(), filepath.Join(top, "imported"),
-		embedded.ImportOptions{TrustState: true}, func(to snapshot.Receiver) error {
+	info, err := node.ImportFrom(t.Context(), filepath.Join(top, "imported"),
+		node.ImportOptions{TrustState: true}, func(to snapshot.Receiver) error {
 			return snapshot.Import(t.Context(), f, forgedSigner{to}, nil)
 		})
-	if !errors.Is(err, embedded.ErrNotProven) {
+	if !errors.Is(err, node.ErrNotProven) {
 		t.Fatalf("got %v", err)
 	}
 	if first := info.Verdict.Findings[0]; first.OK || first.Expected != "the signature of node1" {

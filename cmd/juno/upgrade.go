@@ -9,9 +9,9 @@ import (
 
 	"juno"
 	"juno/client"
-	"juno/embedded"
+	"juno/internal/admin/cosign"
 	"juno/internal/cli"
-	"juno/internal/keys/cosign"
+	"juno/internal/node"
 	"juno/internal/serve/backend"
 )
 
@@ -114,7 +114,7 @@ func isCurrentCopy(ctx context.Context, c cli.Console, path string) (bool, error
 // proposeUpgrade signs a change with the node's key, submits it, and returns the index of its
 // entry.
 func proposeUpgrade(
-	ctx context.Context, ledger *embedded.Ledger, change juno.ModeChange,
+	ctx context.Context, ledger *node.Ledger, change juno.ModeChange,
 ) (juno.Index, error) {
 	key, err := ledger.Directory().NodeKey()
 	if err != nil {
@@ -131,7 +131,7 @@ func proposeUpgrade(
 // finishUpgrade submits the change repeatedly, each time with a higher number, until the upgrade is
 // complete. An upgrade may take several steps, and each entry performs one. In a ledger that is in
 // use, the ordinary writes perform these steps.
-func finishUpgrade(ctx context.Context, ledger *embedded.Ledger, change juno.ModeChange) error {
+func finishUpgrade(ctx context.Context, ledger *node.Ledger, change juno.ModeChange) error {
 	for {
 		rows, err := ledger.Query(ctx,
 			juno.Query{Text: "SELECT 1 FROM settings WHERE name = 'upgrading'"})

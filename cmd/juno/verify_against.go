@@ -8,13 +8,13 @@ import (
 	"sync"
 
 	"juno"
-	"juno/embedded"
+	"juno/internal/admin/unpack"
 	"juno/internal/cli"
-	"juno/internal/known"
+	"juno/internal/directory/lineage"
+	"juno/internal/node"
+	"juno/internal/query/known"
 	"juno/internal/recovery/salvage"
-	"juno/internal/recovery/unpack"
 	"juno/internal/serve/backend"
-	"juno/internal/storage/lineage"
 	"juno/verify"
 	"juno/verify/files"
 )
@@ -52,7 +52,7 @@ func (r requirements) checkKnown(shared error, own func(juno.Pos) error) (first 
 // to that entry.
 type otherLedger struct {
 	path   string
-	ledger *embedded.Ledger
+	ledger *node.Ledger
 	// start and head are the bounds of the verified part of its log.
 	start, head juno.Index
 	// known has the entries of --known that were found in it.
@@ -201,8 +201,8 @@ func (v *verifyCall) withAgainst(
 	if err != nil {
 		return err
 	}
-	o := embedded.ImportOptions{Pinned: verdict.Ledger, StateBytesMax: v.memory()}
-	return withHistory(ctx, c, path, o, func(ledger *embedded.Ledger) error {
+	o := node.ImportOptions{Pinned: verdict.Ledger, StateBytesMax: v.memory()}
+	return withHistory(ctx, c, path, o, func(ledger *node.Ledger) error {
 		other := &otherLedger{
 			path: path, ledger: ledger, start: min(verdict.Start.Index, ledger.Dropped()),
 			// An entry after the verified ones may never be committed.
@@ -239,8 +239,8 @@ func (v *verifyCall) kindOfAgainst(ctx context.Context) (pathKind, error) {
 // help of the archive of its settings. It returns nil if there is no archive. The directory's own
 // state/ cannot be used instead, because its rows from before the snapshot are not verified.
 func withArchived(
-	ctx context.Context, c cli.Console, shortened *embedded.Ledger, o embedded.ImportOptions,
-) (_ *embedded.Ledger, done func() error, _ error) {
+	ctx context.Context, c cli.Console, shortened *node.Ledger, o node.ImportOptions,
+) (_ *node.Ledger, done func() error, _ error) {
 	g := shortened.Internal().Guard()
 	source, err := salvage.Open(ctx, g.Dir, g.Ledger, warnTo(c))
 	if err != nil || g.Archive == "" {

@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"io"
 
+	"juno/internal/archive/statecopy"
 	"juno/internal/cli"
 	"juno/internal/serve/backend"
-	"juno/internal/storage/statecopy"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // This file has the checks of juno verify for the history that a directory's log has dropped.

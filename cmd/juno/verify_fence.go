@@ -5,7 +5,7 @@ import (
 	"errors"
 
 	"juno/internal/cli"
-	"juno/internal/storage/takeover"
+	"juno/internal/recovery/takeover"
 	"juno/verify"
 )
 

@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/admin/enrol"
 	"juno/internal/cli"
-	"juno/internal/keys/enrol"
 	"juno/verify"
 )
 

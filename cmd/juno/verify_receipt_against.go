@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/books/diff"
 	"juno/internal/cli"
-	"juno/internal/known"
 	"juno/internal/query"
-	"juno/internal/query/diff"
+	"juno/internal/query/known"
 	"juno/internal/sql/ties"
 	"juno/verify"
 )

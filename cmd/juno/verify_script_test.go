@@ -11,7 +11,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/db"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 	"juno/wal"
 )
 

@@ -7,11 +7,11 @@ import (
 
 	"juno/datadir"
 	"juno/internal/cli"
+	"juno/internal/node/witness"
+	"juno/internal/sys/vfs"
 	"juno/internal/text/textfile"
 	"juno/verify"
 	"juno/verify/files"
-	"juno/vfs"
-	"juno/witness"
 )
 
 // witnessFlags holds the flags of juno verify that require the cosignatures of witnesses. A witness

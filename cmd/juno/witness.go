@@ -12,13 +12,13 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/node"
+	"juno/internal/node/witness"
 	"juno/internal/serve"
 	"juno/internal/serve/service"
+	"juno/internal/sys/vfs"
 	"juno/verify"
-	"juno/vfs"
-	"juno/witness"
 )
 
 var witnessVerb = cli.Verb{
@@ -213,7 +213,7 @@ func askWitnesses(ctx context.Context, c cli.Console, words []string) (err error
 
 // keepWitnessed asks the witnesses of a ledger for cosignatures in the background, until ctx ends
 // or stop is called.
-func keepWitnessed(ctx context.Context, c cli.Console, ledger *embedded.Ledger) (stop func()) {
+func keepWitnessed(ctx context.Context, c cli.Console, ledger *node.Ledger) (stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
 	done := make(chan struct{})
 	go func() {

@@ -8,9 +8,9 @@ import (
 	"slices"
 
 	"juno"
+	"juno/db/executor"
 	"juno/db/state"
-	"juno/internal/storage/executor"
-	"juno/internal/storage/headers"
+	"juno/internal/command/headers"
 	"juno/internal/sys/shabatch"
 	"juno/verify"
 )

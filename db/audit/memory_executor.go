@@ -5,8 +5,8 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/db/executor"
 	"juno/db/state"
-	"juno/internal/storage/executor"
 )
 
 // memoryExecutor executes entries on a Memory, for an audit that was given no executor. It runs the

@@ -8,8 +8,8 @@ import (
 	"slices"
 
 	"juno"
+	"juno/db/executor"
 	"juno/db/state"
-	"juno/internal/storage/executor"
 )
 
 // CheckState is the name of the check of state hashes.

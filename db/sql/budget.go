@@ -3,7 +3,7 @@ package sql
 import (
 	"context"
 
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 )
 
 // The memory that a statement keeps, in SQLite and in Go, counts against three limits: the

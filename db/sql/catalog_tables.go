@@ -6,9 +6,9 @@ import (
 
 	"juno/db/internal/execute"
 	"juno/internal/sql/pgcatalog"
+	"juno/internal/sql/pgsystem"
 	"juno/internal/sql/schema"
 	"juno/internal/sql/types"
-	"juno/postgres/system"
 )
 
 // The relations of PostgreSQL's catalog are rows in memory. A statement finds them in the session
@@ -26,7 +26,7 @@ func servesCatalog(s Source) bool {
 // relations describes the relations of the catalog, by name.
 var relations = sync.OnceValue(func() map[string]*execute.Table {
 	all := map[string]*execute.Table{}
-	for _, declared := range system.Relations() {
+	for _, declared := range pgsystem.Relations() {
 		relation := schema.Relation(declared.Schema, declared.Name)
 		t := &execute.Table{Handle: relation, Position: -1}
 		for _, c := range relation.Columns {

@@ -10,7 +10,7 @@ import (
 
 	"juno"
 	"juno/db/internal/vector"
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 )
 
 func TestWhenColumnsAreUsed(t *testing.T) {

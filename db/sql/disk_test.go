@@ -15,8 +15,8 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/access/budget"
 	"juno/internal/sql/heap"
-	"juno/internal/sys/budget"
 	"juno/internal/test/testenv"
 )
 

@@ -11,12 +11,12 @@ import (
 
 	"juno"
 	"juno/db/internal/vector"
+	"juno/internal/access/budget"
 	"juno/internal/access/scope"
 	"juno/internal/query"
-	"juno/internal/query/substitute"
 	"juno/internal/sql/heap"
 	"juno/internal/sql/resolve"
-	"juno/internal/sys/budget"
+	"juno/internal/sql/substitute"
 	"juno/internal/sys/workers"
 )
 

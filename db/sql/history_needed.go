@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
 )
 
 // A source that begins with a snapshot shows some rows otherwise than one with the whole history,

@@ -5,7 +5,7 @@ import (
 	"context"
 	"time"
 
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 )
 
 // lane bounds how many statements compute at once. A statement takes a slot of its client first and

@@ -8,9 +8,9 @@ import (
 	"modernc.org/libc"
 	lite "modernc.org/sqlite/lib"
 
+	"juno/internal/access/budget"
 	"juno/internal/sql/heap"
 	"juno/internal/sql/types"
-	"juno/internal/sys/budget"
 )
 
 // This file and lite_clock.go call SQLite, whose C is translated to Go: its memory is not Go's, its

@@ -3,7 +3,7 @@ package sql
 import (
 	"context"
 
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 )
 
 // meter counts the memory of planning one statement, and ends the planning when memory is refused

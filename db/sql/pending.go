@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"juno"
+	"juno/internal/access/budget"
 	"juno/internal/query"
-	"juno/internal/sys/budget"
 )
 
 // A query may carry the uncommitted writes of a transaction (package query). They are read as

@@ -6,7 +6,7 @@ import (
 
 	"juno"
 	"juno/internal/query"
-	"juno/internal/query/substitute"
+	"juno/internal/sql/substitute"
 )
 
 // A running node appends an entry when the deadline of a pending entry passes, to expire or capture

@@ -4,9 +4,9 @@ import (
 	"context"
 
 	"juno"
+	"juno/internal/access/budget"
 	"juno/internal/access/scope"
 	"juno/internal/query"
-	"juno/internal/sys/budget"
 )
 
 // reportCellBytes is what a cell of a query.Report takes besides its text.

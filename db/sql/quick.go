@@ -8,8 +8,8 @@ import (
 	"unsafe"
 
 	"juno"
+	"juno/internal/access/budget"
 	"juno/internal/query"
-	"juno/internal/sys/budget"
 )
 
 // A few slow statements must not keep everybody from reading one account. Neither the text of a

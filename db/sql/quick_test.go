@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 )
 
 // occupy takes all slots of an engine with statements that take long for their first row.

@@ -11,7 +11,7 @@ import (
 
 	"juno"
 	"juno/internal/sql/numbers"
-	"juno/internal/sql/oracle"
+	"juno/internal/test/oracle"
 	"juno/internal/test/reference"
 	"juno/internal/test/testenv"
 )

@@ -7,7 +7,7 @@ import (
 	"testing/synctest"
 
 	"juno"
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 )
 
 // TestRestartWaitsForAnOpenAnswer: a statement that lacks only the memory of an open answer runs

@@ -8,10 +8,10 @@ import (
 
 	"juno"
 	"juno/db/internal/vector"
+	"juno/internal/access/optional"
 	"juno/internal/query"
 	"juno/internal/sql/pgcatalog"
 	"juno/internal/sql/types"
-	"juno/internal/sys/optional"
 )
 
 // refuse returns the error of an invalid argument, without a position in the statement's text.

@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"juno/db/internal/books"
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 )
 
 // The reports by accounting date. They are functions that take AS OF. Most of them are computed in

@@ -6,7 +6,7 @@ import (
 
 	"juno"
 	"juno/db/internal/books"
-	"juno/internal/books/imports"
+	"juno/internal/command/imports"
 	"juno/internal/command/journal"
 )
 

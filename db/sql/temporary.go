@@ -4,7 +4,7 @@ import (
 	"errors"
 
 	"juno/db/internal/execute"
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 )
 
 // quotaBytes is how much of the disk's quota a temporary file takes at once.

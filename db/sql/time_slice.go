@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 )
 
 // Statements share the slots of a lane in time slices. Equal reports therefore end together, and

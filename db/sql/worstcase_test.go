@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/access/budget"
 	"juno/internal/sql/parse"
 	"juno/internal/sql/resolve"
-	"juno/internal/sys/budget"
 	"juno/internal/test/testenv"
 	"juno/internal/test/worstcase"
 )

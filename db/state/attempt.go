@@ -4,8 +4,8 @@ import (
 	"iter"
 
 	"juno"
+	"juno/db/effects"
 	"juno/db/internal/decoded"
-	"juno/internal/command/effects"
 )
 
 // batchKeeper is a View that takes the effects of an atomic batch while Decide executes it. If the

@@ -1,7 +1,7 @@
 package state
 
 import (
-	"juno/internal/command/effects"
+	"juno/db/effects"
 	"juno/internal/command/journal"
 )
 

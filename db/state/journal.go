@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"juno"
+	"juno/db/effects"
 	"juno/db/hopper"
-	"juno/internal/command/effects"
 	"juno/internal/command/journal"
 )
 

@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"juno"
+	"juno/db/effects"
 	"juno/db/hopper"
 	"juno/internal/command/cost"
-	"juno/internal/command/effects"
 	"juno/internal/command/journal"
 )
 

@@ -2,8 +2,8 @@ package state
 
 import (
 	"juno"
+	"juno/db/effects"
 	"juno/db/hopper"
-	"juno/internal/command/effects"
 	"juno/internal/command/journal"
 )
 

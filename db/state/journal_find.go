@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"juno"
+	"juno/db/effects"
 	"juno/internal/command/cost"
-	"juno/internal/command/effects"
 	"juno/internal/command/journal"
 )
 

@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"juno"
-	"juno/internal/command/effects"
+	"juno/db/effects"
 	"juno/internal/command/journal"
 )
 

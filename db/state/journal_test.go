@@ -14,9 +14,9 @@ import (
 	"pgregory.net/rapid"
 
 	"juno"
+	"juno/db/effects"
 	"juno/db/hopper"
 	"juno/internal/command/deal"
-	"juno/internal/command/effects"
 	"juno/internal/command/journal"
 	"juno/internal/test/testenv"
 )

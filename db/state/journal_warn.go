@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"strings"
 
-	"juno/internal/command/effects"
+	"juno/db/effects"
 	"juno/internal/command/journal"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/command/effects"
+	"juno/db/effects"
 )
 
 // tester is a *testing.T, *testing.B or *rapid.T.

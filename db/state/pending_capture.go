@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/command/effects"
+	"juno/db/effects"
 	"juno/internal/command/journal"
 )
 

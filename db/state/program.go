@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"juno"
+	"juno/db/effects"
 	"juno/db/hopper"
-	"juno/internal/command/effects"
 )
 
 // ParamContracts is the parameter that holds the rules version of a ledger. Until it is set, the

@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"juno"
+	"juno/db/effects"
 	"juno/db/hopper"
 	"juno/internal/access/scope"
-	"juno/internal/command/effects"
 	"juno/internal/command/journal"
 	"juno/internal/command/payment"
 )

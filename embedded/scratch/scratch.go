@@ -12,7 +12,7 @@ import (
 	"juno"
 	"juno/client/api"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/node"
 )
 
 // clockClient signs the entries that record the time, so that they use no request number or quota
@@ -21,7 +21,7 @@ const clockClient = "scratch-clock"
 
 // Ledger is an embedded ledger in a temporary directory. It is safe for concurrent use.
 type Ledger struct {
-	*embedded.Ledger
+	*node.Ledger
 	now atomic.Int64 // in milliseconds
 }
 
@@ -44,7 +44,7 @@ func Start(clients ...string) (*Ledger, error) {
 	if err == nil {
 		// The environment may have the settings of a real ledger, such as its archive.
 		noSettings := func(string) (string, bool) { return "", false }
-		l.Ledger, err = embedded.Open(path, embedded.Options{Clock: clock, Lookup: noSettings})
+		l.Ledger, err = node.Open(path, node.Options{Clock: clock, Lookup: noSettings})
 	}
 	if err != nil {
 		return nil, errors.Join(err, os.RemoveAll(path))

@@ -11,7 +11,7 @@ import (
 	"github.com/cometbft/cometbft/p2p"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // acquaintances records which of the peers that config.toml names have proven to be members, and

@@ -11,7 +11,7 @@ import (
 	abci "github.com/cometbft/cometbft/abci/types"
 
 	"juno"
-	"juno/embedded"
+	"juno/internal/node"
 )
 
 // application is the ledger as CometBFT's ABCI application.
@@ -22,7 +22,7 @@ import (
 // the block's entries in the log, and responds as before.
 type application struct {
 	abci.BaseApplication
-	options *embedded.EngineOptions
+	options *node.EngineOptions
 	chain   *beginning
 	// failed is called with an error that stops the node.
 	failed func(error)

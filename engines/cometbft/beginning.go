@@ -15,8 +15,8 @@ import (
 
 	"juno"
 	"juno/db/state"
-	"juno/embedded"
-	"juno/vfs"
+	"juno/internal/node"
+	"juno/internal/sys/vfs"
 )
 
 // beginning describes the start of a ledger's chain of blocks. If the ledger was on CometBFT from
@@ -150,7 +150,7 @@ func genesisPath(home string) string {
 
 // check verifies that the log of a ledger that has moved contains the origin's last entry, and that
 // the next entry comes from a block.
-func (b *beginning) check(o *embedded.EngineOptions) error {
+func (b *beginning) check(o *node.EngineOptions) error {
 	if last := o.Prefix.Last(); b.last.Index == 0 || last == 0 || o.Log.First() > b.last.Index+1 {
 		// The ledger did not move, or the node is waiting for a state, or has installed a later
 		// one.

@@ -11,7 +11,7 @@ import (
 
 	"juno"
 	"juno/cluster"
-	"juno/embedded"
+	"juno/internal/node"
 )
 
 // decided is a block, and what the application has to say of it whenever it is asked.
@@ -24,7 +24,7 @@ type decided struct {
 // spy calls at between any two steps of an application.
 type spy struct{ at func() }
 
-func (s *spy) hook(o *embedded.EngineOptions) {
+func (s *spy) hook(o *node.EngineOptions) {
 	o.Log, o.Machine = spyLog{o.Log, s}, spyMachine{o.Machine, s}
 }
 
@@ -113,7 +113,7 @@ func (d *driven) follow(blocks []decided) {
 func record(t *testing.T, path string) []decided {
 	t.Helper()
 	said := newJournal()
-	own, err := embedded.Open(path, embedded.Options{Answer: said.add})
+	own, err := node.Open(path, node.Options{Answer: said.add})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -219,7 +219,7 @@ func TestEmptyBlocks(t *testing.T) {
 	if err := d.Close(); err != nil {
 		t.Fatal(err)
 	}
-	d = drive(t, path, func(*embedded.EngineOptions) {})
+	d = drive(t, path, func(*node.EngineOptions) {})
 	defer d.Close()
 	d.node.committed.path = filepath.Join(path, "executed")
 	info, err := d.node.Info(t.Context(), nil)

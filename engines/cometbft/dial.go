@@ -15,7 +15,7 @@ import (
 	"github.com/cometbft/cometbft/p2p"
 
 	"juno"
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
 )
 
 // silentConnectionMax is how long a CometBFT connection may be idle, while its member sends no

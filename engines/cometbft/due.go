@@ -11,8 +11,8 @@ import (
 	"github.com/cometbft/cometbft/types"
 
 	"juno"
+	"juno/internal/access/optional"
 	"juno/internal/command/cost"
-	"juno/internal/sys/optional"
 )
 
 // This file makes deadlines pass. If pending entries are due at a block's time, the proposer begins

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
 	"juno/internal/sys/transit"
 )
 

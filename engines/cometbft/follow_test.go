@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/embedded"
+	"juno/internal/node"
 )
 
 // An observer without a peer gets all blocks from one answer, and none without a valid commit.
@@ -26,7 +26,7 @@ func TestObserverFollows(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	follows, observer := runAlone(t, copied, func(o *embedded.EngineOptions) {
+	follows, observer := runAlone(t, copied, func(o *node.EngineOptions) {
 		o.ID, o.Key, o.Keys = 2, juno.NewPrivateKey([juno.SeedBytes]byte{2}), nil
 	})
 	state, err := observer.stores.Load().states.Load()

@@ -7,7 +7,7 @@ import (
 	"os"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // heights records in a file up to which block CometBFT has everything on its own disk. Empty blocks

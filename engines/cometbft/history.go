@@ -12,10 +12,10 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/datadir"
-	"juno/embedded"
-	"juno/internal/recovery/restore"
-	"juno/internal/storage/walport"
-	"juno/vfs"
+	"juno/internal/admin/restore"
+	"juno/internal/directory/walport"
+	"juno/internal/node"
+	"juno/internal/sys/vfs"
 	"juno/wal"
 )
 
@@ -97,9 +97,9 @@ func (n *Node) fetchHistory(head juno.Pos) (*wal.Log, error) {
 		return nil, err
 	}
 	_, err := restore.Run(n.life, path, restore.Options{
-		Cluster: source, Import: embedded.ImportOptions{Pinned: n.options.Cluster},
+		Cluster: source, Import: node.ImportOptions{Pinned: n.options.Cluster},
 		Warn:    func(text string) { n.log.Warn(text) },
-		Inspect: func(*embedded.Ledger) error { return nil },
+		Inspect: func(*node.Ledger) error { return nil },
 	})
 	if err != nil {
 		return nil, err

@@ -11,7 +11,7 @@ import (
 	"juno/client"
 	"juno/cluster"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/node"
 	"juno/internal/test/testcluster"
 	"juno/verify/files"
 )
@@ -42,7 +42,7 @@ func TestInterruptedHistory(t *testing.T) {
 	dir, err := datadir.Open(testcluster.Create(t, 1, o)[0])
 	check(err, dir.SetEngine(Name))
 	lines := cluster.NewSwitch()
-	link := func(o *embedded.EngineOptions) { o.Connect = lines.Connect }
+	link := func(o *node.EngineOptions) { o.Connect = lines.Connect }
 	l, first := runAlone(t, dir.Path, link, `_interval = "5s"`, `_interval = "200ms"`)
 
 	path := filepath.Join(t.TempDir(), "node2")
@@ -65,7 +65,7 @@ func TestInterruptedHistory(t *testing.T) {
 	offered(t, first)
 
 	join := []string{"enable = false\n\n# RPC", "enable = true\n\n# RPC"}
-	failing, _ := runAlone(t, path, func(o *embedded.EngineOptions) {
+	failing, _ := runAlone(t, path, func(o *node.EngineOptions) {
 		o.Connect, o.Log = lines.Connect, shortLog{o.Log}
 	}, join...)
 	testcluster.Await(t, "the failure", func() bool { return failing.Err() != nil })
@@ -74,7 +74,7 @@ func TestInterruptedHistory(t *testing.T) {
 	}
 	joined, second := runAlone(t, path, link, join...)
 	testcluster.Await(t, "blocks", func() bool { return second.comet.BlockStore().Base() > 1 })
-	_, err = testcluster.Settle(t.Context(), []*embedded.Ledger{l, joined}, testcluster.ProgressOf)
+	_, err = testcluster.Settle(t.Context(), []*node.Ledger{l, joined}, testcluster.ProgressOf)
 	if got := joined.FirstEntry(); got != 1 {
 		t.Errorf("the history begins with entry %d", got)
 	}

@@ -19,7 +19,7 @@ import (
 	"github.com/spf13/viper"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // HomeName is the name of the folder with CometBFT's files, in a node's directory.

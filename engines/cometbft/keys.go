@@ -9,7 +9,7 @@ import (
 	cmtproto "github.com/cometbft/cometbft/proto/tendermint/types"
 
 	"juno"
-	"juno/embedded"
+	"juno/internal/node"
 )
 
 // nodeKeys are the secret keys of a node: the one in force, and others that were or will be.
@@ -21,7 +21,7 @@ type nodeKeys struct {
 	all []juno.PrivateKey // the newest first
 }
 
-func newNodeKeys(o *embedded.EngineOptions) *nodeKeys {
+func newNodeKeys(o *node.EngineOptions) *nodeKeys {
 	k := &nodeKeys{find: o.FindKey, all: append([]juno.PrivateKey{o.Key}, o.Keys...)}
 	slices.Reverse(k.all)
 	return k

@@ -6,7 +6,7 @@ import (
 
 	"github.com/cometbft/cometbft/libs/log"
 
-	"juno/internal/health/statecheck"
+	"juno/cluster/statecheck"
 )
 
 // logger passes CometBFT's log on. Its informational lines, which come with every block, are logged

@@ -19,8 +19,8 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/cluster/consensus"
-	"juno/embedded"
-	"juno/internal/health"
+	"juno/internal/node"
+	"juno/internal/node/health"
 )
 
 // The *prefix* is a state.Prefix: the keys, membership and request numbers at the end of the log,
@@ -111,7 +111,7 @@ type Node struct {
 	stopped atomic.Bool
 }
 
-var _ embedded.Node = (*Node)(nil)
+var _ node.Node = (*Node)(nil)
 
 // Submit implements embedded.Node. A proposal that cannot get into the log ends at once.
 func (n *Node) Submit(p *cluster.Proposal) (*cluster.Ticket, error) {

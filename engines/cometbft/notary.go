@@ -12,7 +12,7 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/cluster/consensus"
-	"juno/embedded"
+	"juno/internal/node"
 	"juno/verify"
 )
 
@@ -24,7 +24,7 @@ import (
 // exception is the last entry of an epoch, which needs a certificate of its own, and is voted for
 // until it has one.
 type notary struct {
-	options *embedded.EngineOptions
+	options *node.EngineOptions
 	keys    *nodeKeys
 	// writing is held while the log is written: entries and records come from two goroutines.
 	writing *sync.Mutex
@@ -98,7 +98,7 @@ const (
 )
 
 func newNotary(
-	o *embedded.EngineOptions, g *juno.Genesis, keys *nodeKeys, writing *sync.Mutex,
+	o *node.EngineOptions, g *juno.Genesis, keys *nodeKeys, writing *sync.Mutex,
 	failed func(error),
 ) (*notary, error) {
 	n := &notary{
@@ -253,7 +253,7 @@ func (n *notary) others() *juno.EpochConfig {
 }
 
 // newestOf returns the membership of the log, or a newer one that the directory has proof of.
-func newestOf(o *embedded.EngineOptions, logged *juno.EpochConfig) *juno.EpochConfig {
+func newestOf(o *node.EngineOptions, logged *juno.EpochConfig) *juno.EpochConfig {
 	if o.Known != nil && o.Known.Epoch > logged.Epoch {
 		return o.Known
 	}

@@ -5,7 +5,7 @@ import (
 
 	"juno"
 	"juno/cluster"
-	"juno/embedded"
+	"juno/internal/node"
 )
 
 // installedLog is a log that begins after a state which was fetched from other nodes.
@@ -29,7 +29,7 @@ func (c *countingTransport) Send(juno.NodeID, cluster.Lane, []byte) bool {
 func TestNodeWithoutACertificateSendsNoHelp(t *testing.T) {
 	transport := &countingTransport{}
 	n := &notary{
-		options:   &embedded.EngineOptions{Config: cluster.Config{Log: installedLog{}}},
+		options:   &node.EngineOptions{Config: cluster.Config{Log: installedLog{}}},
 		transport: transport,
 	}
 	n.help(2, 0, 5)

@@ -11,9 +11,9 @@ import (
 	"juno"
 	"juno/cluster/consensus"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/node"
+	"juno/internal/sys/vfs"
 	"juno/verify/files"
-	"juno/vfs"
 	"juno/wal"
 )
 
@@ -146,7 +146,7 @@ func (o *Origin) readLog(dir *datadir.Directory) error {
 
 // readState computes the state after the last entry.
 func (o *Origin) readState(ctx context.Context, path string) (err error) {
-	l, err := embedded.OpenReader(path, embedded.Options{})
+	l, err := node.OpenReader(path, node.Options{})
 	if err != nil {
 		return err
 	}

@@ -14,7 +14,7 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/node"
 	"juno/verify"
 	"juno/verify/files"
 )
@@ -24,7 +24,7 @@ type republic struct {
 	t      *testing.T
 	home   *datadir.Directory
 	places []datadir.Place
-	nodes  []*embedded.Ledger
+	nodes  []*node.Ledger
 }
 
 func newRepublic(t *testing.T) *republic {
@@ -57,7 +57,7 @@ func (r *republic) open() {
 	lines := cluster.NewSwitch()
 	r.nodes = nil
 	for _, p := range r.places {
-		l, err := embedded.Open(p.Path, embedded.Options{Transport: lines.Connect})
+		l, err := node.Open(p.Path, node.Options{Transport: lines.Connect})
 		if err != nil {
 			r.t.Fatal(err)
 		}
@@ -330,7 +330,7 @@ func TestBothGoOn(t *testing.T) {
 		t.Fatal(err)
 	}
 	engine := Engine(filepath.Join(dir.Path, HomeName), dir.Genesis, nil)
-	l, err := embedded.Open(dir.Path, embedded.Options{Engine: engine})
+	l, err := node.Open(dir.Path, node.Options{Engine: engine})
 	if err == nil {
 		_ = l.Close()
 	}
@@ -348,7 +348,7 @@ func TestCrashInFirstBlock(t *testing.T) {
 	if r.home, err = datadir.Open(path); err != nil {
 		t.Fatal(err)
 	}
-	l, err := embedded.Open(path, embedded.Options{})
+	l, err := node.Open(path, node.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -357,7 +357,7 @@ func TestCrashInFirstBlock(t *testing.T) {
 	}
 	from := r.leave()
 	errDisk := errors.New("no space left on the disk")
-	l, n := runAlone(t, path, func(o *embedded.EngineOptions) {
+	l, n := runAlone(t, path, func(o *node.EngineOptions) {
 		o.StateHash = func(context.Context) (juno.Pos, juno.Hash, error) {
 			return juno.Pos{}, juno.Hash{}, errDisk
 		}

@@ -14,12 +14,12 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/node"
 )
 
 // driven is a ledger whose blocks the test decides, as CometBFT would.
 type driven struct {
-	*embedded.Ledger
+	*node.Ledger
 	t      testing.TB
 	path   string
 	node   *Node
@@ -55,7 +55,7 @@ func (j *journal) add(
 
 // take waits until the journal has what the ledger has executed, and returns what came since the
 // last call.
-func (j *journal) take(l *embedded.Ledger) ([]juno.Entry, []juno.Result) {
+func (j *journal) take(l *node.Ledger) ([]juno.Entry, []juno.Result) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	for j.last < l.Head().Index { // whoever submitted a command may be told before
@@ -68,14 +68,14 @@ func (j *journal) take(l *embedded.Ledger) ([]juno.Entry, []juno.Result) {
 
 // drive opens the ledger in a directory. hook may put something between the application and its
 // ports.
-func drive(t testing.TB, path string, hook func(*embedded.EngineOptions)) *driven {
+func drive(t testing.TB, path string, hook func(*node.EngineOptions)) *driven {
 	t.Helper()
 	return driveWith(t, path, hook, 0)
 }
 
 // driveWith does so with another size of the files of the log; 0 is that of the machine.
 func driveWith(
-	t testing.TB, path string, hook func(*embedded.EngineOptions), segmentBytes int64,
+	t testing.TB, path string, hook func(*node.EngineOptions), segmentBytes int64,
 ) *driven {
 	t.Helper()
 	dir, err := datadir.Open(path)
@@ -83,10 +83,10 @@ func driveWith(
 		t.Fatal(err)
 	}
 	d := &driven{t: t, path: path, journal: newJournal()}
-	d.Ledger, err = embedded.Open(path, embedded.Options{
+	d.Ledger, err = node.Open(path, node.Options{
 		Answer: d.add, SegmentBytes: segmentBytes,
-		Engine: embedded.Engine{
-			Name: Name, Start: func(o embedded.EngineOptions) (embedded.Node, error) {
+		Engine: node.Engine{
+			Name: Name, Start: func(o node.EngineOptions) (node.Node, error) {
 				if hook != nil {
 					hook(&o)
 				}
@@ -144,7 +144,7 @@ func (d *driven) finalize(now juno.Millis, txs ...[]byte) *abci.ResponseFinalize
 }
 
 // stateHash returns the hash of the state of a ledger.
-func stateHash(t testing.TB, l *embedded.Ledger) juno.Hash {
+func stateHash(t testing.TB, l *node.Ledger) juno.Hash {
 	t.Helper()
 	_, hash, err := l.StateHash(context.Background())
 	if err != nil {
@@ -201,7 +201,7 @@ func TestSameOnBothEngines(t *testing.T) {
 	var now atomic.Int64
 	now.Store(time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC).UnixMilli())
 	said := newJournal()
-	own, err := embedded.Open(one, embedded.Options{
+	own, err := node.Open(one, node.Options{
 		Clock:  func() juno.Millis { return juno.Millis(now.Load()) },
 		Answer: said.add,
 	})
@@ -241,7 +241,7 @@ func TestSameOnBothEngines(t *testing.T) {
 // repeat gives what one ledger has executed to the other one, in blocks of any length, and compares
 // the results.
 func repeat(
-	t *testing.T, said *journal, own *embedded.Ledger, comet *driven, random *rand.Rand,
+	t *testing.T, said *journal, own *node.Ledger, comet *driven, random *rand.Rand,
 ) {
 	t.Helper()
 	entries, want := said.take(own)

@@ -6,7 +6,7 @@ import (
 
 	"juno"
 	"juno/cluster"
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
 )
 
 // A node confirms a read with heartbeats, as package cluster does with its probes

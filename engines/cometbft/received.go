@@ -9,7 +9,7 @@ import (
 	"github.com/cometbft/cometbft/store"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // received is the bootstrap of a state that this node has installed. The node lacks the blocks to

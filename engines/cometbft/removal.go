@@ -2,7 +2,7 @@ package cometbft
 
 import (
 	"juno"
-	"juno/internal/health"
+	"juno/internal/node/health"
 )
 
 // noteMembers reports whether a membership has removed this node. If so, it ends the replies that

@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/cluster"
-	"juno/internal/health"
+	"juno/internal/node/health"
 )
 
 // TestRemovedNodeEndsItsWrites: no outcome reaches a removed node, so the writes that it has handed

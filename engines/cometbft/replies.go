@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/health"
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
+	"juno/internal/node/health"
 )
 
 // After a disaster, juno recover continues a ledger from the directories of its nodes, and takes

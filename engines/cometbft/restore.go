@@ -15,8 +15,8 @@ import (
 	"juno/cluster"
 	"juno/cluster/consensus"
 	"juno/db/state"
+	"juno/internal/sys/vfs"
 	"juno/snapshot"
-	"juno/vfs"
 )
 
 // incoming is a snapshot that comes from peers.

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"juno/embedded"
+	"juno/internal/node"
 	"juno/verify"
 	"juno/verify/files"
 )
@@ -33,7 +33,7 @@ func TestResetObeysRetention(t *testing.T) {
 			if c.damaged {
 				d.flipMarked()
 			}
-			if err := embedded.Reset(d.path); err != nil {
+			if err := node.Reset(d.path); err != nil {
 				t.Fatal(err)
 			}
 			_, err := os.Stat(filepath.Join(old, "log", "00000001.wal"))

@@ -9,14 +9,14 @@ import (
 	"testing"
 
 	"juno"
-	"juno/archive"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/archive"
+	"juno/internal/archive/objects"
+	"juno/internal/node"
 	"juno/internal/serve/backend"
+	"juno/internal/sys/vfs"
 	"juno/internal/test/testcluster"
-	"juno/objects"
 	"juno/verify/files"
-	"juno/vfs"
 	"juno/wal"
 )
 
@@ -85,7 +85,7 @@ func TestScrubRepairsAStoppedNode(t *testing.T) {
 		t.Fatal(err)
 	}
 	d.flipMarked()
-	l, err := embedded.Open(d.path, embedded.Options{ReadOnly: true, RepairFrom: []string{backup}})
+	l, err := node.Open(d.path, node.Options{ReadOnly: true, RepairFrom: []string{backup}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -114,7 +114,7 @@ func TestScrubReportsOnlyDamage(t *testing.T) {
 		t.Fatal(err)
 	}
 	engine := Engine(filepath.Join(d.path, HomeName), a.home.Genesis, nil)
-	_, err := embedded.Open(d.path, embedded.Options{Engine: engine})
+	_, err := node.Open(d.path, node.Options{Engine: engine})
 	if !errors.Is(err, wal.ErrCorrupt) || !strings.Contains(err.Error(), "setting archive") {
 		t.Errorf("start without entry 1: %v, want %v and a remedy", err, wal.ErrCorrupt)
 	}

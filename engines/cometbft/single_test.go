@@ -12,15 +12,15 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/node"
 	"juno/internal/test/testcluster"
 )
 
 // runAlone starts CometBFT for one node of a ledger. settings are lines of its config.toml, and
 // what takes their place.
 func runAlone(
-	t *testing.T, path string, hook func(*embedded.EngineOptions), settings ...string,
-) (*embedded.Ledger, *Node) {
+	t *testing.T, path string, hook func(*node.EngineOptions), settings ...string,
+) (*node.Ledger, *Node) {
 	t.Helper()
 	address := testcluster.Address(t, 1)
 	home := filepath.Join(path, HomeName)
@@ -45,7 +45,7 @@ func runAlone(
 	var n *Node
 	engine := Engine(home, dir.Genesis, nil)
 	start := engine.Start
-	engine.Start = func(o embedded.EngineOptions) (embedded.Node, error) {
+	engine.Start = func(o node.EngineOptions) (node.Node, error) {
 		if hook != nil {
 			hook(&o)
 		}
@@ -55,7 +55,7 @@ func runAlone(
 		}
 		return started, err
 	}
-	l, err := embedded.Open(path, embedded.Options{Engine: engine})
+	l, err := node.Open(path, node.Options{Engine: engine})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -108,7 +108,7 @@ func TestFullMempool(t *testing.T) {
 func TestConsensusFailure(t *testing.T) {
 	_, path := newPair(t)
 	var broken atomic.Bool
-	l, n := runAlone(t, path, func(o *embedded.EngineOptions) {
+	l, n := runAlone(t, path, func(o *node.EngineOptions) {
 		hash := o.StateHash
 		o.StateHash = func(ctx context.Context) (juno.Pos, juno.Hash, error) {
 			if broken.Load() {

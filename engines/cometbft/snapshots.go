@@ -15,8 +15,8 @@ import (
 	"github.com/cometbft/cometbft/store"
 
 	"juno"
+	"juno/internal/sys/vfs"
 	"juno/snapshot"
-	"juno/vfs"
 )
 
 const (

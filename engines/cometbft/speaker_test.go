@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/contracts"
-	"juno/embedded"
+	"juno/internal/node"
 )
 
 var (
@@ -20,12 +20,12 @@ var (
 type speaker struct {
 	t       testing.TB
 	random  *rand.Rand
-	clients []*embedded.Client
+	clients []*node.Client
 	said    int
 	refused int
 }
 
-func newSpeaker(t testing.TB, l *embedded.Ledger, random *rand.Rand) *speaker {
+func newSpeaker(t testing.TB, l *node.Ledger, random *rand.Rand) *speaker {
 	t.Helper()
 	s := &speaker{t: t, random: random}
 	for _, name := range []string{"bank", "alice", "bob"} {
@@ -80,7 +80,7 @@ func (s *speaker) say() {
 	s.submit(client, texts, mode)
 }
 
-func (s *speaker) submit(client *embedded.Client, texts []string, mode juno.Mode) {
+func (s *speaker) submit(client *node.Client, texts []string, mode juno.Mode) {
 	s.t.Helper()
 	outcomes, err := client.SubmitEach(s.t.Context(), texts, mode, nil)
 	if err != nil {

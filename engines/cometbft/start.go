@@ -23,10 +23,10 @@ import (
 
 	"juno"
 	"juno/cluster"
-	"juno/embedded"
-	"juno/internal/storage/rejection"
-	"juno/internal/sys/optional"
-	"juno/vfs"
+	"juno/internal/access/optional"
+	"juno/internal/directory/rejection"
+	"juno/internal/node"
+	"juno/internal/sys/vfs"
 )
 
 // Name is what the setting "engine" of a ledger on CometBFT says.
@@ -34,8 +34,8 @@ const Name = "cometbft"
 
 // Engine returns the engine for a node of the ledger g. The node's CometBFT files are in home.
 // CometBFT's messages go to log, which may be nil.
-func Engine(home string, g *juno.Genesis, log *slog.Logger) embedded.Engine {
-	start := func(o embedded.EngineOptions) (embedded.Node, error) {
+func Engine(home string, g *juno.Genesis, log *slog.Logger) node.Engine {
+	start := func(o node.EngineOptions) (node.Node, error) {
 		if len(g.Recoveries) > 0 {
 			return nil, errors.New("a recovered ledger runs only on Juno's own consensus")
 		}
@@ -51,11 +51,11 @@ func Engine(home string, g *juno.Genesis, log *slog.Logger) embedded.Engine {
 		}
 		return n, nil
 	}
-	return embedded.Engine{Name: Name, Start: start}
+	return node.Engine{Name: Name, Start: start}
 }
 
 // newNode makes the application, and executes what the log holds and the state lacks.
-func newNode(o *embedded.EngineOptions, g *juno.Genesis, home string) (*Node, error) {
+func newNode(o *node.EngineOptions, g *juno.Genesis, home string) (*Node, error) {
 	n := &Node{news: make(chan struct{}), ended: make(chan struct{}), home: home}
 	n.ban = func(p2p.ID) {}
 	n.finder = finder{node: n, news: make(chan struct{}, 1)}
@@ -157,7 +157,7 @@ func (n *Node) findTurn() error {
 
 // endOf returns the last entry of an epoch before the present one. That is the first entry after
 // which a later membership is in force.
-func endOf(o *embedded.EngineOptions, epoch uint32, tip juno.Index) juno.Index {
+func endOf(o *node.EngineOptions, epoch uint32, tip juno.Index) juno.Index {
 	return juno.Index(sort.Search(int(tip), func(i int) bool {
 		return o.MembershipAt(juno.Index(i)).Epoch > epoch
 	}))
@@ -170,7 +170,7 @@ const (
 )
 
 // execute executes the entries after an index. Every entry in the log is committed.
-func execute(o *embedded.EngineOptions, after juno.Index) error {
+func execute(o *node.EngineOptions, after juno.Index) error {
 	apply := o.Machine.Apply
 	if bounded, ok := o.Machine.(optional.BoundedMachine); ok {
 		apply = bounded.ApplySome // which stops before the results take much memory

@@ -13,7 +13,7 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/cluster/consensus"
-	"juno/internal/health"
+	"juno/internal/node/health"
 )
 
 // blockWithin is how long a block may take, including rounds that fail because their proposer is

@@ -20,7 +20,7 @@ import (
 	"juno/client"
 	"juno/cluster"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/node"
 	"juno/internal/test/testcluster"
 )
 
@@ -214,7 +214,7 @@ func TestMembers(t *testing.T) {
 		t.Fatal(err)
 	}
 	lines := cluster.NewSwitch()
-	link := func(o *embedded.EngineOptions) { o.Connect = lines.Connect }
+	link := func(o *node.EngineOptions) { o.Connect = lines.Connect }
 	l, n := runAlone(t, dir.Path, link, `persistent_peers = ""`,
 		`persistent_peers = "`+p2p.IDAddressString(peer.ID(), "127.0.0.1:1")+`"`)
 	change := func(edit juno.ConfigEdit, possess func(*juno.ConfigChange) error) {

@@ -6,9 +6,9 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/node"
+	"juno/internal/sys/vfs"
 	"juno/internal/test/oldrules"
-	"juno/vfs"
 	"juno/wal"
 )
 
@@ -21,7 +21,7 @@ func TestUpgradeOnBothEngines(t *testing.T) {
 		}
 	}
 	said := newJournal()
-	own, err := embedded.Open(one, embedded.Options{Answer: said.add})
+	own, err := node.Open(one, node.Options{Answer: said.add})
 	if err != nil {
 		t.Fatal(err)
 	}

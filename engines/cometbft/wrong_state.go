@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"juno/internal/health/statecheck"
+	"juno/cluster/statecheck"
 )
 
 // CometBFT has no error types for a state that the blocks contradict, so its texts are matched.

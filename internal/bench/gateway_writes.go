@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"juno"
-	"juno/server"
-	"juno/vfs"
+	"juno/internal/node/server"
+	"juno/internal/sys/vfs"
 )
 
 // slowSync is how much longer each sync of the slow follower takes.

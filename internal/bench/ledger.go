@@ -10,7 +10,7 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/node"
 )
 
 // ledgerClients is how many clients have a key of their own in a ledger that is measured.
@@ -18,9 +18,9 @@ const ledgerClients = 64
 
 // openLedger is an open ledger with the clients of the workload.
 type openLedger struct {
-	*embedded.Ledger
-	operator *embedded.Client
-	clients  []*embedded.Client
+	*node.Ledger
+	operator *node.Client
+	clients  []*node.Client
 }
 
 func clientName(c int) string { return fmt.Sprintf("c%d", c) }
@@ -39,13 +39,13 @@ func (b *bench) create(path string) error {
 
 // open opens a ledger.
 func (b *bench) open(path string) (*openLedger, error) {
-	ledger, err := embedded.Open(path, embedded.Options{
+	ledger, err := node.Open(path, node.Options{
 		Warn: func(text string) { b.say("warning: %s", text) },
 	})
 	if err != nil {
 		return nil, err
 	}
-	l := &openLedger{Ledger: ledger, clients: make([]*embedded.Client, ledgerClients)}
+	l := &openLedger{Ledger: ledger, clients: make([]*node.Client, ledgerClients)}
 	if l.operator, err = ledger.Client("operator"); err != nil {
 		return nil, errors.Join(err, ledger.Close())
 	}
@@ -89,7 +89,7 @@ func (b *bench) with(name string, use func(l *openLedger) error) error {
 
 // submit submits commands and wants all of them executed.
 func submit(
-	ctx context.Context, client *embedded.Client, texts []string, mode juno.Mode,
+	ctx context.Context, client *node.Client, texts []string, mode juno.Mode,
 ) error {
 	outcomes, err := client.SubmitEach(ctx, texts, mode, nil)
 	if err != nil {

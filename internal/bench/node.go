@@ -31,13 +31,13 @@ type processes struct {
 	dir      string
 	profiles string // the beginning of the paths of profiles; empty: none are written
 	size     int
-	flags    []string // of juno server, besides the directory
-	nodes    []*node  // node1 first
+	flags    []string  // of juno server, besides the directory
+	nodes    []*member // node1 first
 	clients  []*client.Client
 }
 
-// node is one process.
-type node struct {
+// member is one process.
+type member struct {
 	*launch.Process
 	calls *callCounter // nil until it is first needed
 }
@@ -52,7 +52,7 @@ func (b *bench) startCluster(
 		size:     size,
 		profiles: profiles,
 		flags:    flags,
-		nodes:    make([]*node, size),
+		nodes:    make([]*member, size),
 	}
 	defer func() {
 		if err != nil {
@@ -111,7 +111,7 @@ func (c *processes) startNode(i int) error {
 	if err != nil {
 		return err
 	}
-	c.nodes[i] = &node{Process: p}
+	c.nodes[i] = &member{Process: p}
 	return nil
 }
 

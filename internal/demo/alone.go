@@ -10,7 +10,7 @@ import (
 	"strconv"
 
 	"juno"
-	"juno/embedded"
+	"juno/internal/node"
 	"juno/internal/serve/backend"
 )
 
@@ -25,8 +25,8 @@ const (
 type aloneRun struct {
 	stage
 	path    string
-	ledger  *embedded.Ledger
-	client  *embedded.Client
+	ledger  *node.Ledger
+	client  *node.Client
 	session *backend.Session
 	early   juno.Index // early and middle are the past entries that the audit reads
 	middle  juno.Index

@@ -12,7 +12,7 @@ import (
 
 	"juno/datadir"
 	"juno/internal/cli"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // carry takes a snapshot, exports the ledger, imports it elsewhere, and verifies both.

@@ -37,7 +37,7 @@ const (
 type clusterRun struct {
 	stage
 	path   string // the client's directory, which contains the nodes' directories
-	nodes  []*node
+	nodes  []*member
 	ledger *backend.Remote
 	shell  shell.Ledger // a session on it
 	load   *load
@@ -106,7 +106,7 @@ func (d *clusterRun) create(ctx context.Context) error {
 	d.printf("made %s, with a directory for each node in it", d.path)
 	for i := range clusterNodes {
 		id := juno.NodeID(i + 1)
-		d.nodes = append(d.nodes, &node{id: id, path: filepath.Join(d.path, id.String())})
+		d.nodes = append(d.nodes, &member{id: id, path: filepath.Join(d.path, id.String())})
 	}
 	started := time.Now()
 	if err := d.startAll(ctx); err != nil {

@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"juno"
-	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/node"
 )
 
 const (
@@ -24,7 +24,7 @@ const (
 // writeUntilKilled pays for ever and prints, for each batch that was acknowledged, the last index
 // and the hash there. It is the process that the demo kills.
 func writeUntilKilled(ctx context.Context, c cli.Console, path string) (err error) {
-	ledger, err := embedded.Open(path, embedded.Options{})
+	ledger, err := node.Open(path, node.Options{})
 	if err != nil {
 		return err
 	}

@@ -180,7 +180,7 @@ func (d *clusterRun) stillThere(ctx context.Context, all []paid) error {
 
 // restart starts the killed node again, and waits until it has what it missed.
 func (d *clusterRun) restart(ctx context.Context) error {
-	var victim *node
+	var victim *member
 	for _, n := range d.nodes {
 		if n.killed {
 			victim = n

@@ -10,8 +10,8 @@ import (
 	"juno/internal/sys/ports"
 )
 
-// node is a node of the demo and its process, juno server.
-type node struct {
+// member is a node of the demo and its process, juno server.
+type member struct {
 	*launch.Process // nil before the first start
 	id              juno.NodeID
 	path            string
@@ -20,7 +20,7 @@ type node struct {
 }
 
 // start starts the process of a node, for the first time or again.
-func (d *node) start() error {
+func (d *member) start() error {
 	program, err := os.Executable()
 	if err != nil {
 		return fmt.Errorf("find this program: %w", err)

@@ -13,7 +13,7 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/node"
 )
 
 // sampleBooks has one command on each line, after its commit time and the name of its client. The
@@ -45,7 +45,7 @@ func createBooks(ctx context.Context, path, lines string) (err error) {
 	}
 	var clock atomic.Int64
 	clock.Store(created)
-	ledger, err := embedded.Open(path, embedded.Options{
+	ledger, err := node.Open(path, node.Options{
 		Clock: func() juno.Millis { return juno.Millis(clock.Load()) },
 	})
 	if err != nil {
@@ -71,7 +71,7 @@ func createBooks(ctx context.Context, path, lines string) (err error) {
 }
 
 // submitSample submits the command of one line, and checks that it has the planned outcome.
-func submitSample(ctx context.Context, ledger *embedded.Ledger, name, text string) error {
+func submitSample(ctx context.Context, ledger *node.Ledger, name, text string) error {
 	client, err := ledger.Client(name)
 	if err != nil {
 		return err

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/embedded"
+	"juno/internal/node"
 )
 
 // correctedBooks have what the sample lacks: captures, and reversals of parts and of groups.
@@ -56,7 +56,7 @@ func TestRecipesWithCapturesAndParts(t *testing.T) {
 		t.Fatal(err)
 	}
 	const march22 = 1_742_637_600_000 // at 10:00 UTC; opening captures what is due
-	ledger, err := embedded.Open(path, embedded.Options{
+	ledger, err := node.Open(path, node.Options{
 		Clock: func() juno.Millis { return march22 },
 	})
 	if err != nil {

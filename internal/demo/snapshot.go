@@ -9,7 +9,7 @@ import (
 
 	"juno"
 	"juno/client"
-	"juno/embedded"
+	"juno/internal/node"
 )
 
 // snapshot waits until every node has a snapshot that a quorum has signed.
@@ -56,7 +56,7 @@ func (s *stage) restartFromSnapshot(ctx context.Context, path string) error {
 
 // stateOf returns the last position of a stopped ledger, and the hash of its state there.
 func stateOf(ctx context.Context, path string) (at juno.Pos, state juno.Hash, err error) {
-	ledger, err := embedded.OpenReader(path, embedded.Options{})
+	ledger, err := node.OpenReader(path, node.Options{})
 	if err != nil {
 		return at, state, err
 	}

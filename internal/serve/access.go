@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 
 	"juno/internal/cli"
-	"juno/postgres"
+	"juno/internal/serve/postgres"
 )
 
 // access is the tokens and the certificate of both ports. Once the ports are open, only the

@@ -13,15 +13,15 @@ import (
 	"juno"
 	"juno/client"
 	"juno/datadir"
-	"juno/dataset"
 	"juno/db/sql"
-	"juno/gateway"
 	"juno/internal/access/activity"
+	"juno/internal/access/budget"
 	"juno/internal/access/caller"
-	"juno/internal/command/transaction"
+	"juno/internal/books/dataset"
 	"juno/internal/serve/backend"
-	"juno/internal/sys/budget"
-	"juno/postgres"
+	"juno/internal/serve/gateway"
+	"juno/internal/serve/postgres"
+	"juno/internal/write/transaction"
 )
 
 // book holds all that the ports keep for one ledger. Two books share no session, row lock or

@@ -15,8 +15,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"juno/internal/admin/bookroot"
 	"juno/internal/serve/backend"
-	"juno/internal/serve/bookroot"
 )
 
 const (

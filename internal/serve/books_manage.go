@@ -16,16 +16,16 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/gateway"
-	"juno/internal/access/manage"
-	"juno/internal/command/typed"
+	"juno/internal/admin/bookroot"
+	"juno/internal/admin/revocations"
+	"juno/internal/archive/objects"
+	"juno/internal/command/manage"
 	"juno/internal/serve/backend"
 	"juno/internal/serve/bookarchive"
-	"juno/internal/serve/bookroot"
-	"juno/internal/serve/revocations"
-	"juno/objects"
-	"juno/postgres"
-	"juno/vfs"
+	"juno/internal/serve/gateway"
+	"juno/internal/serve/postgres"
+	"juno/internal/sys/vfs"
+	"juno/internal/write/typed"
 )
 
 // This file makes a bookSet a manage.Books. It writes the same files as an operator's shell would.

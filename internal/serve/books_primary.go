@@ -6,11 +6,11 @@ import (
 	"maps"
 	"slices"
 
-	"juno/internal/access/manage"
+	"juno/internal/admin/bookroot"
+	"juno/internal/archive/tail"
+	"juno/internal/command/manage"
 	"juno/internal/serve/backend"
 	"juno/internal/serve/bookarchive"
-	"juno/internal/serve/bookroot"
-	"juno/internal/storage/tail"
 )
 
 // This file decides whether a gateway is the primary of its books. Only that gateway may create a

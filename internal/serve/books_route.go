@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"juno/gateway"
 	"juno/internal/access/proxy"
-	"juno/internal/serve/bookroot"
-	"juno/postgres"
+	"juno/internal/admin/bookroot"
+	"juno/internal/serve/gateway"
+	"juno/internal/serve/postgres"
 )
 
 // router passes a request for /north/v1/head to the book north, as a request for /v1/head. It uses

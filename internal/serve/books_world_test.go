@@ -16,10 +16,10 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"juno/datadir"
+	"juno/internal/serve/postgres"
 	"juno/internal/sys/launch"
 	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
-	"juno/postgres"
 )
 
 // hosted is a process juno gateway --books. Every book has the client bank, and the token app,

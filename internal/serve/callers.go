@@ -9,8 +9,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"juno/internal/access/budget"
 	"juno/internal/access/caller"
-	"juno/internal/sys/budget"
 )
 
 const (

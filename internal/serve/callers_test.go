@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )

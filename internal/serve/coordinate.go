@@ -4,9 +4,9 @@ import (
 	"context"
 
 	"juno"
-	"juno/internal/command/transaction"
-	"juno/internal/sys/optional"
-	"juno/postgres"
+	"juno/internal/access/optional"
+	"juno/internal/serve/postgres"
+	"juno/internal/write/transaction"
 )
 
 // A serializable commit on the PostgreSQL port may expect the whole ledger to be unchanged. It then

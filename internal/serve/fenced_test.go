@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"juno/internal/storage/lineage"
+	"juno/internal/directory/lineage"
 )
 
 // Applications resend everything but refused commands after a failover, so a fenced node must not

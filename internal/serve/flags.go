@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"juno/internal/access/proxy"
-	"juno/internal/command/transaction"
+	"juno/internal/write/transaction"
 )
 
 // Flags are the settings that every program that serves a ledger takes.

@@ -3,7 +3,7 @@ package serve
 import (
 	"testing"
 
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )

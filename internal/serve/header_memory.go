@@ -4,7 +4,7 @@ import (
 	"context"
 	"sync"
 
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 )
 
 // Package http stores a request's header before any route or token is known, and a header of many

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 )
 
 // Headers take memory before any route or token is known. Callers that never finish theirs must

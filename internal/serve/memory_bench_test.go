@@ -18,7 +18,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/node"
 	"juno/internal/serve/backend"
 	"juno/internal/test/testcluster"
 )
@@ -56,7 +56,7 @@ func comparePayments(b *testing.B, flags Flags, turnOff func(*Server)) {
 	path := filepath.Join(b.TempDir(), "books")
 	_, err := datadir.Create(path, datadir.Options{Clients: []string{"alice"}})
 	must(err)
-	ledger, err := embedded.Open(path, embedded.Options{})
+	ledger, err := node.Open(path, node.Options{})
 	must(err)
 	defer ledger.Close()
 	var servers [2]*Server

@@ -10,7 +10,7 @@ import (
 
 	"github.com/jackc/pgx/v5/pgconn"
 
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )

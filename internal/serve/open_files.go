@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // A ledger holds more files as it grows, and its queries and responses open temporary ones. So the

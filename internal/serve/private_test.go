@@ -17,12 +17,12 @@ import (
 	"testing"
 
 	"juno"
-	"juno/feed"
-	"juno/gateway/explorer"
-	"juno/internal/command/submit"
 	"juno/internal/serve/backend"
+	"juno/internal/serve/explorer"
+	"juno/internal/serve/feed"
 	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
+	"juno/internal/write/submit"
 )
 
 // want checks that a response has all parts, and no secret.

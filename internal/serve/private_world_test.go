@@ -18,7 +18,7 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/node"
 	"juno/internal/serve/backend"
 	"juno/internal/test/testcluster"
 	"juno/internal/test/testcluster/servers"
@@ -61,7 +61,7 @@ func newPrivate(t *testing.T, voters int, h hidden) *world {
 	} else {
 		dir, err := datadir.Create(w.path("books"), o)
 		w.must(err)
-		w.ledger, err = embedded.Open(dir.Path, embedded.Options{})
+		w.ledger, err = node.Open(dir.Path, node.Options{})
 		w.must(err)
 		t.Cleanup(func() { w.must(w.ledger.Close()) })
 	}

@@ -8,8 +8,8 @@ import (
 	"juno"
 	"juno/internal/access/caller"
 	"juno/internal/command/journal"
-	"juno/internal/command/submit"
 	"juno/internal/serve/backend"
+	"juno/internal/write/submit"
 )
 
 // errClaimsCaller is returned also without --record-callers, because another gateway may record

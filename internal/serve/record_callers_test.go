@@ -11,7 +11,7 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/node"
 	"juno/internal/serve/backend"
 	"juno/internal/test/oldrules"
 )
@@ -123,7 +123,7 @@ func TestRecordingNeedsTheRules(t *testing.T) {
 	_, err := datadir.Create(w.path("books"), datadir.Options{Clients: []string{"alice"}})
 	w.must(err)
 	w.must(oldrules.Set(w.path("books"), juno.RulesParties))
-	w.ledger, err = embedded.Open(w.path("books"), embedded.Options{})
+	w.ledger, err = node.Open(w.path("books"), node.Options{})
 	w.must(err)
 	defer w.ledger.Close()
 	w.write("tokens", tokenLines(t, "ann submit"))

@@ -15,12 +15,12 @@ import (
 	"sync/atomic"
 
 	"juno/client"
-	"juno/gateway"
+	"juno/internal/access/budget"
 	"juno/internal/access/scope"
 	"juno/internal/cli"
 	"juno/internal/serve/archiver"
 	"juno/internal/serve/backend"
-	"juno/internal/sys/budget"
+	"juno/internal/serve/gateway"
 	"juno/internal/sys/network"
 	"juno/internal/sys/peer"
 )

@@ -10,13 +10,13 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/access/budget"
 	"juno/internal/access/scope"
 	"juno/internal/command/journal"
 	"juno/internal/command/replay"
-	"juno/internal/command/submit"
 	"juno/internal/query"
 	"juno/internal/serve/backend"
-	"juno/internal/sys/budget"
+	"juno/internal/write/submit"
 )
 
 const (

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"juno"
-	"juno/gateway"
-	"juno/internal/serve/bookroot"
-	"juno/internal/serve/revocations"
-	"juno/postgres"
+	"juno/internal/admin/bookroot"
+	"juno/internal/admin/revocations"
+	"juno/internal/serve/gateway"
+	"juno/internal/serve/postgres"
 )
 
 // tokenFile is the tokens of one ledger, for both ports. Once they are served, only the goroutine

@@ -13,12 +13,12 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/admin/revocations"
+	"juno/internal/archive/objects"
+	"juno/internal/recovery/takeover"
 	"juno/internal/serve/backend"
 	"juno/internal/serve/bookarchive"
-	"juno/internal/serve/revocations"
-	"juno/internal/storage/takeover"
-	"juno/objects"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 const (

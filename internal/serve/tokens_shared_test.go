@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"juno/datadir"
-	"juno/internal/storage/copymark"
-	"juno/vfs"
+	"juno/internal/directory/copymark"
+	"juno/internal/sys/vfs"
 )
 
 func TestUncheckedTokensBoundary(t *testing.T) {

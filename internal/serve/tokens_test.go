@@ -13,8 +13,8 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"juno"
-	"juno/gateway"
-	"juno/postgres"
+	"juno/internal/serve/gateway"
+	"juno/internal/serve/postgres"
 )
 
 func until(t time.Time) string { return "until=" + t.UTC().Format(time.RFC3339Nano) }

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"juno/internal/storage/lineage"
+	"juno/internal/directory/lineage"
 )
 
 // New entries go to the new primary, so a follower or a writer must not wait at the old one.

@@ -15,7 +15,7 @@ import (
 	"strings"
 	"sync"
 
-	"juno/gateway"
+	"juno/internal/serve/gateway"
 	"juno/internal/test/testcluster"
 )
 

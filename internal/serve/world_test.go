@@ -29,10 +29,10 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/node"
 	"juno/internal/serve/backend"
+	"juno/internal/serve/postgres"
 	"juno/internal/test/testcluster"
-	"juno/postgres"
 )
 
 // world is a ledger with both ports, whose writes alice signs.
@@ -40,7 +40,7 @@ type world struct {
 	warnings strings.Builder
 	*testing.T
 	*Server
-	ledger  *embedded.Ledger
+	ledger  *node.Ledger
 	dir     string
 	reloads chan os.Signal
 	events  events
@@ -87,7 +87,7 @@ func newWorldWith(t *testing.T, secure bool, change func(*Options), tokens ...st
 	w := &world{T: t, dir: t.TempDir(), reloads: make(chan os.Signal), events: make(events, 100)}
 	_, err := datadir.Create(w.path("books"), datadir.Options{Clients: []string{"alice"}})
 	w.must(err)
-	w.ledger, err = embedded.Open(w.path("books"), embedded.Options{})
+	w.ledger, err = node.Open(w.path("books"), node.Options{})
 	w.must(err)
 	t.Cleanup(func() { w.must(w.ledger.Close()) })
 	o := Options{

@@ -8,15 +8,15 @@ import (
 	"sync"
 
 	"juno"
-	"juno/gateway"
 	"juno/internal/access/caller"
+	"juno/internal/access/optional"
 	"juno/internal/access/scope"
 	"juno/internal/command/outcome"
-	"juno/internal/command/submit"
-	"juno/internal/health"
+	"juno/internal/node/health"
 	"juno/internal/serve/backend"
-	"juno/internal/sys/optional"
-	"juno/postgres"
+	"juno/internal/serve/gateway"
+	"juno/internal/serve/postgres"
+	"juno/internal/write/submit"
 )
 
 // While a command is signed, logged and executed, it takes sentBytes of memory plus sentCopies

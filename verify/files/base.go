@@ -9,9 +9,9 @@ import (
 	"juno"
 	"juno/db"
 	"juno/db/audit"
+	"juno/db/executor"
 	"juno/db/state"
-	"juno/internal/storage/executor"
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 	"juno/verify"
 )
 

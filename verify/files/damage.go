@@ -8,8 +8,8 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/db/audit"
+	"juno/internal/sys/vfs"
 	"juno/verify"
-	"juno/vfs"
 	"juno/wal"
 )
 

@@ -12,11 +12,11 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/db/audit"
-	"juno/internal/storage/executor"
-	"juno/internal/storage/takeover"
+	"juno/db/executor"
+	"juno/internal/recovery/takeover"
+	"juno/internal/sys/vfs"
 	"juno/snapshot"
 	"juno/verify"
-	"juno/vfs"
 	"juno/wal"
 )
 

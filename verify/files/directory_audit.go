@@ -7,8 +7,8 @@ import (
 	"juno"
 	"juno/db"
 	"juno/db/audit"
+	"juno/internal/sys/vfs"
 	"juno/snapshot"
-	"juno/vfs"
 	"juno/wal"
 )
 

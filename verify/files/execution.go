@@ -7,7 +7,7 @@ import (
 
 	"juno"
 	"juno/db/audit"
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
 )
 
 // execution avoids executing the log twice. The audit would execute it to check the state hashes,

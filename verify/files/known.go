@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/known"
+	"juno/internal/query/known"
 	"juno/verify"
 )
 

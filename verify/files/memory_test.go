@@ -13,11 +13,11 @@ import (
 	"juno/datadir"
 	"juno/db/audit"
 	"juno/db/state"
+	"juno/internal/sys/vfs"
 	"juno/internal/test/testenv"
 	"juno/snapshot"
 	"juno/verify"
 	"juno/verify/files"
-	"juno/vfs"
 	"juno/wal"
 )
 

@@ -12,10 +12,10 @@ import (
 	"juno/datadir"
 	"juno/db"
 	"juno/db/state"
-	"juno/internal/storage/interim"
+	"juno/internal/directory/interim"
 	"juno/internal/sys/tempdir"
+	"juno/internal/sys/vfs"
 	"juno/snapshot"
-	"juno/vfs"
 	"juno/wal"
 )
 

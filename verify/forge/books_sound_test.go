@@ -8,16 +8,16 @@ import (
 	"testing"
 
 	"juno"
-	"juno/archive"
 	"juno/contracts"
-	"juno/dataset"
 	"juno/db"
-	"juno/embedded"
-	"juno/internal/storage/takeover"
+	"juno/internal/archive"
+	"juno/internal/books/dataset"
+	"juno/internal/node"
+	"juno/internal/recovery/takeover"
+	"juno/internal/sys/vfs"
 	"juno/snapshot"
 	"juno/verify"
 	"juno/verify/files"
-	"juno/vfs"
 )
 
 var ledgersFlag = flag.Uint64("ledgers", 1, "how many random ledgers TestRandomLedgers makes")
@@ -140,11 +140,11 @@ func (b *realBooks) checkCopies() {
 // checkImport makes a ledger of a copy, starts it once and verifies it.
 func (b *realBooks) checkImport(what string, read func(snapshot.Receiver) error) {
 	path := filepath.Join(b.t.TempDir(), what)
-	_, err := embedded.ImportFrom(b.t.Context(), path, embedded.ImportOptions{
+	_, err := node.ImportFrom(b.t.Context(), path, node.ImportOptions{
 		Pinned: b.id, Keys: b.Directory().Path,
 	}, read)
 	must(b.t, err)
-	again, err := embedded.OpenFor(takeover.Resume, path, embedded.Options{})
+	again, err := node.OpenFor(takeover.Resume, path, node.Options{})
 	must(b.t, err)
 	must(b.t, again.Close())
 	b.checkDirectory(what, path)

@@ -9,22 +9,22 @@ import (
 	"testing"
 
 	"juno"
-	"juno/archive"
 	"juno/contracts"
 	"juno/datadir"
-	"juno/dataset"
-	"juno/embedded"
-	"juno/objects"
-	"juno/vfs"
+	"juno/internal/archive"
+	"juno/internal/archive/objects"
+	"juno/internal/books/dataset"
+	"juno/internal/node"
+	"juno/internal/sys/vfs"
 )
 
 // realBooks is a running ledger, to which random commands are sent as users send them.
 type realBooks struct {
-	*embedded.Ledger
+	*node.Ledger
 	t       *testing.T
 	rng     *rand.Rand
 	id      juno.ClusterID
-	clients map[string]*embedded.Client
+	clients map[string]*node.Client
 	sent    []juno.Index
 	applied map[string]int // by the first word of the template
 	refused int
@@ -62,9 +62,9 @@ func newRealBooks(t *testing.T, seed uint64) *realBooks {
 
 func (b *realBooks) open(path string) {
 	var err error
-	b.Ledger, err = embedded.Open(path, embedded.Options{})
+	b.Ledger, err = node.Open(path, node.Options{})
 	must(b.t, err)
-	b.clients = map[string]*embedded.Client{}
+	b.clients = map[string]*node.Client{}
 	for _, name := range []string{"bank", "alice", "bob"} {
 		b.clients[name], err = b.Client(name)
 		must(b.t, err)
@@ -198,7 +198,7 @@ func (b *realBooks) step() {
 		name := fmt.Sprint("client", b.Head().Index)
 		_, err = b.clients["bank"].Register(ctx, name, juno.RoleClient)
 		must(b.t, err)
-		var c *embedded.Client
+		var c *node.Client
 		if c, err = b.Client(name); err == nil {
 			_, err = b.clients["bank"].Revoke(ctx, c.KeyID())
 		}

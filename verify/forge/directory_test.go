@@ -15,8 +15,8 @@ import (
 	"sync"
 
 	"juno"
+	"juno/internal/sys/vfs"
 	"juno/snapshot"
-	"juno/vfs"
 	"juno/wal"
 )
 

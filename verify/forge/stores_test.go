@@ -14,13 +14,13 @@ import (
 	"testing"
 
 	"juno"
-	"juno/archive"
-	"juno/dataset"
+	"juno/internal/archive"
+	"juno/internal/archive/objects"
+	"juno/internal/books/dataset"
+	"juno/internal/sys/vfs"
 	"juno/internal/test/testenv"
-	"juno/objects"
 	"juno/snapshot"
 	"juno/verify/files"
-	"juno/vfs"
 )
 
 var storesFlag = flag.Uint64("stores", 150, "how many archives, and datasets, are forged")

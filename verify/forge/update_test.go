@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/embedded"
+	"juno/internal/node"
 	"juno/internal/test/testenv"
 	"juno/snapshot"
 	"juno/verify"
@@ -73,16 +73,16 @@ func TestUpdatesAcceptWhatVerificationAccepts(t *testing.T) {
 			_ = f.p.base.materialize(scratch)
 		}
 		export, pinned := f.p.exportFile(), f.options.Pinned
-		update := func(last juno.Index) (embedded.ImportInfo, error) {
+		update := func(last juno.Index) (node.ImportInfo, error) {
 			before := headOf(t, path)
-			o := embedded.ImportOptions{Update: true, Pinned: pinned}
+			o := node.ImportOptions{Update: true, Pinned: pinned}
 			read := func(to snapshot.Receiver) error {
 				if last > 0 {
 					to = earlier{to, last}
 				}
 				return snapshot.Import(t.Context(), bytes.NewReader(export), to, nil)
 			}
-			info, err := embedded.ImportFrom(t.Context(), path, o, read)
+			info, err := node.ImportFrom(t.Context(), path, o, read)
 			if after := headOf(t, path); err != nil && after != before {
 				t.Errorf("seed %d: the copy went from %s to %s: %v", seed, before, after, err)
 			}

@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/books/conversion"
+	"juno/internal/command/conversion"
 	"juno/internal/command/journal"
 )
 

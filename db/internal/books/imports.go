@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/books/imports"
+	"juno/internal/command/imports"
 )
 
 // ImportRecord is a record that juno import has left in the state. One import may write several,

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/books/imports"
+	"juno/internal/command/imports"
 	"juno/internal/command/journal"
 )
 

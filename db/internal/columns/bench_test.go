@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/command/effects"
-	"juno/vfs"
+	"juno/db/effects"
+	"juno/internal/sys/vfs"
 )
 
 const benchRows = 64 * BlockEntriesMax

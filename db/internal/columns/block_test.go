@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 func TestIntsRoundTrip(t *testing.T) {

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"io"
 
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // decoder decodes the sections of a block into the columns of one table. It keeps its first error

@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // This file reads and writes the files of a Store. Blocks are appended to segment files, and the

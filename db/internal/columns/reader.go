@@ -6,7 +6,7 @@ import (
 	"unsafe"
 
 	"juno"
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 )
 
 // part is the piece of a block that a scan covers: the log entries [from, to), which are the

@@ -7,8 +7,8 @@ import (
 	"sort"
 
 	"juno"
-	"juno/internal/storage/stored"
-	"juno/vfs"
+	"juno/internal/sys/stored"
+	"juno/internal/sys/vfs"
 )
 
 // namesPartBytes is how much of the dictionaries a scrub reads at a time.

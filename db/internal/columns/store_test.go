@@ -13,10 +13,10 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/command/effects"
+	"juno/db/effects"
+	"juno/internal/access/budget"
 	"juno/internal/command/journal"
-	"juno/internal/sys/budget"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 const allColumns Set = 1<<Count - 1

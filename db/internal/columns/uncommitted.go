@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 )
 
 // Blocks is a Store, possibly extended by the blocks of uncommitted entries.

@@ -4,7 +4,7 @@ import (
 	"errors"
 
 	"juno/db/internal/columns"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // listBlocks opens the column blocks in dir in place and read-only, with the log of l. It raises

@@ -11,8 +11,8 @@ import (
 	"pgregory.net/rapid"
 
 	"juno"
+	"juno/db/effects"
 	"juno/db/hopper"
-	"juno/internal/command/effects"
 	"juno/internal/command/journal"
 )
 

@@ -64,9 +64,9 @@ import (
 
 	"juno/db/internal/columns"
 	"juno/db/internal/vector"
+	"juno/internal/access/budget"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
-	"juno/internal/sys/budget"
 )
 
 // Host is the environment of one execution.

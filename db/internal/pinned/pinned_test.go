@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 func TestPinnedFileActsAsACopy(t *testing.T) {

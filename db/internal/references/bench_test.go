@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // BenchmarkUse looks up a random key that is unused and adds it, as a payment does, and then opens

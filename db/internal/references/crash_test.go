@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/sys/vfs"
 	"juno/internal/test/testenv"
-	"juno/vfs"
 )
 
 // recover opens a disk at a mark, and adds the other changes again.

@@ -12,8 +12,8 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/sys/vfs"
 	"juno/internal/test/testenv"
-	"juno/vfs"
 )
 
 func readFile(t testing.TB, fsys vfs.FS, path string) []byte {

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 const (

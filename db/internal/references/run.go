@@ -12,8 +12,8 @@ import (
 
 	"juno"
 	"juno/db/internal/keysort"
-	"juno/internal/storage/stored"
-	"juno/vfs"
+	"juno/internal/sys/stored"
+	"juno/internal/sys/vfs"
 )
 
 // ErrCorrupt says that a file is missing, unreadable, or not what was written.

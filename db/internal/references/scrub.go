@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/storage/stored"
+	"juno/internal/sys/stored"
 )
 
 const (

@@ -9,7 +9,7 @@ import (
 	"sync/atomic"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // ErrClosed is the error of a read after Close.

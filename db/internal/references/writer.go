@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 const (

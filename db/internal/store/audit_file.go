@@ -10,7 +10,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // AuditName is the file that carries the audit of compactions from one process to the next:

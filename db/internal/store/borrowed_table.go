@@ -15,7 +15,7 @@ import (
 	"github.com/dgraph-io/badger/v4/table"
 	"github.com/dgraph-io/badger/v4/y"
 
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // borrowedTable reads an uncompressed table of another process, which may truncate the file at any

@@ -14,7 +14,7 @@ import (
 	"github.com/dgraph-io/badger/v4/table"
 
 	"juno/db/internal/references"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // These name the files of badger that a copy needs: the tables, which never change, and the

@@ -14,7 +14,7 @@ import (
 
 	badger "github.com/dgraph-io/badger/v4"
 
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // Badger does not report damage: a read that meets a damaged block finds an older version or no

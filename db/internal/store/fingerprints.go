@@ -16,7 +16,7 @@ import (
 	"sync/atomic"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // Badger identifies a file by its number alone, and the numbers begin again after a rebuild. A

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"juno/internal/sys/inodes"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 const (

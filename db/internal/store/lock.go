@@ -9,7 +9,7 @@ import (
 
 	"github.com/dgraph-io/badger/v4"
 
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // lockStore locks the directory of a store. It takes the same flock that badger would. Badger's own

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"sync/atomic"
 
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // storeLog is badger's logger. Badger retries a failed flush for ever, and also retries a failed

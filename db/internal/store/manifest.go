@@ -14,7 +14,7 @@ import (
 	"github.com/dgraph-io/badger/v4/pb"
 	"google.golang.org/protobuf/proto"
 
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // Badger's manifest consists of a header and a list of change sets. Each set has its length (4),

@@ -4,8 +4,8 @@ import (
 	"os"
 	"slices"
 
-	"juno/internal/sys/budget"
-	"juno/vfs"
+	"juno/internal/access/budget"
+	"juno/internal/sys/vfs"
 )
 
 // These are the two sizes of a memtable. A ledger with a large cache gets the large one.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"syscall"
 
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // openError classifies why the files of a store could not be opened. A lack of descriptors, memory

@@ -9,8 +9,8 @@ import (
 	"juno"
 	"juno/db/internal/references"
 	"juno/db/state"
-	"juno/internal/storage/stored"
-	"juno/vfs"
+	"juno/internal/sys/stored"
+	"juno/internal/sys/vfs"
 )
 
 // scrubBytes is the number of bytes that a scrub reads at a time, and that it hashes in one step.

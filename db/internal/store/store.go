@@ -16,8 +16,8 @@ import (
 	"juno/db/hopper"
 	"juno/db/internal/history"
 	"juno/db/internal/references"
-	"juno/internal/sys/budget"
-	"juno/vfs"
+	"juno/internal/access/budget"
+	"juno/internal/sys/vfs"
 )
 
 // These are the sizes of the store. memtable.go has the size of a memtable.

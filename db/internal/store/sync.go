@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"juno/internal/sys/owner"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // failedName is the file that marks a failed store.

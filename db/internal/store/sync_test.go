@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // TestLogsAreRewritten: what a failed sync has left in the page cache alone reaches the disk

@@ -14,7 +14,7 @@ import (
 
 	"github.com/dgraph-io/badger/v4/y"
 
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // Badger is a log-structured merge tree. It collects writes in a memtable, which has a log file of

@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 
 	"juno/db/internal/pinned"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // OpenTemporary is like Open, for the store of a process that reads a ledger without being its

@@ -2,7 +2,7 @@ package vector
 
 import (
 	"juno"
-	"juno/internal/query/eager"
+	"juno/internal/sql/eager"
 )
 
 // Limits holds the thresholds at which a statement takes a fast path instead of plainly reading

@@ -9,8 +9,8 @@ import (
 	"juno/db/internal/books"
 	"juno/db/sql"
 	"juno/db/state"
+	"juno/internal/access/budget"
 	"juno/internal/command/journal"
-	"juno/internal/sys/budget"
 )
 
 // Balances returns the balances that are not zero at the end of an accounting date, in byte order

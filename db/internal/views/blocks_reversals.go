@@ -4,9 +4,9 @@ import (
 	"cmp"
 
 	"juno"
+	"juno/db/effects"
 	"juno/db/internal/columns"
 	"juno/db/sql"
-	"juno/internal/command/effects"
 )
 
 // reversingEntries returns the log entries of a range that have a reversal, from three short

@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"juno"
+	"juno/db/effects"
 	"juno/db/internal/books"
 	"juno/db/internal/store"
-	"juno/internal/command/effects"
 	"juno/internal/command/journal"
 )
 

@@ -9,8 +9,8 @@ import (
 	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/db/state"
+	"juno/internal/access/budget"
 	"juno/internal/command/journal"
-	"juno/internal/sys/budget"
 )
 
 // A Tag statement can set or remove the tag closing of an earlier entry. The state has the newest

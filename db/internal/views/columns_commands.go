@@ -9,7 +9,7 @@ import (
 	"juno"
 	"juno/db/internal/columns"
 	"juno/db/sql"
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 )
 
 // A log entry with a journal entry holds a command that was applied, unless it captures a pending

@@ -6,11 +6,11 @@ import (
 	"sync"
 
 	"juno"
+	"juno/db/effects"
 	"juno/db/internal/books"
 	"juno/db/internal/columns"
-	"juno/internal/command/effects"
+	"juno/internal/access/budget"
 	"juno/internal/command/journal"
-	"juno/internal/sys/budget"
 )
 
 // The link columns (columns.Links) give the log index of the entry that a row reverses, and of the

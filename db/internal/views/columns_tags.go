@@ -6,8 +6,8 @@ import (
 
 	"juno"
 	"juno/db/internal/columns"
+	"juno/internal/access/budget"
 	"juno/internal/command/journal"
-	"juno/internal/sys/budget"
 )
 
 // Blocks have the tags that an entry was posted with. A scan applies the changes that the verb Tag

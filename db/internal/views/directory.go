@@ -12,8 +12,8 @@ import (
 	"juno/db/internal/books"
 	"juno/db/internal/columns"
 	"juno/db/state"
+	"juno/internal/access/budget"
 	"juno/internal/command/journal"
-	"juno/internal/sys/budget"
 )
 
 // Nearly every report asks for the kinds of many accounts, and no payment changes them. So the

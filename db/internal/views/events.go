@@ -7,11 +7,11 @@ import (
 	"strings"
 
 	"juno"
+	"juno/db/effects"
 	"juno/db/hopper"
 	"juno/db/internal/store"
 	"juno/db/sql"
-	"juno/internal/command/effects"
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 )
 
 // store.IndexEvents has a record for each entry that has emitted an event. Reading such an entry

@@ -9,7 +9,7 @@ import (
 	"juno/db/internal/books"
 	"juno/db/internal/store"
 	"juno/db/sql"
-	"juno/internal/books/imports"
+	"juno/internal/command/imports"
 	"juno/internal/command/journal"
 )
 

@@ -11,8 +11,8 @@ import (
 	"juno"
 	"juno/db/internal/books"
 	"juno/db/internal/store"
+	"juno/internal/access/budget"
 	"juno/internal/command/journal"
-	"juno/internal/sys/budget"
 )
 
 // The verb Tag changes the tags of an earlier entry. These are its later tags, called annotations

@@ -7,11 +7,11 @@ import (
 	"strings"
 
 	"juno"
+	"juno/db/effects"
 	"juno/db/hopper"
 	"juno/db/internal/books"
 	"juno/db/sql"
 	"juno/internal/access/scope"
-	"juno/internal/command/effects"
 	"juno/internal/command/journal"
 	sqlquery "juno/internal/query"
 )

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"juno/internal/command/effects"
+	"juno/db/effects"
 )
 
 // masker rewrites journal entries as a limited reader sees them, with "" for the accounts outside

@@ -6,8 +6,8 @@ import (
 	"unsafe"
 
 	"juno"
+	"juno/db/effects"
 	"juno/db/internal/columns"
-	"juno/internal/command/effects"
 )
 
 // paymentMask finds the payments of a column block that a limited reader sees. It reassembles each

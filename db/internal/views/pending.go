@@ -11,9 +11,9 @@ import (
 	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/db/state"
+	"juno/internal/access/budget"
 	"juno/internal/command/journal"
 	sqlquery "juno/internal/query"
-	"juno/internal/sys/budget"
 )
 
 // The writes of an open SQL transaction are read as the entries after its snapshot. The state

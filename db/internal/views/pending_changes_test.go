@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/command/effects"
+	"juno/db/effects"
 	"juno/internal/command/journal"
 )
 

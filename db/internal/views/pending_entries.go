@@ -6,12 +6,12 @@ import (
 	"strings"
 
 	"juno"
+	"juno/db/effects"
 	"juno/db/hopper"
 	"juno/db/internal/books"
 	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/db/state"
-	"juno/internal/command/effects"
 	"juno/internal/command/journal"
 )
 

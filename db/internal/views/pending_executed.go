@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/access/budget"
 	"juno/internal/access/scope"
 	sqlquery "juno/internal/query"
-	"juno/internal/sys/budget"
 )
 
 // A query of a transaction carries the transaction's writes. The node keeps their outcome, so that

@@ -7,8 +7,8 @@ import (
 
 	"juno/db/internal/books"
 	"juno/db/internal/store"
+	"juno/internal/access/budget"
 	"juno/internal/command/journal"
-	"juno/internal/sys/budget"
 )
 
 // The index of placed entries (secondary.go) has the names of pending entries in log order, but

@@ -7,9 +7,9 @@ import (
 	"juno"
 	"juno/db/internal/store"
 	"juno/db/state"
+	"juno/internal/access/budget"
 	"juno/internal/command/cost"
 	sqlquery "juno/internal/query"
-	"juno/internal/sys/budget"
 )
 
 // PlainCommandBytes is the memory that is reserved for a command while it runs. A command whose

@@ -12,9 +12,9 @@ import (
 	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/db/state"
+	"juno/internal/access/budget"
 	"juno/internal/access/scope"
 	"juno/internal/command/journal"
-	"juno/internal/sys/budget"
 )
 
 // A restatement is a change that alters reports of days that were already closed. There are three

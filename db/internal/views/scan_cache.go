@@ -2,7 +2,7 @@ package views
 
 import (
 	"juno"
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 )
 
 // A long scan meets the same accounts, balances and pending entries again and again, and a lookup

@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	"juno"
+	"juno/db/effects"
 	"juno/db/hopper"
 	"juno/db/internal/store"
 	"juno/db/state"
-	"juno/internal/command/effects"
 	"juno/internal/command/form"
 	"juno/internal/command/journal"
 )

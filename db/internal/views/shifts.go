@@ -10,8 +10,8 @@ import (
 	"juno"
 	"juno/db/internal/books"
 	"juno/db/internal/store"
+	"juno/internal/access/budget"
 	"juno/internal/command/journal"
-	"juno/internal/sys/budget"
 )
 
 // correction is the amount that must be added to a balance by commit day to get the balance by

@@ -9,7 +9,7 @@ import (
 	"juno"
 	"juno/db/internal/books"
 	"juno/db/internal/columns"
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 	"juno/internal/sys/workers"
 )
 

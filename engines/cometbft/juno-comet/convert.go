@@ -10,8 +10,8 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/engines/cometbft"
-	"juno/internal/storage/walport"
-	"juno/vfs"
+	"juno/internal/directory/walport"
+	"juno/internal/sys/vfs"
 )
 
 // apartFlag declares --apart, the distance between a node's port for clients and its port for
@@ -21,8 +21,8 @@ func apartFlag(set *flag.FlagSet) *int {
 		"validator port offset: the `number` added to the client port")
 }
 
-// node is a directory that init, join or move configures for CometBFT.
-type node struct {
+// conversion is a directory that init, join or move configures for CometBFT.
+type conversion struct {
 	dir *datadir.Directory
 	id  juno.NodeID
 	// address is where the node listens for other validators, and peer is the same with its ID, as
@@ -33,13 +33,13 @@ type node struct {
 	finish func(home string) error
 }
 
-func (n *node) home() string { return filepath.Join(n.dir.Path, cometbft.HomeName) }
+func (n *conversion) home() string { return filepath.Join(n.dir.Path, cometbft.HomeName) }
 
 // convert configures stopped nodes for CometBFT. The function prepare checks one node and sets its
 // address. The configuration is written only after all nodes have passed.
-func convert(paths []string, prepare func(*node) error) (all []*node, err error) {
+func convert(paths []string, prepare func(*conversion) error) (all []*conversion, err error) {
 	for _, path := range paths {
-		n := &node{}
+		n := &conversion{}
 		if n.dir, err = datadir.Open(path); err != nil {
 			return nil, err
 		}
@@ -70,7 +70,7 @@ func convert(paths []string, prepare func(*node) error) (all []*node, err error)
 	return all, nil
 }
 
-func (n *node) checkEngine() error {
+func (n *conversion) checkEngine() error {
 	if len(n.dir.Genesis.Recoveries) > 0 {
 		return errors.New("a recovered ledger runs only on Juno's own consensus: use juno server")
 	}
@@ -84,7 +84,7 @@ func (n *node) checkEngine() error {
 }
 
 // checkEmpty refuses a node whose log has entries.
-func (n *node) checkEmpty() error {
+func (n *conversion) checkEmpty() error {
 	log, err := walport.OpenUnverified(vfs.OS{}, n.dir.LogPath(), n.dir.Genesis)
 	if err != nil {
 		return err
@@ -99,7 +99,7 @@ func (n *node) checkEmpty() error {
 
 // listenAbove sets the address to the node's address in a membership, with the port increased by
 // apart.
-func (n *node) listenAbove(members *juno.EpochConfig, apart int) (err error) {
+func (n *conversion) listenAbove(members *juno.EpochConfig, apart int) (err error) {
 	m, _, _ := members.Member(n.id)
 	if m.Address == "" {
 		return fmt.Errorf("%s: the membership gives %s no address", n.dir.Path, n.id)
@@ -112,7 +112,7 @@ func (n *node) listenAbove(members *juno.EpochConfig, apart int) (err error) {
 
 // createHomes creates the CometBFT files of all nodes. Each node's config.toml lists the others as
 // peers, which a node admits even while it is behind, and may not know the members.
-func createHomes(all []*node) (err error) {
+func createHomes(all []*conversion) (err error) {
 	for _, n := range all {
 		if n.peer, err = cometbft.CreatePeer(n.home(), n.address); err != nil {
 			return err

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/storage/takeover"
+	"juno/internal/recovery/takeover"
 	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )

@@ -48,7 +48,7 @@ func initNodes(c cli.Console, path string, apart int) error {
 			paths = append(paths, filepath.Join(dir.Path, m.ID.String()))
 		}
 	}
-	all, err := convert(paths, func(n *node) error {
+	all, err := convert(paths, func(n *conversion) error {
 		if err := n.listenAbove(members, apart); err != nil {
 			return fmt.Errorf("%w; juno init --nodes 4 makes a cluster, and juno-comet join is "+
 				"for a later member", err)

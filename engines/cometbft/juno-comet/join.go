@@ -35,7 +35,7 @@ func setupJoin(set *flag.FlagSet) cli.Action {
 		"(default: above the node's address in the membership)")
 	apart := apartFlag(set)
 	return func(_ context.Context, c cli.Console, words []string) error {
-		_, err := convert(words, func(n *node) error {
+		_, err := convert(words, func(n *conversion) error {
 			return errors.Join(n.checkEmpty(), n.listenAt(*listen, *apart), n.joinAfter(*from))
 		})
 		if err != nil {
@@ -48,7 +48,7 @@ func setupJoin(set *flag.FlagSet) cli.Action {
 
 // listenAt sets the node's address to listen, or if that is empty, to its address in the newest
 // membership with the port increased by apart.
-func (n *node) listenAt(listen string, apart int) (err error) {
+func (n *conversion) listenAt(listen string, apart int) (err error) {
 	if listen != "" {
 		// An offset of 0 only validates the address.
 		n.address, err = cometbft.NextPort(listen, 0)
@@ -66,7 +66,7 @@ func (n *node) listenAt(listen string, apart int) (err error) {
 
 // joinAfter configures the node to catch up by state sync. If from is not empty, it is another
 // node's directory, which supplies the peers, and genesis.json for a ledger that has moved.
-func (n *node) joinAfter(from string) (err error) {
+func (n *conversion) joinAfter(from string) (err error) {
 	other := filepath.Join(from, cometbft.HomeName)
 	if from != "" {
 		n.known, err = cometbft.Peers(other)

@@ -10,9 +10,9 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
 	"juno/engines/cometbft"
 	"juno/internal/cli"
+	"juno/internal/node"
 	"juno/internal/test/metamorphic"
 	"juno/internal/test/testenv"
 )
@@ -47,11 +47,11 @@ func productEngine(t *testing.T) *metamorphic.Engine {
 		Init: func(dir string, apart int) error {
 			return call("init", dir, "--apart", fmt.Sprint(apart))
 		},
-		Join: func(node, listen string) error {
-			return call("join", node, "--listen", listen)
+		Join: func(member, listen string) error {
+			return call("join", member, "--listen", listen)
 		},
-		Open: func(node string, g *juno.Genesis) embedded.Engine {
-			return cometbft.Engine(filepath.Join(node, cometbft.HomeName), g, nil)
+		Open: func(member string, g *juno.Genesis) node.Engine {
+			return cometbft.Engine(filepath.Join(member, cometbft.HomeName), g, nil)
 		},
 		Command: func(node, listen string) *exec.Cmd {
 			cmd := exec.Command(os.Args[0], "start", node, "--listen", listen)

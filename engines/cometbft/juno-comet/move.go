@@ -40,7 +40,7 @@ func setupMove(set *flag.FlagSet) cli.Action {
 
 func moveNodes(ctx context.Context, c cli.Console, paths []string, apart int) error {
 	var first *cometbft.Origin
-	all, err := convert(paths, func(n *node) error {
+	all, err := convert(paths, func(n *conversion) error {
 		bar := shell.NewProgressBar(c.Err, "verifying "+n.dir.Path)
 		defer bar.Stop()
 		origin, err := cometbft.ReadOrigin(ctx, n.dir, func(done, total int64) {

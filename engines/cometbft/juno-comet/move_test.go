@@ -13,10 +13,10 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/cli"
+	"juno/internal/node/server"
+	"juno/internal/sys/vfs"
 	"juno/internal/test/testcluster"
-	"juno/server"
 	"juno/verify"
-	"juno/vfs"
 	"juno/wal"
 )
 

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"juno/engines/cometbft"
-	"juno/internal/storage/rejection"
+	"juno/internal/directory/rejection"
 	"juno/internal/test/testcluster"
 	"juno/internal/test/testcluster/servers"
 	"juno/internal/test/testenv"

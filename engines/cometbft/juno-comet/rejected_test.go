@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"juno/internal/cli"
-	"juno/internal/storage/rejection"
+	"juno/internal/directory/rejection"
+	"juno/internal/sys/vfs"
 	"juno/internal/test/testenv"
-	"juno/vfs"
 )
 
 // A supervisor must not restart a node whose state was rejected, and its remedy has to work.

@@ -8,9 +8,9 @@ import (
 	"path/filepath"
 
 	"juno/datadir"
-	"juno/embedded"
 	"juno/engines/cometbft"
 	"juno/internal/cli"
+	"juno/internal/node"
 	"juno/internal/recovery/salvage"
 )
 
@@ -72,7 +72,7 @@ func resetNode(c cli.Console, path, known string, byState bool) error {
 	if err := cometbft.CatchUp(home, byState); err != nil {
 		return err
 	}
-	if err := embedded.Reset(path); err != nil {
+	if err := node.Reset(path); err != nil {
 		return err
 	}
 	if err := cometbft.ResetHome(home); err != nil {

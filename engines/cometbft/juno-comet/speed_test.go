@@ -19,8 +19,8 @@ import (
 	"juno/engines/cometbft"
 	"juno/internal/bench/stats"
 	"juno/internal/cli"
+	"juno/internal/node/server"
 	"juno/internal/test/testcluster/servers"
-	"juno/server"
 )
 
 var (

@@ -6,9 +6,9 @@ import (
 	"path/filepath"
 
 	"juno/datadir"
-	"juno/embedded"
 	"juno/engines/cometbft"
 	"juno/internal/cli"
+	"juno/internal/node"
 	"juno/internal/serve/archiver"
 	"juno/internal/serve/service"
 )
@@ -34,10 +34,10 @@ func setupStart(set *flag.FlagSet) cli.Action {
 	return service.Logged("juno-comet start", set, service.CheckingEnvironment(run))
 }
 
-func engineOf(path string, log *slog.Logger) (embedded.Engine, error) {
+func engineOf(path string, log *slog.Logger) (node.Engine, error) {
 	dir, err := datadir.Open(path)
 	if err != nil {
-		return embedded.Engine{}, err
+		return node.Engine{}, err
 	}
 	home := filepath.Join(path, cometbft.HomeName)
 	return cometbft.Engine(home, dir.Genesis, log.With("event", cometbft.Name)), nil

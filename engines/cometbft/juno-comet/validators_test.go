@@ -19,9 +19,9 @@ import (
 	"juno"
 	"juno/client"
 	"juno/datadir"
-	"juno/embedded"
 	"juno/engines/cometbft"
 	"juno/internal/cli"
+	"juno/internal/node"
 	"juno/internal/sys/ports"
 	"juno/internal/test/testcluster"
 	"juno/internal/test/testcluster/servers"
@@ -378,7 +378,7 @@ func (w *town) examine(i int) string {
 	if !v.Verified() || v.Head() != v.Held {
 		w.t.Errorf("seed %d: node%d: %s", *seed, i+1, v.Summary())
 	}
-	l, err := embedded.OpenReader(w.path(i), embedded.Options{})
+	l, err := node.OpenReader(w.path(i), node.Options{})
 	if err != nil {
 		w.t.Fatal(err)
 	}

@@ -3,7 +3,7 @@ package caller
 import (
 	"net"
 
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 )
 
 // Slot is a connection's place in a listener that limits connections, and counts them by book and

@@ -12,8 +12,8 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
 	"juno/internal/bench/stats"
+	"juno/internal/node"
 	"juno/internal/test/oldrules"
 )
 
@@ -90,7 +90,7 @@ func writeAged(b *testing.B, payments int) string {
 	}, baselineRules)
 	must(b, err)
 	write := func(from, to int) {
-		l, err := embedded.Open(dir+"/books", embedded.Options{Clock: clock})
+		l, err := node.Open(dir+"/books", node.Options{Clock: clock})
 		must(b, err)
 		for at, texts := range books.Batches(from, to) {
 			now.Store(at.UnixMilli())

@@ -17,7 +17,7 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/node"
 	"juno/internal/sql/schema"
 	"juno/internal/test/oldrules"
 	"juno/internal/test/pgserver"
@@ -190,7 +190,7 @@ func (p postgres) fill(t copied, from ledger) {
 }
 
 type ledger struct {
-	*embedded.Ledger
+	*node.Ledger
 	b testing.TB
 }
 
@@ -198,7 +198,7 @@ type ledger struct {
 func openLedger(b testing.TB, dir string, books Books) ledger {
 	b.Setenv("JUNO_QUERY_TIME", "1h") // for the copies of whole tables
 	open := func() ledger {
-		l, err := embedded.Open(dir, embedded.Options{})
+		l, err := node.Open(dir, node.Options{})
 		must(b, err)
 		b.Cleanup(func() { must(b, l.Close()) })
 		return ledger{l, b}

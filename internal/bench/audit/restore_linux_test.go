@@ -12,7 +12,7 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/node"
 	"juno/internal/test/pgserver"
 )
 
@@ -150,7 +150,7 @@ func BenchmarkGrowth(b *testing.B) {
 		b.Run(fmt.Sprint("memo=", memo), func(b *testing.B) {
 			dir, err := datadir.Create(b.TempDir(), datadir.Options{Open: true})
 			must(b, err)
-			l, err := embedded.Open(dir.Path, embedded.Options{})
+			l, err := node.Open(dir.Path, node.Options{})
 			must(b, err)
 			postRandom(b, l, memo)
 			ledger{l, b}.awaitIdle()
@@ -170,7 +170,7 @@ func BenchmarkGrowth(b *testing.B) {
 	}
 }
 
-func postRandom(b *testing.B, l *embedded.Ledger, memo int) {
+func postRandom(b *testing.B, l *node.Ledger, memo int) {
 	r := rand.New(rand.NewPCG(*seed, 0))
 	random := func(n int) (text string) {
 		for len(text) < n {

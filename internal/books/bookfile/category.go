@@ -10,7 +10,7 @@ import (
 	"unicode/utf8"
 
 	"juno"
-	"juno/internal/books/conversion"
+	"juno/internal/command/conversion"
 	"juno/internal/command/iso4217"
 )
 

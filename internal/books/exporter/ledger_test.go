@@ -19,10 +19,10 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
 	"juno/internal/books/bookfile"
 	"juno/internal/books/importer"
 	"juno/internal/command/journal"
+	"juno/internal/node"
 	"juno/internal/test/testenv"
 )
 
@@ -33,7 +33,7 @@ var (
 
 // books is a real ledger with an operator.
 type books struct {
-	*embedded.Ledger
+	*node.Ledger
 	t *testing.T
 }
 
@@ -42,7 +42,7 @@ func newBooks(t *testing.T) books {
 	if _, err := datadir.Create(path, datadir.Options{Clients: []string{"bank"}}); err != nil {
 		t.Fatal(err)
 	}
-	ledger, err := embedded.Open(path, embedded.Options{})
+	ledger, err := node.Open(path, node.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -348,7 +348,7 @@ func (b books) importFile(path string) (added int) {
 	}
 	ledger := struct {
 		Ledger
-		*embedded.Client
+		*node.Client
 	}{b, client}
 	plan, err := importer.Check(ctx, ledger, file, "bank",
 		importer.Options{Create: true}, quiet)

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/embedded"
+	"juno/internal/node"
 )
 
 // The books have captures and refunds with their current tags, and nothing that is only reserved.
@@ -25,7 +25,7 @@ func TestPendingEntries(t *testing.T) {
 	if err := b.Close(); err != nil {
 		t.Fatal(err)
 	}
-	ledger, err := embedded.Open(path, embedded.Options{Clock: func() juno.Millis { return later }})
+	ledger, err := node.Open(path, node.Options{Clock: func() juno.Millis { return later }})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"juno"
-	"juno/embedded"
 	"juno/internal/books/bookfile"
 	"juno/internal/books/importer"
+	"juno/internal/node"
 	"juno/internal/test/testenv"
 )
 
@@ -92,7 +92,7 @@ func (y *year) statement(account string, month time.Month, overlap int) string {
 
 type importingClient struct {
 	queried
-	*embedded.Client
+	*node.Client
 }
 
 type queried struct{ books }

@@ -6,8 +6,8 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/internal/known"
 	"juno/internal/query"
+	"juno/internal/query/known"
 	"juno/internal/sql/ties"
 )
 

@@ -12,7 +12,7 @@ import (
 
 	"juno"
 	"juno/internal/command/journal"
-	"juno/internal/known"
+	"juno/internal/query/known"
 	"juno/verify"
 )
 

@@ -15,14 +15,14 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/node"
 	"juno/internal/query/nearby"
 	"juno/internal/test/testenv"
 )
 
 // company is three years of books, each recorded in its time and packaged in the next January.
 type company struct {
-	*embedded.Ledger
+	*node.Ledger
 	clock    atomic.Int64
 	paths    []string
 	packages []content
@@ -65,7 +65,7 @@ func newCompany(t *testing.T) *company {
 	now := func() juno.Millis { return juno.Millis(c.clock.Load()) }
 	setClock(2020, "01-01")
 	must(datadir.Create(path, datadir.Options{Clients: []string{"bank"}, Created: now()}))
-	c.Ledger = must(embedded.Open(path, embedded.Options{Clock: now}))
+	c.Ledger = must(node.Open(path, node.Options{Clock: now}))
 	t.Cleanup(func() { _ = c.Close() })
 	for i, texts := range companyYears {
 		setClock(2020+i, "06-01")
@@ -280,7 +280,7 @@ func TestNoOtherPackageFitsAChain(t *testing.T) {
 
 // rewritten is a ledger that answers another statement than it is asked.
 type rewritten struct {
-	*embedded.Ledger
+	*node.Ledger
 	old, text string
 }
 

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/internal/books/conversion"
+	"juno/internal/command/conversion"
 )
 
 // conversionsStatement gives the exchanges of currencies in the period. Its key is the date, which

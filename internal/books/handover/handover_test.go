@@ -17,9 +17,9 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
 	"juno/internal/access/scope"
-	"juno/internal/books/conversion"
+	"juno/internal/command/conversion"
+	"juno/internal/node"
 	"juno/internal/test/testenv"
 )
 
@@ -32,19 +32,19 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-func openLedger(t testing.TB, path string) *embedded.Ledger {
-	l := must(embedded.Open(path, embedded.Options{}))
+func openLedger(t testing.TB, path string) *node.Ledger {
+	l := must(node.Open(path, node.Options{}))
 	t.Cleanup(func() { _ = l.Close() })
 	return l
 }
 
-func newLedger(t testing.TB) *embedded.Ledger {
+func newLedger(t testing.TB) *node.Ledger {
 	path := filepath.Join(t.TempDir(), "books")
 	must(datadir.Create(path, datadir.Options{Clients: []string{"bank"}}))
 	return openLedger(t, path)
 }
 
-func submit(t testing.TB, l *embedded.Ledger, texts ...string) {
+func submit(t testing.TB, l *node.Ledger, texts ...string) {
 	t.Helper()
 	for i, o := range must(must(l.Client("bank")).SubmitEach(t.Context(), texts, juno.Batch, nil)) {
 		if o.Err != nil || o.Result.Status != juno.StatusOK {
@@ -55,7 +55,7 @@ func submit(t testing.TB, l *embedded.Ledger, texts ...string) {
 
 // sample is books with random entries before, in and after the year.
 type sample struct {
-	*embedded.Ledger
+	*node.Ledger
 	lines   int64
 	closing map[string]int64 // in cents, by account and currency
 }

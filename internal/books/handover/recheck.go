@@ -6,8 +6,8 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/internal/known"
-	"juno/internal/query/diff"
+	"juno/internal/books/diff"
+	"juno/internal/query/known"
 )
 
 // These statements give the figures of a package as one result, in which each row names its file.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/text/csvrow"
+	"juno/internal/query/csvrow"
 	"juno/internal/text/spreadsheet"
 )
 

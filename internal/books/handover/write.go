@@ -13,7 +13,7 @@ import (
 	"juno"
 	"juno/internal/query"
 	"juno/internal/query/nearby"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // Ledger answers queries with receipts. Write calls it concurrently only after it has reported,

@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/internal/command/outcome"
-	"juno/internal/command/submit"
+	"juno/internal/write/submit"
 )
 
 // errTooLarge ends the reading of a file that does not fit one atomic batch.

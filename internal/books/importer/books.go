@@ -10,10 +10,10 @@ import (
 
 	"juno"
 	"juno/internal/access/scope"
-	"juno/internal/books/imports"
+	"juno/internal/command/imports"
 	"juno/internal/command/journal"
-	"juno/internal/command/typed"
 	"juno/internal/query/nearby"
+	"juno/internal/write/typed"
 )
 
 // listBytesMax bounds a list of names, or a command, in a query: a request has at most 64 KiB.

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"juno/internal/books/imports"
+	"juno/internal/command/imports"
 	"juno/internal/command/journal"
 )
 

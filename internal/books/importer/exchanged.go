@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"juno/internal/books/bookfile"
-	"juno/internal/books/imports"
+	"juno/internal/command/imports"
 	"juno/internal/command/journal"
 )
 

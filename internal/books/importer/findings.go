@@ -3,7 +3,7 @@ package importer
 import (
 	"slices"
 
-	"juno/internal/books/imports"
+	"juno/internal/command/imports"
 )
 
 // findings collects the evidence of successive searches. Evidence normally reserves its entries, so

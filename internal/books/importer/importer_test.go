@@ -10,14 +10,14 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
 	"juno/internal/books/bookfile"
+	"juno/internal/node"
 	"juno/internal/test/oldrules"
 )
 
 // bench is a real ledger whose operator is bank.
 type bench struct {
-	*embedded.Ledger
+	*node.Ledger
 	t    testing.TB
 	last string // the id of the last import
 	name string // of the next file
@@ -37,7 +37,7 @@ func newBenchWithRules(t testing.TB, rules uint8) *bench {
 	if err != nil {
 		t.Fatal(err)
 	}
-	ledger, err := embedded.Open(path, embedded.Options{})
+	ledger, err := node.Open(path, node.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"juno/internal/books/imports"
+	"juno/internal/command/imports"
 )
 
 // An entry that is dated long after a row is usually another payment, so these searches come last.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/books/imports"
+	"juno/internal/command/imports"
 )
 
 // An entry with a mistyped amount equals no row, and spoils any sum that it is a part of. This file

@@ -6,7 +6,7 @@ import (
 
 	"juno"
 	"juno/internal/books/bookfile"
-	"juno/internal/books/imports"
+	"juno/internal/command/imports"
 	"juno/internal/command/journal"
 )
 

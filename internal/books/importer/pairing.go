@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"juno/internal/books/imports"
+	"juno/internal/command/imports"
 )
 
 // The functions of this file pair lines and items that all have the same amount, by their dates.

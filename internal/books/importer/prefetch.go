@@ -3,7 +3,7 @@ package importer
 import (
 	"juno"
 	"juno/internal/books/bookfile"
-	"juno/internal/books/imports"
+	"juno/internal/command/imports"
 	"juno/internal/query/nearby"
 )
 

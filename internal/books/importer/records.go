@@ -7,7 +7,7 @@ import (
 	"strconv"
 
 	"juno"
-	"juno/internal/books/imports"
+	"juno/internal/command/imports"
 	"juno/internal/command/journal"
 )
 

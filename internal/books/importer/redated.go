@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"juno/internal/books/imports"
+	"juno/internal/command/imports"
 )
 
 // A bank can change the date of a row between two downloads, as when a card payment moves from the

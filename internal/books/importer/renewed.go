@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"juno/internal/books/bookfile"
-	"juno/internal/books/imports"
+	"juno/internal/command/imports"
 )
 
 // A row whose entry was reversed by hand normally stays known. But a person who reverses a row's

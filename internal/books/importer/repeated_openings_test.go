@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/books/imports"
+	"juno/internal/command/imports"
 	"juno/internal/command/journal"
 )
 

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/books/imports"
+	"juno/internal/command/imports"
 	"juno/internal/test/oldrules"
 	"juno/internal/test/testenv"
 )

@@ -3,7 +3,7 @@ package importer
 import (
 	"fmt"
 
-	"juno/internal/books/imports"
+	"juno/internal/command/imports"
 )
 
 // A person who reverses an imported entry has cancelled it, or has posted the row in another way.

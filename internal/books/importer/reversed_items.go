@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"juno/internal/books/imports"
+	"juno/internal/command/imports"
 )
 
 // An entry can be reversed, and booked again, before its statement is imported. The row then has

@@ -6,7 +6,7 @@ import (
 
 	"juno"
 	"juno/internal/books/bookfile"
-	"juno/internal/books/imports"
+	"juno/internal/command/imports"
 )
 
 // The searches for a match are limited as follows. A --match-days above 21 takes the place of the

@@ -10,8 +10,8 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
 	"juno/internal/books/bookfile"
+	"juno/internal/node"
 	"juno/internal/test/testenv"
 )
 
@@ -23,7 +23,7 @@ func withDropped(t *testing.T, add func(*bench)) *bench {
 		t.Fatal(err)
 	}
 	shorten := func(name string) (string, bool) { return "certified", name == "JUNO_LOG_KEPT" }
-	ledger, err := embedded.Open(path, embedded.Options{SegmentBytes: 4 << 10, Lookup: shorten})
+	ledger, err := node.Open(path, node.Options{SegmentBytes: 4 << 10, Lookup: shorten})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -38,7 +38,7 @@ func withDropped(t *testing.T, add func(*bench)) *bench {
 	if err := b.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if ledger, err = embedded.Open(path, embedded.Options{}); err != nil {
+	if ledger, err = node.Open(path, node.Options{}); err != nil {
 		t.Fatal(err)
 	}
 	b.Ledger = ledger
@@ -92,10 +92,10 @@ func TestDaysThatARestoredLedgerLacks(t *testing.T) {
 	if _, err := b.Export(t.Context(), export, false); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := embedded.Import(t.Context(), export, path, embedded.ImportOptions{}); err != nil {
+	if _, err := node.Import(t.Context(), export, path, node.ImportOptions{}); err != nil {
 		t.Fatal(err)
 	}
-	restored, err := embedded.Open(path, embedded.Options{})
+	restored, err := node.Open(path, node.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

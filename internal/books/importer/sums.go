@@ -6,7 +6,7 @@ import (
 	"sort"
 
 	"juno"
-	"juno/internal/books/imports"
+	"juno/internal/command/imports"
 )
 
 // A bank may show a batch as one row or as its payments, and the books may have it the other way.

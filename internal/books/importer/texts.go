@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"juno/internal/books/imports"
+	"juno/internal/command/imports"
 	"juno/internal/command/journal"
 )
 

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/internal/books/imports"
+	"juno/internal/command/imports"
 	"juno/internal/command/journal"
 )
 

@@ -10,9 +10,9 @@ import (
 
 	"juno"
 	"juno/internal/books/bookfile"
-	"juno/internal/books/imports"
+	"juno/internal/command/imports"
 	"juno/internal/command/journal"
-	"juno/internal/command/submit"
+	"juno/internal/write/submit"
 )
 
 // Undone is what [Undo] did, or would do in a dry run.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"juno/embedded"
+	"juno/internal/node"
 	"juno/internal/test/testenv"
 )
 
@@ -101,11 +101,11 @@ func (b *bench) restored() *bench {
 	if _, err := b.Export(b.t.Context(), export, false); err != nil {
 		b.t.Fatal(err)
 	}
-	_, err := embedded.Import(b.t.Context(), export, path, embedded.ImportOptions{})
+	_, err := node.Import(b.t.Context(), export, path, node.ImportOptions{})
 	if err != nil {
 		b.t.Fatal(err)
 	}
-	ledger, err := embedded.Open(path, embedded.Options{})
+	ledger, err := node.Open(path, node.Options{})
 	if err != nil {
 		b.t.Fatal(err)
 	}

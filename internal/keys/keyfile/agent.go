@@ -18,8 +18,8 @@ import (
 
 	"juno"
 	"juno/internal/keys/signing"
+	"juno/internal/sys/vfs"
 	"juno/internal/text/textfile"
-	"juno/vfs"
 )
 
 const (

@@ -15,8 +15,8 @@ import (
 	"golang.org/x/crypto/ssh/agent"
 
 	"juno"
+	"juno/internal/sys/vfs"
 	"juno/internal/test/testenv"
-	"juno/vfs"
 )
 
 // startAgent starts OpenSSH's agent on a socket, and returns it with the function that ends it.

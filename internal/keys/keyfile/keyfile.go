@@ -17,8 +17,8 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/sys/vfs"
 	"juno/internal/text/textfile"
-	"juno/vfs"
 )
 
 // BytesMax bounds the size of a key file.

@@ -12,8 +12,8 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/sys/vfs"
 	"juno/internal/test/testenv"
-	"juno/vfs"
 )
 
 // goldenEncrypted was written by ssh-keygen -t ed25519 -a 1 -N secret.

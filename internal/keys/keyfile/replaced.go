@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // replacedSuffix ends the name of a key that another one has replaced. Such a key is kept because

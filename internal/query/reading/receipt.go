@@ -8,9 +8,9 @@ import (
 	"unicode/utf8"
 
 	"juno"
+	"juno/internal/access/budget"
 	"juno/internal/access/scope"
 	"juno/internal/query"
-	"juno/internal/sys/budget"
 )
 
 // The errors of statements and ledgers that cannot give a receipt. Each is a *juno.QueryError.

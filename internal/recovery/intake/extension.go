@@ -8,16 +8,16 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/known"
+	"juno/db/executor"
+	"juno/internal/archive/halt"
+	"juno/internal/directory/walport"
+	"juno/internal/query/known"
 	"juno/internal/recovery/salvage"
-	"juno/internal/storage/executor"
-	"juno/internal/storage/halt"
-	"juno/internal/storage/relay"
-	"juno/internal/storage/walport"
+	"juno/internal/sys/vfs"
 	"juno/snapshot"
+	"juno/snapshot/relay"
 	"juno/verify"
 	"juno/verify/files"
-	"juno/vfs"
 	"juno/wal"
 )
 

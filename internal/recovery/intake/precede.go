@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/internal/directory/walport"
 	"juno/internal/recovery/salvage"
-	"juno/internal/storage/walport"
 	"juno/verify"
 	"juno/wal"
 )

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"fmt"
 
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // ErrNoSpace is returned if unverified data from another party would have filled the disk.

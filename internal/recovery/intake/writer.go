@@ -21,12 +21,12 @@ import (
 	"juno"
 	"juno/cluster/consensus"
 	"juno/datadir"
-	"juno/internal/known"
+	"juno/internal/directory/walport"
+	"juno/internal/query/known"
 	"juno/internal/recovery/salvage"
-	"juno/internal/storage/walport"
+	"juno/internal/sys/vfs"
 	"juno/verify"
 	"juno/verify/files"
-	"juno/vfs"
 	"juno/wal"
 )
 

@@ -14,8 +14,8 @@ import (
 	"io/fs"
 	"path/filepath"
 
-	"juno/internal/storage/folder"
-	"juno/vfs"
+	"juno/internal/sys/folder"
+	"juno/internal/sys/vfs"
 )
 
 // The suffixes of the new log and of the replaced log, which are added to the log's path.

@@ -7,9 +7,9 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
+	"juno/internal/archive/halt"
 	"juno/internal/recovery/intake"
 	"juno/internal/recovery/salvage"
-	"juno/internal/storage/halt"
 	"juno/wal"
 )
 

@@ -22,7 +22,7 @@ import (
 
 	"juno/datadir"
 	"juno/internal/recovery/salvage"
-	"juno/internal/storage/takeover"
+	"juno/internal/recovery/takeover"
 	"juno/wal"
 )
 

@@ -11,15 +11,15 @@ import (
 	"strings"
 
 	"juno"
-	"juno/archive"
-	"juno/internal/recovery"
-	"juno/internal/storage/archivefile"
-	"juno/internal/storage/coverage"
-	"juno/internal/storage/lineage"
-	"juno/internal/storage/relay"
-	"juno/objects"
+	"juno/internal/archive"
+	"juno/internal/archive/archivefile"
+	"juno/internal/archive/coverage"
+	"juno/internal/archive/objects"
+	"juno/internal/directory/lineage"
+	"juno/internal/directory/recovery"
+	"juno/internal/sys/vfs"
 	"juno/snapshot"
-	"juno/vfs"
+	"juno/snapshot/relay"
 )
 
 // ErrUnread means that an archive has failed to list or deliver its files. The files themselves

@@ -6,7 +6,7 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/storage/walport"
+	"juno/internal/directory/walport"
 	"juno/snapshot"
 	"juno/verify"
 	"juno/verify/files"

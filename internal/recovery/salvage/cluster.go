@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/storage/relay"
+	"juno/snapshot/relay"
 )
 
 // Cluster is the part of a client.Client that a restore needs.

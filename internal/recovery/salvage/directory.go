@@ -12,11 +12,11 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/storage/held"
-	"juno/internal/storage/relay"
-	"juno/internal/storage/walport"
+	"juno/internal/directory/held"
+	"juno/internal/directory/walport"
+	"juno/internal/sys/vfs"
 	"juno/snapshot"
-	"juno/vfs"
+	"juno/snapshot/relay"
 	"juno/wal"
 )
 

@@ -10,8 +10,8 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/storage/relay"
 	"juno/snapshot"
+	"juno/snapshot/relay"
 )
 
 // overshootMax limits how many entries a node may send after the last wanted one. An honest

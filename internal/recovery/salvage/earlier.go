@@ -5,10 +5,10 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/recovery"
-	"juno/internal/storage/archivefile"
-	"juno/internal/storage/relay"
+	"juno/internal/archive/archivefile"
+	"juno/internal/directory/recovery"
 	"juno/snapshot"
+	"juno/snapshot/relay"
 )
 
 // earlierWithin is the time limit for identifying each location in History.Earlier.

@@ -8,8 +8,8 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/storage/relay"
-	"juno/internal/storage/walport"
+	"juno/internal/directory/walport"
+	"juno/snapshot/relay"
 	"juno/verify"
 	"juno/wal"
 )

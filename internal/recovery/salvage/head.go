@@ -9,9 +9,9 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/recovery"
-	"juno/internal/storage/relay"
-	"juno/internal/storage/walport"
+	"juno/internal/directory/recovery"
+	"juno/internal/directory/walport"
+	"juno/snapshot/relay"
 	"juno/verify/files"
 	"juno/wal"
 )

@@ -8,11 +8,11 @@ import (
 	"slices"
 
 	"juno"
-	"juno/archive"
-	"juno/internal/recovery"
-	"juno/internal/storage/archivefile"
-	"juno/internal/storage/relay"
+	"juno/internal/archive"
+	"juno/internal/archive/archivefile"
+	"juno/internal/directory/recovery"
 	"juno/snapshot"
+	"juno/snapshot/relay"
 )
 
 // History is a main source, together with other sources that supply the entries which it lacks.

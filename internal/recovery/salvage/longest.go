@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/storage/relay"
 	"juno/snapshot"
+	"juno/snapshot/relay"
 )
 
 // Longest shows a receiver the entries after to.After(), as far as the intact parts of the

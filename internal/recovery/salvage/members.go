@@ -5,7 +5,7 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/storage/walport"
+	"juno/internal/directory/walport"
 	"juno/verify"
 	"juno/wal"
 )

@@ -6,8 +6,8 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/internal/storage/relay"
 	"juno/snapshot"
+	"juno/snapshot/relay"
 	"juno/verify"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/storage/archivefile"
-	"juno/internal/storage/interim"
+	"juno/internal/archive/archivefile"
+	"juno/internal/directory/interim"
 	"juno/snapshot"
 	"juno/verify"
 	"juno/verify/files"

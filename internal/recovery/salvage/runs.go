@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/storage/relay"
-	"juno/internal/storage/walport"
+	"juno/internal/directory/walport"
+	"juno/snapshot/relay"
 )
 
 // RunsAfter passes the entries that continue a position to adopt, as far as the source has them

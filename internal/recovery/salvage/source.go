@@ -48,19 +48,19 @@ import (
 	"slices"
 
 	"juno"
-	"juno/archive"
 	"juno/datadir"
-	"juno/internal/storage/archivefile"
-	"juno/internal/storage/halt"
-	"juno/internal/storage/held"
-	"juno/internal/storage/lineage"
-	"juno/internal/storage/relay"
+	"juno/internal/archive"
+	"juno/internal/archive/archivefile"
+	"juno/internal/archive/halt"
+	"juno/internal/archive/objects"
+	"juno/internal/directory/held"
+	"juno/internal/directory/lineage"
+	"juno/internal/sys/vfs"
 	"juno/internal/text/redact"
-	"juno/objects"
 	"juno/snapshot"
+	"juno/snapshot/relay"
 	"juno/verify"
 	"juno/verify/files"
-	"juno/vfs"
 )
 
 // Source is a copy of a ledger's history. It has files open only while it is read. One goroutine

@@ -10,9 +10,9 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/storage/headers"
-	"juno/internal/storage/relay"
+	"juno/internal/command/headers"
 	"juno/snapshot"
+	"juno/snapshot/relay"
 )
 
 // Gap is a range of entries that are known to exist, and that no source has intact and

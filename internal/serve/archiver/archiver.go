@@ -27,16 +27,16 @@ import (
 	"os"
 
 	"juno"
-	"juno/archive"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/archive"
+	"juno/internal/archive/archivefile"
+	"juno/internal/archive/coverage"
+	"juno/internal/archive/objects"
+	"juno/internal/node"
 	"juno/internal/recovery/salvage"
-	"juno/internal/storage/archivefile"
-	"juno/internal/storage/coverage"
-	"juno/internal/storage/takeover"
-	"juno/objects"
+	"juno/internal/recovery/takeover"
+	"juno/internal/sys/vfs"
 	"juno/shell"
-	"juno/vfs"
 )
 
 // Options say where an Archiver writes.
@@ -70,7 +70,7 @@ type Archiver struct {
 	o       *archive.Options // passed to package archive; it keeps state between rounds
 	store   objects.Store    // the whole archive; a round may narrow o.To to one timeline of it
 	to      destination
-	ledger  *embedded.Ledger
+	ledger  *node.Ledger
 	guard   *takeover.Guard
 	repeats bool                  // Options.Repeats
 	record  func(last juno.Index) // records a successful round for monitoring
@@ -95,7 +95,7 @@ type Archiver struct {
 }
 
 // New returns an archiver for an open ledger, which the caller closes after the last round.
-func New(ledger *embedded.Ledger, o Options) (*Archiver, error) {
+func New(ledger *node.Ledger, o Options) (*Archiver, error) {
 	dir := ledger.Directory()
 	if err := RefuseRetired(dir); err != nil {
 		return nil, err
@@ -117,7 +117,7 @@ func New(ledger *embedded.Ledger, o Options) (*Archiver, error) {
 }
 
 // readFrom makes later rounds read the entries from this opening of the directory.
-func (a *Archiver) readFrom(ledger *embedded.Ledger) {
+func (a *Archiver) readFrom(ledger *node.Ledger) {
 	a.ledger, a.o.Ledger, a.guard = ledger, ledger, ledger.Internal().Guard()
 }
 

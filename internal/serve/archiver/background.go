@@ -10,10 +10,10 @@ import (
 	"time"
 
 	"juno"
-	"juno/embedded"
+	"juno/internal/node"
 	"juno/internal/recovery/salvage"
 	"juno/internal/serve/backend"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // FinalRoundMax bounds the final round, which runs after the signal to stop. The systemd units kill
@@ -27,7 +27,7 @@ const FinalRoundMax = time.Minute
 // function instead, after the ports have drained. That runs the final round, closes the ledger, and
 // fails unless the archive has every committed entry. If Start fails, it has closed the ledger.
 func (f *Flags) Start(
-	ctx context.Context, ledger *embedded.Ledger, closeLedger func() error, o backend.Options,
+	ctx context.Context, ledger *node.Ledger, closeLedger func() error, o backend.Options,
 	log *slog.Logger,
 ) (finish func() error, _ error) {
 	if !f.Enabled() {
@@ -136,7 +136,7 @@ func (a *Archiver) finish(closeLedger func() error, o backend.Options) error {
 
 // lastCommitted returns an index that is at least as high as every acknowledged entry. A node
 // publishes its committed and applied positions separately, so either can be the newer one.
-func lastCommitted(ledger *embedded.Ledger) juno.Index {
+func lastCommitted(ledger *node.Ledger) juno.Index {
 	status := ledger.Status()
 	return max(status.Committed.Index, status.Applied.Index)
 }

@@ -10,10 +10,10 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/archive/archivefile"
+	"juno/internal/archive/objects"
 	"juno/internal/serve/backend"
-	"juno/internal/storage/archivefile"
-	"juno/objects"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // busyStore is a folder whose lock another process holds during the next few attempts to write.

@@ -7,12 +7,12 @@ import (
 	"os"
 
 	"juno/datadir"
+	"juno/internal/archive/archivefile"
+	"juno/internal/archive/coverage"
+	"juno/internal/archive/objects"
+	"juno/internal/archive/statecopy"
 	"juno/internal/recovery/salvage"
-	"juno/internal/storage/archivefile"
-	"juno/internal/storage/coverage"
-	"juno/internal/storage/statecopy"
-	"juno/objects"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // CheckBeginning refuses to begin an archive that would lack history which a directory has. The

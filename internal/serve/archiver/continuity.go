@@ -6,10 +6,10 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/embedded"
+	"juno/internal/archive/archivefile"
+	"juno/internal/archive/tail"
+	"juno/internal/node"
 	"juno/internal/serve/backend"
-	"juno/internal/storage/archivefile"
-	"juno/internal/storage/tail"
 )
 
 // A standby reads the archive from another machine, and a switch-over relies on the exit code of
@@ -79,7 +79,7 @@ func (a *Archiver) explainLacking(ctx context.Context, expected juno.Index) erro
 // Lacking returns an error if the archive of a ledger's settings lacks the entry with which the
 // previous round has ended. It writes nothing, and does not check a copy. An archive that cannot be
 // listed is no error here, because the ledger's report names that outage.
-func Lacking(ctx context.Context, ledger *embedded.Ledger) error {
+func Lacking(ctx context.Context, ledger *node.Ledger) error {
 	address := ledger.Internal().Guard().Archive
 	tracker := ledger.Internal().Coverage()
 	if address == "" || tracker.Last().Reached == 0 || backend.IsCopy(ledger.Directory().Path) {

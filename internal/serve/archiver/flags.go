@@ -11,15 +11,15 @@ import (
 	"time"
 
 	"juno/datadir"
+	"juno/internal/archive/archivefile"
+	"juno/internal/archive/objects"
+	"juno/internal/archive/tail"
 	"juno/internal/cli"
+	"juno/internal/directory/copymark"
 	"juno/internal/recovery/salvage"
+	"juno/internal/recovery/takeover"
 	"juno/internal/serve/backend"
-	"juno/internal/storage/archivefile"
-	"juno/internal/storage/copymark"
-	"juno/internal/storage/tail"
-	"juno/internal/storage/takeover"
-	"juno/objects"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // Flags are --archive and --archive-every, with which a gateway or a node archives the directories

@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/archive"
+	"juno/internal/archive"
 )
 
 // This file has the work of the rounds for a primary that commits its entries in the archive's

@@ -6,9 +6,9 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/health"
+	"juno/internal/node/health"
 	"juno/internal/recovery/salvage"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // roundRecorder returns a function that records a successful round in the ledger's directory, for

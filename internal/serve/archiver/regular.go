@@ -8,11 +8,11 @@ import (
 	"slices"
 
 	"juno"
-	"juno/archive"
 	"juno/datadir"
-	"juno/internal/storage/archivefile"
-	"juno/internal/storage/coverage"
-	"juno/vfs"
+	"juno/internal/archive"
+	"juno/internal/archive/archivefile"
+	"juno/internal/archive/coverage"
+	"juno/internal/sys/vfs"
 )
 
 // Only a node's regular archive lets it drop entries: a copy for an auditor may be gone tomorrow.

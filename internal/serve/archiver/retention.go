@@ -7,11 +7,11 @@ import (
 	"time"
 
 	"juno"
-	"juno/archive"
 	"juno/datadir"
-	"juno/internal/storage/coverage"
-	"juno/internal/storage/takeover"
-	"juno/vfs"
+	"juno/internal/archive"
+	"juno/internal/archive/coverage"
+	"juno/internal/recovery/takeover"
+	"juno/internal/sys/vfs"
 )
 
 // checkRegular reports whether the destination counts as the regular archive. If it does,

@@ -10,11 +10,11 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
-	"juno/internal/health"
-	"juno/internal/storage/archivefile"
-	"juno/objects"
-	"juno/vfs"
+	"juno/internal/archive/archivefile"
+	"juno/internal/archive/objects"
+	"juno/internal/node"
+	"juno/internal/node/health"
+	"juno/internal/sys/vfs"
 )
 
 // site is a running ledger with the rounds of its service.
@@ -46,7 +46,7 @@ func newSite(t *testing.T, settings string) *site {
 	s.must(err)
 	settings += "archive = " + s.vault + "\n"
 	s.must(os.WriteFile(filepath.Join(s.path, "juno.conf"), []byte(settings), 0o600))
-	ledger, err := embedded.Open(s.path, embedded.Options{})
+	ledger, err := node.Open(s.path, node.Options{})
 	s.must(err)
 	t.Cleanup(func() { s.must(ledger.Close()) })
 	store, err := objects.Open(s.vault, vfs.OS{})

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"juno/datadir"
-	"juno/internal/storage/archivefile"
+	"juno/internal/archive/archivefile"
 	"juno/internal/text/redact"
 )
 

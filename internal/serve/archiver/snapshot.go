@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"juno"
-	"juno/embedded"
-	"juno/internal/storage/archivefile"
-	"juno/internal/storage/interim"
+	"juno/internal/archive/archivefile"
+	"juno/internal/directory/interim"
+	"juno/internal/node"
 	"juno/internal/sys/tempdir"
 )
 
@@ -83,7 +83,7 @@ func (a *Archiver) Stop() {
 // keepSnapshotBeside is keepSnapshot while rounds go on. Those refresh a reader, which nobody else
 // may use meanwhile.
 func (a *Archiver) keepSnapshotBeside(
-	ctx context.Context, ledger *embedded.Ledger, last juno.Index,
+	ctx context.Context, ledger *node.Ledger, last juno.Index,
 ) {
 	select {
 	case snapshotTurn <- struct{}{}:
@@ -92,7 +92,7 @@ func (a *Archiver) keepSnapshotBeside(
 		return
 	}
 	if !a.inService {
-		log, err := embedded.OpenLog(a.to.dir.Path, embedded.Options{Warn: a.output.Warn})
+		log, err := node.OpenLog(a.to.dir.Path, node.Options{Warn: a.output.Warn})
 		if err != nil { // the next round reports it
 			return
 		}
@@ -105,7 +105,7 @@ func (a *Archiver) keepSnapshotBeside(
 // keepSnapshot renews the snapshot of an archive that ends with the entry last. It returns the
 // index of the snapshot that it has uploaded, or 0.
 func (a *Archiver) keepSnapshot(
-	ctx context.Context, ledger *embedded.Ledger, last juno.Index,
+	ctx context.Context, ledger *node.Ledger, last juno.Index,
 ) juno.Index {
 	k, began := &a.snapshots, time.Now()
 	uploaded, err := a.renewSnapshot(ctx, ledger, last)
@@ -118,7 +118,7 @@ func (a *Archiver) keepSnapshot(
 }
 
 func (a *Archiver) renewSnapshot(
-	ctx context.Context, ledger *embedded.Ledger, last juno.Index,
+	ctx context.Context, ledger *node.Ledger, last juno.Index,
 ) (uploaded juno.Index, err error) {
 	newest, stuck, err := a.pruneSnapshots(ctx, ledger, last)
 	if err != nil {
@@ -153,7 +153,7 @@ func (a *Archiver) renewSnapshot(
 // one up to the entry last has replaced. It returns the index of the newest one that is left, or 0,
 // and whether a deletion has failed.
 func (a *Archiver) pruneSnapshots(
-	ctx context.Context, ledger *embedded.Ledger, last juno.Index,
+	ctx context.Context, ledger *node.Ledger, last juno.Index,
 ) (newest juno.Index, stuck bool, _ error) {
 	all, err := archivefile.Snapshots(ctx, a.store, a.to.dir.Genesis.ID())
 	if err != nil {
@@ -181,7 +181,7 @@ func (a *Archiver) pruneSnapshots(
 // isOwn reports whether a position may be in the ledger's history. The log cannot tell for a
 // dropped entry. It may also lack the entry of a snapshot that a newer reader has just taken, which
 // is then a little beyond last, the end of the archive.
-func isOwn(ledger *embedded.Ledger, at juno.Pos, last juno.Index) bool {
+func isOwn(ledger *node.Ledger, at juno.Pos, last juno.Index) bool {
 	if at.Index <= ledger.Dropped() {
 		return true
 	}

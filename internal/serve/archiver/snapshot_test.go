@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/storage/archivefile"
-	"juno/internal/storage/interim"
+	"juno/internal/archive/archivefile"
+	"juno/internal/archive/objects"
+	"juno/internal/directory/interim"
 	"juno/internal/test/testenv"
-	"juno/objects"
 )
 
 // undeletable is a store whose credentials may not delete.

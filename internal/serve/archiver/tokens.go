@@ -6,11 +6,11 @@ import (
 	"fmt"
 
 	"juno/datadir"
+	"juno/internal/admin/bookroot"
+	"juno/internal/admin/revocations"
+	"juno/internal/archive/tail"
 	"juno/internal/serve/backend"
 	"juno/internal/serve/bookarchive"
-	"juno/internal/serve/bookroot"
-	"juno/internal/serve/revocations"
-	"juno/internal/storage/tail"
 )
 
 // isBook reports whether the rounds keep a list of a book's tokens in the archive. A directory with

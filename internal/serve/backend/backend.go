@@ -5,8 +5,8 @@ import (
 
 	"juno"
 	"juno/client"
-	"juno/internal/health"
-	"juno/postgres"
+	"juno/internal/node/health"
+	"juno/internal/serve/postgres"
 )
 
 // Backend is a ledger, in this process or on a cluster. Its methods may be called from many

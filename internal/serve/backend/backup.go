@@ -9,12 +9,12 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/db/state"
-	"juno/embedded"
-	"juno/internal/command/typed"
+	"juno/internal/node"
+	"juno/internal/node/nodeport"
 	"juno/internal/query"
-	"juno/internal/serve/nodeport"
-	"juno/internal/storage/takeover"
-	"juno/vfs"
+	"juno/internal/recovery/takeover"
+	"juno/internal/sys/vfs"
+	"juno/internal/write/typed"
 )
 
 // Observations and snapshots do not change the ledger, but they normally start the node. This file
@@ -87,7 +87,7 @@ func staysStopped(path string) bool {
 func Snapshot(
 	ctx context.Context, o Options, path string, progress juno.Progress,
 ) (info juno.SnapshotInfo, err error) {
-	var ledger *embedded.Ledger
+	var ledger *node.Ledger
 	if staysStopped(path) {
 		ledger, err = OpenRepairing(ctx, o, path, nil)
 	} else {

@@ -10,7 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/command/cost"
-	"juno/internal/command/submit"
+	"juno/internal/write/submit"
 )
 
 const (

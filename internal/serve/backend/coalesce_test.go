@@ -14,8 +14,8 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
-	"juno/internal/command/submit"
+	"juno/internal/node"
+	"juno/internal/write/submit"
 )
 
 // heldSigner numbers and signs as clients do. Each call then waits for the test.
@@ -208,7 +208,7 @@ func TestCoalesceOnLedger(t *testing.T) {
 	if _, err := datadir.Create(dir, datadir.Options{Open: true}); err != nil {
 		t.Fatal(err)
 	}
-	ledger, err := embedded.Open(dir, embedded.Options{})
+	ledger, err := node.Open(dir, node.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

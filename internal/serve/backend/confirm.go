@@ -12,8 +12,8 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/cluster/consensus"
-	"juno/internal/health"
-	"juno/internal/sys/optional"
+	"juno/internal/access/optional"
+	"juno/internal/node/health"
 )
 
 const (

@@ -7,9 +7,9 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/access/optional"
+	"juno/internal/node"
 	"juno/internal/query"
-	"juno/internal/sys/optional"
 )
 
 // directory is the ledger of a session that opens it on demand. It is normally only read until the
@@ -20,10 +20,10 @@ import (
 type directory struct {
 	options Options
 	path    string
-	ledger  *embedded.Ledger // nil until it is needed
+	ledger  *node.Ledger // nil until it is needed
 	// replaced are the readers that getHistory has replaced. They stay open until Close, because
 	// the rows of their queries may be.
-	replaced []*embedded.Ledger
+	replaced []*node.Ledger
 	// started says that this session runs the node, and so has the lock.
 	started bool
 	// node and writer are connections to the node that another process runs in the directory, or
@@ -128,9 +128,9 @@ func (s *Session) getHistory(ctx context.Context) error {
 		return nil
 	}
 	ledger, err := openWith(d.options, d.path,
-		func(path string, o embedded.Options) (*embedded.Ledger, error) {
+		func(path string, o node.Options) (*node.Ledger, error) {
 			o.Context = ctx
-			return embedded.OpenReader(path, o)
+			return node.OpenReader(path, o)
 		})
 	if err != nil {
 		return err

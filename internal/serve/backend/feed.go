@@ -7,8 +7,8 @@ import (
 	"net/http"
 	"sync"
 
-	"juno/feed"
-	"juno/gateway"
+	"juno/internal/serve/feed"
+	"juno/internal/serve/gateway"
 )
 
 // Feed returns the view for package feed. For a Remote, Track must have been called. The

@@ -5,10 +5,10 @@ import (
 	"context"
 
 	"juno"
-	"juno/internal/health"
+	"juno/internal/node/health"
 	"juno/internal/query/nearby"
-	"juno/internal/storage/takeover"
-	"juno/vfs"
+	"juno/internal/recovery/takeover"
+	"juno/internal/sys/vfs"
 )
 
 // startForWrite runs before a query reads the session's directory. It does nothing unless the query

@@ -8,13 +8,13 @@ import (
 	"time"
 
 	"juno"
-	"juno/embedded"
+	"juno/internal/admin/inventory"
+	"juno/internal/archive/objects"
+	"juno/internal/archive/tail"
 	"juno/internal/command/outcome"
-	"juno/internal/keys/inventory"
-	"juno/internal/storage/tail"
-	"juno/internal/storage/takeover"
-	"juno/objects"
-	"juno/vfs"
+	"juno/internal/node"
+	"juno/internal/recovery/takeover"
+	"juno/internal/sys/vfs"
 )
 
 // A gateway changes its role by opening its directory again: as a primary with OpenLedger, or as a
@@ -43,7 +43,7 @@ const promoteWithin = 5 * time.Minute
 // follower is the goroutine that updates the ledger of a Standby.
 type follower struct {
 	*Standby
-	standby *embedded.Standby
+	standby *node.Standby
 	log     *slog.Logger
 	// promoteAfter is the silence of the primary after which the standby takes over; 0: never.
 	promoteAfter time.Duration
@@ -143,7 +143,7 @@ func (f *follower) poll(ctx context.Context) bool {
 }
 
 // KeyProblems returns the key files of a ledger's directory that cannot sign at its head.
-func KeyProblems(l *embedded.Ledger) (inventory.Problems, error) {
+func KeyProblems(l *node.Ledger) (inventory.Problems, error) {
 	prefix, err := l.Internal().Prefix()
 	if err != nil {
 		return nil, err
@@ -153,7 +153,7 @@ func KeyProblems(l *embedded.Ledger) (inventory.Problems, error) {
 
 // Promote is embedded.Standby.Promote of a ledger's standby, with a limit of time. Unless
 // acceptKeys is set, it refuses a directory with a key that cannot sign.
-func Promote(ctx context.Context, l *embedded.Ledger, s *embedded.Standby, acceptKeys bool) error {
+func Promote(ctx context.Context, l *node.Ledger, s *node.Standby, acceptKeys bool) error {
 	s.CheckKeys = nil
 	if !acceptKeys {
 		s.CheckKeys = func(from string) error {

@@ -8,8 +8,8 @@ import (
 	"juno/internal/access/caller"
 	"juno/internal/access/scope"
 	"juno/internal/command/journal"
-	"juno/internal/command/submit"
 	"juno/internal/query/reading"
+	"juno/internal/write/submit"
 )
 
 // guard is the backend of the HTTP and PostgreSQL ports, whose callers may have a scope. It

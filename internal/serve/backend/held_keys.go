@@ -8,8 +8,8 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/command/submit"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
+	"juno/internal/write/submit"
 )
 
 // HeldKeys changes keys through the process that holds a directory, such as juno gateway books.

@@ -9,7 +9,7 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 const (

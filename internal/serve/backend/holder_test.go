@@ -11,7 +11,7 @@ import (
 	"juno"
 	"juno/cluster/rpc"
 	"juno/datadir"
-	"juno/internal/serve/nodeport"
+	"juno/internal/node/nodeport"
 	"juno/internal/serve/socket"
 )
 

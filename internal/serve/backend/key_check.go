@@ -5,9 +5,9 @@ import (
 	"sync/atomic"
 
 	"juno"
-	"juno/internal/command/submit"
+	"juno/internal/access/optional"
 	"juno/internal/keys/keyfile"
-	"juno/internal/sys/optional"
+	"juno/internal/write/submit"
 )
 
 // KeyCheck returns the current key of a Signer, and an error if that key is no longer valid. For

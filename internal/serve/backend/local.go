@@ -8,16 +8,16 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
-	"juno/internal/health"
-	"juno/internal/storage/lineage"
-	"juno/internal/storage/takeover"
-	"juno/vfs"
+	"juno/internal/directory/lineage"
+	"juno/internal/node"
+	"juno/internal/node/health"
+	"juno/internal/recovery/takeover"
+	"juno/internal/sys/vfs"
 )
 
 // Local is a ledger in this process.
 type Local struct {
-	*embedded.Ledger
+	*node.Ledger
 	// QuorumWithin limits how long a query that decides a write waits for a quorum; 0: no limit.
 	QuorumWithin time.Duration
 
@@ -35,7 +35,7 @@ type Local struct {
 var _ Backend = (*Local)(nil)
 
 // NewLocal returns the backend of an open ledger.
-func NewLocal(ledger *embedded.Ledger) *Local {
+func NewLocal(ledger *node.Ledger) *Local {
 	writers := lineage.Read(vfs.OS{}, ledger.Directory().Path).Takeovers()
 	return &Local{Ledger: ledger, report: ledger.Report, writers: writers.String()}
 }
@@ -44,7 +44,7 @@ func NewLocal(ledger *embedded.Ledger) *Local {
 // NewLocal, it asks the other nodes to sign the results in its receipts, and to confirm the
 // reads that decide a write. The caller calls Disconnect when it is done.
 func NewNode(
-	o Options, ledger *embedded.Ledger, report func(context.Context) (*juno.NodeReport, error),
+	o Options, ledger *node.Ledger, report func(context.Context) (*juno.NodeReport, error),
 ) *Local {
 	l := NewLocal(ledger)
 	l.report, l.peers = report, &peers{path: ledger.Directory().Path, software: o.software()}

@@ -8,7 +8,7 @@ import (
 	"juno"
 	"juno/db"
 	"juno/db/audit"
-	"juno/internal/storage/executor"
+	"juno/db/executor"
 	"juno/verify"
 	"juno/verify/files"
 )

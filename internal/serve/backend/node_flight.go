@@ -12,7 +12,7 @@ import (
 	"juno"
 	"juno/cluster/rpc"
 	"juno/internal/command/outcome"
-	"juno/internal/command/verdict"
+	"juno/internal/write/verdict"
 )
 
 // flight is a proposal that has no outcome yet.

@@ -7,12 +7,12 @@ import (
 	"time"
 
 	"juno"
-	"juno/embedded"
+	"juno/internal/access/optional"
+	"juno/internal/directory/copymark"
+	"juno/internal/node"
 	"juno/internal/query"
-	"juno/internal/storage/copymark"
-	"juno/internal/storage/takeover"
-	"juno/internal/sys/optional"
-	"juno/vfs"
+	"juno/internal/recovery/takeover"
+	"juno/internal/sys/vfs"
 )
 
 // Deadlines pass while no process has a ledger open, and a reader never appends the entries that
@@ -28,7 +28,7 @@ func IsCopy(path string) bool { return copymark.IsSet(vfs.OS{}, path) }
 
 // WarnOverdue warns if the committed entries of a reader have pending entries past their deadline,
 // and reports whether they do.
-func WarnOverdue(o Options, reader *embedded.Ledger) (bool, error) {
+func WarnOverdue(o Options, reader *node.Ledger) (bool, error) {
 	overdue, err := reader.Overdue()
 	if err != nil || !overdue {
 		return false, err

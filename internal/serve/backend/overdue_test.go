@@ -12,7 +12,7 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/node"
 	"juno/internal/test/testenv"
 	"juno/shell"
 	"juno/verify"
@@ -33,7 +33,7 @@ func overdueLedger(t *testing.T, more ...string) (path, backup string) {
 	path, backup = filepath.Join(t.TempDir(), "books"), filepath.Join(t.TempDir(), "monday")
 	_, err := datadir.Create(path, datadir.Options{Clients: []string{"ann"}, Created: 1})
 	mustSucceed(t, err)
-	l, err := embedded.Open(path, embedded.Options{Clock: func() juno.Millis { return 1000 }})
+	l, err := node.Open(path, node.Options{Clock: func() juno.Millis { return 1000 }})
 	mustSucceed(t, err)
 	ann, err := l.Client("ann")
 	mustSucceed(t, err)

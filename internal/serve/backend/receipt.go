@@ -7,7 +7,7 @@ import (
 
 	"juno"
 	"juno/client"
-	"juno/embedded"
+	"juno/internal/node"
 	"juno/verify"
 )
 
@@ -15,7 +15,7 @@ import (
 // voters, one node's signature does not prove a result. The result is then left out, and partial is
 // true if the entry is a command.
 func localReceipt(
-	ctx context.Context, ledger *embedded.Ledger, index juno.Index,
+	ctx context.Context, ledger *node.Ledger, index juno.Index,
 ) (text []byte, partial bool, err error) {
 	r, err := ledger.Receipt(ctx, index)
 	if err != nil {

@@ -10,8 +10,8 @@ import (
 	"juno"
 	"juno/client"
 	"juno/datadir"
-	"juno/internal/command/submit"
-	"juno/internal/keys/cosign"
+	"juno/internal/admin/cosign"
+	"juno/internal/write/submit"
 )
 
 const (

@@ -9,8 +9,8 @@ import (
 
 	"juno"
 	"juno/client"
-	"juno/internal/health"
-	"juno/internal/health/diagnosis"
+	"juno/internal/admin/diagnosis"
+	"juno/internal/node/health"
 )
 
 const (

@@ -5,7 +5,7 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/node"
 )
 
 func TestHighestNumberFollowsTheLog(t *testing.T) {
@@ -13,7 +13,7 @@ func TestHighestNumberFollowsTheLog(t *testing.T) {
 	if _, err := datadir.Create(path, datadir.Options{Clients: []string{"a", "b"}}); err != nil {
 		t.Fatal(err)
 	}
-	ledger, err := embedded.Open(path, embedded.Options{})
+	ledger, err := node.Open(path, node.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,9 +7,9 @@ import (
 	"juno/client"
 	"juno/db/sql"
 	"juno/internal/access/scope"
-	"juno/internal/health"
+	"juno/internal/node/health"
+	"juno/internal/node/nodeport"
 	"juno/internal/query"
-	"juno/internal/serve/nodeport"
 )
 
 // Reading returns the same connection with another read consistency. The default is quorum.

@@ -7,7 +7,7 @@ import (
 
 	"juno"
 	"juno/client"
-	"juno/internal/health/diagnosis"
+	"juno/internal/admin/diagnosis"
 )
 
 // Status implements Backend: one line for each node.

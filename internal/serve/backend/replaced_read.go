@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"time"
 
-	"juno/internal/health"
-	"juno/internal/serve/nodeport"
-	"juno/internal/storage/tail"
+	"juno/internal/archive/tail"
+	"juno/internal/node/health"
+	"juno/internal/node/nodeport"
 )
 
 // archiveAgain is how long a reader goes on without asking an archive that has not answered.

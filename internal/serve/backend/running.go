@@ -8,8 +8,8 @@ import (
 	"juno"
 	"juno/cluster/rpc"
 	"juno/datadir"
-	"juno/internal/health"
-	"juno/internal/storage/archivefile"
+	"juno/internal/archive/archivefile"
+	"juno/internal/node/health"
 )
 
 // RunsNode reports whether another process runs the node of a directory.

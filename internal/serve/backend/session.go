@@ -6,9 +6,9 @@ import (
 	"path/filepath"
 
 	"juno"
-	"juno/embedded"
-	"juno/internal/keys/cosign"
-	"juno/internal/serve/nodeport"
+	"juno/internal/admin/cosign"
+	"juno/internal/node"
+	"juno/internal/node/nodeport"
 	"juno/shell"
 )
 
@@ -41,7 +41,7 @@ func (l *Local) Session(name string) (*Session, error) {
 	s.identity.Ledger = filepath.Base(l.Directory().Path)
 	s.identity.FirstRules = l.Genesis().Contracts
 	if name == "" {
-		s.unsigned = embedded.ErrReadOnly
+		s.unsigned = node.ErrReadOnly
 		return s, nil
 	}
 	c, err := l.Client(name)

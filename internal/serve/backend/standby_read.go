@@ -6,11 +6,11 @@ import (
 	"sync"
 
 	"juno"
-	"juno/internal/health"
+	"juno/internal/access/optional"
+	"juno/internal/node/health"
+	"juno/internal/node/nodeport"
 	"juno/internal/query"
 	"juno/internal/query/nearby"
-	"juno/internal/serve/nodeport"
-	"juno/internal/sys/optional"
 )
 
 var (

@@ -13,16 +13,16 @@ import (
 
 	"juno"
 	"juno/db/sql"
-	"juno/embedded"
-	"juno/feed"
-	"juno/gateway"
-	"juno/internal/health"
-	"juno/internal/storage/takeover"
+	"juno/internal/node"
+	"juno/internal/node/health"
+	"juno/internal/recovery/takeover"
+	"juno/internal/serve/feed"
+	"juno/internal/serve/gateway"
 	"juno/internal/test/testenv"
 )
 
 func openStandby(t *testing.T, path string) (*Standby, Signer) {
-	attach := func(*embedded.Ledger) func() { return func() {} }
+	attach := func(*node.Ledger) func() { return func() {} }
 	s, err := OpenStandby(Options{Err: io.Discard}, path, attach)
 	mustSucceed(t, err)
 	t.Cleanup(func() { mustSucceed(t, s.Close()) })
@@ -33,7 +33,7 @@ func openStandby(t *testing.T, path string) (*Standby, Signer) {
 
 // resume lets a copy take over as juno resume does, but without a hold.
 func resume(t *testing.T, path string) {
-	ledger, err := embedded.OpenFor(takeover.Resume, path, embedded.Options{})
+	ledger, err := node.OpenFor(takeover.Resume, path, node.Options{})
 	mustSucceed(t, err)
 	mustSucceed(t, ledger.Close())
 }
@@ -91,12 +91,12 @@ func TestStandbyFollowsUpdatesUnderOpenQueries(t *testing.T) {
 	rows, err := s.Query(t.Context(), juno.Query{Text: "SELECT * FROM log"})
 	mustSucceed(t, err)
 	defer rows.Close()
-	original, err := embedded.Open(path, embedded.Options{})
+	original, err := node.Open(path, node.Options{})
 	mustSucceed(t, err)
 	export := filepath.Join(t.TempDir(), "export")
 	_, err = original.Export(t.Context(), export, true)
 	mustSucceed(t, errors.Join(err, original.Close()))
-	_, err = embedded.Import(t.Context(), export, backup, embedded.ImportOptions{Update: true})
+	_, err = node.Import(t.Context(), export, backup, node.ImportOptions{Update: true})
 	mustSucceed(t, err)
 	wantPending(t, s, 0)
 	if _, ok := rows.Next(); !ok || !IsPassive(backup) {

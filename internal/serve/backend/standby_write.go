@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/internal/command/submit"
+	"juno/internal/write/submit"
 )
 
 // Carry implements Backend. A passive standby verifies the signature, and then answers only an

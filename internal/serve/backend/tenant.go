@@ -8,9 +8,9 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/health"
+	"juno/internal/node/health"
 	"juno/internal/query"
-	"juno/internal/storage/takeover"
+	"juno/internal/recovery/takeover"
 )
 
 // Tenant describes the callers of a book. They own its ledger but not the machine, so the guard

@@ -8,9 +8,9 @@ import (
 
 	"juno"
 	"juno/db"
+	"juno/internal/archive/tail"
 	"juno/internal/command/outcome"
-	"juno/internal/health"
-	"juno/internal/storage/tail"
+	"juno/internal/node/health"
 	"juno/wal"
 )
 

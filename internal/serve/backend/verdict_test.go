@@ -9,7 +9,7 @@ import (
 	"juno"
 	"juno/db"
 	"juno/internal/command/outcome"
-	"juno/internal/health"
+	"juno/internal/node/health"
 	"juno/wal"
 )
 

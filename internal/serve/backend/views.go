@@ -6,10 +6,10 @@ import (
 	"juno"
 	"juno/client"
 	"juno/db/sql"
-	"juno/gateway"
+	"juno/internal/access/optional"
 	"juno/internal/command"
-	"juno/internal/sys/optional"
-	"juno/postgres"
+	"juno/internal/serve/gateway"
+	"juno/internal/serve/postgres"
 	"juno/shell"
 )
 

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"time"
 
-	"juno/internal/command/transaction"
-	"juno/internal/health/diagnosis"
+	"juno/internal/admin/diagnosis"
+	"juno/internal/write/transaction"
 )
 
 // WithWriteTimeout returns a context that ends after limit, with a cause that wraps

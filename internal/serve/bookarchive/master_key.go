@@ -36,7 +36,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/keys/keyfile"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 const (

@@ -11,9 +11,9 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/serve/bookroot"
-	"juno/internal/storage/archivefile"
-	"juno/objects"
+	"juno/internal/admin/bookroot"
+	"juno/internal/archive/archivefile"
+	"juno/internal/archive/objects"
 )
 
 const (

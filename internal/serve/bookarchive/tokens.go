@@ -13,12 +13,12 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/serve/bookroot"
-	"juno/internal/serve/revocations"
-	"juno/internal/storage/archivefile"
-	"juno/internal/storage/takeover"
-	"juno/objects"
-	"juno/vfs"
+	"juno/internal/admin/bookroot"
+	"juno/internal/admin/revocations"
+	"juno/internal/archive/archivefile"
+	"juno/internal/archive/objects"
+	"juno/internal/recovery/takeover"
+	"juno/internal/sys/vfs"
 )
 
 // This file puts a Record into the lists of package revocations, which exchanges and merges them.

@@ -12,11 +12,11 @@ import (
 	"pgregory.net/rapid"
 
 	"juno/datadir"
-	"juno/internal/serve/bookroot"
-	"juno/internal/storage/copymark"
-	"juno/internal/storage/storefault"
-	"juno/objects"
-	"juno/vfs"
+	"juno/internal/admin/bookroot"
+	"juno/internal/archive/objects"
+	"juno/internal/archive/storefault"
+	"juno/internal/directory/copymark"
+	"juno/internal/sys/vfs"
 )
 
 // pair is two directories of one book, in two roots with the same master key. The second is a copy.

@@ -12,10 +12,10 @@ import (
 	"syscall"
 
 	"juno"
+	"juno/cluster/statecheck"
 	"juno/db"
 	"juno/internal/cli"
 	"juno/internal/cli/logqueue"
-	"juno/internal/health/statecheck"
 )
 
 // Logged adds the flag --log-format to an action, and sends the action's standard error through a

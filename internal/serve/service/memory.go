@@ -9,7 +9,7 @@ import (
 
 	"github.com/KimMachineGun/automemlimit/memlimit"
 
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
 )
 
 // garbagePercent is the lowest GOGC that pace chooses. Most of a ledger's heap is caches, which are

@@ -9,12 +9,12 @@ import (
 	"log/slog"
 	"sync"
 
-	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/node"
+	"juno/internal/node/server"
 	"juno/internal/serve"
 	"juno/internal/serve/archiver"
 	"juno/internal/serve/backend"
-	"juno/server"
 )
 
 // NodeHelp ends the help of a subcommand that runs a [Node].
@@ -29,7 +29,7 @@ readiness and pings the watchdog.
 type Node struct {
 	Program, Version string
 	// Engine returns the engine for a directory. If it is nil, the node runs Juno's own.
-	Engine func(path string, log *slog.Logger) (embedded.Engine, error)
+	Engine func(path string, log *slog.Logger) (node.Engine, error)
 	// Archive has the flags with which the node archives itself. It is nil for a program that does
 	// not offer them.
 	Archive *archiver.Flags
@@ -110,7 +110,7 @@ func serveNode(ctx context.Context, s *server.Server, o serve.Options, out io.Wr
 
 // Share lets other programs write to the directory of a service, until stop is called. If the
 // socket cannot be opened, it logs a warning, and the service runs without it.
-func Share(log *slog.Logger, ledger *embedded.Ledger) (stop func()) {
+func Share(log *slog.Logger, ledger *node.Ledger) (stop func()) {
 	warn := func(err error) { log.Warn(err.Error(), "event", server.EventWarning) }
 	stop, err := backend.Share(ledger, warn)
 	if err != nil {

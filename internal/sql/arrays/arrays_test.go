@@ -8,8 +8,8 @@ import (
 
 	"juno/internal/sql/arrays"
 	"juno/internal/sql/builtin"
-	"juno/internal/sql/oracle"
 	"juno/internal/sql/types"
+	"juno/internal/test/oracle"
 	"juno/internal/test/testenv"
 )
 

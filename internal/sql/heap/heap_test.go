@@ -10,8 +10,8 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
-	"juno/internal/sys/budget"
+	"juno/internal/access/budget"
+	"juno/internal/node"
 )
 
 // This is the package's only test, because the program's database must be the first of the process.
@@ -26,7 +26,7 @@ func TestLedgerBesideTheProgramsOwnDatabase(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "books")
 	_, err = datadir.Create(path, datadir.Options{})
 	must(t, err)
-	ledger, err := embedded.Open(path, embedded.Options{})
+	ledger, err := node.Open(path, node.Options{})
 	must(t, err)
 	defer ledger.Close()
 	query := func(text string) error {

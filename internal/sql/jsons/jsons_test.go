@@ -10,8 +10,8 @@ import (
 	"juno/internal/sql/arrays"
 	"juno/internal/sql/builtin"
 	"juno/internal/sql/jsons"
-	"juno/internal/sql/oracle"
 	"juno/internal/sql/types"
+	"juno/internal/test/oracle"
 	"juno/internal/test/testenv"
 )
 

@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"juno/internal/sql/numbers"
-	"juno/internal/sql/oracle"
 	"juno/internal/sql/types"
+	"juno/internal/test/oracle"
 	"juno/internal/test/testenv"
 )
 

@@ -2,11 +2,11 @@
 // such as pg_describe_object and regclass. Read pgcatalog.go first.
 //
 // Most of the functions find the catalog's relations (its tables, such as pg_class) and the state
-// of the connection in a [Session], which only the statements of package postgres/catalog have.
-// Their signatures have the flag ReadsCatalog. Others, such as pg_typeof, need no session. The
-// relations are in memory, and the executor scans the same relations as tables. The names of
-// PostgreSQL's built-in types, and of the procedures in procedures.txt, can be resolved without a
-// session.
+// of the connection in a [Session], which only the statements of package
+// internal/serve/postgres/catalog have. Their signatures have the flag ReadsCatalog. Others, such
+// as pg_typeof, need no session. The relations are in memory, and the executor scans the same
+// relations as tables. The names of PostgreSQL's built-in types, and of the procedures in
+// procedures.txt, can be resolved without a session.
 //
 // An oid is the number of an object in the catalog. A value of an object identifier type, such as
 // regclass or regtype, is an oid whose text form is the object's name. A codec converts a type from

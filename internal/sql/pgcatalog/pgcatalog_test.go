@@ -3,14 +3,14 @@ package pgcatalog_test
 import (
 	"testing"
 
-	"juno/internal/sql/oracle"
 	"juno/internal/sql/pgcatalog"
 	"juno/internal/sql/types"
+	"juno/internal/test/oracle"
 	"juno/internal/test/testenv"
 )
 
-// TestAgainstPostgreSQL compares what needs no relations. The tests of postgres/catalog compare the
-// rest.
+// TestAgainstPostgreSQL compares what needs no relations. The tests of
+// internal/serve/postgres/catalog compare the rest.
 func TestAgainstPostgreSQL(t *testing.T) {
 	testenv.Long(t)
 	var f types.Family

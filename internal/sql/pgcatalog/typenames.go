@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
+	"juno/internal/sql/pgsystem"
 	"juno/internal/sql/types"
-	"juno/postgres/system"
 )
 
 // longNames are the SQL names of the types that package types lacks.
@@ -27,7 +27,7 @@ func FormatType(oid int64, modifier types.Value) string {
 		return "-"
 	}
 	name := types.Type(oid).Name()
-	if t := system.TypeOf(uint32(oid)); t != nil {
+	if t := pgsystem.TypeOf(uint32(oid)); t != nil {
 		name = t.Name
 	}
 	if name == "" || oid > math.MaxUint32 || oid < 0 {
@@ -98,7 +98,7 @@ func builtinType(text string) uint32 {
 			return 0
 		}
 	}
-	for _, t := range system.Types() {
+	for _, t := range pgsystem.Types() {
 		if name == "" && t.Name[0] != '_' && modified(t.Name, null) == words {
 			name = t.Name
 		}
@@ -110,7 +110,7 @@ func builtinType(text string) uint32 {
 	if array {
 		name = "_" + name
 	}
-	return system.OIDOf(name)
+	return pgsystem.OIDOf(name)
 }
 
 // formatType implements format_type(oid, modifier). As in PostgreSQL, an unknown type is "???".

@@ -4,14 +4,14 @@ import (
 	"strings"
 	"sync"
 
+	"juno/internal/sql/pgsystem"
 	"juno/internal/sql/types"
-	"juno/postgres/system"
 )
 
 // relations has the relations of the catalog by schema.name.
 var relations = sync.OnceValue(func() map[string]*Table {
 	tables := map[string]*Table{}
-	for _, r := range system.Relations() {
+	for _, r := range pgsystem.Relations() {
 		t := &Table{Name: r.Schema + "." + r.Name, Flags: Catalog, OID: r.OID}
 		for _, c := range r.Columns {
 			column := Column{Name: c.Name, NotNull: c.NotNull}
@@ -40,7 +40,7 @@ func CatalogType(name string) (t types.Type, declared uint32) {
 	case t != 0 && t.Category() != 'P':
 		return t, 0
 	case strings.HasPrefix(name, "_"):
-		return types.Text.Array(), system.OIDOf(name)
+		return types.Text.Array(), pgsystem.OIDOf(name)
 	}
-	return types.Text, system.OIDOf(name)
+	return types.Text, pgsystem.OIDOf(name)
 }

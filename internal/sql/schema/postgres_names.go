@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"juno/postgres/system"
+	"juno/internal/sql/pgsystem"
 )
 
 // functionsText has one function or operator per line: its name, and the numbers of arguments that
@@ -32,8 +32,8 @@ func PostgresHasFunction(name string, args int) bool {
 	return false
 }
 
-// unlistedTypes lists the types in PostgreSQL's pg_catalog that system.OIDOf does not know, besides
-// arrays and the row types of relations.
+// unlistedTypes lists the types in PostgreSQL's pg_catalog that pgsystem.OIDOf does not know,
+// besides arrays and the row types of relations.
 var unlistedTypes = strings.Fields(`xid8 regcollation gtsvector txid_snapshot pg_snapshot
 	int4multirange int8multirange nummultirange tsmultirange tstzmultirange datemultirange
 	anynonarray anyenum anyrange anymultirange anycompatible anycompatiblearray
@@ -44,8 +44,8 @@ var unlistedTypes = strings.Fields(`xid8 regcollation gtsvector txid_snapshot pg
 // PostgresHasType reports whether PostgreSQL has a type of a name.
 func PostgresHasType(name string) bool {
 	element := strings.TrimPrefix(name, "_")
-	return system.OIDOf(name) != 0 || slices.Contains(unlistedTypes, element) ||
-		slices.ContainsFunc(system.Relations(), func(r system.Relation) bool {
+	return pgsystem.OIDOf(name) != 0 || slices.Contains(unlistedTypes, element) ||
+		slices.ContainsFunc(pgsystem.Relations(), func(r pgsystem.Relation) bool {
 			return r.Schema == "pg_catalog" && r.Name == element
 		})
 }

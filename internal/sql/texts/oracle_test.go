@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"juno/internal/sql/builtin"
-	"juno/internal/sql/oracle"
 	"juno/internal/sql/texts"
 	"juno/internal/sql/types"
+	"juno/internal/test/oracle"
 	"juno/internal/test/testenv"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/node"
 )
 
 const (
@@ -22,7 +22,7 @@ func newRunner(t *testing.T) Runner {
 	if _, err := datadir.Create(path, datadir.Options{Clients: []string{"bank"}}); err != nil {
 		t.Fatal(err)
 	}
-	l, err := embedded.Open(path, embedded.Options{})
+	l, err := node.Open(path, node.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -16,7 +16,7 @@ import (
 	"slices"
 	"time"
 
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 const (

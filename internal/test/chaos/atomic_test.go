@@ -150,7 +150,8 @@ func (p *payroll) pay(ctx context.Context, name string, at moment) {
 	took, again := time.Since(began), first
 	mayEnd := func(err error) bool {
 		state := stateOf(err)
-		return slices.Contains(transientStates, state) || state == "" && victim == p.gateway.node
+		return slices.Contains(transientStates, state) ||
+			state == "" && victim == p.gateway.instance
 	}
 	if first != nil && !mayEnd(first) {
 		cancel()
@@ -179,15 +180,15 @@ func (p *payroll) pay(ctx context.Context, name string, at moment) {
 }
 
 // victim returns the process with a role, or nil.
-func (p *payroll) victim(ctx context.Context, name string) *node {
+func (p *payroll) victim(ctx context.Context, name string) *instance {
 	leader := int(p.reach(ctx).Leader)
-	return map[string]*node{
+	return map[string]*instance{
 		"the leader": p.nodes[leader-1], "a follower": p.nodes[leader%len(p.nodes)],
-		"the gateway": p.gateway.node,
+		"the gateway": p.gateway.instance,
 	}[name]
 }
 
-func (p *payroll) kill(victim *node) {
+func (p *payroll) kill(victim *instance) {
 	if err := victim.kill(); err != nil {
 		p.t.Error(err)
 	}

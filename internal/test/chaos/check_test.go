@@ -10,12 +10,12 @@ import (
 
 	"juno"
 	"juno/cluster"
-	"juno/embedded"
+	"juno/internal/node"
 	"juno/verify/files"
 )
 
 // checkNode verifies a stopped node's directory, and looks for every acknowledged outcome in it.
-func checkNode(t *testing.T, n *node, l *load) {
+func checkNode(t *testing.T, n *instance, l *load) {
 	t.Helper()
 	ctx := t.Context()
 	v, err := files.Directory(ctx, n.path, files.Options{})
@@ -24,7 +24,7 @@ func checkNode(t *testing.T, n *node, l *load) {
 		return
 	}
 	// The node is opened where it hears nobody: what it holds is all that it can tell.
-	ledger, err := embedded.Open(n.path, embedded.Options{
+	ledger, err := node.Open(n.path, node.Options{
 		Transport: cluster.NewSwitch().Connect,
 	})
 	if err != nil {
@@ -56,7 +56,7 @@ func checkNode(t *testing.T, n *node, l *load) {
 
 // checkBalances wants every payment exactly once in the balances.
 func checkBalances(
-	ctx context.Context, t *testing.T, id juno.NodeID, ledger *embedded.Ledger, all []*operation,
+	ctx context.Context, t *testing.T, id juno.NodeID, ledger *node.Ledger, all []*operation,
 ) {
 	t.Helper()
 	var want [accounts]int
@@ -72,7 +72,7 @@ func checkBalances(
 }
 
 func check(
-	ctx context.Context, t *testing.T, id juno.NodeID, ledger *embedded.Ledger, name, want string,
+	ctx context.Context, t *testing.T, id juno.NodeID, ledger *node.Ledger, name, want string,
 ) {
 	t.Helper()
 	rows, err := ledger.Query(ctx, juno.Query{

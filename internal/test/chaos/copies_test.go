@@ -20,13 +20,13 @@ import (
 
 // copiedNode is a node whose directory is there twice, or is an old one.
 type copiedNode struct {
-	processes []*node
+	processes []*instance
 	from      []int64 // what their journals held before
 	epoch     uint32
 }
 
 // restore puts an old backup in the place of a node's directory.
-func (x *nemesis) restore(ctx context.Context, n *node) {
+func (x *nemesis) restore(ctx context.Context, n *instance) {
 	backup := n.path + "-backup"
 	if !x.saved(n, backup) {
 		return
@@ -53,7 +53,7 @@ func (x *nemesis) restore(ctx context.Context, n *node) {
 }
 
 // votes waits until a node that was just started has voted for entries that it did not have.
-func (x *nemesis) votes(ctx context.Context, n *node) bool {
+func (x *nemesis) votes(ctx context.Context, n *instance) bool {
 	first := juno.Index(0)
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
@@ -76,8 +76,8 @@ func (x *nemesis) votes(ctx context.Context, n *node) bool {
 }
 
 // copy runs a node a second time, from a copy of its directory.
-func (x *nemesis) copy(n *node) {
-	twin := &node{
+func (x *nemesis) copy(n *instance) {
+	twin := &instance{
 		t: n.t, id: n.id, path: n.path + "-copy", journal: n.path + "-copy.log", binary: n.binary,
 	}
 	if !x.saved(n, twin.path) {
@@ -95,7 +95,7 @@ func (x *nemesis) copy(n *node) {
 }
 
 // saved kills a node and copies its directory.
-func (x *nemesis) saved(n *node, to string) bool {
+func (x *nemesis) saved(n *instance, to string) bool {
 	err := n.kill()
 	if err == nil {
 		err = n.copyTo(to)
@@ -107,7 +107,7 @@ func (x *nemesis) saved(n *node, to string) bool {
 }
 
 // expose starts the processes of a node that is to be recognized.
-func (x *nemesis) expose(all ...*node) {
+func (x *nemesis) expose(all ...*instance) {
 	x.copied = &copiedNode{processes: all, epoch: x.ask.Members().Epoch}
 	for _, n := range all {
 		x.copied.from = append(x.copied.from, n.saidBytes())
@@ -140,7 +140,7 @@ func (x *nemesis) recognized(ctx context.Context) error {
 }
 
 // copyTo copies the directory of a killed node, without the socket that it has left.
-func (n *node) copyTo(path string) error {
+func (n *instance) copyTo(path string) error {
 	if err := os.RemoveAll(n.path + "/socket"); err != nil {
 		return err
 	}

@@ -14,10 +14,10 @@ import (
 
 	"juno"
 	"juno/client"
-	"juno/embedded"
+	"juno/db/effects"
 	"juno/internal/command/cost"
-	"juno/internal/command/effects"
 	"juno/internal/command/journal"
+	"juno/internal/node"
 	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
@@ -190,8 +190,8 @@ func drain(ctx context.Context, t *testing.T, c *client.Client, holds []reservat
 }
 
 // endsOf checks how the holds ended in the files of a node, and returns at which entries.
-func endsOf(t *testing.T, n *node, holds []reservation) (ends []juno.Index) {
-	l, err := embedded.OpenReader(n.path, embedded.Options{})
+func endsOf(t *testing.T, n *instance, holds []reservation) (ends []juno.Index) {
+	l, err := node.OpenReader(n.path, node.Options{})
 	noError(t, err)
 	defer l.Close()
 	byName := make(map[string]int)

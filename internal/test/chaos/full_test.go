@@ -60,7 +60,7 @@ func TestFullDisk(t *testing.T) {
 }
 
 // fill leaves so many bytes of a node's disk free, until the node has ended and was refused once.
-func (n *node) fill(t *testing.T, ballast string, left int64) {
+func (n *instance) fill(t *testing.T, ballast string, left int64) {
 	t.Helper()
 	before := n.saidBytes()
 	if err := weigh(ballast, left); err != nil {
@@ -75,7 +75,7 @@ func (n *node) fill(t *testing.T, ballast string, left int64) {
 }
 
 // complains wants a process that has ended for want of room to have said so.
-func (n *node) complains(t *testing.T, before int64, err error) {
+func (n *instance) complains(t *testing.T, before int64, err error) {
 	t.Helper()
 	said := n.said(before)
 	if _, ended := errors.AsType[*exec.ExitError](err); !ended {

@@ -90,7 +90,7 @@ func (h *healing) brake(ctx context.Context) {
 type healing struct {
 	town   *town
 	client *client.Client
-	ill    *node
+	ill    *instance
 
 	used [4]int // processor time of each node when it was last looked at, in 1/100 s
 

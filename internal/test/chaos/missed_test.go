@@ -27,7 +27,7 @@ const (
 
 // miss keeps a node away while a client writes hundreds of megabytes, and wants it to catch up
 // while the others serve clients.
-func (x *nemesis) miss(ctx context.Context, n *node) {
+func (x *nemesis) miss(ctx context.Context, n *instance) {
 	if err := n.kill(); err != nil {
 		x.fail(err)
 		return
@@ -86,7 +86,7 @@ func (x *nemesis) fatten(ctx context.Context, bytes int64) error {
 }
 
 // caughtUp waits until a node is where the others are.
-func (x *nemesis) caughtUp(ctx context.Context, n *node) error {
+func (x *nemesis) caughtUp(ctx context.Context, n *instance) error {
 	return testcluster.Poll(ctx, func() error {
 		within, cancel := context.WithTimeout(ctx, 2*time.Second)
 		defer cancel()

@@ -40,7 +40,7 @@ func (w *town) addGateways() {
 // outage is a fault under which no write can commit.
 type outage struct {
 	name   string
-	silent []*node // cannot be asked meanwhile
+	silent []*instance // cannot be asked meanwhile
 	heal   func() error
 }
 
@@ -150,7 +150,7 @@ func (x *nemesis) beginOutage(ctx context.Context, seed uint64, rng *rand.Rand) 
 
 // awaitMonitors waits until juno status, and /readyz and the metric of every honest node, say
 // whether writes can commit.
-func (w *town) awaitMonitors(ctx context.Context, writable bool, silent []*node) error {
+func (w *town) awaitMonitors(ctx context.Context, writable bool, silent []*instance) error {
 	var group sync.WaitGroup
 	errs := make([]error, 1+len(w.nodes))
 	group.Go(func() {
@@ -193,7 +193,7 @@ func (w *town) statusSays(ctx context.Context, writable bool) error {
 	return nil
 }
 
-func (n *node) probesSay(ctx context.Context, writable bool) error {
+func (n *instance) probesSay(ctx context.Context, writable bool) error {
 	wantStatus, wantMetric := http.StatusServiceUnavailable, "\njuno_writable 0\n"
 	if writable {
 		wantStatus, wantMetric = http.StatusOK, "\njuno_writable 1\n"
@@ -211,7 +211,7 @@ func (n *node) probesSay(ctx context.Context, writable bool) error {
 	return err
 }
 
-func (n *node) get(ctx context.Context, path string) (status int, body string, err error) {
+func (n *instance) get(ctx context.Context, path string) (status int, body string, err error) {
 	r, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+n.gateway+path, nil)
 	if err != nil {
 		return 0, "", err

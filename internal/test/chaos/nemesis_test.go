@@ -63,10 +63,11 @@ func (x *nemesis) run(ctx context.Context, seed uint64, plan plan) error {
 		first := lane == 0
 		group.Go(func() {
 			if first && plan.broken != 0 {
-				x.take(x.town.nodes[plan.broken-1], func(n *node) { x.ruin(ctx, n, plan.how, rng) })
+				x.take(x.town.nodes[plan.broken-1],
+					func(n *instance) { x.ruin(ctx, n, plan.how, rng) })
 			}
 			if first && plan.full != 0 {
-				x.take(x.town.nodes[plan.full-1], func(n *node) { x.fill(ctx, n) })
+				x.take(x.town.nodes[plan.full-1], func(n *instance) { x.fill(ctx, n) })
 			}
 			for ctx.Err() == nil {
 				pause(ctx, time.Duration(rng.IntN(700))*time.Millisecond)
@@ -81,7 +82,7 @@ func (x *nemesis) run(ctx context.Context, seed uint64, plan plan) error {
 	}
 	if plan.missed != 0 {
 		group.Go(func() {
-			x.take(x.town.nodes[plan.missed-1], func(n *node) {
+			x.take(x.town.nodes[plan.missed-1], func(n *instance) {
 				x.miss(context.WithoutCancel(ctx), n)
 			})
 		})
@@ -89,7 +90,7 @@ func (x *nemesis) run(ctx context.Context, seed uint64, plan plan) error {
 	group.Go(func() { x.bother(ctx, seed) })
 	group.Wait()
 	for _, n := range x.town.nodes {
-		x.take(n, func(*node) {})
+		x.take(n, func(*instance) {})
 	}
 	return errors.Join(x.errs...)
 }
@@ -105,12 +106,12 @@ func (x *nemesis) strike(ctx context.Context, rng *rand.Rand) {
 	sides := rng.Uint64()
 	switch {
 	case kind < 3:
-		x.take(n, func(n *node) { x.kill(ctx, n, long) })
+		x.take(n, func(n *instance) { x.kill(ctx, n, long) })
 	case kind < 5:
 		if late { // longer than connections live
 			long += 5 * time.Second
 		}
-		x.take(n, func(n *node) { x.freeze(ctx, n, long) })
+		x.take(n, func(n *instance) { x.freeze(ctx, n, long) })
 	case kind < 6:
 		x.done(faultCut, n.id)
 		x.cut(ctx, long, func(a, b juno.NodeID) bool { return a == n.id || b == n.id })
@@ -129,7 +130,7 @@ func (x *nemesis) strike(ctx context.Context, rng *rand.Rand) {
 }
 
 // take does something to a node's process, if no other fault has it, and it is not lost.
-func (x *nemesis) take(n *node, do func(n *node)) {
+func (x *nemesis) take(n *instance, do func(n *instance)) {
 	if !n.turn.TryLock() {
 		return
 	}
@@ -143,7 +144,7 @@ func (x *nemesis) take(n *node, do func(n *node)) {
 
 // revive starts a node again that has ended where nobody asked it to, which is a failure. The
 // caller has the node.
-func (x *nemesis) revive(n *node) {
+func (x *nemesis) revive(n *instance) {
 	if n.pid() != 0 {
 		return
 	}
@@ -194,7 +195,7 @@ func (x *nemesis) slow(ctx context.Context, long, delay time.Duration, id juno.N
 	by(-delay)
 }
 
-func (x *nemesis) kill(ctx context.Context, n *node, long time.Duration) {
+func (x *nemesis) kill(ctx context.Context, n *instance, long time.Duration) {
 	x.done(faultKill, n.id)
 	if err := n.kill(); err != nil {
 		x.fail(err)
@@ -204,13 +205,13 @@ func (x *nemesis) kill(ctx context.Context, n *node, long time.Duration) {
 	x.restart(n)
 }
 
-func (x *nemesis) restart(n *node) {
+func (x *nemesis) restart(n *instance) {
 	if err := n.start(); err != nil {
 		x.fail(fmt.Errorf("restart: %w", err))
 	}
 }
 
-func (x *nemesis) freeze(ctx context.Context, n *node, long time.Duration) {
+func (x *nemesis) freeze(ctx context.Context, n *instance, long time.Duration) {
 	x.done(faultFreeze, fmt.Sprint(n.id, " ", long))
 	if err := n.signal(syscall.SIGSTOP); err != nil {
 		x.fail(err)
@@ -224,7 +225,7 @@ func (x *nemesis) freeze(ctx context.Context, n *node, long time.Duration) {
 
 // fill lets a node write nothing any more: it has to end by itself and to say why, and to come back
 // when there is room.
-func (x *nemesis) fill(ctx context.Context, n *node) {
+func (x *nemesis) fill(ctx context.Context, n *instance) {
 	x.done(faultFill, n.id)
 	before := n.saidBytes()
 	if err := n.limitFiles(0); err != nil {
@@ -245,7 +246,7 @@ func (x *nemesis) fill(ctx context.Context, n *node) {
 }
 
 // ruin makes a node faulty: for good, unless it can repair the damage.
-func (x *nemesis) ruin(ctx context.Context, n *node, how breakage, rng *rand.Rand) {
+func (x *nemesis) ruin(ctx context.Context, n *instance, how breakage, rng *rand.Rand) {
 	pause(ctx, 2*time.Second) // so that there is something in the log
 	switch how {
 	case restored:
@@ -259,7 +260,7 @@ func (x *nemesis) ruin(ctx context.Context, n *node, how breakage, rng *rand.Ran
 
 // damage flips a bit of a killed node's log, where all was synced long ago. It has to name the
 // file and the offset when it starts, and to verify at the end of the round.
-func (x *nemesis) damage(n *node, rng *rand.Rand) {
+func (x *nemesis) damage(n *instance, rng *rand.Rand) {
 	x.done(faultDamage, n.id)
 	if err := n.kill(); err != nil {
 		x.fail(err)

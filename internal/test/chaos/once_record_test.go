@@ -15,7 +15,7 @@ import (
 
 	"juno"
 	"juno/cluster"
-	"juno/embedded"
+	"juno/internal/node"
 )
 
 // errorsShown keeps the report of a broken round readable.
@@ -154,12 +154,12 @@ func (r *record) missing() error {
 }
 
 // audit verifies the directory of a stopped node, and compares it with the record.
-func (r *record) audit(ctx context.Context, n *node) (err error) {
+func (r *record) audit(ctx context.Context, n *instance) (err error) {
 	out, err := exec.CommandContext(ctx, n.binary, "verify", n.path).CombinedOutput()
 	if err != nil {
 		return fmt.Errorf("juno verify: %w\n%s", err, out)
 	}
-	ledger, err := embedded.Open(n.path, embedded.Options{Transport: cluster.NewSwitch().Connect})
+	ledger, err := node.Open(n.path, node.Options{Transport: cluster.NewSwitch().Connect})
 	if err != nil {
 		return err
 	}
@@ -221,7 +221,7 @@ func (o *order) check(paid map[*order][]juno.Index) error {
 	return nil
 }
 
-func selectAll(ctx context.Context, ledger *embedded.Ledger, text string) ([][]juno.Value, error) {
+func selectAll(ctx context.Context, ledger *node.Ledger, text string) ([][]juno.Value, error) {
 	rows, err := ledger.Query(ctx, juno.Query{Text: text})
 	if err != nil {
 		return nil, err

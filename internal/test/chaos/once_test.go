@@ -91,7 +91,7 @@ type application struct {
 
 // gatewayProcess is a juno gateway --connect.
 type gatewayProcess struct {
-	*node
+	*instance
 	http, postgres string // addresses
 	// writes has a channel for each protocol. A worker that is about to write offers how long its
 	// last write took, so that a kill can be aimed at it.
@@ -145,7 +145,7 @@ func startGateway(w *town, path string) *gatewayProcess {
 		noError(w.t, os.WriteFile(filepath.Join(path, name), content, 0o600))
 	}
 	web, postgres := testcluster.Address(w.t, 1), testcluster.Address(w.t, 1)
-	g := &gatewayProcess{http: web, postgres: postgres, node: &node{
+	g := &gatewayProcess{http: web, postgres: postgres, instance: &instance{
 		t: w.t, path: path, journal: path + ".log", binary: w.juno, words: []string{
 			"gateway", "--connect", path, "--listen", web, "--pg", postgres,
 			"--sign-as", clientName(0),
@@ -211,7 +211,7 @@ func (a *application) breakGateways(ctx context.Context, rng *rand.Rand) {
 		case <-ctx.Done():
 			return
 		}
-		a.crash(ctx, 0, g.node)
+		a.crash(ctx, 0, g.instance)
 		a.count(gatewayKilled)
 	}
 }
@@ -223,7 +223,7 @@ func (a *application) breakNodes(ctx context.Context, w *town, rng *rand.Rand) {
 			return
 		}
 		order, leader := rng.Perm(len(w.nodes)), a.client.Leader()
-		victims := []*node{w.nodes[order[0]]}
+		victims := []*instance{w.nodes[order[0]]}
 		switch {
 		case turn%3 == 0 && leader != 0:
 			victims[0] = w.nodes[leader-1]
@@ -241,7 +241,7 @@ func (a *application) breakNodes(ctx context.Context, w *town, rng *rand.Rand) {
 }
 
 // crash kills processes, and starts them again after a while.
-func (a *application) crash(ctx context.Context, down time.Duration, victims ...*node) {
+func (a *application) crash(ctx context.Context, down time.Duration, victims ...*instance) {
 	for _, n := range victims {
 		if err := n.kill(); err != nil {
 			a.fail("kill %s: %v", n.path, err)

@@ -39,7 +39,7 @@ func (x *nemesis) operate(ctx context.Context, f fault, whom any, words ...strin
 }
 
 // present reports whether a node is neither lost nor a liar.
-func (x *nemesis) present(n *node) bool {
+func (x *nemesis) present(n *instance) bool {
 	if n == x.town.liar || !n.turn.TryLock() {
 		return false
 	}
@@ -48,14 +48,14 @@ func (x *nemesis) present(n *node) bool {
 }
 
 // rotate gives a node another key.
-func (x *nemesis) rotate(ctx context.Context, n *node) {
+func (x *nemesis) rotate(ctx context.Context, n *instance) {
 	if x.present(n) {
 		x.operate(ctx, faultRotate, n.id, "node", "rotate", n.path, "--connect", x.town.home)
 	}
 }
 
 // move gives a node another address. Nobody reaches it at the old one any more.
-func (x *nemesis) move(ctx context.Context, n *node) {
+func (x *nemesis) move(ctx context.Context, n *instance) {
 	if !x.present(n) {
 		return
 	}
@@ -71,7 +71,7 @@ func (x *nemesis) move(ctx context.Context, n *node) {
 }
 
 // halt has administrators halt the ledger while a client and strangers flood it, and resume it.
-func (x *nemesis) halt(ctx context.Context, n *node, long time.Duration, seed uint64) {
+func (x *nemesis) halt(ctx context.Context, n *instance, long time.Duration, seed uint64) {
 	flooded, end := context.WithCancel(ctx)
 	var group sync.WaitGroup
 	group.Go(func() { x.crowd(flooded, n, time.Minute, seed) })

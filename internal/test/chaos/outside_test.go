@@ -27,12 +27,12 @@ const (
 // meanwhile: one thing after the other until ctx ends, each as often as the others.
 func (x *nemesis) bother(ctx context.Context, seed uint64) {
 	rng := rand.New(rand.NewPCG(seed, 200))
-	all := []func(*node, time.Duration){
-		func(n *node, long time.Duration) { x.crowd(ctx, n, long, rng.Uint64()) },
-		func(_ *node, long time.Duration) { x.flood(ctx, long) },
-		func(n *node, _ time.Duration) { x.rotate(ctx, n) },
-		func(n *node, _ time.Duration) { x.move(ctx, n) },
-		func(n *node, long time.Duration) { x.halt(ctx, n, long, rng.Uint64()) },
+	all := []func(*instance, time.Duration){
+		func(n *instance, long time.Duration) { x.crowd(ctx, n, long, rng.Uint64()) },
+		func(_ *instance, long time.Duration) { x.flood(ctx, long) },
+		func(n *instance, _ time.Duration) { x.rotate(ctx, n) },
+		func(n *instance, _ time.Duration) { x.move(ctx, n) },
+		func(n *instance, long time.Duration) { x.halt(ctx, n, long, rng.Uint64()) },
 	}
 	for i := seed; ; i++ { // each comes first in some rounds: there may be no time for all
 		pause(ctx, time.Duration(rng.IntN(1500))*time.Millisecond)
@@ -45,7 +45,7 @@ func (x *nemesis) bother(ctx context.Context, seed uint64) {
 }
 
 // crowd opens many connections to a node. Some say nothing, others what nobody understands.
-func (x *nemesis) crowd(ctx context.Context, n *node, long time.Duration, seed uint64) {
+func (x *nemesis) crowd(ctx context.Context, n *instance, long time.Duration, seed uint64) {
 	x.done(faultCrowd, n.id)
 	garbage := make([]byte, 4<<10)
 	fill := rand.New(rand.NewPCG(seed, 0))
@@ -101,7 +101,7 @@ func (x *nemesis) flood(ctx context.Context, long time.Duration) {
 }
 
 // sicken makes the clock of a node leap, and its disk slow, by turns, and both well in the end.
-func (x *nemesis) sicken(ctx context.Context, n *node, seed uint64) {
+func (x *nemesis) sicken(ctx context.Context, n *instance, seed uint64) {
 	rng := rand.New(rand.NewPCG(seed, 300))
 	set := func(clock, sync time.Duration) {
 		text := fmt.Sprintf(`{"ClockMillis": %d, "SyncMillis": %d}`, clock.Milliseconds(),

@@ -18,10 +18,10 @@ import (
 	"juno/internal/test/testcluster"
 )
 
-// node is one member: its directory, and the process that runs it, if any. It is not in a
+// instance is one member: its directory, and the process that runs it, if any. It is not in a
 // testcluster.Cluster, because here a node may fail to start, end by itself or run twice, and
 // proxies ask for its process meanwhile.
-type node struct {
+type instance struct {
 	t       *testing.T
 	id      juno.NodeID
 	path    string
@@ -46,7 +46,7 @@ type node struct {
 }
 
 // start runs the node's process, and returns once it listens, or has ended.
-func (n *node) start() error {
+func (n *instance) start() error {
 	cmd := exec.Command(n.binary,
 		slices.Concat([]string{"server", "--listen", n.listen}, n.flags, []string{n.path})...)
 	if n.gateway != "" {
@@ -72,20 +72,20 @@ func (n *node) start() error {
 }
 
 // exit returns how the last process ended.
-func (n *node) exit() error { return n.process.Load().Failure() }
+func (n *instance) exit() error { return n.process.Load().Failure() }
 
 // wait waits until the process has ended, and returns nil for exit code 0.
-func (n *node) wait() error { return n.process.Load().Wait() }
+func (n *instance) wait() error { return n.process.Load().Wait() }
 
 // pid returns the process, 0 if there is none.
-func (n *node) pid() int {
+func (n *instance) pid() int {
 	if p := n.process.Load(); p.Running() {
 		return p.Pid()
 	}
 	return 0
 }
 
-func (n *node) signal(s syscall.Signal) error {
+func (n *instance) signal(s syscall.Signal) error {
 	p := n.process.Load()
 	if !p.Running() {
 		return fmt.Errorf("%s has ended by itself: %w", n.id, n.exit())
@@ -94,14 +94,14 @@ func (n *node) signal(s syscall.Signal) error {
 }
 
 // kill ends the process at once. It is an error if there is none.
-func (n *node) kill() error {
+func (n *instance) kill() error {
 	err := n.signal(syscall.SIGKILL)
 	n.process.Load().Kill()
 	return err
 }
 
 // limitFiles lets the process write no file beyond so many bytes: 0 is as good as a full disk.
-func (n *node) limitFiles(bytes uint64) error {
+func (n *instance) limitFiles(bytes uint64) error {
 	limit := syscall.Rlimit{Cur: bytes, Max: syscall.RLIM_INFINITY & (1<<64 - 1)}
 	_, _, errno := syscall.RawSyscall6(syscall.SYS_PRLIMIT64, uintptr(n.pid()),
 		syscall.RLIMIT_FSIZE, uintptr(unsafe.Pointer(&limit)), 0, 0, 0)
@@ -112,7 +112,7 @@ func (n *node) limitFiles(bytes uint64) error {
 }
 
 // said returns what the node's processes wrote since from.
-func (n *node) said(from int64) string {
+func (n *instance) said(from int64) string {
 	b, err := os.ReadFile(n.journal)
 	if err != nil || int64(len(b)) < from {
 		return ""
@@ -121,7 +121,7 @@ func (n *node) said(from int64) string {
 }
 
 // saidBytes is how much the node has said.
-func (n *node) saidBytes() int64 {
+func (n *instance) saidBytes() int64 {
 	info, err := os.Stat(n.journal)
 	if err != nil {
 		return 0

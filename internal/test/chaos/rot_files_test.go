@@ -13,7 +13,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 	"juno/wal"
 )
 
@@ -127,7 +127,7 @@ const shareMargin = 150
 // aim draws the blows against a node that keeps the entries from to to. Only the node with the
 // first share loses entries after committed.
 func aim(
-	n *node, rng *rand.Rand, from, to, committed juno.Index, running bool,
+	n *instance, rng *rand.Rand, from, to, committed juno.Index, running bool,
 ) ([]blow, error) {
 	open, err := openLog(n, from, to, committed)
 	if err != nil {
@@ -161,7 +161,7 @@ func aim(
 }
 
 // openLog returns the stretches of a node's log that are open to damage.
-func openLog(n *node, from, to, committed juno.Index) ([]stretch, error) {
+func openLog(n *instance, from, to, committed juno.Index) ([]stretch, error) {
 	dir := filepath.Join(n.path, "log")
 	log, err := wal.OpenReadOnly(wal.Options{FS: vfs.OS{}, Dir: dir})
 	if err != nil {

@@ -174,7 +174,7 @@ func (x *nemesis) rot(ctx context.Context, rng *rand.Rand) error {
 	nodes := x.town.honest()
 	rng.Shuffle(len(nodes), func(i, j int) { nodes[i], nodes[j] = nodes[j], nodes[i] })
 	var blows []blow
-	var stopped []*node
+	var stopped []*instance
 	for i, n := range nodes {
 		share := committed / juno.Index(len(nodes))
 		from, to := juno.Index(i)*share, juno.Index(i+1)*share

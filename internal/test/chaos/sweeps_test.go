@@ -57,7 +57,7 @@ func TestSweeps(t *testing.T) {
 type market struct {
 	t       *testing.T
 	gateway *gatewayProcess
-	victims []*node
+	victims []*instance
 	web     *http.Client
 
 	sold, payouts, retries atomic.Int64
@@ -75,7 +75,7 @@ func newMarket(t *testing.T, nodes int) *market {
 	}
 	noError(t, exec.Command(program, "init", home, "--clients", clientName(0)).Run())
 	web, postgres := testcluster.Address(t, 1), testcluster.Address(t, 1)
-	m.gateway = &gatewayProcess{http: web, postgres: postgres, node: &node{
+	m.gateway = &gatewayProcess{http: web, postgres: postgres, instance: &instance{
 		t: t, path: home, journal: home + ".log", binary: program, words: []string{
 			"gateway", home, "--listen", web, "--pg", postgres, "--sign-as", clientName(0),
 		},
@@ -120,7 +120,7 @@ func (m *market) kill(ctx context.Context) {
 			pause(ctx, time.Millisecond)
 		}
 		pause(ctx, time.Duration(rng.IntN(30_000))*time.Microsecond)
-		victim := m.gateway.node
+		victim := m.gateway.instance
 		if len(m.victims) > 0 && i%3 != 0 {
 			victim, next = m.victims[next%len(m.victims)], next+1
 		}

@@ -27,9 +27,9 @@ type binaries struct{ honest, liar string }
 type town struct {
 	t     *testing.T
 	home  string
-	nodes []*node
+	nodes []*instance
 	net   *network
-	liar  *node // nil: nobody lies
+	liar  *instance // nil: nobody lies
 	juno  string
 }
 
@@ -51,7 +51,7 @@ func found(t *testing.T, home string, p plan, b binaries) *town {
 		address, _, err := w.net.proxy(id, real)
 		noError(t, err)
 		path := filepath.Join(home, "node"+strconv.Itoa(i+1))
-		node := &node{
+		node := &instance{
 			t: t, id: id, path: path, listen: real, journal: path + ".log", binary: b.honest,
 		}
 		switch id {
@@ -109,8 +109,8 @@ func (w *town) start() {
 }
 
 // honest returns the nodes that are to be well in the end.
-func (w *town) honest() []*node {
-	var all []*node
+func (w *town) honest() []*instance {
+	var all []*instance
 	for _, n := range w.nodes {
 		if n != w.liar && !n.lost {
 			all = append(all, n)
@@ -123,7 +123,7 @@ func (w *town) honest() []*node {
 func (w *town) settle(ctx context.Context, c *client.Client) (int64, juno.Index, error) {
 	var statuses []client.NodeStatus
 	honest, evidence := w.honest(), int64(0)
-	progress := func(ctx context.Context, n *node) (testcluster.Progress, error) {
+	progress := func(ctx context.Context, n *instance) (testcluster.Progress, error) {
 		if n == honest[0] { // one request asks all nodes
 			within, cancel := context.WithTimeout(ctx, 5*time.Second)
 			defer cancel()

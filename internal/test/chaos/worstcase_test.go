@@ -101,7 +101,7 @@ func mustApply(t *testing.T, c *client.Client, texts ...string) {
 func keepPaying(
 	ctx context.Context, t *testing.T, payer *client.Client, w *town,
 ) (latencies []time.Duration) {
-	gone := func(n *node) bool { return n.pid() == 0 }
+	gone := func(n *instance) bool { return n.pid() == 0 }
 	for ctx.Err() == nil && !slices.ContainsFunc(w.nodes, gone) {
 		begin := time.Now()
 		mustApply(t, payer, onePayment)

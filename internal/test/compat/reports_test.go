@@ -11,7 +11,7 @@ import (
 	"juno"
 	"juno/client"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/node"
 	sqlquery "juno/internal/query"
 	"juno/internal/query/reading"
 	"juno/internal/sql/ties"
@@ -69,7 +69,7 @@ func TestRecordedReportsWithOtherRows(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	dir, receipts := recordedReports(t)
-	l, err := embedded.Open(restoreReports(t, dir), embedded.Options{})
+	l, err := node.Open(restoreReports(t, dir), node.Options{})
 	check(t, err)
 	defer l.Close()
 	run := func(q juno.Query) (juno.Rows, error) { return l.Query(t.Context(), q) }

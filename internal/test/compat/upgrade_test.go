@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/embedded"
+	"juno/internal/node"
 	"juno/internal/test/testenv"
 )
 
@@ -94,7 +94,7 @@ func TestUpgradeLargeDirectory(t *testing.T) {
 // submit sends command texts to a ledger of one node as a batch, which every rules version takes.
 func submit(t *testing.T, dir, client string, texts []string) {
 	t.Helper()
-	l, err := embedded.Open(dir, embedded.Options{})
+	l, err := node.Open(dir, node.Options{})
 	check(t, err)
 	defer l.Close()
 	c, err := l.Client(client)

@@ -9,7 +9,7 @@ import (
 
 	"juno"
 	"juno/client"
-	"juno/embedded"
+	"juno/internal/node"
 )
 
 // goClient is what embedded.Client and client.Client have in common.
@@ -29,7 +29,7 @@ type goFront struct {
 type goQuery func(context.Context, juno.Query, client.Consistency) (juno.Rows, error)
 
 func newEmbeddedFront(t *testing.T, dir string) goFront {
-	ledger, err := embedded.Open(dir, embedded.Options{})
+	ledger, err := node.Open(dir, node.Options{})
 	check(t, err)
 	t.Cleanup(func() { check(t, ledger.Close()) })
 	c, err := ledger.Client(signer)

@@ -10,7 +10,7 @@ import (
 	"juno"
 	"juno/client"
 	"juno/client/api"
-	"juno/embedded"
+	"juno/internal/node"
 )
 
 // dataTypes adds the types that a function takes, returns or yields.
@@ -84,7 +84,7 @@ func populate(t *testing.T, v reflect.Value) {
 
 func TestArgumentsAndResultsSurviveJSON(t *testing.T) {
 	types := map[reflect.Type]bool{}
-	handles := []any{&client.Keys{}, &client.Client{}, &client.Rows{}, &embedded.Client{}}
+	handles := []any{&client.Keys{}, &client.Client{}, &client.Rows{}, &node.Client{}}
 	for _, handle := range handles {
 		for method := range reflect.TypeOf(handle).Methods() {
 			dataTypes(method.Type, types)

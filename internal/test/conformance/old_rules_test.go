@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/health/diagnosis"
+	"juno/internal/admin/diagnosis"
 	"juno/internal/test/testenv"
 )
 

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/embedded"
+	"juno/internal/node"
 	"juno/internal/serve/backend"
 	"juno/shell"
 )
@@ -48,7 +48,7 @@ func (f shellFront) do(ctx context.Context, r request) answer {
 type inProcessShell struct{ local *backend.Local }
 
 func newInProcessShell(t *testing.T, dir string) inProcessShell {
-	ledger, err := embedded.Open(dir, embedded.Options{})
+	ledger, err := node.Open(dir, node.Options{})
 	check(t, err)
 	t.Cleanup(func() { check(t, ledger.Close()) })
 	return inProcessShell{backend.NewLocal(ledger)}

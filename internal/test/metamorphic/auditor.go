@@ -3,14 +3,14 @@ package metamorphic
 import (
 	"path/filepath"
 
-	"juno/embedded"
+	"juno/internal/node"
 	"juno/internal/serve/backend"
 )
 
 // updateAuditCopy brings an auditor's copy of the ledger up to date after every second event, so
 // that updates cross restarts, restores, and changes of keys and members. It must have the rows of
 // a node.
-func (w *world) updateAuditCopy(n *node, same func(string, backend.Queried)) {
+func (w *world) updateAuditCopy(n *instance, same func(string, backend.Queried)) {
 	w.happened++
 	if w.happened%2 == 0 || w.shortened { // the entries after the copy may be gone then
 		return
@@ -24,7 +24,7 @@ func (w *world) updateAuditCopy(n *node, same func(string, backend.Queried)) {
 		args = append(args, "--from", w.archivePath())
 	}
 	w.juno(args...)
-	reader := must(embedded.OpenReader(path, embedded.Options{}))
+	reader := must(node.OpenReader(path, node.Options{}))
 	defer reader.Close()
 	same("the auditor's copy", reader)
 }

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/query/eager"
+	"juno/internal/sql/eager"
 )
 
 // scriptSteps is how many steps of commands a script has.

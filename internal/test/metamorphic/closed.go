@@ -183,7 +183,7 @@ func (w *world) checkClosed(r closedReport) {
 
 // warningReader queries a node, and keeps the warnings of the last query.
 type warningReader struct {
-	node     *node
+	node     *instance
 	warnings []string
 }
 

@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 
 	"juno/internal/books/handover"
-	outcome "juno/internal/known"
+	outcome "juno/internal/query/known"
 )
 
 // checkResults requires that the packages' income statements, with the changes that a verifier

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/embedded"
+	"juno/internal/node"
 )
 
 // Engine has the functions that run clusters on another consensus engine than Juno's own.
@@ -19,7 +19,7 @@ type Engine struct {
 	// listen.
 	Join func(node, listen string) error
 	// Open returns the engine of a node's directory.
-	Open func(node string, g *juno.Genesis) embedded.Engine
+	Open func(node string, g *juno.Genesis) node.Engine
 	// CutOff cuts or restores the engine's own connections of a node. Only CheckHalts needs it.
 	CutOff func(node juno.NodeID, cut bool)
 	// Command returns a process that runs a node.

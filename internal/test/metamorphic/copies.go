@@ -10,13 +10,13 @@ import (
 	"regexp"
 
 	"juno"
-	"juno/embedded"
-	"juno/internal/storage/takeover"
+	"juno/internal/node"
+	"juno/internal/recovery/takeover"
 )
 
 // copyOf makes a copy of a running node in a random way. marked is whether Juno can tell that it is
 // a copy.
-func (w *world) copyOf(n *node) (path string, marked bool) {
+func (w *world) copyOf(n *instance) (path string, marked bool) {
 	path = w.newPath("copy")
 	if w.isCluster() {
 		w.certify() // the directory of one voter does not show that a later entry is committed
@@ -41,7 +41,7 @@ func (w *world) copyOf(n *node) (path string, marked bool) {
 }
 
 // keysOf returns the flags that make a copy of an embedded ledger writable.
-func (w *world) keysOf(n *node) []string {
+func (w *world) keysOf(n *instance) []string {
 	if w.isCluster() {
 		return nil
 	}
@@ -50,7 +50,7 @@ func (w *world) keysOf(n *node) []string {
 
 // restoreCommand makes a random kind of source with all the history that a running node can give,
 // and returns the arguments that restore it.
-func (w *world) restoreCommand(n *node, to string) []string {
+func (w *world) restoreCommand(n *instance, to string) []string {
 	source, tiered := w.newPath("source"), n.retention == "archived"
 	var flags []string
 	kind := oneOf(w.rand, "directory", "backup", "export", "archive")
@@ -83,24 +83,24 @@ func (w *world) restoreCommand(n *node, to string) []string {
 
 // checkedCopy returns a copy that was read, and has the rows of its original. marked is as for
 // copyOf.
-func (w *world) checkedCopy(n *node) (path string, marked bool) {
+func (w *world) checkedCopy(n *instance) (path string, marked bool) {
 	same := w.remember(n)
 	path, marked = w.copyOf(n)
 	w.read(path, marked)
-	reader := must(embedded.OpenReader(path, embedded.Options{}))
+	reader := must(node.OpenReader(path, node.Options{}))
 	defer reader.Close()
 	same("its copy", reader)
 	return path, marked
 }
 
-func checkCopy(w *world, n *node) {
+func checkCopy(w *world, n *instance) {
 	shortened := w.shortened
 	w.checkedCopy(n)
 	w.shortened = shortened // only the copy may have lost history
 }
 
 // restoreCopy continues an embedded ledger in a copy.
-func restoreCopy(w *world, n *node) {
+func restoreCopy(w *world, n *instance) {
 	path, marked := w.checkedCopy(n)
 	w.whileStopped(n, func() {
 		check(os.RemoveAll(n.path))
@@ -111,8 +111,8 @@ func restoreCopy(w *world, n *node) {
 		w.wantRefusingCopy(path)
 		// The subcommand would pass deadlines by the machine's clock, ahead of the model.
 		withoutArchive(path, func() {
-			o := embedded.Options{Clock: w.now, SegmentBytes: segmentBytes}
-			check(must(embedded.OpenFor(takeover.Resume, path, o)).Close())
+			o := node.Options{Clock: w.now, SegmentBytes: segmentBytes}
+			check(must(node.OpenFor(takeover.Resume, path, o)).Close())
 		})
 	})
 }
@@ -124,7 +124,7 @@ func (w *world) wantRefusingCopy(path string) {
 	if exit, ok := errors.AsType[*exec.ExitError](err); !ok || exit.ExitCode() != 1 {
 		oneWriter.failf("a write to the copy %s: %v", path, err)
 	}
-	if _, err := embedded.Open(path, embedded.Options{}); !errors.Is(err, juno.ErrReadOnly) {
+	if _, err := node.Open(path, node.Options{}); !errors.Is(err, juno.ErrReadOnly) {
 		oneWriter.failf("a start in the copy %s: %v", path, err)
 	}
 	if after := w.juno("log", path); !bytes.Equal(before, after) {
@@ -146,7 +146,7 @@ var archiveSetting = regexp.MustCompile(`(?m)^archive =.*$`)
 
 // restoreHeld continues an embedded ledger in a copy that is restored with held deadlines. An
 // imminent deadline has passed by then, and its entry must stay pending until the hold ends.
-func restoreHeld(w *world, n *node) {
+func restoreHeld(w *world, n *instance) {
 	if w.rules < juno.RulesHold {
 		restoreCopy(w, n)
 		return
@@ -168,7 +168,7 @@ func restoreHeld(w *world, n *node) {
 }
 
 // checkHeld requires that a ledger holds its deadlines, and has ended no overdue entry.
-func (w *world) checkHeld(n *node) {
+func (w *world) checkHeld(n *instance) {
 	// Without the hold, overdue entries would end before this command.
 	check(w.submit(operator, []string{noEffect}, juno.Single))
 	w.checkModel()

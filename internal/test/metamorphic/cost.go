@@ -1,6 +1,6 @@
 package metamorphic
 
-import txn "juno/internal/command/transaction"
+import txn "juno/internal/write/transaction"
 
 // shortTransaction is the number of commands in the shorter of two transactions.
 const shortTransaction = 20

@@ -48,7 +48,7 @@ func TestRevokedCredentials(t *testing.T) {
 				closedByDefault.failf("a revoked key writes to %s", book)
 			}
 		}
-		for _, event := range []func(*world, *node){restart, loseState} {
+		for _, event := range []func(*world, *instance){restart, loseState} {
 			event(w, n)
 			w.whileStopped(n, func() { try(w.temp) })
 		}

@@ -10,10 +10,10 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/storage/statecopy"
+	"juno/internal/archive/statecopy"
 	"juno/internal/sys/launch"
+	"juno/internal/sys/vfs"
 	"juno/internal/test/testcluster"
-	"juno/vfs"
 )
 
 // event happens to a node between commands, and changes no result.
@@ -23,7 +23,7 @@ type event struct {
 	// subcommands are the subcommands that it runs.
 	subcommands string
 	// embedded and cluster are the event in each topology.
-	embedded, cluster func(*world, *node)
+	embedded, cluster func(*world, *instance)
 }
 
 // The names of the events that some configurations cannot have.
@@ -71,11 +71,11 @@ func (w *world) checkUndamaged() {
 	}
 }
 
-func restart(w *world, n *node) { w.whileStopped(n, func() {}) }
+func restart(w *world, n *instance) { w.whileStopped(n, func() {}) }
 
 // promote makes the node a new writer, which all later copies and rounds must know. A node
 // without an archive only restarts.
-func promote(w *world, n *node) {
+func promote(w *world, n *instance) {
 	w.passTime()
 	w.archiveAll()
 	w.whileStopped(n, func() {
@@ -85,7 +85,7 @@ func promote(w *world, n *node) {
 	})
 }
 
-func loseState(w *world, n *node) {
+func loseState(w *world, n *instance) {
 	w.whileStopped(n, func() {
 		check(os.RemoveAll(filepath.Join(n.path, "state")))
 		// The operator gives up the history that only this state had.
@@ -94,7 +94,7 @@ func loseState(w *world, n *node) {
 	n.lostState = true
 }
 
-func scrub(w *world, _ *node) {
+func scrub(w *world, _ *instance) {
 	args := []string{"scrub", w.target()}
 	if w.isCluster() {
 		args = append(args, "--as", operator)
@@ -106,12 +106,12 @@ func scrub(w *world, _ *node) {
 
 // takeSnapshot lets imminent deadlines pass first, like every event in which another process
 // writes, because that process has the real clock.
-func takeSnapshot(w *world, n *node) {
+func takeSnapshot(w *world, n *instance) {
 	w.passTime()
 	w.administer("snapshot", "create", n.path)
 }
 
-func rotateKey(w *world, _ *node) {
+func rotateKey(w *world, _ *instance) {
 	w.passTime()
 	w.lost = nil // the key would have to be rotated again
 	check(w.disconnect())
@@ -124,10 +124,10 @@ const noEffect = "ObserveAccount fees"
 // fillLog appends commands without an effect, until every node that may drop entries has dropped
 // the newest entry of now. It gives up after some rounds, because a node keeps its entries for a
 // while after a peer has fetched its state.
-func fillLog(w *world, _ *node) {
+func fillLog(w *world, _ *instance) {
 	const roundsMax = 8
 	head, filler := w.catchUp(), slices.Repeat([]string{noEffect}, checkpointEvery)
-	retains := func(n *node) bool { return n.retention != "all" && n.Dropped() <= head }
+	retains := func(n *instance) bool { return n.retention != "all" && n.Dropped() <= head }
 	for round := range roundsMax {
 		check(w.submit(operator, filler, juno.Batch))
 		w.certify()
@@ -144,7 +144,7 @@ func fillLog(w *world, _ *node) {
 // to continue the archive.
 func (w *world) archiveAll() {
 	w.certify()
-	byStart := func(a, b *node) int { return cmp.Compare(a.Dropped(), b.Dropped()) }
+	byStart := func(a, b *instance) int { return cmp.Compare(a.Dropped(), b.Dropped()) }
 	for _, n := range slices.SortedFunc(slices.Values(w.running()), byStart) {
 		if n.retention == "archived" {
 			w.juno("archive", n.path, "--to", w.archivePath())
@@ -160,7 +160,7 @@ func (w *world) certify() {
 }
 
 // stayAway stops a node while the others go on, and may drop the entries that it lacks.
-func stayAway(w *world, n *node) {
+func stayAway(w *world, n *instance) {
 	w.certify()
 	dropped, last := n.Dropped(), n.Head().Index
 	w.whileStopped(n, func() {
@@ -184,12 +184,12 @@ func stayAway(w *world, n *node) {
 			dropped+1, last)
 	}
 	w.juno("verify", filepath.Join(n.path, retained[0]), "--unpinned")
-	if slices.ContainsFunc(w.nodes, func(peer *node) bool { return peer.Dropped() < last }) {
+	if slices.ContainsFunc(w.nodes, func(peer *instance) bool { return peer.Dropped() < last }) {
 		sameResults.failf("%s has a gap after entry %d, which a peer could fill", n.path, last)
 	}
 }
 
-func freeze(w *world, n *node) {
+func freeze(w *world, n *instance) {
 	w.juno("freeze", w.home, "--reason", "a drill")
 	restart(w, n)
 	w.awaitHalted(true)
@@ -197,7 +197,7 @@ func freeze(w *world, n *node) {
 }
 
 // replace gives a voter a new key and an empty directory.
-func replace(w *world, n *node) {
+func replace(w *world, n *instance) {
 	id := n.NodeID()
 	w.whileStopped(n, func() {
 		check(os.RemoveAll(n.path))

@@ -10,7 +10,7 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/node"
 	"juno/internal/test/testenv"
 )
 
@@ -58,8 +58,8 @@ func TestGrowthOfCalls(t *testing.T) {
 	failed := inWorld(t.Context(), reference(testenv.Juno(t), juno.RulesVersion()), func(w *world) {
 		w.home = w.newPath("books")
 		must(datadir.Create(w.home, datadir.Options{Clients: []string{operator}}))
-		l := must(embedded.Open(w.home, embedded.Options{}))
-		w.nodes = []*node{{Ledger: l, close: l.Close, path: w.home}}
+		l := must(node.Open(w.home, node.Options{}))
+		w.nodes = []*instance{{Ledger: l, close: l.Close, path: w.home}}
 		setup := []string{
 			"CreateCurrency USD 2", `Open "shop"`, `Open "ann"`, `Open "bea" floor none`,
 			`Post ref "b" pending debit "bea" 1 USD, credit "ann" 1 USD`, `Capture "b"`,
@@ -134,7 +134,7 @@ func (w *world) workOfCalls() map[string]int {
 	for round := range 4 {
 		for _, call := range indexedCalls {
 			call = strings.ReplaceAll(call, "WHO", []string{"ann", "shop"}[round%2])
-			reader := must(embedded.OpenReader(w.home, embedded.Options{}))
+			reader := must(node.OpenReader(w.home, node.Options{}))
 			ask := func(text string) {
 				rows := must(reader.Query(w.ctx, juno.Query{Text: text}))
 				for _, more := rows.Next(); more; _, more = rows.Next() {

@@ -14,9 +14,9 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
 	"juno/internal/bench/audit"
 	"juno/internal/bench/stats"
+	"juno/internal/node"
 	"juno/internal/sys/launch"
 	"juno/internal/sys/ports"
 	"juno/internal/test/testenv"
@@ -82,8 +82,8 @@ func (w *world) writeAged(days int) agedBooks {
 		datadir.Options{Clients: []string{operator}, Admins: []string{"admin"}, Created: w.now()}))
 	check(os.WriteFile(b.today+"/juno.conf", []byte("scrub_period = 0\n"), 0o600))
 	write := func(from, to int) {
-		l := must(embedded.Open(b.today, embedded.Options{Clock: w.now, SegmentBytes: 256 << 10}))
-		w.nodes = []*node{{Ledger: l, close: l.Close}}
+		l := must(node.Open(b.today, node.Options{Clock: w.now, SegmentBytes: 256 << 10}))
+		w.nodes = []*instance{{Ledger: l, close: l.Close}}
 		for at, texts := range books.Batches(from, to) {
 			w.paused.Store(at.UnixMilli())
 			check(w.submit(operator, texts, juno.Batch))
@@ -111,7 +111,7 @@ func (u use) measure(t *testing.T, b agedBooks) (used work) {
 			"DAY", day, "NEW", w.newPath("new"), "HOOK", hook.URL, "PORT", must(ports.Free(1)),
 			"STATEMENT", statement)
 		if strings.Contains(u.calls, "LIVE") {
-			w.nodes = []*node{{path: w.home}}
+			w.nodes = []*instance{{path: w.home}}
 			w.start(w.nodes[0])
 		}
 		if strings.Contains(u.calls, "SERVED") {

@@ -84,7 +84,7 @@ func (w *world) haltDuringPayments() {
 	throughNode.check(w)
 }
 
-func (w *world) setCutOff(n *node, cut bool) {
+func (w *world) setCutOff(n *instance, cut bool) {
 	n.cutOff.Store(cut)
 	if w.engine != nil {
 		w.engine.CutOff(n.NodeID(), cut)
@@ -92,7 +92,7 @@ func (w *world) setCutOff(n *node, cut bool) {
 }
 
 // nodePayers returns the ways to pay through one node.
-func (w *world) nodePayers(n *node) (_ map[string]payer, stop func()) {
+func (w *world) nodePayers(n *instance) (_ map[string]payer, stop func()) {
 	ports, closePorts := w.nodePorts(n)
 	unshare := must(backend.Share(n.Ledger, func(error) {}))
 	payers := map[string]payer{"own HTTP": w.httpPayer(ports), "own SQL": w.sqlPayer(ports)}
@@ -104,7 +104,7 @@ func (w *world) nodePayers(n *node) (_ map[string]payer, stop func()) {
 }
 
 // nodePorts opens a node's own HTTP and PostgreSQL ports, which sign for the operator.
-func (w *world) nodePorts(n *node) (_ *serve.Server, stop func()) {
+func (w *world) nodePorts(n *instance) (_ *serve.Server, stop func()) {
 	if !w.isCluster() {
 		return w.gateway(operator), func() {}
 	}

@@ -8,8 +8,8 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
-	"juno/internal/storage/takeover"
+	"juno/internal/node"
+	"juno/internal/recovery/takeover"
 	"juno/internal/test/testenv"
 )
 
@@ -31,8 +31,8 @@ func TestHaltedCopies(t *testing.T) {
 
 func (w *world) copyWhileHalted() {
 	w.home = w.newPath("books")
-	n, archive := &node{path: w.home, retention: "archived"}, w.archivePath()
-	w.nodes = []*node{n}
+	n, archive := &instance{path: w.home, retention: "archived"}, w.archivePath()
+	w.nodes = []*instance{n}
 	must(datadir.CreateCluster([]datadir.Place{{Path: w.home}},
 		datadir.Options{Clients: clients, Admins: []string{"admin"}}))
 	w.start(n)
@@ -58,7 +58,9 @@ func (w *world) copyWhileHalted() {
 		w.juno("restore", w.home, standby, "--update")
 		updated := made("updated", "backup", halted)
 		w.juno("restore", export, updated, "--update")
-		behind := &node{path: made("behind-its-archive", "backup", older), retention: "archived"}
+		behind := &instance{
+			path: made("behind-its-archive", "backup", older), retention: "archived",
+		}
 		w.configure(behind)
 		rewound := made("rewound", "restore", archive, "--keys", older, "--to", "2")
 		for _, path := range []string{
@@ -71,11 +73,11 @@ func (w *world) copyWhileHalted() {
 			made("from-export", "restore", export, "--keys", halted),
 		} {
 			if path == behind.path {
-				l := must(embedded.OpenFor(takeover.Follow, path, embedded.Options{}))
+				l := must(node.OpenFor(takeover.Follow, path, node.Options{}))
 				check(errors.Join(must(l.Internal().Standby()).CatchUp(w.ctx), l.Close()))
 			}
 			// This start archives nothing, so the original goes on.
-			check(must(embedded.OpenFor(takeover.AcceptLoss, path, embedded.Options{})).Close())
+			check(must(node.OpenFor(takeover.AcceptLoss, path, node.Options{})).Close())
 			w.wantHalted(path, want, order)
 			w.juno("resume", path, "--accept-loss")
 			w.wantHalted(path, false, order)
@@ -90,7 +92,7 @@ func (w *world) copyWhileHalted() {
 // writable, it first gets an old order again.
 func (w *world) wantHalted(path string, want bool, old *juno.ModeChange) {
 	for range 2 {
-		l := must(embedded.Open(path, embedded.Options{}))
+		l := must(node.Open(path, node.Options{}))
 		if !want {
 			_ = l.Halt(old) // the command shows whether it was obeyed
 		}

@@ -25,7 +25,7 @@ func TestHostedLedger(t *testing.T) {
 		must(runHTTP(w, operator, []string{`Open "x" floor none`, `Open "y"`}))
 		w.juno("init", filepath.Join(w.temp, "neighbour"), "--clients", operator)
 		var secrets []string
-		for _, event := range []func(*world, *node){restart, loseState, scrub} {
+		for _, event := range []func(*world, *instance){restart, loseState, scrub} {
 			secrets = append(secrets, w.addSecret(w.home))
 			w.addSecret(filepath.Join(w.temp, "neighbour"))
 			w.whileStopped(w.nodes[0], func() { w.payAsBook(t, secrets) })

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	txn "juno/internal/command/transaction"
+	txn "juno/internal/write/transaction"
 )
 
 // interleavings is how many pairs of transactions a run interleaves.

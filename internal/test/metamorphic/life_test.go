@@ -12,7 +12,7 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/storage/executor"
+	"juno/db/executor"
 	"juno/internal/sys/ports"
 	"juno/internal/test/testenv"
 	"juno/verify"
@@ -38,11 +38,11 @@ func TestLife(t *testing.T) {
 }
 
 // foundAlone starts the first of four nodes as the only voter.
-func (w *world) foundAlone(retention string) *node {
+func (w *world) foundAlone(retention string) *instance {
 	w.home = w.newPath("books")
 	for range 4 {
 		w.nodes = append(w.nodes,
-			&node{path: w.newPath("node"), retention: retention, address: must(ports.Free(1))})
+			&instance{path: w.newPath("node"), retention: retention, address: must(ports.Free(1))})
 	}
 	n := w.nodes[0]
 	must(datadir.CreateCluster([]datadir.Place{{Path: n.path, Address: n.address}}, datadir.Options{
@@ -57,7 +57,7 @@ func (w *world) foundAlone(retention string) *node {
 	return n
 }
 
-func (w *world) addObserver(n *node) {
+func (w *world) addObserver(n *instance) {
 	w.juno("node", "add", w.home, n.path, "--address", n.address)
 	w.configure(n)
 	w.start(n)
@@ -178,7 +178,7 @@ func (w *world) whilePaying(f func()) {
 
 // checkReaders requires all readers of each kind of copy to agree. The history that a node and its
 // archive have begins after start.
-func (w *world) checkReaders(n *node, start juno.Index) {
+func (w *world) checkReaders(n *instance, start juno.Index) {
 	backup, export, archive := w.newPath("backup"), w.newPath("export"), w.archivePath()
 	var acknowledged juno.Index
 	w.whilePaying(func() {

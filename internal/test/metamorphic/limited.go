@@ -66,7 +66,7 @@ func (w *world) checkLimitedBlocks() {
 }
 
 // checkGuest requires that a node shows the guest's key the balances in its scope, and no others.
-func (w *world) checkGuest(n *node) {
+func (w *world) checkGuest(n *instance) {
 	key := must(must(datadir.Open(w.home)).ClientPublic(guest))
 	w.checkGuestBalances(n.path, keyReader{n, key.ID()})
 }
@@ -84,7 +84,7 @@ func (w *world) checkGuestBalances(name string, ledger backend.Queried) {
 
 // keyReader queries a node as the node's port does for the session of a key.
 type keyReader struct {
-	node *node
+	node *instance
 	key  juno.KeyID
 }
 

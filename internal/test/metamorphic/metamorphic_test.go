@@ -12,13 +12,13 @@ import (
 	"time"
 
 	"juno"
-	"juno/dataset"
 	"juno/db/state"
+	"juno/internal/archive/objects"
+	"juno/internal/books/dataset"
 	"juno/internal/command/journal"
-	"juno/internal/query/eager"
+	"juno/internal/sql/eager"
+	"juno/internal/sys/vfs"
 	"juno/internal/test/testenv"
-	"juno/objects"
-	"juno/vfs"
 )
 
 // Fewer garbage collections save time. Unlike GOGC, the call does not reach the subcommands.

@@ -21,7 +21,7 @@ func TestMovedLedger(t *testing.T) {
 				"--columns", "metadata=tags", "--unit", unit)
 		}
 		var want []string
-		for i, event := range []func(*world, *node){restart, loseState, scrub} {
+		for i, event := range []func(*world, *instance){restart, loseState, scrub} {
 			file += fmt.Sprintf(`pay-%d,2024-01-31,x,y,1%[1]d5,USD,"{""n"": %[1]d}"`+"\n", i)
 			want = append(want, fmt.Sprintf("pay-%d 1.%[1]d5 %[1]d", i))
 			must(load("minor"))

@@ -144,7 +144,7 @@ func (w *world) observe(ledger backend.Queried, at juno.Index, queries []string)
 
 // remember reads a random quarter of a node's tables, with positions. The result requires that a
 // ledger has the same rows after the same entry.
-func (w *world) remember(n *node) func(name string, ledger backend.Queried) {
+func (w *world) remember(n *instance) func(name string, ledger backend.Queried) {
 	queries := slices.DeleteFunc(scans(w.sources(perLedger), perLedger),
 		func(string) bool { return w.rand.IntN(4) > 0 })
 	if w.rules >= juno.RulesJournal {
@@ -175,7 +175,7 @@ func (w *world) observeAll(seed uint64) observation {
 	}
 	o["the feed"], o["the audit package"] = lacksHistory, lacksHistory
 	// A cluster has its whole history if two nodes do, because two must agree on a result.
-	whole := slices.DeleteFunc(w.running(), func(n *node) bool {
+	whole := slices.DeleteFunc(w.running(), func(n *instance) bool {
 		return w.shortened && (n.Dropped() > 0 || n.retention == "certified")
 	})
 	if len(whole) >= min(2, len(w.nodes)) {

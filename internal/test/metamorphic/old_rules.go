@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"strings"
 
-	"juno/internal/command/typed"
+	"juno/internal/write/typed"
 )
 
 // hasOldRules reports whether the front ends send only plain command texts to the ledger.

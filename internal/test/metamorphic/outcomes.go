@@ -14,8 +14,8 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/command/submit"
 	"juno/internal/serve"
+	"juno/internal/write/submit"
 	"juno/shell"
 )
 

@@ -13,7 +13,7 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/node"
 )
 
 // output is what a read has produced. Its methods are the checks in the table reads.
@@ -50,7 +50,7 @@ func (o output) explainsOpen() {
 func (o output) ledger() string { return must(datadir.Open(o.source)).Genesis.ID().String() }
 
 func (o output) head() juno.Head {
-	reader := must(embedded.OpenReader(o.source, embedded.Options{}))
+	reader := must(node.OpenReader(o.source, node.Options{}))
 	defer reader.Close()
 	return reader.Head()
 }

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/query/diff"
+	"juno/internal/books/diff"
 )
 
 // checkPast requires that every spelling of a point in time reads the state after that entry, in

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/embedded"
+	"juno/internal/node"
 )
 
 // lostStep is a step that the ledger executed after an entry.
@@ -30,7 +30,7 @@ func (w *world) noteLosable(st step, verdicts []bool) {
 
 // restoreToPoint restores a node to a random point, and compares the copy with the original there.
 // If it can, it chooses the point before some steps, and sends those again.
-func restoreToPoint(w *world, n *node) {
+func restoreToPoint(w *world, n *instance) {
 	if w.shortened && (n.Dropped() > 0 || n.FirstEntry() > 1 || n.retention == "certified") {
 		return // the sources may begin after any point
 	}
@@ -60,12 +60,12 @@ func restoreToPoint(w *world, n *node) {
 	}
 }
 
-func (w *world) entry(n *node, index juno.Index) juno.Entry {
+func (w *world) entry(n *instance, index juno.Index) juno.Entry {
 	return must(n.Receipt(w.ctx, index)).Entry
 }
 
 // restoreTo returns a copy up to a point, which must end with an entry.
-func (w *world) restoreTo(n *node, point string, last juno.Index) string {
+func (w *world) restoreTo(n *instance, point string, last juno.Index) string {
 	path := w.newPath("rewound")
 	_, err := w.execute(w.program, append(w.restoreCommand(n, path), "--to", point)...)
 	if err != nil && w.isCluster() && must(n.Proof(w.ctx, last)).Term != w.entry(n, last).Term {
@@ -73,7 +73,7 @@ func (w *world) restoreTo(n *node, point string, last juno.Index) string {
 	}
 	check(err)
 	w.juno("verify", path, "--unpinned")
-	copied := must(embedded.Open(path, embedded.Options{}))
+	copied := must(node.Open(path, node.Options{}))
 	defer copied.Close()
 	if got, want := copied.Head().Pos, must(n.Position(last)); got != want || !copied.ReadOnly() {
 		restores.failf("--to %s: the copy ends at %s, want %s; read-only: %t", point, got, want,
@@ -91,12 +91,12 @@ func (w *world) restoreTo(n *node, point string, last juno.Index) string {
 }
 
 // checkSandbox requires that a sandbox of a copy has the original's history, and can be written.
-func (w *world) checkSandbox(n *node, source string, last juno.Index, queries []string) {
+func (w *world) checkSandbox(n *instance, source string, last juno.Index, queries []string) {
 	path := source + "-sandbox"
 	w.juno("restore", source, path, "--sandbox")
 	w.juno("key", "rotate", path, "--as", operator)
 	w.juno("verify", path, "--unpinned")
-	sandbox := must(embedded.OpenReader(path, embedded.Options{}))
+	sandbox := must(node.OpenReader(path, node.Options{}))
 	defer sandbox.Close()
 	restores.compare("the original", w.observe(n, last, queries), "its sandbox",
 		w.observe(sandbox, last, queries))
@@ -104,7 +104,7 @@ func (w *world) checkSandbox(n *node, source string, last juno.Index, queries []
 
 // sendAgain continues a rewound copy after an outage in which deadlines have passed, and requires
 // that the lost steps make it equal to the original.
-func (w *world) sendAgain(n *node, rewound string, lost []lostStep) {
+func (w *world) sendAgain(n *instance, rewound string, lost []lostStep) {
 	path := w.newPath("continued")
 	if n.retention == "archived" || w.rand.IntN(2) == 0 {
 		w.juno("recover", "continue", rewound, path, "--hold-deadlines")
@@ -116,7 +116,7 @@ func (w *world) sendAgain(n *node, rewound string, lost []lostStep) {
 	queries := w.moneyQueries()
 	want := w.observe(n, 0, queries)
 	failed := inWorld(w.ctx, w.config, func(again *world) {
-		again.home, again.nodes = path, []*node{{path: path}}
+		again.home, again.nodes = path, []*instance{{path: path}}
 		again.model, again.rand, again.outage = w.model, w.rand, time.Hour
 		again.start(again.nodes[0])
 		for _, st := range lost {

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/health"
+	"juno/internal/node/health"
 	"juno/internal/sys/launch"
 	"juno/internal/test/testenv"
 )
@@ -61,7 +61,7 @@ func (w *world) newStandby() string {
 
 // serveFrom makes a directory the ledger of the world, whose node is stopped.
 func (w *world) serveFrom(path string) {
-	w.home, w.nodes[0] = path, &node{path: path, retention: "archived"}
+	w.home, w.nodes[0] = path, &instance{path: path, retention: "archived"}
 	w.start(w.nodes[0])
 }
 

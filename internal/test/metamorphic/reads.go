@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"juno/internal/health/diagnosis"
+	"juno/internal/admin/diagnosis"
 )
 
 // read is a call of a subcommand that must not write. In its arguments DIR is the directory, NEW an
@@ -56,7 +56,7 @@ const (
 	rolledBack = `BEGIN; CALL Open "x"; ROLLBACK;`
 )
 
-func readStopped(w *world, n *node) {
+func readStopped(w *world, n *instance) {
 	w.certify()
 	w.whileStopped(n, func() { w.read(n.path, false) })
 }

@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/internal/serve"
-	"juno/postgres"
+	"juno/internal/serve/postgres"
 )
 
 // The gateways of a ledger with juno.RulesShares record their callers. The properties

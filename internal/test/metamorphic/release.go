@@ -38,7 +38,7 @@ func checkRelease(ctx context.Context, seed uint64, s script, old, today config)
 		w.run(s)
 		sameReleases.compare("the release", observation{balancesQuery: w.ask(balancesQuery)},
 			"the model", w.model.observe())
-		w.nodes = []*node{{path: w.home}}
+		w.nodes = []*instance{{path: w.home}}
 		w.start(w.nodes[0])
 		want = w.observe(w.nodes[0], 0, w.moneyQueries())
 	})

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/command/typed"
+	"juno/internal/write/typed"
 )
 
 // step is one of: commands of a client, an import, the upgrade, or an event.

@@ -8,9 +8,9 @@ import (
 
 	"juno"
 	"juno/internal/access/scope"
-	txn "juno/internal/command/transaction"
 	"juno/internal/query"
 	"juno/internal/serve/backend"
+	txn "juno/internal/write/transaction"
 )
 
 // session is a SQL session below any front end, so that a test can count its work, and can commit

@@ -19,14 +19,14 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/datadir"
-	"juno/embedded"
-	"juno/internal/query/eager"
+	"juno/internal/access/budget"
+	"juno/internal/node"
+	"juno/internal/node/server"
 	"juno/internal/serve"
 	"juno/internal/serve/backend"
-	"juno/internal/sys/budget"
+	"juno/internal/sql/eager"
 	"juno/internal/sys/ports"
 	"juno/internal/test/oldrules"
-	"juno/server"
 )
 
 // Segments and checkpoints are small, so that a few hundred entries make a node drop some.
@@ -48,7 +48,7 @@ type world struct {
 	temp  string // has all files of the run
 	paths int    // how many names in temp are taken
 	home  string // the directory with the clients' keys
-	nodes []*node
+	nodes []*instance
 	// happened counts the events.
 	happened int
 	// shortened says that the operator has allowed a loss of history, so that a result may say
@@ -65,14 +65,14 @@ type world struct {
 	gateways map[string]*serve.Server
 }
 
-// node is an embedded ledger or a node of a cluster.
-type node struct {
-	*embedded.Ledger // nil while it is stopped
-	path, retention  string
-	address, spare   string      // spare is for another engine
-	lostState        bool        // so it has reason to report a repair
-	cutOff           atomic.Bool // it exchanges no frames with other nodes; clients still reach it
-	close            func() error
+// instance is an embedded ledger or a node of a cluster.
+type instance struct {
+	*node.Ledger    // nil while it is stopped
+	path, retention string
+	address, spare  string      // spare is for another engine
+	lostState       bool        // so it has reason to report a repair
+	cutOff          atomic.Bool // it exchanges no frames with other nodes; clients still reach it
+	close           func() error
 }
 
 func (w *world) isCluster() bool { return len(w.nodes) > 1 }
@@ -92,14 +92,14 @@ func (w *world) create() {
 		Clients: append(slices.Clip(clients), guest), CheckpointEvery: checkpointEvery,
 	}
 	if count := len(w.retention); count == 1 {
-		w.nodes = []*node{{path: w.home, retention: w.retention[0]}}
+		w.nodes = []*instance{{path: w.home, retention: w.retention[0]}}
 	} else {
 		// The same commands must have the same results on one node, which has no protection.
 		o.Home, o.Admins, o.Unprotected = w.home, []string{"admin"}, true
 		host, port, _ := net.SplitHostPort(must(ports.Free(2 * count)))
 		first := must(strconv.Atoi(port))
 		for i, retention := range w.retention {
-			w.nodes = append(w.nodes, &node{
+			w.nodes = append(w.nodes, &instance{
 				path: filepath.Join(w.home, fmt.Sprint("node", i+1)), retention: retention,
 				address: fmt.Sprint(host, ":", first+i),
 				spare:   fmt.Sprint(host, ":", first+count+i),
@@ -122,7 +122,7 @@ func (w *world) create() {
 }
 
 // configure writes the settings of a new node.
-func (w *world) configure(n *node) {
+func (w *world) configure(n *instance) {
 	path := filepath.Join(n.path, "juno.conf")
 	text := fmt.Appendf(must(os.ReadFile(path)), "log_kept = %s\n", n.retention)
 	if n.retention == "archived" {
@@ -142,7 +142,7 @@ func (w *world) now() juno.Millis {
 	return juno.Millis(time.Now().Add(w.outage).UnixMilli())
 }
 
-func (w *world) start(n *node) {
+func (w *world) start(n *instance) {
 	if w.isCluster() {
 		o := server.Options{Listen: n.address, SegmentBytes: segmentBytes}
 		if w.engine != nil {
@@ -153,7 +153,7 @@ func (w *world) start(n *node) {
 		n.Ledger, n.close = s.Ledger, s.Close
 		return
 	}
-	l := must(embedded.Open(n.path, embedded.Options{Clock: w.now, SegmentBytes: segmentBytes}))
+	l := must(node.Open(n.path, node.Options{Clock: w.now, SegmentBytes: segmentBytes}))
 	n.Ledger, n.close = l, l.Close
 	unshare := must(backend.Share(l, func(error) {}))
 	n.close = func() error {
@@ -163,7 +163,7 @@ func (w *world) start(n *node) {
 }
 
 // dropCutOff makes the transport of a node obey node.cutOff.
-func (w *world) dropCutOff(n *node) func(cluster.Connector) cluster.Connector {
+func (w *world) dropCutOff(n *instance) func(cluster.Connector) cluster.Connector {
 	return func(connect cluster.Connector) cluster.Connector {
 		return func(c cluster.TransportConfig) (cluster.Transport, error) {
 			deliver, nodes := c.Deliver, w.nodes
@@ -177,13 +177,13 @@ func (w *world) dropCutOff(n *node) func(cluster.Connector) cluster.Connector {
 	}
 }
 
-func (w *world) stop(n *node) {
+func (w *world) stop(n *instance) {
 	n.Ledger = nil
 	check(n.close())
 }
 
 // whileStopped calls f between a node's stop and its next start.
-func (w *world) whileStopped(n *node, f func()) {
+func (w *world) whileStopped(n *instance, f func()) {
 	// A node in CometBFT's block sync does not vote, so the stop would be a second fault. It also
 	// drops the blocks of a peer that leaves, and asks for them again only after 30 seconds.
 	for _, other := range w.running() {
@@ -196,8 +196,9 @@ func (w *world) whileStopped(n *node, f func()) {
 	w.start(n)
 }
 
-func (w *world) running() []*node {
-	return slices.DeleteFunc(slices.Clone(w.nodes), func(n *node) bool { return n.Ledger == nil })
+func (w *world) running() []*instance {
+	return slices.DeleteFunc(slices.Clone(w.nodes),
+		func(n *instance) bool { return n.Ledger == nil })
 }
 
 // catchUp waits until all running nodes have executed every acknowledged command. Unlike certify it

@@ -9,10 +9,10 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/health"
+	"juno/internal/node/health"
+	"juno/internal/node/server"
 	"juno/internal/test/oldtakeover"
 	"juno/internal/test/testenv"
-	"juno/server"
 )
 
 // TestOneWriter lets copies meet their original through its archive.

@@ -15,8 +15,8 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/storage/walport"
-	"juno/vfs"
+	"juno/internal/directory/walport"
+	"juno/internal/sys/vfs"
 )
 
 // genesisName is the file of a directory that holds its genesis.

@@ -9,10 +9,10 @@ package oldtakeover
 import (
 	"errors"
 
-	"juno/embedded"
-	"juno/internal/storage/copymark"
-	"juno/internal/storage/lineage"
-	"juno/vfs"
+	"juno/internal/directory/copymark"
+	"juno/internal/directory/lineage"
+	"juno/internal/node"
+	"juno/internal/sys/vfs"
 )
 
 // ByWrite makes a copy a writer that replaces nobody. Its next start logs its first entry.
@@ -23,7 +23,7 @@ func ByWrite(path string) error { return takeOver(path, false) }
 func ByResume(path string) error { return takeOver(path, true) }
 
 func takeOver(path string, resumed bool) error {
-	reader, err := embedded.OpenReader(path, embedded.Options{})
+	reader, err := node.OpenReader(path, node.Options{})
 	if err != nil {
 		return err
 	}

@@ -11,13 +11,13 @@ import (
 	"strings"
 
 	"juno"
-	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/node"
 )
 
 // archiver returns the node with the longest log, since only that may reach back to the archive.
-func (l *life) archiver() *node {
-	return slices.MinFunc(l.nodes, func(a, b *node) int {
+func (l *life) archiver() *instance {
+	return slices.MinFunc(l.nodes, func(a, b *instance) int {
 		return cmp.Compare(a.Dropped(), b.Dropped())
 	})
 }
@@ -80,7 +80,7 @@ func (l *life) rehearse() {
 }
 
 // onlyCopies returns the files whose entries are in no other file, and not in a node's log.
-func (l *life) onlyCopies(n *node) []file {
+func (l *life) onlyCopies(n *instance) []file {
 	all := l.files("*[0-9]")
 	candidates := slices.Clone(all)
 	// Only the lost file may tell a late upload in its folder from the ledger's history.
@@ -197,7 +197,7 @@ func (l *life) cutFile() {
 }
 
 // wantLoss requires a running node to report what its alert is raised by.
-func (l *life) wantLoss(n *node, pattern string) {
+func (l *life) wantLoss(n *instance, pattern string) {
 	l.Helper()
 	report, err := n.Report(l.Context())
 	l.check(err)
@@ -206,7 +206,7 @@ func (l *life) wantLoss(n *node, pattern string) {
 	}
 }
 
-func (l *life) wantNoDrop(n *node, allowed juno.Index) {
+func (l *life) wantNoDrop(n *instance, allowed juno.Index) {
 	for range 3 {
 		l.fill()
 		l.fill()
@@ -264,8 +264,8 @@ func (l *life) giveUp() {
 	l.age()
 	n, c := l.nodes[0], *l
 	l.whileStopped(n, func() {
-		clone := &node{path: l.clone(n.path)}
-		c.nodes, c.vault = []*node{clone}, l.newPath("vault")
+		clone := &instance{path: l.clone(n.path)}
+		c.nodes, c.vault = []*instance{clone}, l.newPath("vault")
 		defer c.stopAll()
 		c.configure(clone.path, "log_kept = archived\narchive = "+c.vault)
 		c.check(c.start(clone))
@@ -293,7 +293,7 @@ func (l *life) readBesideDrop() {
 	l.fill()
 	l.fill()
 	l.restart() // so that the reader has no entries to execute, and opens no old segment
-	reader, err := embedded.OpenReader(l.nodes[0].path, embedded.Options{})
+	reader, err := node.OpenReader(l.nodes[0].path, node.Options{})
 	l.check(err)
 	defer reader.Close()
 	const hashes = "SELECT payload_hash FROM log ORDER BY log_index"

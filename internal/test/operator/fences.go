@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"juno"
-	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/node"
 	"juno/internal/test/oldtakeover"
 )
 
@@ -35,10 +35,10 @@ func (l *life) replaceWriter() {
 
 // writeStray appends an entry that the ledger must never have.
 func (l *life) writeStray(path string) {
-	ledger, err := embedded.Open(path, embedded.Options{})
+	ledger, err := node.Open(path, node.Options{})
 	l.check(err)
 	text, c := payment(l.newName("stray")), *l
-	c.nodes = []*node{{Ledger: ledger}}
+	c.nodes = []*instance{{Ledger: ledger}}
 	l.check(c.submit(text))
 	l.check(ledger.Close())
 }
@@ -88,7 +88,7 @@ func (l *life) tellRunning() {
 		l.stop(old)
 		l.wantFenced(old.path)
 	})
-	l.nodes[0], l.copies = &node{path: c}, nil
+	l.nodes[0], l.copies = &instance{path: c}, nil
 	l.check(l.start(l.nodes[0]))
 }
 
@@ -137,7 +137,7 @@ func (l *life) failBackForked() {
 		args := strings.Fields(names.Replace(step))
 		l.must(args[1:]...)
 		if args[1] == "promote" {
-			l.nodes[0] = &node{path: args[2]}
+			l.nodes[0] = &instance{path: args[2]}
 		}
 	}
 	l.copies = nil

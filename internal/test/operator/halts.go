@@ -55,7 +55,7 @@ func (l *life) halt() {
 		l.archive()
 		l.stop(l.nodes[0])
 		l.must("promote", before, "--accept-loss") // only the archive can tell it of the halt
-		l.nodes[0] = &node{path: before}
+		l.nodes[0] = &instance{path: before}
 		l.check(l.start(l.nodes[0]))
 	})
 }

@@ -56,7 +56,7 @@ func (l *life) forkCluster() {
 	}
 	l.archive()
 	l.stopAll()
-	kept, volumes := len(l.paid), map[*node]string{}
+	kept, volumes := len(l.paid), map[*instance]string{}
 	for _, n := range l.nodes {
 		volumes[n] = l.clone(n.path)
 	}

@@ -16,10 +16,10 @@ import (
 	"slices"
 	"testing"
 
-	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/node"
+	"juno/internal/node/server"
 	"juno/internal/test/testcluster"
-	"juno/server"
 )
 
 // Topology is how a ledger runs: embedded in a program, or as a cluster of one or four nodes.
@@ -103,7 +103,7 @@ type life struct {
 	root, vault string
 	home        string // the clients' directory of a cluster
 	settings    string
-	nodes       []*node
+	nodes       []*instance
 	names       int // how many paths and references are taken
 
 	model
@@ -120,10 +120,10 @@ type model struct {
 	served []string
 }
 
-type node struct {
-	*embedded.Ledger // nil while it is stopped
-	path             string
-	close            func() error
+type instance struct {
+	*node.Ledger // nil while it is stopped
+	path         string
+	close        func() error
 }
 
 // Draw returns the topology and the events of a seed. It draws from a few kinds, so that they
@@ -181,7 +181,7 @@ func (l *life) newName(kind string) string {
 
 func (l *life) newPath(kind string) string { return filepath.Join(l.root, l.newName(kind)) }
 
-func (l *life) anyNode() *node { return oneOf(l.Rand, l.nodes...) }
+func (l *life) anyNode() *instance { return oneOf(l.Rand, l.nodes...) }
 
 // target is the argument that names the ledger to a subcommand.
 func (l *life) target() string {
@@ -199,13 +199,13 @@ func (l *life) found() {
 		checkpointEvery)}
 	voters := map[Topology]int{OneNode: 1, FourNodes: 4}[l.topology]
 	if voters == 0 {
-		l.nodes = []*node{{path: l.home}}
+		l.nodes = []*instance{{path: l.home}}
 	} else {
 		args = append(args, "--nodes", fmt.Sprint(voters), "--listen", testcluster.Address(l, 4))
 	}
 	l.must(args...)
 	for i := range voters {
-		n := &node{path: l.newPath("node")}
+		n := &instance{path: l.newPath("node")}
 		l.check(os.Rename(filepath.Join(l.home, fmt.Sprint("node", i+1)), n.path))
 		l.nodes = append(l.nodes, n)
 	}
@@ -221,10 +221,10 @@ func (l *life) configure(path, settings string) {
 	l.check(os.WriteFile(filepath.Join(path, "juno.conf"), []byte(settings), 0o600))
 }
 
-func (l *life) start(n *node) (err error) {
+func (l *life) start(n *instance) (err error) {
 	l.Log("start", filepath.Base(n.path))
 	if l.topology == Embedded {
-		n.Ledger, err = embedded.Open(n.path, embedded.Options{SegmentBytes: segmentBytes})
+		n.Ledger, err = node.Open(n.path, node.Options{SegmentBytes: segmentBytes})
 		n.close = n.Ledger.Close
 		return err
 	}
@@ -235,7 +235,7 @@ func (l *life) start(n *node) (err error) {
 	return err
 }
 
-func (l *life) stop(n *node) {
+func (l *life) stop(n *instance) {
 	if n.Ledger != nil {
 		n.Ledger = nil
 		l.check(n.close())
@@ -254,7 +254,7 @@ func (l *life) stopAll() {
 	}
 }
 
-func (l *life) whileStopped(n *node, f func()) {
+func (l *life) whileStopped(n *instance, f func()) {
 	l.stop(n)
 	f()
 	l.check(l.start(n))

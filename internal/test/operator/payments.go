@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/embedded"
+	"juno/internal/node"
 	"juno/internal/serve/backend"
 )
 
@@ -64,7 +64,7 @@ func (l *life) age() {
 	for _, n := range l.nodes {
 		dropped = max(dropped, n.Dropped())
 	}
-	keeps := func(n *node) bool { return n.Dropped() <= dropped }
+	keeps := func(n *instance) bool { return n.Dropped() <= dropped }
 	for round := 0; slices.ContainsFunc(l.nodes, keeps); round++ {
 		if round == roundsMax {
 			l.Fatal("a log does not shrink")
@@ -76,7 +76,7 @@ func (l *life) age() {
 	}
 }
 
-func (l *life) column(in *embedded.Ledger, query string) (all []string) {
+func (l *life) column(in *node.Ledger, query string) (all []string) {
 	l.Helper()
 	rows, err := in.Query(l.Context(), juno.Query{Text: query})
 	l.check(err)
@@ -89,14 +89,14 @@ func (l *life) column(in *embedded.Ledger, query string) (all []string) {
 }
 
 // payments returns the references of the model's payments in a ledger, in order.
-func (l *life) payments(in *embedded.Ledger) []string {
+func (l *life) payments(in *node.Ledger) []string {
 	l.Helper()
 	return l.column(in, `SELECT reference FROM entry_references WHERE reference LIKE 'p%'
 		ORDER BY log_index`)
 }
 
 // wantPayments requires each payment once, in order, and no other.
-func (l *life) wantPayments(in *embedded.Ledger, want []string) {
+func (l *life) wantPayments(in *node.Ledger, want []string) {
 	l.Helper()
 	got := l.payments(in)
 	balance := l.column(in, `SELECT CAST(coalesce(sum(balance), 0) AS TEXT) FROM accounts
@@ -108,7 +108,7 @@ func (l *life) wantPayments(in *embedded.Ledger, want []string) {
 
 func (l *life) wantCopy(path string, want []string) {
 	l.Helper()
-	reader, err := embedded.OpenReader(path, embedded.Options{})
+	reader, err := node.OpenReader(path, node.Options{})
 	l.check(err)
 	defer reader.Close()
 	l.wantPayments(reader, want)

@@ -39,7 +39,7 @@ func (l *life) loseAfter(payments int, last juno.Index) {
 // continueIn starts a promoted directory, which must be healthy and have the model's payments.
 func (l *life) continueIn(path string) {
 	l.Helper()
-	l.nodes[0] = &node{path: path}
+	l.nodes[0] = &instance{path: path}
 	l.check(l.start(l.nodes[0]))
 	l.wantPayments(l.nodes[0].Ledger, l.paid)
 	l.archive()

@@ -18,7 +18,7 @@ const beyondRound = 3 * time.Minute
 
 // startArchiving starts a stopped node as a service with --archive does. The subcommand itself
 // would open real ports, which virtual time cannot wait for.
-func (l *life) startArchiving(n *node) error {
+func (l *life) startArchiving(n *instance) error {
 	set, o := flag.NewFlagSet("service", flag.ContinueOnError), backend.Options{Err: io.Discard}
 	flags := archiver.AddFlags(set)
 	l.check(set.Parse([]string{"--archive", l.vault}))
@@ -35,11 +35,11 @@ func (l *life) startArchiving(n *node) error {
 	return err
 }
 
-func (l *life) isServed(n *node) bool { return slices.Contains(l.served, n.path) }
+func (l *life) isServed(n *instance) bool { return slices.Contains(l.served, n.path) }
 
 // payWhileArchiving pays before and after a round of the service, and stops it. The final round
 // must archive everything.
-func (l *life) payWhileArchiving(n *node) {
+func (l *life) payWhileArchiving(n *instance) {
 	l.pay()
 	<-time.After(beyondRound)
 	l.pay()
@@ -101,7 +101,7 @@ func (l *life) switchOverServices() {
 	l.payWhileArchiving(old)
 	l.must("promote", standby.path)
 	(<-standby.ended).exits(0).says("promoted")
-	l.nodes[0] = &node{path: standby.path}
+	l.nodes[0] = &instance{path: standby.path}
 	l.check(l.startArchiving(l.nodes[0]))
 	l.payWhileArchiving(l.nodes[0])
 	<-time.After(beyondRound)
@@ -118,7 +118,7 @@ func (l *life) switchOverServices() {
 
 // serveCopy starts a copy with --archive, which must be refused until the copy is promoted.
 func (l *life) serveCopy() {
-	old, n := l.nodes[0], &node{path: l.behindCopy(1)}
+	old, n := l.nodes[0], &instance{path: l.behindCopy(1)}
 	l.stop(old)
 	l.check(l.startArchiving(old))
 	l.payWhileArchiving(old)

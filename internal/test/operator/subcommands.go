@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
+	"juno/internal/archive/storefault"
 	"juno/internal/cli"
-	"juno/internal/storage/storefault"
 )
 
 // result is how a subcommand has ended.

@@ -9,9 +9,9 @@ import (
 	"syscall"
 
 	"juno"
-	"juno/embedded"
-	"juno/internal/storage/copymark"
-	"juno/internal/storage/storefault"
+	"juno/internal/archive/storefault"
+	"juno/internal/directory/copymark"
+	"juno/internal/node"
 )
 
 // replica is a directory that can take over, with the number of payments that it has.
@@ -97,7 +97,7 @@ func (l *life) switchTo(c replica) {
 
 func (l *life) wantFenced(path string) {
 	l.Helper()
-	ledger, err := embedded.Open(path, embedded.Options{})
+	ledger, err := node.Open(path, node.Options{})
 	if err == nil {
 		l.check(ledger.Close())
 	}
@@ -241,7 +241,7 @@ func (l *life) loseRotation() {
 	if l.topology == Embedded {
 		l.follow(r, `juno key rotate \S+ --as bank`)
 	}
-	l.nodes[0] = &node{path: c.path}
+	l.nodes[0] = &instance{path: c.path}
 	l.check(l.start(l.nodes[0]))
 	if l.topology == OneNode {
 		l.rotateKey()

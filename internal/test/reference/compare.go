@@ -5,7 +5,7 @@
 // It interprets the resolved tree as it is written: whole scans of the log, every column computed,
 // nested loops in the written order, and a subquery run anew for each row. It shares the resolver,
 // the scalar functions and the reading of a whole table with the product, and no code of packages
-// execute and vector. The oracles of internal/sql/oracle check those shared parts.
+// execute and vector. The oracles of internal/test/oracle check those shared parts.
 //
 // It does not run EXPLAIN, volatile functions, comparisons of hopper(), a set of records in a
 // select list, ORDER BY or LIMIT in a recursive query, or an as_of that a later table supplies.
@@ -24,7 +24,7 @@ import (
 	"juno/internal/access/scope"
 	"juno/internal/query"
 	"juno/internal/query/reading"
-	"juno/internal/query/substitute"
+	"juno/internal/sql/substitute"
 	"juno/internal/sql/ties"
 )
 

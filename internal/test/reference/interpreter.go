@@ -7,7 +7,7 @@ import (
 	"runtime/debug"
 	"slices"
 
-	"juno/internal/query/substitute"
+	"juno/internal/sql/substitute"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )

@@ -12,7 +12,7 @@ import (
 	"juno"
 	"juno/client"
 	"juno/datadir"
-	"juno/embedded"
+	"juno/internal/node"
 	"juno/internal/serve"
 	"juno/internal/serve/backend"
 	"juno/internal/test/testcluster/servers"
@@ -26,7 +26,7 @@ type world struct {
 	t                  *testing.T
 	ctx                context.Context
 	local              *backend.Local
-	operator, embedded *embedded.Client
+	operator, embedded *node.Client
 	client             *client.Client
 	ports              *serve.Server
 }

@@ -55,7 +55,7 @@ func TestArrowsRule(t *testing.T) {
 	for name, text := range map[string]string{
 		"wal/wal.go": `package wal
 import "juno"
-import "juno/vfs"
+import "juno/internal/sys/vfs"
 import "juno/db" // want ` + "`wal may not import db`" + `
 import "juno/snapshot" // want ` + "`wal may not import snapshot`" + `
 import "os"
@@ -77,11 +77,11 @@ import "crypto/ed25519" // want ` + "`db may not import crypto/ed25519`" + `
 `,
 		"db/db_test.go": `package db
 import "juno/db/sql"
-import "juno/vfs"
+import "juno/internal/sys/vfs"
 `,
 		"cluster/node_test.go": `package cluster
 import "juno/db/state"
-import "juno/embedded" // want ` + "`cluster may not import embedded`" + `
+import "juno/internal/node" // want ` + "`cluster may not import embedded`" + `
 `,
 		"cluster/node.go": `package cluster
 import "juno/db/state" // want ` + "`cluster may not import db/state`" + `

@@ -22,28 +22,28 @@ var crossings = map[string]string{
 
 // pureImports are the other folders that one of purePackages may import.
 var pureImports = strings.Fields(`
-	internal/sys/optional internal/sys/cpuid internal/access/scope internal/known internal/query
-	internal/books/conversion internal/books/imports internal/sql`)
+	internal/access/optional internal/sys/cpuid internal/access/scope internal/query
+	internal/command/conversion internal/command/imports internal/sql`)
 
 // quorums lists the packages that may ask a membership for its quorum or its f, with the reason.
 // All others ask package verify, so that the rules of evidence are written once.
 var quorums = map[string]string{
-	".":                      "certificates and checkpoints, whose rules package verify calls",
-	"cluster/consensus":      "the protocol counts votes",
-	"cluster/sim":            "the oracle counts votes on its own",
-	"verify":                 "the rules of evidence",
-	"cluster":                "says whether it hears from enough voters, which proves nothing",
-	"cluster/wire":           "counts the voters that refuse a key, to look for a newer membership",
-	"embedded":               "reports how many voters are needed",
-	"internal/health":        "counts the voters that report progress, which proves nothing",
-	"internal/serve/backend": "reports how many voters are needed",
-	"cmd/juno":               "prints how many voters are needed",
-	"db/internal/views":      "shows how many voters are needed, as a setting",
-	"gateway/explorer":       "shows how many voters decide",
-	"shell":                  "a setting of that name, which is no number",
-	"verify/forge":           "the attacker knows how many voters he has",
+	".":                       "certificates and checkpoints, whose rules package verify calls",
+	"cluster/consensus":       "the protocol counts votes",
+	"cluster/sim":             "the oracle counts votes on its own",
+	"verify":                  "the rules of evidence",
+	"cluster":                 "says whether it hears from enough voters, which proves nothing",
+	"cluster/wire":            "counts the voters that refuse a key, to seek a newer membership",
+	"internal/node":           "reports how many voters are needed",
+	"internal/node/health":    "counts the voters that report progress, which proves nothing",
+	"internal/serve/backend":  "reports how many voters are needed",
+	"cmd/juno":                "prints how many voters are needed",
+	"db/internal/views":       "shows how many voters are needed, as a setting",
+	"internal/serve/explorer": "shows how many voters decide",
+	"shell":                   "a setting of that name, which is no number",
+	"verify/forge":            "the attacker knows how many voters he has",
 
-	"internal/health/statecheck": "counts the voters that overrule a node, which nobody is shown",
+	"cluster/statecheck": "counts the voters that overrule a node, which nobody is shown",
 }
 
 // tenancy allows a module, and all packages below it, in one package. A third-party module without
@@ -83,7 +83,10 @@ var tenancies = []tenancy{
 	{pkg: "snapshot", module: "go.etcd.io/bbolt"},
 	{pkg: "snapshot", module: "github.com/klauspost/compress"},
 	{pkg: "cluster/stream", module: "github.com/klauspost/compress"},
-	{pkg: "dataset", module: "github.com/klauspost/compress", file: "dataset/columns.go"},
+	{
+		pkg: "internal/books/dataset", module: "github.com/klauspost/compress",
+		file: "internal/books/dataset/columns.go",
+	},
 	{pkg: "shell", module: "github.com/chzyer/readline"},
 	{pkg: "shell", module: "golang.org/x/term"},
 	{pkg: "shell", module: "golang.org/x/text", file: "shell/width.go"},
@@ -92,54 +95,63 @@ var tenancies = []tenancy{
 	{pkg: "db/sql", module: "modernc.org/libc"},
 	{pkg: "internal/bench/audit", module: "github.com/jackc/pgx/v5"},
 	{pkg: "internal/bench/audit", module: "golang.org/x/sys/unix"},
-	{pkg: "internal/sql/oracle", module: "github.com/jackc/pgx/v5"},
-	{pkg: "internal/sql/oracle", module: "modernc.org/sqlite"},
+	{pkg: "internal/test/oracle", module: "github.com/jackc/pgx/v5"},
+	{pkg: "internal/test/oracle", module: "modernc.org/sqlite"},
 	{pkg: "internal/sql/heap", module: "modernc.org/sqlite"},
 	{pkg: "internal/sql/heap", module: "modernc.org/libc"},
 	{pkg: "cluster/zmq", module: "github.com/pebbe/zmq4"},
 	{pkg: "internal/sys/libzmq", module: "github.com/pebbe/zmq4"},
 	{pkg: "internal/sys/libzmq", module: "golang.org/x/sys/unix"},
 	{pkg: "internal/serve", module: "golang.org/x/sys/unix"},
-	{pkg: "internal/serve/bookroot", module: "golang.org/x/sys/unix"},
-	{pkg: "internal/storage/copymark", module: "golang.org/x/sys/unix"},
+	{pkg: "internal/admin/bookroot", module: "golang.org/x/sys/unix"},
+	{pkg: "internal/directory/copymark", module: "golang.org/x/sys/unix"},
 	{pkg: "internal/sys/peer", module: "golang.org/x/sys/unix"},
 	{pkg: "internal/sys/uptime", module: "golang.org/x/sys/unix"},
 	{pkg: "internal/test/sysfault", module: "golang.org/x/sys/unix"},
 	{pkg: "internal/test/chart", module: "go.yaml.in/yaml/v3"},
 	{pkg: "internal/test/chaos", module: "golang.org/x/sys/unix"},
 	{pkg: "cluster/zmq", module: "golang.org/x/crypto"},
-	{pkg: "dataset", module: "github.com/parquet-go/parquet-go"},
-	{pkg: "objects", module: "github.com/minio/minio-go/v7"},
+	{pkg: "internal/books/dataset", module: "github.com/parquet-go/parquet-go"},
+	{pkg: "internal/archive/objects", module: "github.com/minio/minio-go/v7"},
 	{
 		pkg: "cmd/juno", module: "github.com/minio/minio-go/v7",
 		file: "cmd/juno/bucket_versions_test.go",
 	},
-	{pkg: "objects", module: "golang.org/x/time"},
-	{pkg: "objects", module: "github.com/aws/aws-sdk-go-v2"},
-	{pkg: "objects", module: "github.com/aws/smithy-go"},
-	{pkg: "objects", module: "github.com/cenkalti/backoff/v5"},
-	{pkg: "objects", module: "github.com/johannesboyne/gofakes3"},
-	{pkg: "archive", module: "github.com/johannesboyne/gofakes3"},
+	{pkg: "internal/archive/objects", module: "golang.org/x/time"},
+	{pkg: "internal/archive/objects", module: "github.com/aws/aws-sdk-go-v2"},
+	{pkg: "internal/archive/objects", module: "github.com/aws/smithy-go"},
+	{pkg: "internal/archive/objects", module: "github.com/cenkalti/backoff/v5"},
+	{pkg: "internal/archive/objects", module: "github.com/johannesboyne/gofakes3"},
+	{pkg: "internal/archive", module: "github.com/johannesboyne/gofakes3"},
 	{pkg: "cmd/juno", module: "github.com/johannesboyne/gofakes3"},
 	{
 		pkg: "internal/bench", module: "golang.org/x/sys",
 		file: "internal/bench/calls_linux.go",
 	},
-	{pkg: "gateway", module: "github.com/prometheus/client_golang"},
+	{pkg: "internal/serve/gateway", module: "github.com/prometheus/client_golang"},
 	{pkg: "internal/serve/standby", module: "github.com/prometheus/client_golang"},
-	{pkg: "gateway", module: "github.com/getkin/kin-openapi"},
-	{pkg: "gateway/explorer", module: "github.com/rogpeppe/go-internal/diff"},
-	{pkg: "postgres", module: "github.com/jackc/pgx/v5"},
-	{pkg: "postgres", module: "golang.org/x/text", file: "postgres/copy_encoding.go"},
-	{pkg: "postgres", module: "github.com/xdg-go/scram"},
+	{pkg: "internal/serve/gateway", module: "github.com/getkin/kin-openapi"},
+	{pkg: "internal/serve/explorer", module: "github.com/rogpeppe/go-internal/diff"},
+	{pkg: "internal/serve/postgres", module: "github.com/jackc/pgx/v5"},
+	{
+		pkg: "internal/serve/postgres", module: "golang.org/x/text",
+		file: "internal/serve/postgres/copy_encoding.go",
+	},
+	{pkg: "internal/serve/postgres", module: "github.com/xdg-go/scram"},
 	{pkg: "verify", module: "golang.org/x/mod", file: "verify/note.go"},
-	{pkg: "witness", module: "golang.org/x/mod", file: "witness/tree.go"},
+	{
+		pkg: "internal/node/witness", module: "golang.org/x/mod",
+		file: "internal/node/witness/tree.go",
+	},
 	{pkg: "internal/test/compat", module: "github.com/jackc/pgx/v5"},
 	{pkg: "internal/test/metamorphic", module: "github.com/jackc/pgx/v5"},
-	{pkg: "feed", module: "github.com/nats-io/nats.go"},
-	{pkg: "feed", module: "github.com/cenkalti/backoff/v5"},
-	{pkg: "feed", module: "github.com/standard-webhooks/standard-webhooks/libraries"},
-	{pkg: "feed", module: "github.com/nats-io/nats-server/v2"},
+	{pkg: "internal/serve/feed", module: "github.com/nats-io/nats.go"},
+	{pkg: "internal/serve/feed", module: "github.com/cenkalti/backoff/v5"},
+	{
+		pkg:    "internal/serve/feed",
+		module: "github.com/standard-webhooks/standard-webhooks/libraries",
+	},
+	{pkg: "internal/serve/feed", module: "github.com/nats-io/nats-server/v2"},
 }
 
 // testModules may be imported by the tests of every package.
@@ -159,14 +171,15 @@ var purePackages = strings.Fields(`
 	. cluster/consensus db/hopper db/hopper/hoplite db/internal/books db/internal/decoded db/state
 	db/internal/lanes internal/command internal/command/calltag internal/command/cost
 	internal/command/deal internal/command/form internal/command/outcome
-	internal/command/effects internal/command/iso4217 internal/command/journal
+	db/effects internal/command/iso4217 internal/command/journal
 	internal/command/lookalike internal/command/payment internal/command/replay
-	internal/command/statekey db/internal/sethash internal/sys/shabatch internal/storage/headers
-	db/internal/keysort internal/sys/transit internal/health/statecheck
-	internal/command/syntax internal/command/written internal/recovery internal/sql/arrays
+	internal/command/statekey db/internal/sethash internal/sys/shabatch internal/command/headers
+	db/internal/keysort internal/sys/transit cluster/statecheck
+	internal/command/syntax internal/command/written internal/directory/recovery internal/sql/arrays
 	internal/sql/jsons internal/sql/parse internal/sql/reach internal/sql/regex
-	internal/sql/resolve internal/sql/schema internal/sys/sha internal/text/csvrow
-	internal/text/newer internal/text/spreadsheet postgres/dialect postgres/system verify`)
+	internal/sql/resolve internal/sql/schema internal/sys/sha internal/query/csvrow
+	internal/text/newer internal/text/spreadsheet internal/sql/dialect internal/sql/pgsystem
+	verify`)
 
 // floatFiles may mention floating point in a pure package, with the reason.
 var floatFiles = map[string]string{
@@ -174,7 +187,7 @@ var floatFiles = map[string]string{
 	"internal/sql/resolve/loose_numbers.go":   "it compares float8 values, and adds halves",
 	"internal/sql/resolve/compare.go":         "one addition, which all machines round alike",
 	"internal/sql/resolve/currency_calls.go":  "it compares a constant with 1 and -1",
-	"postgres/dialect/spread.go":              "it writes the floats in an argument",
+	"internal/sql/dialect/spread.go":          "it writes the floats in an argument",
 	"query_receipt.go":                        "nothing is computed with the cells of a receipt",
 	"value.go":                                "a cell may come from an inexact SQL function",
 }

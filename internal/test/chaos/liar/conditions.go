@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/vfs"
+	"juno/internal/sys/vfs"
 )
 
 // conditions are a clock and a disk that are as bad as a file says. The file holds JSON, for

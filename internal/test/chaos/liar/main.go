@@ -22,7 +22,7 @@ import (
 	"os/signal"
 	"syscall"
 
-	"juno/server"
+	"juno/internal/node/server"
 )
 
 func main() {

@@ -18,14 +18,14 @@ import (
 
 	"juno"
 	"juno/cluster"
+	"juno/cluster/statecheck"
 	"juno/datadir"
-	"juno/feed"
-	"juno/internal/health/statecheck"
+	"juno/internal/node/server"
 	"juno/internal/serve"
 	"juno/internal/serve/backend"
+	"juno/internal/serve/feed"
+	"juno/internal/sys/vfs"
 	"juno/internal/test/testcluster"
-	"juno/server"
-	"juno/vfs"
 )
 
 const (

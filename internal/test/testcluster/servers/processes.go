@@ -10,10 +10,10 @@ import (
 	"juno"
 	"juno/client"
 	"juno/datadir"
-	"juno/internal/storage/walport"
+	"juno/internal/directory/walport"
 	"juno/internal/sys/launch"
+	"juno/internal/sys/vfs"
 	"juno/internal/test/testcluster"
-	"juno/vfs"
 )
 
 // reportWithin is how long one poll of Settle waits for the nodes, of which some may be stopped.

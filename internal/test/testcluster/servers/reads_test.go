@@ -21,10 +21,10 @@ import (
 	"juno/client"
 	"juno/cluster"
 	"juno/datadir"
+	"juno/internal/node/server"
 	"juno/internal/serve"
 	"juno/internal/serve/backend"
 	"juno/internal/test/testcluster"
-	"juno/server"
 )
 
 // One client pays, one payment at a time, while all front ends count the payments with their

@@ -14,11 +14,11 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/health"
+	"juno/internal/node/health"
+	"juno/internal/node/server"
 	"juno/internal/query/nearby"
 	"juno/internal/serve/backend"
 	"juno/internal/test/testcluster"
-	"juno/server"
 )
 
 // A node is removed while its own port writes. No call hangs, what is reported as not sent is in no

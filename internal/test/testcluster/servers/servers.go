@@ -12,8 +12,8 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/node/server"
 	"juno/internal/test/testcluster"
-	"juno/server"
 )
 
 // Cluster is a cluster in the test's process.

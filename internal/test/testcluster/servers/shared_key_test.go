@@ -13,7 +13,7 @@ import (
 	"juno"
 	"juno/client"
 	"juno/datadir"
-	"juno/internal/keys/enrol"
+	"juno/internal/admin/enrol"
 	"juno/internal/serve/backend"
 	"juno/internal/test/testcluster"
 )

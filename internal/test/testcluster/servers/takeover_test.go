@@ -13,17 +13,17 @@ import (
 	"time"
 
 	"juno"
-	"juno/archive"
 	"juno/datadir"
-	"juno/embedded"
-	"juno/internal/health"
-	"juno/internal/recovery/restore"
-	"juno/internal/storage/takeover"
+	"juno/internal/admin/restore"
+	"juno/internal/archive"
+	"juno/internal/archive/objects"
+	"juno/internal/node"
+	"juno/internal/node/health"
+	"juno/internal/recovery/takeover"
+	"juno/internal/sys/vfs"
 	"juno/internal/test/oldtakeover"
 	"juno/internal/test/testcluster"
-	"juno/objects"
 	"juno/verify/files"
-	"juno/vfs"
 )
 
 // noticedWithin is the minute that docs/operate/FAILOVER.md promises, and the time for one
@@ -204,9 +204,9 @@ func (s *site) updateOn(ctx context.Context, disk vfs.FS) error {
 	}
 	_, err := restore.Run(ctx, s.standby, restore.Options{
 		Sources: []string{source}, Warn: func(text string) { s.Log(text) },
-		Inspect: func(*embedded.Ledger) error { return nil },
-		Import: embedded.ImportOptions{
-			Update: true, Keys: s.primary.Paths[0], Open: embedded.Options{FS: disk},
+		Inspect: func(*node.Ledger) error { return nil },
+		Import: node.ImportOptions{
+			Update: true, Keys: s.primary.Paths[0], Open: node.Options{FS: disk},
 		},
 	})
 	s.Logf("update from %s: %v", filepath.Base(source), err)
@@ -215,13 +215,13 @@ func (s *site) updateOn(ctx context.Context, disk vfs.FS) error {
 
 func (s *site) wantCopied(least, most int64) {
 	s.Helper()
-	reader, err := embedded.OpenReader(s.standby, embedded.Options{})
+	reader, err := node.OpenReader(s.standby, node.Options{})
 	s.check(err)
 	defer reader.Close()
 	s.copied = s.wantPayments(reader, least, most)
 }
 
-func (s *site) wantPayments(l *embedded.Ledger, least, most int64) int64 {
+func (s *site) wantPayments(l *node.Ledger, least, most int64) int64 {
 	s.Helper()
 	n, err := number(l.Query(s.Context(), juno.Query{Text: countPayments}))
 	if err != nil || n < least || n > most {
@@ -232,7 +232,7 @@ func (s *site) wantPayments(l *embedded.Ledger, least, most int64) int64 {
 
 // endStandby lets the standby catch up with the archive, and take over as under release 0.9.0.
 func (s *site) endStandby(resumed bool) {
-	l, err := embedded.Open(s.standby, embedded.Options{
+	l, err := node.Open(s.standby, node.Options{
 		ReadOnly: true, RepairFrom: []string{s.vault},
 	})
 	s.check(err)
@@ -292,7 +292,7 @@ func (s *site) wantSuperseded(old *Cluster, fenced bool) {
 }
 
 func (s *site) wantNoStart(path string) {
-	l, err := embedded.Open(path, embedded.Options{})
+	l, err := node.Open(path, node.Options{})
 	if err == nil {
 		s.check(l.Close())
 	}

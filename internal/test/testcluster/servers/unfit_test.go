@@ -14,9 +14,9 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"juno"
-	"juno/internal/health"
+	"juno/internal/node/health"
+	"juno/internal/sys/vfs"
 	"juno/internal/test/testcluster"
-	"juno/vfs"
 )
 
 // failoverWithin is how soon a client with one healthy address must go on, in virtual time.

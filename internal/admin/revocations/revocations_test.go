@@ -1,0 +1,260 @@
+package revocations
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"juno/internal/admin/bookroot"
+	"juno/internal/archive/archivefile"
+	"juno/internal/archive/objects"
+	"juno/internal/archive/storefault"
+	"juno/internal/directory/copymark"
+	"juno/internal/sys/vfs"
+)
+
+// machine is a directory of a ledger with the archive vault.
+type machine struct {
+	*testing.T
+	*Directory
+	archive Archive
+}
+
+func (m *machine) must(err error) {
+	m.Helper()
+	if err != nil {
+		m.Fatal(err)
+	}
+}
+
+// newPair returns a primary and its standby. Both have had the tokens a, b and c.
+func newPair(t *testing.T, open func(string) *Directory) (east, west *machine) {
+	east, west = &machine{T: t, Directory: open(t.TempDir())}, &machine{T: t}
+	var err error
+	east.archive.Store, err = objects.Open(t.TempDir(), vfs.OS{})
+	east.must(errors.Join(err, os.Mkdir(east.inArchive(""), 0o700)))
+	west.Directory, west.archive = open(t.TempDir()), east.archive
+	west.must(copymark.Write(vfs.OS{}, west.path, copymark.Notes{}))
+	east.wantRefused("a b c", "")
+	west.wantRefused("a b c", "")
+	return east, west
+}
+
+func (m *machine) inArchive(name string) string {
+	return filepath.Join(m.archive.Store.String(), m.archive.Ledger.String(), name)
+}
+
+func (m *machine) promote() { m.must(copymark.Clear(vfs.OS{}, m.path)) }
+
+func fileOf(names string) (tokens []byte) {
+	for name := range strings.FieldsSeq(names) {
+		tokens = fmt.Appendln(tokens, name, "hash read")
+	}
+	return tokens
+}
+
+// exchange gives the machine a token file with some names, and does what its gateway would.
+func (m *machine) exchange(names string) error {
+	file := File{Tokens: fileOf(names), Closed: m.book && names == ""}
+	if m.book {
+		m.must(os.WriteFile(filepath.Join(m.path, bookroot.TokensName), file.Tokens, 0o600))
+	} else {
+		_ = m.Note(file.Tokens) // one test has an unwritable directory
+	}
+	if copymark.IsSet(vfs.OS{}, m.path) {
+		_, err := m.Pull(m.Context(), m.archive)
+		return err
+	}
+	return m.Push(m.Context(), m.archive, func() (File, error) { return file, nil })
+}
+
+func (m *machine) wantRefused(names, want string) {
+	m.Helper()
+	m.must(m.exchange(names))
+	if _, got := m.Filter(fileOf(names)); !slices.Equal(got, strings.Fields(want)) {
+		m.Errorf("the directory refuses %q of %q, want %q", got, names, want)
+	}
+}
+
+// forBothKinds runs a test for a ledger with a file of --tokens, and for a book.
+func forBothKinds(t *testing.T, test func(east, west *machine)) {
+	t.Run("ledger", func(t *testing.T) { test(newPair(t, OfLedger)) })
+	t.Run("book", func(t *testing.T) { test(newPair(t, OfBook)) })
+}
+
+func TestStandbyRevokesOnlyOnceItIsThePrimary(t *testing.T) {
+	forBothKinds(t, func(east, west *machine) {
+		west.wantRefused("a b", "")
+		east.wantRefused("a b c", "")
+		west.promote()
+		west.wantRefused("a b", "")
+		east.wantRefused("a b c", "c")
+	})
+}
+
+func TestOnlyItsAuthorReversesARevocation(t *testing.T) {
+	forBothKinds(t, func(east, west *machine) {
+		east.wantRefused("a", "")
+		west.wantRefused("a b c", "b c")
+		east.wantRefused("a c", "")
+		west.wantRefused("a b c", "b")
+		west.promote()
+		west.wantRefused("a c", "")
+		west.wantRefused("a b c", "b")
+	})
+}
+
+func TestRevocationOfUnknownOutcomeCanBeReversed(t *testing.T) {
+	forBothKinds(t, func(east, west *machine) {
+		created := false
+		undo := storefault.Set(east.archive.Store.String(), func(call, _ string) error {
+			if created {
+				return errors.New("the connection is lost")
+			}
+			created = call == "create"
+			return nil
+		})
+		if east.exchange("a b") == nil {
+			east.Error("the upload has not failed")
+		}
+		undo()
+		west.wantRefused("a b c", "c")
+		east.wantRefused("a b c", "")
+		west.wantRefused("a b c", "")
+	})
+}
+
+func TestRevokedLineCannotBePutBack(t *testing.T) {
+	forBothKinds(t, func(east, west *machine) {
+		east.must(east.Revoke(bookroot.LineHashes(fileOf("b"))))
+		east.wantRefused("a b c", "b")
+		east.wantRefused("a c", "")
+		east.wantRefused("a b c", "b")
+		west.wantRefused("a b c", "b")
+	})
+}
+
+func TestLostListRevivesNoToken(t *testing.T) {
+	forBothKinds(t, func(east, west *machine) {
+		east.wantRefused("a b", "")
+		west.wantRefused("a b c", "c")
+		west.must(os.Remove(west.inArchive("tokens-000000000002")))
+		if err := west.exchange("a b c"); !errors.Is(err, ErrRolledBack) {
+			west.Errorf("got %v, want ErrRolledBack", err)
+		}
+		// The standby must not take the next list for the one that it has seen.
+		east.wantRefused("a", "")
+		west.wantRefused("a b c", "b c")
+	})
+}
+
+func TestMissingFolderIsNoAnswer(t *testing.T) {
+	forBothKinds(t, func(_, west *machine) {
+		west.must(errors.Join(os.RemoveAll(west.inArchive("")), os.Remove(west.file())))
+		err := west.exchange("a b c")
+		if !errors.Is(err, ErrUnread) || west.IsCurrent(west.Context(), west.archive) {
+			west.Errorf("a standby trusts an archive that is not mounted: %v", err)
+		}
+	})
+}
+
+func TestEachMachineMayHaveFurtherTokens(t *testing.T) {
+	east, west := newPair(t, OfLedger)
+	east.wantRefused("a b c x", "")
+	west.wantRefused("a b c y", "")
+	west.promote()
+	west.wantRefused("a b c y", "")
+	east.wantRefused("a b c x", "")
+}
+
+func TestClosedBookCanBeOpenedAfterAFailover(t *testing.T) {
+	east, west := newPair(t, OfBook)
+	east.wantRefused("", "")
+	west.must(west.exchange("a b c"))
+	if tokens, _ := bookroot.ReadTokens(west.path); len(bookroot.LineHashes(tokens)) > 0 {
+		t.Errorf("the standby of a closed book has the tokens %s", tokens)
+	}
+	west.promote()
+	west.wantRefused("a b c", "")
+}
+
+func TestRecordThatCannotBeStoredStillCounts(t *testing.T) {
+	east, west := newPair(t, OfLedger)
+	east.wantRefused("a b", "")
+	lock := filepath.Join(west.path, "tokens.lock")
+	west.must(errors.Join(os.RemoveAll(lock), os.WriteFile(lock, nil, 0o600)))
+	err := west.exchange("a b c")
+	if _, got := west.Filter(fileOf("a b c")); err == nil || errors.Is(err, ErrUnread) ||
+		len(got) != 1 {
+		t.Errorf("the standby refuses %q, with the error %v", got, err)
+	}
+}
+
+func TestDamagedListIsAnError(t *testing.T) {
+	east, _ := newPair(t, OfLedger)
+	list := east.inArchive("tokens-000000000002")
+	east.must(os.WriteFile(list, []byte("x"), 0o600))
+	if err := east.exchange("a b c"); !errors.Is(err, ErrUnread) {
+		t.Fatalf("got %v, want ErrUnread", err)
+	}
+	east.must(os.Remove(list))
+	east.wantRefused("a b c", "")
+}
+
+func TestRevokedLinesBoundary(t *testing.T) {
+	m := &machine{T: t, Directory: OfBook(t.TempDir())}
+	var names []string
+	for i := range revokedMax + 1 {
+		names = append(names, fmt.Sprint("t", i))
+	}
+	all := fileOf(strings.Join(names, " "))
+	m.must(os.WriteFile(filepath.Join(m.path, bookroot.TokensName), all, 0o600))
+	for _, removed := range []int{1, revokedMax, revokedMax + 1} {
+		m.must(m.Edit(func([]byte) ([]byte, error) {
+			return fileOf(strings.Join(names[removed:], " ")), nil
+		}))
+		if _, got := m.Filter(all); !slices.Equal(got, names[max(0, removed-revokedMax):removed]) {
+			t.Errorf("after %d revocations, %d old lines are refused", removed, len(got))
+		}
+	}
+}
+
+func TestCopyInheritsRevocations(t *testing.T) {
+	east, west := newPair(t, OfLedger)
+	copyOf := func(source *machine) *machine {
+		m := &machine{T: t, Directory: OfLedger(t.TempDir()), archive: east.archive}
+		m.must(errors.Join(copymark.Write(vfs.OS{}, m.path, copymark.Notes{}),
+			Inherit(m.path, source.path)))
+		return m
+	}
+	// The archive has the deletion of a, but neither that of b nor the revocation of c.
+	east.wantRefused("b c", "")
+	east.must(errors.Join(east.Note(fileOf("c")), east.Revoke(bookroot.LineHashes(fileOf("c")))))
+	backup := copyOf(east)
+	copyOf(backup).wantRefused("a b c d", "a b c")
+
+	// A list from before the deletion does not undo it.
+	early := copyOf(backup)
+	_, err := early.Merge(&archivefile.TokenList{
+		Number: 1, Lines: bookroot.LineHashes(fileOf("a b c")),
+	}, nil)
+	early.must(err)
+	early.wantRefused("a b c", "a b c")
+
+	// A line that the primary puts back works again, even if the copy is updated from the backup.
+	east.wantRefused("a", "")
+	for _, m := range []*machine{copyOf(backup), west} {
+		m.wantRefused("a b c", "b c")
+		m.must(Inherit(m.path, backup.path))
+		m.wantRefused("a b c", "b c")
+	}
+
+	east.must(os.WriteFile(backup.file(), []byte("damaged"), 0o600))
+	if Inherit(t.TempDir(), backup.path) == nil {
+		t.Error("a damaged record counts as empty")
+	}
+}

@@ -1,0 +1,101 @@
+package lineage
+
+import (
+	"path/filepath"
+	"strings"
+
+	"juno"
+	"juno/internal/directory/controlfile"
+	"juno/internal/sys/vfs"
+)
+
+const (
+	// KnownName is the file of a ledger's directory that holds its Known.
+	KnownName = "archive.known"
+	// TimelineName is the file that holds the newest promotion record that a directory has seen.
+	TimelineName = "timeline"
+)
+
+// Known is what a directory remembers of its archive. Above all it stores the fence: a directory is
+// fenced, and refuses to write, once it learns that an operator has chosen another writer in its
+// place. For example, Proven 9 and the Writers "5-00c0ffee00c0ffee-resumed" say that another copy
+// has written entries 5 to 9.
+type Known struct {
+	// Original is the archive of the directory that has written the entries. A copy needs it
+	// because a relative path in the "archive" setting may lead elsewhere from the copy's
+	// directory.
+	Original string `json:"original,omitempty"`
+	// Archive is the location that the other fields are about.
+	Archive string `json:"archive,omitempty"`
+	// Setting is the text of the "archive" setting, if that is a relative path. Such a setting
+	// names another location once the directory is moved, although nobody has edited it. It is
+	// filled in only when a fence or Resumed is stored, and stays after the fence ends.
+	Setting string `json:"setting,omitempty"`
+	// Unconfigured says that the fence was stored while the "archive" setting was empty. Such a
+	// directory is still compared with an archive if a command names one, as juno archive --to
+	// does. The fence then applies although the setting is empty.
+	Unconfigured bool `json:"unconfigured,omitempty"`
+	// Successor is the ledger that has superseded this one.
+	Successor string `json:"successor,omitempty"`
+	// Seen says that the archive has had files of the ledger.
+	Seen bool `json:"seen,omitempty"`
+	// Resumed has no effect. The files of release 0.9.0 and earlier can have it, and an unknown
+	// field would count as damage in those without a checksum.
+	Resumed string `json:"resumed,omitempty"`
+	// Fence is the writer whose fence file or promotion record has fenced the directory. It is a
+	// placeholder if a change of membership has overruled the directory's order.
+	Fence string `json:"fence,omitempty"`
+	// Writers, Fork and Proven store the result of the takeover.Comparison that has fenced the
+	// directory:
+	//   - Writers are the writers that the archive names.
+	//   - Fork is the first entry that is proven to differ from the directory's log, or 0.
+	//   - Proven is the archive's last verified entry. If Fence is set, it is that writer's first
+	//     entry instead. A Proven above 0 means that a fence is stored.
+	Writers string     `json:"writers,omitempty"`
+	Fork    juno.Index `json:"fork,omitempty"`
+	Proven  juno.Index `json:"proven,omitempty"`
+}
+
+// ForgetFence clears the fields that fence the directory.
+func (k *Known) ForgetFence() { k.Fence, k.Writers, k.Fork, k.Proven = "", "", 0, 0 }
+
+// BindsWithoutSetting reports whether a fence applies although the "archive" setting is empty.
+func (k Known) BindsWithoutSetting() bool { return k.Unconfigured && k.Proven > 0 }
+
+// ReadKnown returns what a directory remembers. The error is a damaged file, which may have held a
+// fence. A caller must not replace such a file while that fence could be lost.
+func ReadKnown(fsys vfs.FS, dir string) (Known, error) {
+	const bytesMax = 64 << 10
+	return controlfile.ReadJSON[Known](fsys, filepath.Join(dir, KnownName), bytesMax)
+}
+
+// Write stores it in a directory, durably.
+func (k Known) Write(fsys vfs.FS, dir string) error {
+	return controlfile.WriteJSON(fsys, filepath.Join(dir, KnownName), k)
+}
+
+// MayHold reports whether an archive may have a ledger's entries. It does not list the archive's
+// files, so it returns true for any bucket, and for a folder with a subfolder for the ledger or for
+// one of its predecessors.
+func MayHold(fsys vfs.FS, archive string, g *juno.Genesis) bool {
+	for ; g != nil && archive != ""; g = g.Predecessor() {
+		_, err := fsys.Stat(filepath.Join(archive, g.ID().String()))
+		if err == nil || strings.Contains(archive, "://") {
+			return true
+		}
+	}
+	return false
+}
+
+// HistoryArchive returns the archive from which a directory's early entries are read. That is the
+// directory's "archive" setting, unless the setting names a folder without the ledger, and the
+// original directory's archive is a folder that may have it.
+func HistoryArchive(fsys vfs.FS, dir, setting string, g *juno.Genesis) string {
+	known, _ := ReadKnown(fsys, dir) // a damaged file names no other archive
+	original := known.Original
+	if setting != "" && !MayHold(fsys, setting, g) && filepath.IsAbs(original) &&
+		MayHold(fsys, original, g) {
+		return original
+	}
+	return setting
+}

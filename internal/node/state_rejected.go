@@ -1,0 +1,94 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"juno"
+	"juno/cluster/statecheck"
+	"juno/internal/directory/rejection"
+	"juno/internal/node/health"
+)
+
+// A quarantine for a wrong state outlasts the process, because package rejection records it in the
+// directory. A node that starts with that record rebuilds the state if it has a transport, or fails
+// if it runs on another engine. A reader refuses the state.
+
+// refusal returns the error for every request that needs the state, if the voters have rejected it,
+// or the history has contradicted it.
+func (l *Ledger) refusal() error {
+	if err := l.historyRefusal(); err != nil {
+		return err
+	}
+	if !l.readOnly {
+		return l.check.refusal()
+	}
+	// The node of another process may reject the state at any time. A reader keeps the state that
+	// it has opened, so its refusal lasts even after that node has left the quarantine.
+	l.loadRejection()
+	if l.check.refusal() == nil {
+		return nil
+	}
+	return fmt.Errorf("%s: %w, or open the directory again when its node has left the quarantine",
+		l.dir.Path, health.ErrQuarantined)
+}
+
+// loadRejection begins a quarantine if the directory has the record of one.
+func (l *Ledger) loadRejection() {
+	if l.check.refusal() != nil {
+		return
+	}
+	if _, rejected := rejection.Read(l.fsys, l.dir.Path); rejected {
+		l.check.setQuarantine(new(rejection.Err(l.dir.Path)))
+	}
+}
+
+// resumeQuarantine rebuilds a state that an earlier run has rejected. That run may have rebuilt it
+// already, but its hardware or its program may have been replaced since.
+func (l *Ledger) resumeQuarantine(ctx context.Context) {
+	cause := rejection.Err(l.dir.Path)
+	if !l.log.ownEngine {
+		// The engine has stored the wrong hash too, so only Reset helps.
+		l.fatal(cause)
+		return
+	}
+	record, _ := rejection.Read(l.fsys, l.dir.Path)
+	v := &statecheck.Verdict{Agreed: record.Agreed}
+	v.Own.Pos.Index = record.Index
+	l.rebuildRejected(ctx, v, cause)
+}
+
+// recordRejection stores a verdict. If that fails, the quarantine still holds in this process.
+func (l *Ledger) recordRejection(index juno.Index, agreed juno.Hash) {
+	record := rejection.Record{Index: index, Agreed: agreed}
+	if err := rejection.Write(l.fsys, l.dir.Path, record); err != nil {
+		l.warn(fmt.Sprintf("record the quarantine: %v; a restart may serve the wrong state", err))
+	}
+}
+
+// recordEngineRejection begins a quarantine if an engine has stopped because it has found by itself
+// that the state is wrong, as CometBFT does by the hash in a block.
+func (l *Ledger) recordEngineRejection(failure error) {
+	if errors.Is(failure, statecheck.ErrDiffers) && l.check.refusal() == nil {
+		l.check.setQuarantine(&failure)
+		// The engine's error has no fields for the entry and the right hash, so both are recorded
+		// as zero.
+		l.recordRejection(0, juno.Hash{})
+		l.storeOutcomes(l.newQuarantineFolder())
+	}
+}
+
+// endQuarantine lets the node answer again. If the record cannot be removed, the next confirmation
+// tries again, so that the node and the readers of its directory agree.
+func (l *Ledger) endQuarantine() {
+	if l.check.refusal() == nil {
+		return
+	}
+	if err := rejection.Clear(l.fsys, l.dir.Path); err != nil {
+		l.warn(fmt.Sprintf("end the quarantine: %v", err))
+		return
+	}
+	l.check.incurable.Store(false)
+	l.check.setQuarantine(nil)
+}

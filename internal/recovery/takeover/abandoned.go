@@ -1,0 +1,96 @@
+package takeover
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"juno"
+	"juno/internal/directory/copymark"
+	"juno/internal/directory/lineage"
+	"juno/internal/sys/vfs"
+)
+
+// This file says which entries of a fenced directory must not count as evidence. They have valid
+// signatures, so no verifier can tell them from the entries that have replaced them.
+
+// ErrFenced is wrapped by the error of FindStoredFence.
+var ErrFenced = errors.New("the directory is fenced")
+
+// errNotAsked marks a comparison that has only what the directory remembers.
+var errNotAsked = errors.New("the archive was not asked")
+
+// replacedFrom returns the first index that belongs to another writer's history, or 0 if the
+// directory is not fenced. Where the comparison is not exact, it returns the earliest candidate.
+func (c *Comparison) replacedFrom() (first juno.Index) {
+	if !c.fenced() {
+		return 0
+	}
+	foreign := c.writers.Other(c.own, 0, c.Claimed)
+	if foreign.First > 0 && c.copied && c.Fork == 0 {
+		// A copy may not know the writer of its own entries, which agree with the archive.
+		foreign = c.Other
+	}
+	for _, index := range []juno.Index{c.Fork, c.fencedBy.First, foreign.First} {
+		if index > 0 && (first == 0 || index < first) {
+			first = index
+		}
+	}
+	return first
+}
+
+// IsAbandoned reports whether the directory is fenced, and the history of the new writer lacks the
+// entry. If this process has not compared the log with the archive yet, it does so now.
+func (g *Guard) IsAbandoned(ctx context.Context, index juno.Index) bool {
+	if g.last.Load() == nil && g.canBeFenced() {
+		g.Check(ctx)
+	}
+	first := g.Last().replacedFrom()
+	return first > 0 && index >= first
+}
+
+// isDisowned reports whether the directory is fenced, unless it is a copy that is merely older than
+// the takeover. Every backup is older than something, and its entries are still the ledger's.
+func (c *Comparison) isDisowned() bool {
+	return c.fenced() && (!c.copied || c.replacedFrom() <= c.Tip)
+}
+
+// FindFence returns an error that describes the fence of a directory and its remedies, or nil if
+// the directory has none or is a copy from before the takeover. It asks the archive, and writes
+// nothing.
+func (g *Guard) FindFence(ctx context.Context) error {
+	if !g.canBeFenced() {
+		return nil
+	}
+	c := g.compare(ctx, g.address(), quick)
+	if !c.fenced() {
+		c.recall(g.known())
+	}
+	if !c.isDisowned() {
+		return nil
+	}
+	return errors.New(c.Describe())
+}
+
+// FindStoredFence is FindFence for a caller that reads only the directory, whose last entry is
+// tip. It finds only a fence that the directory has already learned of.
+func FindStoredFence(fsys vfs.FS, dir string, tip juno.Index) error {
+	k, text := storedFence(fsys, dir)
+	if text == "" {
+		return nil
+	}
+	c := &Comparison{
+		Tip: tip, Err: errNotAsked, alone: true, copied: copymark.IsSet(fsys, dir),
+		own: lineage.Read(fsys, dir),
+	}
+	if !c.recall(k) || !c.isDisowned() {
+		return nil
+	}
+	return fmt.Errorf("%w: %s", ErrFenced, text)
+}
+
+// canBeFenced reports whether the directory belongs to a single node whose archive is only a
+// backup. A directory that commits through the tail logs no entry that a takeover could abandon.
+func (g *Guard) canBeFenced() bool {
+	return g.address() != "" && g.Alone() && !IsBound(g.FS, g.Dir)
+}

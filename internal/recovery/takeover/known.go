@@ -1,0 +1,260 @@
+package takeover
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/archive/archivefile"
+	"juno/internal/archive/tail"
+	"juno/internal/directory/copymark"
+	"juno/internal/directory/lineage"
+	"juno/internal/text/redact"
+)
+
+// location returns a name of an archive that does not depend on the working directory.
+func location(address string) string {
+	return strings.TrimRight(redact.Location(archivefile.Absolute(address)), "/")
+}
+
+// appliesTo reports whether a directory's stored knowledge is about the archive of its settings.
+// relative is the text of that setting if it is a relative path.
+//
+// A fence also applies if only the location has changed, because the directory was moved or copied.
+// Naming another archive in the setting ends a fence, but a move must not end it by accident.
+func appliesTo(k lineage.Known, archive, relative string) bool {
+	if archive == "" && k.BindsWithoutSetting() {
+		return true
+	}
+	unedited := relative != "" && relative == k.Setting
+	// A Proven above 0 means that a fence is stored.
+	return archivefile.Same(k.Archive, location(archive)) || (k.Proven > 0 && unedited)
+}
+
+// address returns the archive of the settings. Without one, it is the archive in which a round has
+// found a fence, or else nothing.
+func (g *Guard) address() string {
+	if g.Archive != "" {
+		return g.Archive
+	}
+	if k := g.known(); k.BindsWithoutSetting() {
+		return k.Archive
+	}
+	return ""
+}
+
+// readKnown returns what a directory remembers of this guard's archive. The error is a damaged
+// file, and comes with a value that remembers nothing.
+func (g *Guard) readKnown(dir string) (lineage.Known, error) {
+	k, err := lineage.ReadKnown(g.FS, dir)
+	if !appliesTo(k, g.Archive, g.RelativeArchive) {
+		k = lineage.Known{Original: k.Original, Archive: location(g.Archive)}
+	}
+	return k, err
+}
+
+// known is readKnown of the guard's own directory, for callers that write nothing.
+func (g *Guard) known() lineage.Known {
+	k, _ := g.readKnown(g.Dir) // ControlFiles reports a damaged file
+	return k
+}
+
+// writeKnown stores what the directory remembers, even in place of a damaged file.
+func (g *Guard) writeKnown(k lineage.Known) error {
+	g.noting.Lock()
+	defer g.noting.Unlock()
+	stored, err := g.readKnown(g.Dir)
+	if k.Proven > 0 { // only a fence needs it: see appliesTo
+		k.Setting = g.RelativeArchive
+	}
+	k.Unconfigured = g.Archive == "" && k.Proven > 0
+	if err == nil && k == stored {
+		return nil
+	}
+	return k.Write(g.FS, g.Dir)
+}
+
+// editKnown changes what the directory remembers. It leaves a damaged file as it is, because a new
+// one would hide that the directory may be fenced.
+func (g *Guard) editKnown(edit func(*lineage.Known)) error {
+	k, damage := g.readKnown(g.Dir)
+	if damage != nil {
+		return nil
+	}
+	edit(&k)
+	return g.writeKnown(k)
+}
+
+// remember stores a takeover or a successor that a comparison has found, and adds the stored ones
+// to the comparison. A takeover is stored even without the directory's lock, because the process
+// that learns of it may be the last one to see the archive.
+func (g *Guard) remember(c *Comparison) {
+	k, damage := g.readKnown(g.Dir)
+	if damage != nil && c.Err != nil && !c.stopped() {
+		// The file may have held a fence, which this comparison can neither confirm nor rule out.
+		c.unknownFence = damage
+		return
+	}
+	if c.Claimed > 0 {
+		// A directory that was moved together with its archive finds that at a new location.
+		k.Archive, k.Seen = c.location, true
+	}
+	if c.Claimed > 0 && !c.copied {
+		k.Original = k.Archive
+	}
+	// learned says that the comparison has found a takeover.
+	learned := c.stopped()
+	// A fence that this comparison has found replaces the stored one. Otherwise the stored fence
+	// stays only if recall finds that it still applies.
+	if c.fenced() || !c.recall(k) {
+		k.ForgetFence()
+	}
+	if c.fenced() {
+		k.Archive = c.location
+	}
+	if w := c.fencedBy; w.First > 0 {
+		k.Fence, k.Proven = w.String(), w.First
+	} else if c.stopped() {
+		k.Writers, k.Fork, k.Proven = c.writers.String(), c.Fork, c.Proven
+	}
+	if c.successor != (juno.ClusterID{}) {
+		k.Successor = c.successor.String()
+	}
+	c.successor, _ = juno.ParseHash(k.Successor)
+	if g.Locked() || learned {
+		// After a failure the next comparison tries again.
+		_ = g.writeKnown(k)
+		if c.listed {
+			_ = g.rememberTimeline(c.timeline)
+		}
+	}
+}
+
+// recall adds a stored fence to a comparison, and reports whether it did. It does not if the fence
+// has ended. A fence ends when the log has the other writer's entries, or when the archive that has
+// proven it can be compared again. An archive that lacks the resumed writer is not that archive: it
+// may have been begun again in an empty mount point.
+//
+// In an archive with timelines, a fence from a signed object outlasts the writer that has caused
+// it, except in a copy, because the archive may lose that object.
+func (c *Comparison) recall(k lineage.Known) bool {
+	if c.bound {
+		return false
+	}
+	// The stored fence came from a signed object: a record or a fence file.
+	if w := lineage.Parse(k.Fence).LastResumed(); w.First > 0 {
+		// Without timelines, or in a copy, the fence ends with a successful comparison that has not
+		// found it again. It always ends once the directory knows the writer.
+		lasts := c.isBranched() && !c.copied
+		if (c.Err == nil && !lasts) || c.knows(w) {
+			return false
+		}
+		c.fencedBy = w
+		return true
+	}
+	// Any other stored fence came from the archive's entries. foreign says that their resumed
+	// writer is one that the directory does not know.
+	writers := lineage.Parse(k.Writers)
+	w := writers.UpTo(k.Proven).LastResumed()
+	foreign := w.First > 0 && !c.knows(w)
+	// The archive has answered, and does not lack a foreign writer that it once had. Its present
+	// contents then decide.
+	if c.Err == nil && (!foreign || slices.Contains(c.writers, w)) {
+		return false
+	}
+	// The log has reached the entries that the fence was stored for. If their writer is known, the
+	// directory has caught up. Otherwise it has written other entries in their place.
+	if k.Fork == 0 && k.Proven <= c.Tip {
+		if !foreign {
+			return false
+		}
+		k.Fork = w.First // a running node has gone on since another process stored the takeover
+	}
+	c.writers, c.Fork, c.Proven, c.Claimed = writers, k.Fork, k.Proven, k.Proven
+	c.Other = c.otherWriter()
+	return true
+}
+
+// NoteOriginal records the archive of the directory that a copy is made from, and whether the last
+// comparison has found files. It returns a warning if the copy has another archive.
+func (g *Guard) NoteOriginal(archive string) (warning string, err error) {
+	err = g.editKnown(func(k *lineage.Known) {
+		k.Original, k.Seen = location(archive), k.Seen || g.Last().Claimed > 0
+		warning = g.otherArchive(*k)
+	})
+	return warning, err
+}
+
+// otherArchive returns a warning if a copy has another archive than its original, and otherwise "".
+func (g *Guard) otherArchive(k lineage.Known) string {
+	// Another machine may mount the same archive at another path.
+	moved := !lineage.MayHold(g.FS, k.Original, g.Genesis) &&
+		lineage.MayHold(g.FS, k.Archive, g.Genesis)
+	// The directory must not be sent back to an archive that juno promote has left.
+	left := tail.ReadState(g.FS, g.Dir).Left
+	hasLeft := left != "" && (g.Archive == "" || archivefile.Same(k.Original, location(left)))
+	if k.Original == "" || moved || hasLeft || archivefile.Same(k.Original, k.Archive) {
+		return ""
+	}
+	return fmt.Sprintf("the original has the archive %s, and %s has %s, so a takeover would miss "+
+		"the newest entries and not fence the original: set archive = %[1]s in %[4]s", k.Original,
+		g.Dir, cmp.Or(k.Archive, "none"), filepath.Join(g.Dir, "juno.conf"))
+}
+
+// AwaitsFirstRound reports whether the last comparison has found the archive empty, and the
+// directory has never seen it with files.
+func (g *Guard) AwaitsFirstRound() bool {
+	c := g.Last()
+	return c.listed && c.Claimed == 0 && !g.known().Seen
+}
+
+// Warnings returns the findings of the last comparison that do not stop a running node.
+func (g *Guard) Warnings() (all []string) {
+	c := g.Last()
+	if text := c.Superseded(); text != "" {
+		all = append(all, text)
+	}
+	if fault := c.fault(); fault != nil {
+		all = append(all, fault.Error())
+	}
+	if c.missing != nil {
+		all = append(all, c.missing.Error())
+	}
+	if text := g.otherArchive(g.known()); text != "" && copymark.IsSet(g.FS, g.Dir) {
+		all = append(all, text)
+	}
+	return all
+}
+
+// Superseded returns a warning that the archive has a successor of the ledger, or "" if none is
+// known.
+func (c *Comparison) Superseded() string {
+	if c.successor == (juno.ClusterID{}) {
+		return ""
+	}
+	return fmt.Sprintf("ledger %s was superseded, and %s has its successor %s: restore that "+
+		"instead, and retire %s with juno recover adopt. If that recovery was only a rehearsal, "+
+		"remove its folder, and %s", c.ledger.Short(), c.archive, c.successor, c.dir,
+		filepath.Join(c.dir, lineage.KnownName))
+}
+
+// Superseded reads the archive, and returns a warning if juno recover has replaced this ledger.
+// Only a copy, or a directory that has already recorded a successor, asks. Others get "".
+func (g *Guard) Superseded(ctx context.Context) string {
+	if g.known().Successor == "" && !copymark.IsSet(g.FS, g.Dir) {
+		return ""
+	}
+	return g.Check(ctx).Superseded()
+}
+
+// Unreadable says why entries of the archive cannot be read, or returns "" if no reason is known.
+func (c *Comparison) Unreadable() string {
+	if err := cmp.Or(c.missing, c.Err); err != nil {
+		return err.Error()
+	}
+	return ""
+}

@@ -1,0 +1,173 @@
+package takeover
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"juno"
+	"juno/datadir"
+	"juno/internal/archive/halt"
+	"juno/internal/directory/copymark"
+	"juno/internal/directory/lineage"
+	"juno/internal/directory/recovery"
+	"juno/internal/sys/vfs"
+	"juno/wal"
+)
+
+// This file passes on to a copy what a directory records beside its entries: its writers, its
+// fence, its retirement and its halt. A copy that lacked one of these marks would write where its
+// source must not.
+
+// CheckRetired fails for the directory of a node whose ledger was recovered.
+func CheckRetired(fsys vfs.FS, dir string) error {
+	marker := filepath.Join(dir, recovery.SupersededName)
+	if _, err := fsys.Stat(marker); err != nil {
+		return nil
+	}
+	return fmt.Errorf("%s is retired, because its ledger was recovered, and lacks all later "+
+		"entries (juno genesis %s shows the successor)", dir, marker)
+}
+
+// Outdated returns a warning for every reader of a directory that is retired or fenced, or "". It
+// does not ask the archive.
+func Outdated(fsys vfs.FS, dir string) string {
+	if err := CheckRetired(fsys, dir); err != nil {
+		return err.Error()
+	}
+	_, text := storedFence(fsys, dir)
+	return text
+}
+
+// storedFence returns what a directory remembers of its archive, and describes the fence in that.
+// The text is empty if there is none.
+func storedFence(fsys vfs.FS, dir string) (k lineage.Known, text string) {
+	k, _ = lineage.ReadKnown(fsys, dir) // ControlFiles reports a damaged file
+	// A Proven of 0 means that no fence is stored. A copy keeps the warning even if its setting
+	// names another archive.
+	if k.Proven == 0 || IsBound(fsys, dir) || (!copymark.IsSet(fsys, dir) && hasLeft(dir, k)) {
+		return k, ""
+	}
+	return k, fmt.Sprintf("%s is out of date: another copy has taken over, and has written up to "+
+		"entry %d or further to the archive %s", dir, k.Proven, juno.Clean(k.Archive))
+}
+
+// hasLeft reports whether an operator has changed a directory's "archive" setting since k was
+// stored, so that k no longer applies to it. That ends the fence in k.
+func hasLeft(path string, k lineage.Known) bool {
+	dir, err := datadir.Open(path)
+	if err != nil {
+		return false
+	}
+	settings, err := dir.Settings(os.LookupEnv)
+	relative := dir.RelativeArchive(os.LookupEnv)
+	return err == nil && !appliesTo(k, settings.Archive, relative)
+}
+
+// InheritMarks gives a copy the fence of the directory that it is made from, and tells it whether
+// the archive has had files. The copy of a retired directory is retired too, unless writable says
+// that an operator has brought a node key to continue the superseded ledger.
+func (g *Guard) InheritMarks(source string, writable bool) error {
+	if err := g.inheritKnown(source); err != nil {
+		return err
+	}
+	if writable || CheckRetired(g.FS, source) == nil || CheckRetired(g.FS, g.Dir) != nil {
+		return nil
+	}
+	return vfs.Copy(g.FS, filepath.Join(source, recovery.SupersededName),
+		filepath.Join(g.Dir, recovery.SupersededName))
+}
+
+// inheritKnown copies the stored fence of the directory source, or else the fact that its archive
+// has had files.
+func (g *Guard) inheritKnown(source string) error {
+	k, damage := g.readKnown(source)
+	switch {
+	case damage != nil && g.Archive != "" && g.known().Proven == 0:
+		// The source may be fenced, so the copy must compare before it writes, as the source must.
+		path := filepath.Join(g.Dir, lineage.KnownName)
+		return vfs.WriteFile(g.FS, path, []byte("damaged in the source\n"))
+	case k.Proven > 0:
+		return g.writeKnown(k)
+	case k.Seen:
+		return g.editKnown(func(own *lineage.Known) { own.Seen = true })
+	}
+	return nil
+}
+
+// Inherit adds the writers of the entries up to last to the directory's own list, for entries that
+// were taken from other sources.
+func (g *Guard) Inherit(writers lineage.Writers, last juno.Index) error {
+	return lineage.Read(g.FS, g.Dir).With(writers).UpTo(last).Write(g.FS, g.Dir)
+}
+
+// Accept is Inherit before the entries (after, last] are appended from sources such as archives.
+// all has the writers of all sources, and named the writers of the sources that an operator has
+// named. Entries of another writer are accepted only from a named source, or in a promotion. They
+// mark the directory as a copy, so that it draws an id of its own before it writes.
+func (g *Guard) Accept(all, named lineage.Writers, after, last juno.Index) error {
+	if g.Intent.Has(Follow) || IsBound(g.FS, g.Dir) { // a standby follows whoever is the primary
+		named = all
+	}
+	copied := copymark.IsSet(g.FS, g.Dir)
+	own := ownWriters(lineage.Read(g.FS, g.Dir), all, after, copied)
+	if w := all.Other(slices.Concat(own, named), after, last); w.First > 0 {
+		return fmt.Errorf("another copy has written the archive's entries from %d on, as writer "+
+			"%s; to take them, name the archive with juno scrub --from", w.First, w)
+	}
+	if !copied && all.Other(own, after, last).First > 0 {
+		if err := copymark.Set(g.FS, g.Dir); err != nil {
+			return err
+		}
+	}
+	return g.Inherit(all, last)
+}
+
+// ownWriters returns the writers whose entries a log that ends with tip may append. own has the
+// directory's writers, and all has the writers that the sources name. For a copy, the result
+// includes the later resumes of its original directory, which have replaced no other writer.
+func ownWriters(own, all lineage.Writers, tip juno.Index, copied bool) lineage.Writers {
+	if !copied {
+		return own
+	}
+	original, _ := own.With(all).Of(tip)
+	return own.With(all.Confirming(original))
+}
+
+// NewestHalt returns own, which is the directory's newest halt or resume, unless the archive has a
+// newer one that the administrators have signed.
+func (c *Comparison) NewestHalt(
+	ctx context.Context, own halt.State, members *juno.EpochConfig,
+) (halt.State, error) {
+	return c.halts.Signed(ctx, own, members)
+}
+
+// InheritHalt stores a halt that the log of a starting node lacks. logged is the number of the
+// newest halt or resume among the log's entries. The archive supplies the halt if the node's volume
+// was rolled back. Anybody may have written to the archive, so an unsigned halt only causes a
+// warning.
+func (g *Guard) InheritHalt(
+	ctx context.Context, log *wal.Log, members *juno.EpochConfig, logged uint64, warn func(string),
+) (err error) {
+	own := halt.InDirectory(g.FS, g.Dir, log)
+	s, archive := halt.State{Number: logged}.Or(own), g.Last().halts
+	if archive.Store == nil {
+		archive, _ = halt.OpenArchive(ctx, g.Archive, g.Ledger) // the comparison reports an outage
+	}
+	// A copy must not start if it cannot read an order that may halt it. Any other directory goes
+	// on.
+	if s, err = archive.Signed(ctx, s, members); err != nil && copymark.IsSet(g.FS, g.Dir) {
+		return fmt.Errorf("%w: %w; correct that, and repeat the command", juno.ErrReadOnly, err)
+	}
+	if warning := archive.Claimed(s).Warning(); warning != "" && !s.Halted {
+		warn(warning + ", and is ignored. If the ledger is meant to be halted, run juno freeze")
+	}
+	// A halt is stored. So is a resume in the log of the only voter that ends the directory's halt:
+	// that entry was appended from another source, and the node does not commit it again.
+	if s.Halted || own.Halted && s.Number == logged && g.Alone() {
+		return s.Store(log, members.Epoch)
+	}
+	return nil
+}

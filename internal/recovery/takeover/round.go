@@ -1,0 +1,154 @@
+package takeover
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"juno"
+	"juno/internal/archive/archivefile"
+	"juno/internal/archive/objects"
+	"juno/internal/archive/tail"
+	"juno/internal/directory/copymark"
+	"juno/internal/directory/lineage"
+)
+
+// Enter returns the store for the uploads of one round of the only voter. Its listings show only
+// the timeline to which the directory adds its files. Enter fails if the directory must not add
+// any.
+func (g *Guard) Enter(
+	ctx context.Context, at objects.Store, address string,
+) (objects.Store, error) {
+	t, err := archivefile.Winner(ctx, at, g.Ledger, g.remembered(address))
+	if err != nil {
+		return nil, err
+	}
+	bound := IsBound(g.FS, g.Dir)
+	if !bound {
+		if err := g.checkUnbound(ctx, at, address, t); err != nil {
+			return nil, err
+		}
+	}
+	// The archive may have lost the record, or the marker of its tail.
+	if err = t.Announce(ctx, at); err == nil && bound && g.isOwn(address) {
+		err = t.MarkTail(ctx, at)
+	}
+	if g.isOwn(address) {
+		_ = g.rememberTimeline(t) // an archiver needs no write access
+	}
+	return archivefile.Pin(at, t), err
+}
+
+// checkUnbound fails if another directory is the primary of an archive, whose winner is t.
+func (g *Guard) checkUnbound(
+	ctx context.Context, at objects.Store, address string, t *archivefile.Timeline,
+) error {
+	if t.HasTail() && !copymark.IsSet(g.FS, g.Dir) {
+		// Entries that the tail lacks would give the archive a second history.
+		switch last, err := tail.In(at, g.Ledger).Last(ctx); {
+		case errors.Is(err, tail.ErrNone):
+		case err != nil:
+			return err
+		case !last.Ends():
+			return fmt.Errorf("another directory commits its entries in %s, so %s must not add "+
+				"any: name another archive", at, g.Dir)
+		}
+	}
+	// A promotion may have fenced the directory if the winner's writer is not part of its history,
+	// or if an earlier comparison has stored a fence, which Proven > 0 says. An ordinary round does
+	// without a comparison, because it compares its own files.
+	foreign := t.Record != nil && !lineage.Read(g.FS, g.Dir).MayInclude(t.Writer())
+	if !foreign && (t.Record == nil || g.known().Proven == 0) {
+		return nil
+	}
+	c := g.compareAgain(ctx, address)
+	if c.fenced() {
+		return errors.New(c.Describe())
+	} else if !c.listed {
+		return c.Err
+	}
+	return nil
+}
+
+// Explain returns the error of a failed round, or a better one if the cause is a fork or a
+// takeover.
+func (g *Guard) Explain(ctx context.Context, address string, failure error) error {
+	if c := g.compareAgain(ctx, address); c.Fork > 0 || c.overtaken() || c.fenced() {
+		return errors.New(c.Describe())
+	}
+	return failure
+}
+
+// NoteRound runs after a successful round, which has archived the entries up to last. For the only
+// voter's own archive, it notes in the directory that the archive has files, which later copies
+// inherit.
+func (g *Guard) NoteRound(address string, last juno.Index) {
+	if !g.isOwn(address) || last == 0 || copymark.IsSet(g.FS, g.Dir) {
+		return
+	}
+	// An archiver needs no write access. The identity is recorded here for a directory that has got
+	// its setting archive since its last start.
+	_ = g.editKnown(func(k *lineage.Known) { k.Seen = true })
+	_ = copymark.RecordIdentity(g.FS, g.Dir)
+}
+
+// View returns an archive as a round sees it: with the newest promotion record that the directory
+// remembers, even if the archive has lost that record.
+func (g *Guard) View(store objects.Store, address string) objects.Store {
+	return archivefile.Remembering(store, g.Ledger, g.remembered(address))
+}
+
+// isOwn reports whether an address is the archive whose comparisons the directory remembers.
+func (g *Guard) isOwn(address string) bool {
+	own := g.address()
+	return own != "" && archivefile.Same(location(address), location(own))
+}
+
+// isConfigured reports whether the "archive" setting names an address.
+func (g *Guard) isConfigured(address string) bool { return g.Archive != "" && g.isOwn(address) }
+
+// CheckRound runs before a round. It fails if a replaced directory would begin its archive again,
+// for example in an empty mount point, or would write in place of a takeover that the archive has
+// lost. Such an archive would agree with the replaced directory and its copies, and so would no
+// longer fence them.
+func (g *Guard) CheckRound(ctx context.Context, at objects.Store, address string) error {
+	if !g.isOwn(address) {
+		return nil
+	}
+	k, damage := g.readKnown(g.Dir)
+	// The comparison is made only if the directory may have been replaced: a fence is stored
+	// (Proven > 0), the file that stores fences is damaged, or the archive names an unknown
+	// takeover.
+	suspect := k.Proven > 0 || (g.Alone() && (damage != nil || g.mayBeReplaced(ctx, at)))
+	if !suspect {
+		return nil
+	}
+	c := g.Check(ctx)
+	// The archive has lost a takeover, or it cannot be compared and a stored takeover applies.
+	if c.lost || (c.Err != nil && c.stopped()) {
+		return errors.Join(errors.New(c.Describe()), c.Err)
+	}
+	if c.MayBeFenced() && c.Claimed == 0 {
+		return errors.New(c.describeUnknownFence())
+	}
+	return nil
+}
+
+// NeedsCertificate reports whether a round should sign a certificate for the log's entries up to
+// last. It should not if the archive has them already, or if another copy may have taken over,
+// because a fenced directory signs nothing.
+func (g *Guard) NeedsCertificate(ctx context.Context, address string, last juno.Index) bool {
+	c := g.compareAgain(ctx, address)
+	return c.Proven < last && !c.differs() && !c.MayBeFenced() && Outdated(g.FS, g.Dir) == ""
+}
+
+// compareAgain compares the log with any archive, and reads even a file that has agreed before.
+// Only the result for the directory's own archive is remembered. A directory without the "archive"
+// setting remembers a fence from any archive.
+func (g *Guard) compareAgain(ctx context.Context, address string) *Comparison {
+	c := g.compare(ctx, address, thorough)
+	if g.isOwn(address) || (g.Archive == "" && c.fenced()) {
+		return g.keep(c)
+	}
+	return c
+}

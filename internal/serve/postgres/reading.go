@@ -1,0 +1,88 @@
+package postgres
+
+import (
+	"context"
+
+	"juno"
+	"juno/internal/access/optional"
+)
+
+// defaultReading returns the value of juno.read in a new session. It is local only for some single
+// nodes, such as a passive backup.
+func (s *session) defaultReading() Reading {
+	_, several := s.server.ledger.(Cluster)
+	replica, ok := s.server.ledger.(optional.Replica)
+	if several || ok && replica.ConfirmsByDefault() {
+		return ReadQuorum
+	}
+	return ReadLocal
+}
+
+// checkReading refuses a read consistency that the server cannot provide, or that the login may not
+// ask for.
+func (s *session) checkReading(how Reading) error {
+	if how == ReadOrdered && !s.submits {
+		return fail("42501", "juno.read = ordered adds entries to the log, and user %q "+
+			"may only read", s.parameters["user"]).advise("For most questions quorum does.")
+	}
+	// Every server offers local reads, and a Cluster offers all levels.
+	if _, several := s.server.ledger.(Cluster); several || how == ReadLocal {
+		return nil
+	}
+	// A Replica offers quorum reads through the type confirmed.
+	if _, asks := s.server.ledger.(optional.Replica); asks && how == ReadQuorum {
+		return nil
+	}
+	// Any other ledger can provide the stronger levels only if it has a single node, which is a
+	// quorum by itself.
+	rows, err := s.server.ledger.Query(s.context(), juno.Query{Text: "SELECT count(*) FROM nodes"})
+	if err != nil {
+		return err
+	}
+	defer rows.Close()
+	if row, ok := rows.Next(); ok && row[0].Integer > 1 {
+		return fail("0A000", "juno.read = %s: this server reads only its own node", how).
+			advise("Connect to juno gateway --connect, which asks several nodes.")
+	}
+	return rows.Err()
+}
+
+// confirm waits until a single node has every acknowledged write, unless juno.read is local.
+func (s *session) confirm(ctx context.Context) (err error) {
+	if node, ok := s.ledger().(confirmed); ok {
+		_, err = node.replica.Confirm(ctx)
+	}
+	return err
+}
+
+// confirmed is a single node that confirms with a quorum that it is up to date before it reads.
+type confirmed struct {
+	Ledger
+	replica optional.Replica
+}
+
+// Query implements Ledger. A query at an earlier entry that the node already has needs no
+// confirmation, because that entry cannot change.
+func (l confirmed) Query(ctx context.Context, q juno.Query) (_ juno.Rows, err error) {
+	if q.At == 0 || q.At > l.Head().Index {
+		if ctx, err = l.replica.Confirm(ctx); err != nil {
+			return nil, err
+		}
+	}
+	return l.Ledger.Query(ctx, q)
+}
+
+// Describe implements Ledger. A statement may name the table of a contract whose deployment has
+// not reached this node yet. So a failure counts only once the node is known to be up to date.
+func (l confirmed) Describe(ctx context.Context, text string, given []juno.ValueKind) (
+	[]juno.ValueKind, []juno.Column, error,
+) {
+	args, columns, err := l.Ledger.Describe(ctx, text, given)
+	if err == nil {
+		return args, columns, nil
+	}
+	if ctx, err = l.replica.Confirm(ctx); err != nil {
+		return nil, nil, err
+	}
+	return l.Ledger.Describe(ctx, text, given)
+}
