@@ -43,8 +43,9 @@ func mayImport(s *Source, pkg string) bool {
 	}
 	from, _, _ := strings.Cut(s.Package, "/")
 	to, _, _ := strings.Cut(pkg, "/")
+	connects := slices.ContainsFunc(connecting, func(f string) bool { return under(pkg, f) })
 	if from == to || !slices.Contains(independent, from) ||
-		!slices.Contains(independent, to) && !slices.Contains(connecting, to) {
+		!slices.Contains(independent, to) && !connects {
 		return true
 	}
 	allowed := crossings[s.Package]

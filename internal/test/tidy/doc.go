@@ -20,8 +20,8 @@
 //   - Words on exports (docs.go): a package comment for every package, a doc comment for every
 //     exported identifier.
 //   - Banned words (words.go): unfinished work, sleeping tests, paths of one machine.
-//   - Package rows (packages.go): every package, or its group, has a row in
-//     docs/internals/ARCHITECTURE.md.
+//   - Layers (layers.go): every package is in a folder of the table of layers in
+//     docs/internals/ARCHITECTURE.md, and imports no higher folder, apart from listed exceptions.
 //   - References (references.go, pages.go): a Markdown file, section, anchor, lemma or rule of the
 //     protocol that a comment or a string cites is there, and so is what Markdown links lead to.
 //   - Toolchain (toolchain.go): README and containers name the Go of go.mod.

@@ -69,7 +69,7 @@ func TestArrows(t *testing.T) {
 
 func TestPurity(t *testing.T) {
 	sources := readModule(t).sources
-	pure := PurePackages(page(t, "internals/ARCHITECTURE.md"), sources)
+	pure := PurePackages(sources)
 	for _, pkg := range strings.Fields(". cluster/consensus db/hopper db/state verify") {
 		if !slices.Contains(pure, pkg) {
 			t.Errorf("%s is not called pure, but all nodes must compute the same with it", pkg)
@@ -154,10 +154,6 @@ func TestWords(t *testing.T) {
 
 func TestModules(t *testing.T) {
 	report(t, Modules(readModule(t).sources, page(t, "internals/DEPENDENCIES.md")))
-}
-
-func TestPackageRows(t *testing.T) {
-	report(t, PackageRows(page(t, "internals/ARCHITECTURE.md"), readModule(t).sources))
 }
 
 // page reads one page of the documents.

@@ -10,23 +10,14 @@ import (
 	"strings"
 )
 
-// The ways in which a row of docs/internals/ARCHITECTURE.md and a package comment call their
-// package pure.
-var (
-	pureRow     = regexp.MustCompile(`(?i)\bpure\b`)
-	pureComment = regexp.MustCompile(`\b(is|is\s+a)\s+pure\b|\bPure\b`)
-)
+// pureComment matches the ways in which a package comment calls its package pure.
+var pureComment = regexp.MustCompile(`\b(is|is\s+a)\s+pure\b|\bPure\b`)
 
-// PurePackages returns the packages in purePackages, and those that their package comment or their
-// row in docs/internals/ARCHITECTURE.md, whose text is handed in, calls pure, so that no such claim
-// goes unchecked. Pure means that the same inputs give the same bytes on every node, in every run.
-func PurePackages(architecture string, sources []*Source) []string {
+// PurePackages returns the packages in purePackages, and those that their package comment calls
+// pure, so that no such claim goes unchecked. Pure means that the same inputs give the same bytes
+// on every node, in every run.
+func PurePackages(sources []*Source) []string {
 	packages := slices.Clone(purePackages)
-	for _, line := range prose(architecture) {
-		if m := packageRow.FindStringSubmatch(line); m != nil && pureRow.MatchString(line) {
-			packages = append(packages, unquoted(m[1]))
-		}
-	}
 	for _, s := range sources {
 		if !s.Test && pureComment.MatchString(s.AST.Doc.Text()) {
 			packages = append(packages, s.Package)

@@ -81,7 +81,7 @@ import "juno/internal/sys/vfs"
 `,
 		"cluster/node_test.go": `package cluster
 import "juno/db/state"
-import "juno/internal/node" // want ` + "`cluster may not import embedded`" + `
+import "juno/internal/node" // want ` + "`cluster may not import internal/node`" + `
 `,
 		"cluster/node.go": `package cluster
 import "juno/db/state" // want ` + "`cluster may not import db/state`" + `
@@ -135,13 +135,12 @@ func attic(t *testing.T) []*Source {
 
 func TestPurePackages(t *testing.T) {
 	restore(t, &purePackages, []string{"yard"})
-	const table = "| root | Types, pure. |\n| `attic` | Pure: boxes. |\n| `porch` | Impure. |\n"
-	got := PurePackages(table, []*Source{
+	got := PurePackages([]*Source{
 		parse(t, "attic/a.go", "// Package attic is pure.\npackage attic\n"),
 		parse(t, "hall/a.go", "// Package hall has doors. It is\n// pure.\npackage hall\n"),
 		parse(t, "cellar/a.go", "// Package cellar caches pure functions.\npackage cellar\n"),
 	})
-	if want := []string{".", "attic", "hall", "yard"}; !slices.Equal(got, want) {
+	if want := []string{"attic", "hall", "yard"}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
@@ -385,27 +384,6 @@ func TestModulesRule(t *testing.T) {
 	} {
 		if got := Modules(sources, test.page); len(got) != test.want {
 			t.Errorf("%q: got %v, want %d faults", test.page, got, test.want)
-		}
-	}
-}
-
-func TestPackageRowsRule(t *testing.T) {
-	var sources []*Source
-	for _, pkg := range strings.Fields(". db db/sql dbx internal/keys/file") {
-		sources = append(sources, &Source{Package: pkg})
-	}
-	const fine = "| Folder | Purpose |\n|---|---|\n| root | Words. |\n| `db` | Tables. |\n" +
-		"| `db/sql` | Queries. |\n| `dbx` | More. |\n| `internal/keys` | Keys. |\n"
-	expect(t, fine, PackageRows(fine, sources))
-	text := fine + "| `db` | want `second row of db` |\n" +
-		"| `attic` | want `row of attic` |\n| `internal` | want `row of internal` |\n"
-	expect(t, text, PackageRows(text, sources))
-	for row, want := range map[string]int{
-		"root": 1, "`db`": 1, "`db/sql`": 0, "`dbx`": 1, "`internal/keys`": 1,
-	} {
-		text := strings.Replace(fine, "| "+row+" |", "|  |", 1)
-		if got := PackageRows(text, sources); len(got) != want {
-			t.Errorf("without %s: got %v, want %d faults", row, got, want)
 		}
 	}
 }

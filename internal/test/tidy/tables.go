@@ -9,7 +9,7 @@ const Module = "juno"
 // Each declares the interface that it needs (docs/internals/ARCHITECTURE.md).
 var (
 	independent = strings.Fields("wal snapshot db cluster shell")
-	connecting  = strings.Fields("embedded server")
+	connecting  = strings.Fields("internal/node embedded")
 )
 
 // crossings are the exceptions, by importing package; the name of its tests ends in _test.
