@@ -42,13 +42,13 @@ func (a *Answer) appendHead(b []byte) []byte {
 
 // Sign signs the answer with the node's key and fills in Key and Signature.
 func (a *Answer) Sign(key PrivateKey, cluster ClusterID) {
-	e := Seal(key, cluster, KindResult, a.signedBody())
+	e := Seal(key, cluster, kindResult, a.signedBody())
 	a.Key, a.Signature = e.Key, e.Signature
 }
 
 // Envelope returns the answer as a statement to be opened by a Keyring.
 func (a *Answer) Envelope() Envelope {
-	return Envelope{Kind: KindResult, Key: a.Key, Body: a.signedBody(), Signature: a.Signature}
+	return Envelope{Kind: kindResult, Key: a.Key, Body: a.signedBody(), Signature: a.Signature}
 }
 
 // Agrees reports whether two answers give the same position and result for the same command.
@@ -78,9 +78,9 @@ func (d *Decoder) Answer() (a Answer) {
 	return a
 }
 
-// KindAnswers is the kind of a node's signature over a group of answer sheets that it sends
+// kindAnswers is the kind of a node's signature over a group of answer sheets that it sends
 // together.
-const KindAnswers Kind = 17
+const kindAnswers Kind = 17
 
 // Ask identifies what a client requested. For a command, it does not depend on whether the command
 // was signed alone or in a batch. A client compares it with a node's answer to tell whether the
@@ -167,7 +167,7 @@ const (
 // index, time and length (uvarint each), the result (see AppendResult), and Asked of each item
 // (32).
 //
-// Signed bytes, of kind KindAnswers: version (1), node (4), number of sheets (uvarint), Merkle root
+// Signed bytes, of kind kindAnswers: version (1), node (4), number of sheets (uvarint), Merkle root
 // over the bodies (32, RFC 6962 §2.1). Canonical bytes: body, position among the sheets (uvarint),
 // number of sheets (uvarint), path (count, then 32 each), key id (8), signature (64).
 //
@@ -234,7 +234,7 @@ func SignAnswers(key PrivateKey, cluster ClusterID, sheets []*AnswerSheet) {
 		s.leaf, s.leafIndex, s.sheets = leaves[i], i, len(sheets)
 	}
 	root := merklePaths(leaves, func(i int, path []Hash) { sheets[i].path = path })
-	e := Seal(key, cluster, KindAnswers, sheets[0].signedBody(root))
+	e := Seal(key, cluster, kindAnswers, sheets[0].signedBody(root))
 	for _, s := range sheets {
 		s.Key, s.Signature = e.Key, e.Signature
 	}
@@ -252,7 +252,7 @@ func (s *AnswerSheet) Envelope() Envelope {
 		root = Hash{} // The path has the wrong length. No signature covers this root.
 	}
 	return Envelope{
-		Kind: KindAnswers, Key: s.Key, Body: s.signedBody(root),
+		Kind: kindAnswers, Key: s.Key, Body: s.signedBody(root),
 		Signature: s.Signature,
 	}
 }
@@ -339,8 +339,8 @@ func (d *Decoder) answerRun(items []AnswerItem, count int) []AnswerItem {
 	return items
 }
 
-// KindReading is the kind of a node's signature over the answer to a read.
-const KindReading Kind = 18
+// kindReading is the kind of a node's signature over the answer to a read.
+const kindReading Kind = 18
 
 // Reading is a node's signed statement of the result of a read: it names the request, the position
 // of the log at which the node read, and the hash of the result. Two readings of the same request
@@ -370,14 +370,14 @@ func (r *Reading) appendBody(b []byte) []byte {
 
 // Sign signs the reading with the node's key and fills in Key and Signature.
 func (r *Reading) Sign(key PrivateKey, cluster ClusterID) {
-	e := Seal(key, cluster, KindReading, r.appendBody(nil))
+	e := Seal(key, cluster, kindReading, r.appendBody(nil))
 	r.Key, r.Signature = e.Key, e.Signature
 }
 
 // Envelope returns the reading as a statement to be opened by a Keyring. Its signer must be Node.
 func (r *Reading) Envelope() Envelope {
 	return Envelope{
-		Kind: KindReading, Key: r.Key, Body: r.appendBody(nil), Signature: r.Signature,
+		Kind: kindReading, Key: r.Key, Body: r.appendBody(nil), Signature: r.Signature,
 	}
 }
 

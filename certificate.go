@@ -371,8 +371,8 @@ func (c *Vote) Body() []byte {
 	return AppendPos(b, c.Committed)
 }
 
-// Vote reads what Vote.Body wrote.
-func (d *Decoder) Vote() (c Vote) {
+// vote reads what Vote.Body wrote.
+func (d *Decoder) vote() (c Vote) {
 	d.Version(voteVersion, "vote")
 	c.Term, c.Node = Term(d.U64()), NodeID(d.U32())
 	flags := d.U8()
@@ -418,7 +418,7 @@ func AppendSignedVote(b []byte, c *SignedVote) []byte {
 
 // SignedVote reads what AppendSignedVote wrote.
 func (d *Decoder) SignedVote() SignedVote {
-	c := SignedVote{Vote: d.Vote()}
+	c := SignedVote{Vote: d.vote()}
 	copy(c.Key[:], d.Fixed(KeyIDBytes))
 	copy(c.Signature[:], d.Fixed(SignatureBytes))
 	return c

@@ -33,7 +33,7 @@ func TestCommandRoundTrip(t *testing.T) {
 			t.Fatalf("%+v comes back as %+v, %v", c, got, err)
 		}
 		if v, err := ring.Open(got.Envelope(), 1); err != nil || v.Signer().Subject != "alice" ||
-			v.Kind() != KindCommand {
+			got.Envelope().Kind != KindCommand {
 			t.Fatalf("%+v is signed by %+v, %v", c, v.Signer(), err)
 		}
 		other := got

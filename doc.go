@@ -1,56 +1,71 @@
-// Package juno defines the values that an application exchanges with a Juno ledger, and the
-// canonical encodings, hashes and signatures that all of Juno's packages share.
+// Package juno defines the values that an application exchanges with a Juno ledger: amounts,
+// journal entries, outcomes, queries and receipts. It also has the canonical encodings, hashes and
+// signatures that Juno's own packages share.
 //
-// This package is for applications (docs/develop/GO.md#go-packages).
+// This package is for applications (docs/develop/GO.md#go-packages). They get a client from
+// [juno/client], which connects to a cluster, or from [juno/embedded], which runs a ledger in their
+// own process. docs/GLOSSARY.md defines the terms of a ledger.
 //
-// # Writing an application
+// # Posting a payment
 //
-// An application imports this package for its types, and one or two of these:
+// A payment is a [JournalEntry] of two or more [Posting] values. Its reference makes a retry safe:
 //
-//   - [juno/internal/node] opens a ledger directory in the application's own process.
-//   - [juno/client] connects to a cluster.
-//   - [juno/datadir] creates a ledger directory.
-//   - [juno/verify] checks a receipt without access to the ledger.
+//	price, err := juno.ParseAmount("12.50")
+//	if err != nil {
+//		return err
+//	}
+//	sale := juno.JournalEntry{Reference: "order-17", Postings: []juno.Posting{
+//		{Account: "cash", Side: juno.Debit, Amount: price, Currency: "USD"},
+//		{Account: "sales", Side: juno.Credit, Amount: price, Currency: "USD"},
+//	}}
+//	outcome, err := shop.Post(ctx, sale) // shop is a client
+//	if errors.Is(err, juno.ErrUnknown) {
+//		fmt.Println("it may have been applied: post it again")
+//	} else if refusal, ok := errors.AsType[*juno.RefusalError](err); ok {
+//		fmt.Println("nothing changed:", refusal.Code)
+//	} else if err != nil {
+//		fmt.Println("it is not in the log:", err)
+//	} else {
+//		fmt.Println("applied as entry", outcome.Index)
+//	}
 //
-// A payment is a [JournalEntry] of two or more [Posting] values, each with an exact [Amount] (see
-// [ParseAmount]). A [Hold] reserves funds for a later payment. The ledger returns a [PostedEntry],
-// or a [RefusalError] with a [Code]. A [BalanceQuery] reads balances, and a [Query] runs SQL and
-// returns [Rows]. docs/develop/GO.md has examples.
+// # Names for applications
 //
-// docs/GLOSSARY.md defines the terms of a ledger. The sections below are for authors of verifiers,
-// and for Juno's maintainers. In the source, read entry.go first, then command.go, signature.go and
-// certificate.go. codec.go describes the encodings and hashes.
+//   - Money: an [Amount] is an exact rational number; see [ParseAmount] and [NewAmount].
+//   - Writing: [AccountSettings] describe an account. A [Hold] reserves funds for a later payment,
+//     and an [Amendment] captures, voids or refunds one. A [Mode] makes several commands atomic.
+//   - Outcomes: a write returns an [Outcome] with a [Result]. Its error may be [ErrUnknown], or a
+//     [RefusalError] with a [Code] such as [CodeFunds].
+//   - Reading: a [BalanceQuery] gives a [BalancePage], and [Funds] include what is pending. A
+//     lookup by reference gives a [PostedEntry] or a [PendingEntry].
+//   - SQL: a [Query] with [Args] returns [Rows] of [Value], or a [QueryError].
+//   - Receipts: [ParseReceipt] and [ParseQueryReceipt] read the files that [juno/verify] checks.
+//     The [ClusterID] (see [ParseHash]) says which ledger is expected.
+//   - Keys: [NewSignerKey] makes a [PrivateKey] that signs through an external signer.
+//   - Monitoring: a [NodeReport] describes the state of a node.
 //
-// # Concepts
+// # Names for Juno's own packages
 //
-// A ledger is a log of entries. An [Entry] has an [Index], counted from 1, a [Term], a time, a type
-// and a payload, which for most entries is a client's [Command]. Entries are chained: the chain
-// hash h_i covers entry i and h_{i-1}. A [Pos], which is an index and the chain hash at that index,
-// therefore identifies a whole history.
+// The remaining names are exported because Juno's packages share them. Unless the manual shows one,
+// it may change in any release. In the source, read entry.go first, then command.go, signature.go
+// and certificate.go.
 //
-// A ledger begins with a [Genesis], which lists its first members and clients. The hash of the
-// genesis is h_0. It is also the [ClusterID], until a [Recovery] gives the ledger a new one. The
-// ClusterID is part of what is signed, so a signature made for one ledger is invalid in every
-// other. The exception is the proof in a [KeyRequest], which names no ledger.
-//
-// An [EpochConfig] is the membership of one epoch. An entry of type [EntryConfig] holds a
-// [ConfigChange] and ends its epoch. A [QuorumCertificate] holds the [Vote] values of a quorum in
-// one term, and a [Keyring] verifies all signatures.
-//
-// A command is identified permanently by the owner of its key and its [RequestID]. A client may
-// sign many commands at once with a [BatchHead]. The outcome of a command is its [Result], which is
-// equal on all correct nodes, except perhaps for the wording of its message. An [Answer] is a
-// node's signature over a result; of f+1 equal answers, at least one comes from a correct node. A
-// [Receipt] holds all this in one file. It proves, to a reader who has nothing else, that an entry
-// is committed.
-//
-// A [ModeChange] halts or resumes the ledger, or raises its rules version; see [RulesJournal] and
-// the constants beside it. Commands are written in several languages; see [Language]. A front end
-// is a layer that takes statements from users and submits commands, such as the shell or the
-// PostgreSQL port.
-//
-// An [Amount] is an exact rational number. Floating point occurs only in a [Query] and its result,
-// never in the ledger's own amounts.
+//   - Encodings: [Decoder], and the functions that begin with Append or Merkle; see codec.go.
+//   - The log: an [Entry] has an [Index], a [Term], a time, a type and a payload, which is usually
+//     a client's [Command]. A [BatchHead] signs many commands at once. The chain hash of an entry
+//     covers all earlier ones, so a [Pos], an index with its chain hash, identifies a history.
+//   - Signatures: an [Envelope] holds a signed statement, which a [Keyring] verifies. A [KeyOp]
+//     changes the keyring. The ClusterID is part of what is signed, so a signature is invalid in
+//     every other ledger. Only the proof in a [KeyRequest] names no ledger.
+//   - Membership: a ledger begins with a [Genesis], whose hash is the ClusterID until a [Recovery]
+//     gives the ledger a new one. An [EpochConfig] is the membership of one epoch, which a
+//     [ConfigChange] ends. A [ModeChange] halts or resumes the ledger, or raises its rules version
+//     ([RulesJournal]).
+//   - Proofs: a [QuorumCertificate] holds a quorum's [Vote] values of one term. An [Answer] is a
+//     node's signature over a result; of f+1 equal answers, one comes from a correct node. A
+//     [Receipt] holds both.
+//   - Front ends, such as the shell and the PostgreSQL port: [Language] and the constants that
+//     begin with Verb classify commands, [Schema] describes tables, and [Write] a change to one.
 //
 // # Guarantees
 //

@@ -29,7 +29,7 @@ func ledger() *juno.Genesis {
 	return g
 }
 
-func Example() {
+func ExampleKeyring_Open() {
 	g := ledger()
 	alice := key(100)
 

@@ -40,7 +40,7 @@ func (a KeyAction) String() string {
 // Version 2 needs RulesJournal, and is made by NewKeyOp or Approve. It registers, revokes or
 // replaces. Its proof of possession is KeyRequest.Proof, and the approvals of administrators follow
 // it (count, then key id (8) and signature (64) each, ascending by key id). An approval is of
-// KindKeyOp, over "juno1/key-approval", the action, and the four fields from the subject on.
+// kindKeyOp, over "juno1/key-approval", the action, and the four fields from the subject on.
 type KeyOp struct {
 	Action  KeyAction
 	Key     KeyID // the sender's key
@@ -81,7 +81,7 @@ func NewKeyOp(r *KeyRequest, old KeyID) KeyOp {
 // Approve adds the signature of an administrator to a revocation, or to a change made by NewKeyOp.
 // It covers neither the sender nor the request id: any client can then Sign and send the change.
 func (o *KeyOp) Approve(admin PrivateKey, cluster ClusterID) {
-	all := addApproval(o.Approvals(), admin, cluster, KindKeyOp, o.approvedBody())
+	all := addApproval(o.Approvals(), admin, cluster, kindKeyOp, o.approvedBody())
 	o.approvals = string(appendApprovals(nil, all))
 }
 
@@ -130,7 +130,7 @@ func (o *KeyOp) Sign(signer PrivateKey, newKey *PrivateKey, cluster ClusterID) {
 		o.Public = newKey.Public()
 		o.Possessed = Seal(*newKey, cluster, KindProof, o.body()).Signature
 	}
-	o.Signature = Seal(signer, cluster, KindKeyOp, o.signedBody()).Signature
+	o.Signature = Seal(signer, cluster, kindKeyOp, o.signedBody()).Signature
 }
 
 // signedBody returns what the sender signs: all canonical bytes before its signature.
@@ -143,7 +143,7 @@ func (o *KeyOp) Payload() []byte { return append(o.signedBody(), o.Signature[:].
 
 // Envelope returns the change as a statement to be opened by a Keyring.
 func (o *KeyOp) Envelope() Envelope {
-	return Envelope{Kind: KindKeyOp, Key: o.Key, Body: o.signedBody(), Signature: o.Signature}
+	return Envelope{Kind: kindKeyOp, Key: o.Key, Body: o.signedBody(), Signature: o.Signature}
 }
 
 // ParseKeyOp reads the payload of an entry of type EntryKeyOp.
@@ -195,15 +195,10 @@ type KeyPolicy struct {
 	ProtectClients bool
 }
 
-// Verify calls VerifyUnder with the zero KeyPolicy.
-func (o *KeyOp) Verify(ring *Keyring, index Index) (Verified, error) {
-	return o.VerifyUnder(KeyPolicy{}, ring, index)
-}
-
-// VerifyUnder checks a key change that will have the given index, against the keyring before that
+// Verify checks a key change that will have the given index, against the keyring before that
 // entry. It checks all signatures, and that the signers are allowed to make the change. It does not
 // modify the keyring; Apply does.
-func (o *KeyOp) VerifyUnder(p KeyPolicy, ring *Keyring, index Index) (Verified, error) {
+func (o *KeyOp) Verify(p KeyPolicy, ring *Keyring, index Index) (Verified, error) {
 	v, err := ring.Open(o.Envelope(), index)
 	if err != nil {
 		return Verified{}, err
@@ -276,7 +271,7 @@ func (o *KeyOp) checkAuthority(p KeyPolicy, ring *Keyring, signer KeyRecord) err
 	}
 	// Valid approvals of administrators authorize the change, whoever sends it.
 	if all := o.Approvals(); len(all) > 0 {
-		err := checkApprovals(p.Members, ring.Cluster(), KindKeyOp, o.approvedBody(), all)
+		err := checkApprovals(p.Members, ring.Cluster(), kindKeyOp, o.approvedBody(), all)
 		if err != nil { // rule: key-approvals
 			return fmt.Errorf("%s the key of %s: %w", o.Action, o.Subject, err)
 		}
@@ -340,7 +335,7 @@ func (o *KeyOp) checkNewKey(ring *Keyring) error {
 	return nil
 }
 
-// Apply makes the change to the keyring. VerifyUnder must have allowed it at the same index.
+// Apply makes the change to the keyring. Verify must have allowed it at the same index.
 func (o *KeyOp) Apply(ring *Keyring, index Index) error {
 	if o.Action != KeyRegister {
 		old := o.ending(ring)
@@ -349,7 +344,7 @@ func (o *KeyOp) Apply(ring *Keyring, index Index) error {
 		}
 		// The key that a replacement names may have ended already.
 		if o.Action != KeyReplace || old.Until == 0 {
-			if err := ring.Revoke(old.ID, o.Key, index); err != nil {
+			if err := ring.revoke(old.ID, o.Key, index); err != nil {
 				return err
 			}
 		}
@@ -357,7 +352,7 @@ func (o *KeyOp) Apply(ring *Keyring, index Index) error {
 	if o.Action == KeyRevoke {
 		return nil
 	}
-	return ring.Introduce(KeyRecord{
+	return ring.introduce(KeyRecord{
 		Subject: o.Subject, Role: o.Role, Public: o.Public,
 		IntroducedBy: o.Key,
 	}, index)

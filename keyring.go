@@ -175,7 +175,7 @@ func (k *Keyring) Signer(id KeyID, index Index) (KeyRecord, error) {
 }
 
 // Open verifies a statement for the entry at index: its key must be valid there, and its signature
-// must be right. It returns the statement with its signer.
+// must be right. It returns the statement's signer.
 func (k *Keyring) Open(e Envelope, index Index) (Verified, error) {
 	r, err := k.Signer(e.Key, index)
 	if err != nil {
@@ -185,10 +185,10 @@ func (k *Keyring) Open(e Envelope, index Index) (Verified, error) {
 	if !VerifySignature(r.Public, message, e.Signature) {
 		return Verified{}, fmt.Errorf("key %s of %s: %w", e.Key, r.Subject, ErrBadSignature)
 	}
-	return Verified{envelope: e, signer: r}, nil
+	return Verified{signer: r}, nil
 }
 
-// Opened is one result of OpenAll: a verified statement, or the reason why it was refused.
+// Opened is one result of OpenAll: a statement's signer, or the reason why it was refused.
 type Opened struct {
 	Verified Verified
 	Err      error
@@ -223,7 +223,7 @@ func (k *Keyring) OpenAllWith(batch *BatchVerifier, all []Envelope, index Index)
 			opened[i].Err = err
 			continue
 		}
-		opened[i].Verified = Verified{envelope: e, signer: r}
+		opened[i].Verified = Verified{signer: r}
 		message = AppendSigningBytes(message[:0], e.Kind, k.cluster, e.Body)
 		batch.Add(r.Public, message, e.Signature)
 		added = append(added, i)
@@ -238,9 +238,9 @@ func (k *Keyring) OpenAllWith(batch *BatchVerifier, all []Envelope, index Index)
 	return opened
 }
 
-// Introduce adds a key with effect from the entry after at. ID, From and Until are filled in.
+// introduce adds a key with effect from the entry after at. ID, From and Until are filled in.
 // Changes come in the order of the log; a lower index than the last one's panics.
-func (k *Keyring) Introduce(r KeyRecord, at Index) error {
+func (k *Keyring) introduce(r KeyRecord, at Index) error {
 	r.ID, r.From, r.Until = r.Public.ID(), at+1, 0
 	record, err := k.insert(r)
 	if err != nil {
@@ -262,9 +262,9 @@ func (k *Keyring) record(c keyChange) {
 	k.changes = append(k.changes, c)
 }
 
-// Revoke ends a key with effect from the entry after at. Changes come in the order of the log; a
+// revoke ends a key with effect from the entry after at. Changes come in the order of the log; a
 // lower index than the last one's panics.
-func (k *Keyring) Revoke(id, by KeyID, at Index) error {
+func (k *Keyring) revoke(id, by KeyID, at Index) error {
 	r := k.byID[id]
 	if r == nil {
 		return fmt.Errorf("revoke key %s: %w", id, ErrUnknownKey)

@@ -22,7 +22,7 @@ const (
 	VerbAdjust         = "AdjustAccount"
 	VerbObserve        = "ObserveAccount"
 	VerbObserveAll     = "ObserveAccounts"
-	VerbInputQuery     = "CommandInputQuery"
+	verbInputQuery     = "CommandInputQuery"
 	VerbContracts      = "EnableContracts"
 	VerbTransfer       = "transfer("
 )
@@ -30,7 +30,7 @@ const (
 // adminVerbs are the first words of commands in LanguageAdmin.
 var adminVerbs = []string{
 	VerbCreateAccount, VerbCreateCurrency, VerbAdjust, VerbObserve, VerbObserveAll,
-	VerbInputQuery, VerbContracts,
+	verbInputQuery, VerbContracts,
 }
 
 // CommandLanguage returns the language to sign a text with. It differs from DetectLanguage in two

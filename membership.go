@@ -44,15 +44,15 @@ type EpochConfig struct {
 	CheckpointEvery uint64
 }
 
-// Quorum returns q = ceil((n+f+1)/2) for n voters. Any two sets of q voters share at least f+1, and
+// quorum returns q = ceil((n+f+1)/2) for n voters. Any two sets of q voters share at least f+1, and
 // therefore a correct voter (docs/internals/SPECIFICATION.md, F3).
-func Quorum(n int) int { return (n + Faulty(n) + 2) / 2 }
+func quorum(n int) int { return (n + Faulty(n) + 2) / 2 }
 
 // Faulty returns f = floor((n-1)/3), the number of Byzantine voters that n voters tolerate.
 func Faulty(n int) int { return max(0, (n-1)/3) }
 
 // Quorum returns the number of voters that decide in this epoch.
-func (c *EpochConfig) Quorum() int { return Quorum(len(c.Voters)) }
+func (c *EpochConfig) Quorum() int { return quorum(len(c.Voters)) }
 
 // Faulty returns how many Byzantine voters this epoch survives.
 func (c *EpochConfig) Faulty() int { return Faulty(len(c.Voters)) }

@@ -29,7 +29,7 @@ func TestQuorumTable(t *testing.T) {
 		{31, 10, 21},
 		{100, 33, 67},
 	} {
-		if f, q := Faulty(c[0]), Quorum(c[0]); f != c[1] || q != c[2] {
+		if f, q := Faulty(c[0]), quorum(c[0]); f != c[1] || q != c[2] {
 			t.Errorf("n=%d: f=%d q=%d, want f=%d q=%d", c[0], f, q, c[1], c[2])
 		}
 	}
@@ -42,7 +42,7 @@ func TestQuorumTable(t *testing.T) {
 // alone are one, and there is no smaller one that would do.
 func TestQuorumsMeet(t *testing.T) {
 	for n := 1; n <= VotersMax; n++ {
-		f, q := Faulty(n), Quorum(n)
+		f, q := Faulty(n), quorum(n)
 		if 2*q-n < f+1 {
 			t.Errorf("n=%d: quorums of %d share %d voters, %d can be faulty", n, q, 2*q-n, f)
 		}

@@ -154,9 +154,6 @@ func (t *MerkleTree) Add(leaf Hash) {
 	t.subtrees, t.count = append(t.subtrees, leaf), t.count+1
 }
 
-// Count returns how many leaves there are.
-func (t *MerkleTree) Count() uint64 { return t.count }
-
 // Root returns the root over the leaves up to now, as MerkleRoot does.
 func (t *MerkleTree) Root() Hash {
 	if t.count == 0 {

@@ -308,10 +308,10 @@ func setFields(w, values any) error {
 // read makes the receipt from the fields that hold bytes.
 func (w *receiptJSON) read() (*Receipt, error) {
 	if len(w.Epochs) > ReceiptEpochsMax || len(w.Links) > receiptHeadersMax ||
-		len(w.Answers) > VotersMax || len(w.Cosigners) > CosignersMax {
+		len(w.Answers) > VotersMax || len(w.Cosigners) > cosignersMax {
 		return nil, fmt.Errorf("%d epochs, %d links, %d answers, %d cosigners; at most %d, %d, "+
 			"%d, %d", len(w.Epochs), len(w.Links), len(w.Answers), len(w.Cosigners),
-			ReceiptEpochsMax, receiptHeadersMax, VotersMax, CosignersMax)
+			ReceiptEpochsMax, receiptHeadersMax, VotersMax, cosignersMax)
 	}
 	var f hexFields
 	r := &Receipt{

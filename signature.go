@@ -415,8 +415,9 @@ func newBatchKey(public PublicKey) *batchKey {
 type Kind uint8
 
 // The kinds of signed statements. The numbers are part of the format. Further kinds are declared
-// beside their statements, such as KindAnswers. Snapshot manifests and checkpoints can share
-// KindSnapshot because their bodies have different lengths.
+// beside their statements, such as kindAnswers. Snapshot manifests and checkpoints can share
+// KindSnapshot because their bodies have different lengths. Number 13 is reserved for the reply to
+// KindSync, which is not signed.
 const (
 	KindCommand    Kind = 1  // a client's single command
 	KindBatch      Kind = 2  // a client's BatchHead over many commands
@@ -424,13 +425,12 @@ const (
 	KindAppend     Kind = 4  // a leader's append header, or its notice of a slow batch
 	KindTermChange Kind = 5  // a node's request to move to a new term
 	KindNewTerm    Kind = 6  // a node's signed state for a new term
-	KindResult     Kind = 7  // a node's signed result of a command
+	kindResult     Kind = 7  // a node's signed result of a command
 	KindSnapshot   Kind = 8  // a node's snapshot manifest or checkpoint; lengths differ
 	KindConfig     Kind = 9  // an administrator's approval of a membership
-	KindKeyOp      Kind = 10 // a change of a client key
+	kindKeyOp      Kind = 10 // a change of a client key
 	KindMode       Kind = 11 // an approval of a ModeChange, such as a halt
 	KindSync       Kind = 12 // a node's request for what it misses
-	KindReply      Kind = 13 // unused: the reply to that request is not signed
 	KindLeave      Kind = 14 // a node announces that it stops voting, or reports a halt
 	KindProof      Kind = 15 // proof of possession of a new key
 	KindDataset    Kind = 20 // the manifest of a dataset (package dataset)
@@ -497,25 +497,15 @@ func Seal(key PrivateKey, cluster ClusterID, kind Kind, body []byte) Envelope {
 	return Envelope{Kind: kind, Key: key.Public().ID(), Body: body, Signature: key.Sign(message)}
 }
 
-// Verified is a statement whose signature was checked, with its signer. Only a Keyring makes one.
+// Verified names the signer of a statement whose signature was checked. Only a Keyring makes one.
 // It has no encoding, so no input from outside can pose as verified. The zero Verified has no
 // signer.
 type Verified struct {
-	envelope Envelope
-	signer   KeyRecord
+	signer KeyRecord
 }
-
-// Kind returns the kind of the statement.
-func (v Verified) Kind() Kind { return v.envelope.Kind }
-
-// Body returns the canonical bytes of the statement. The caller must not change them.
-func (v Verified) Body() []byte { return v.envelope.Body }
 
 // Signer returns the key that signed and whose it is.
 func (v Verified) Signer() KeyRecord { return v.signer }
-
-// Envelope returns the statement with its signature, as evidence for others.
-func (v Verified) Envelope() Envelope { return v.envelope }
 
 // Sizes of keys and signatures, RFC 8032.
 const (

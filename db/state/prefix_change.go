@@ -18,7 +18,7 @@ func (p *Prefix) keyOp(e *juno.Entry, u *undo) error {
 	if p.rules >= juno.RulesJournal {
 		policy.Members = p.config
 	}
-	v, err := o.VerifyUnder(policy, p.ring, e.Index)
+	v, err := o.Verify(policy, p.ring, e.Index)
 	if err != nil {
 		return err
 	}

@@ -12,7 +12,7 @@ import (
 // This file has the checks that client protection adds to commands (docs/CONCEPTS.md), except for
 // the reservation of names in claims.go. Under client protection, an operator alone can neither
 // debit another client's account nor gain the right to do so. The rules for keys are in
-// juno.KeyOp.VerifyUnder. An operator can enrol a new client, which means to register a key under a
+// juno.KeyOp.Verify. An operator can enrol a new client, which means to register a key under a
 // new name, and sign as that client. So no rule may rely on a signer not being an operator.
 
 // protected reports whether the ledger protects its clients.
