@@ -25,13 +25,14 @@ import (
 // Backup copies a directory, with its keys, to a path that is empty or absent. The source may be
 // open in another process. The copy has every command that the source's own node had acknowledged
 // before the call. Backup returns the index of the copy's last entry, or 0 for a clients'
-// directory, which has no log. It leaves out the state, which can be rebuilt from the log. It
-// refuses a shortened log, whose earlier history only the state may have; juno backup copies both.
-func Backup(from, to string) (*Directory, juno.Index, error) {
-	return backupOn(vfs.OS{}, from, to)
+// directory, which has no log. It leaves out the state, which can be rebuilt from the log. Only
+// the state may have the earlier history of a shortened log, so such a log is refused unless
+// o.AfterLog is set. With that function, juno backup copies both.
+func Backup(from, to string, o BackupOptions) (*Directory, juno.Index, error) {
+	return backupOn(vfs.OS{}, from, to, &o)
 }
 
-// BackupOptions are the options of BackupWith. Each function may be nil.
+// BackupOptions are the options of Backup. Each function may be nil.
 type BackupOptions struct {
 	// Progress is called with the number of bytes of the log and the snapshots written so far.
 	Progress func(bytes int64)
@@ -42,16 +43,7 @@ type BackupOptions struct {
 	AfterLog  func(to *Directory, dropped juno.Index) error
 }
 
-// BackupWith is Backup with options.
-func BackupWith(from, to string, o BackupOptions) (*Directory, juno.Index, error) {
-	return backupWith(vfs.OS{}, from, to, &o)
-}
-
-func backupOn(fsys vfs.FS, from, to string) (*Directory, juno.Index, error) {
-	return backupWith(fsys, from, to, &BackupOptions{})
-}
-
-func backupWith(fsys vfs.FS, from, to string, o *BackupOptions) (*Directory, juno.Index, error) {
+func backupOn(fsys vfs.FS, from, to string, o *BackupOptions) (*Directory, juno.Index, error) {
 	source, err := openOn(fsys, from)
 	if err != nil {
 		return nil, 0, err

@@ -28,7 +28,8 @@ func TestBackup(t *testing.T) {
 		}}}); err != nil {
 			t.Fatal(err)
 		}
-		copied, last, err := backupOn(fsys, "/books", filepath.Join("/", string(rune('a'+i))))
+		to := filepath.Join("/", string(rune('a'+i)))
+		copied, last, err := backupOn(fsys, "/books", to, &BackupOptions{})
 		if err != nil || last != i+1 {
 			t.Fatalf("copied up to %d, %v, want %d", last, err, i+1)
 		}
@@ -42,13 +43,13 @@ func TestBackup(t *testing.T) {
 			t.Errorf("the copy is %s with another key, %v, %v", id, err, errKey)
 		}
 	}
-	if _, _, err := backupOn(fsys, "/books", "/a"); !errors.Is(err, ErrExists) {
+	if _, _, err := backupOn(fsys, "/books", "/a", &BackupOptions{}); !errors.Is(err, ErrExists) {
 		t.Errorf("copied over a directory: %v", err)
 	}
 	for n := 1; ; n++ {
 		fault := vfs.NewFault(fsys)
 		fault.FailAt(n)
-		if _, _, err := backupOn(fault, "/books", "/failing"); err == nil {
+		if _, _, err := backupOn(fault, "/books", "/failing", &BackupOptions{}); err == nil {
 			break
 		}
 		if _, err := openOn(fsys, "/failing"); !errors.Is(err, ErrNoLedger) {
@@ -74,7 +75,7 @@ func TestBackupDuringKeyChanges(t *testing.T) {
 			return nil
 		}
 		for _, name := range []string{"alice", "new"} {
-			key, _, err := d.DrawKey(name)
+			key, _, err := d.DrawKey(name, name)
 			if err := errors.Join(err, d.AdoptKey(name)); err != nil {
 				return err
 			}
@@ -82,7 +83,7 @@ func TestBackupDuringKeyChanges(t *testing.T) {
 		}
 		return nil
 	})
-	c, _, err := backupOn(fault, "/books", "/copy")
+	c, _, err := backupOn(fault, "/books", "/copy", &BackupOptions{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -107,7 +108,7 @@ func TestCopyKeysTakesNextKeys(t *testing.T) {
 	from := create(t, mem)
 	var want []juno.PublicKey
 	for _, name := range []string{"alice", "new"} {
-		key, _, err := from.DrawKey(name)
+		key, _, err := from.DrawKey(name, name)
 		if err != nil {
 			t.Fatal(err)
 		}

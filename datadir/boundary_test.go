@@ -13,7 +13,7 @@ func TestClientNameBoundary(t *testing.T) {
 }
 
 func TestQuerySettingBoundaries(t *testing.T) {
-	s := DefaultSettings()
+	s := defaultSettings()
 	if s.QueryTime.String() != "5m0s" || s.QueryRowsMax != 50_000_000 {
 		t.Errorf("the defaults are %s and %d rows", s.QueryTime, s.QueryRowsMax)
 	}

@@ -179,21 +179,12 @@ func (d *Directory) NextKey(name string) (juno.PrivateKey, error) {
 	return d.namedKey(name, nextSuffix+keySuffix)
 }
 
-// AdminPublic returns the public half of [Directory.AdminKey].
-func (d *Directory) AdminPublic(name string) (juno.PublicKey, error) {
-	return d.namedPublic(name, adminSuffix)
-}
-
 // NextPublic returns the public half of [Directory.NextKey].
 func (d *Directory) NextPublic(name string) (juno.PublicKey, error) {
-	return d.namedPublic(name, nextSuffix+keySuffix)
-}
-
-func (d *Directory) namedPublic(name, suffix string) (juno.PublicKey, error) {
 	if err := CheckClientName(name); err != nil {
 		return juno.PublicKey{}, err
 	}
-	return d.readPublic(name, suffix)
+	return d.readPublic(name, nextSuffix+keySuffix)
 }
 
 func (d *Directory) namedKey(name, suffix string) (juno.PrivateKey, error) {
@@ -210,14 +201,11 @@ func (d *Directory) namedKey(name, suffix string) (juno.PrivateKey, error) {
 //
 // A new key is protected like the client's current one, with the same passphrase. A key in an agent
 // can be replaced only through [Directory.StageKey].
-func (d *Directory) DrawKey(name string) (key juno.PrivateKey, fresh bool, err error) {
-	return d.DrawKeyFor(name, name)
-}
-
-// DrawKeyFor is like DrawKey, for a key that the client sponsor creates, as when an operator adds a
-// client. The first key of a new client is encrypted, with a new passphrase, if the sponsor's key
-// is encrypted or in an agent.
-func (d *Directory) DrawKeyFor(name, sponsor string) (key juno.PrivateKey, fresh bool, err error) {
+//
+// sponsor is the client that creates the key: the client itself, or an operator that adds it. The
+// first key of a new client is encrypted, with a new passphrase, if the sponsor's key is encrypted
+// or in an agent.
+func (d *Directory) DrawKey(name, sponsor string) (key juno.PrivateKey, fresh bool, err error) {
 	if err := cmp.Or(CheckClientName(name), CheckClientName(sponsor)); err != nil {
 		return key, false, err
 	}
@@ -351,7 +339,7 @@ func (d *Directory) CopyKeys(from *Directory) (withNode bool, err error) {
 		return false, nil
 	}
 	id, err := from.NodeID()
-	if only := d.onlyVoterByKey(); errors.Is(err, ErrNoNodeFile) && only != 0 {
+	if only := d.onlyVoterByKey(); errors.Is(err, errNoNodeFile) && only != 0 {
 		// The source lacks the file "node", as a directory of saved keys does. If the only voter
 		// has rotated its key, the source cannot derive the id either, because it lacks the later
 		// memberships. The directory d has them.

@@ -125,7 +125,7 @@ func TestDrawnKeysSurvive(t *testing.T) {
 		disk := vfs.NewFault(mem)
 		disk.FailAt(n)
 		d := &Directory{Path: "/books", Genesis: made.Genesis, fsys: disk}
-		drawn, fresh, err := d.DrawKey("alice")
+		drawn, fresh, err := d.DrawKey("alice", "alice")
 		inLog := err == nil
 		if inLog && !fresh {
 			t.Fatal("a key was drawn before")
@@ -155,12 +155,12 @@ func TestDrawnKeysSurvive(t *testing.T) {
 
 func TestNextKeyIsDrawnOnce(t *testing.T) {
 	d := create(t, vfs.NewMem())
-	first, fresh, err := d.DrawKey("alice")
+	first, fresh, err := d.DrawKey("alice", "alice")
 	if err != nil || !fresh {
 		t.Fatalf("first draw: fresh %v, %v", fresh, err)
 	}
-	if again, fresh,
-		err := d.DrawKey("alice"); err != nil || fresh || again.Public() != first.Public() {
+	again, fresh, err := d.DrawKey("alice", "alice")
+	if err != nil || fresh || again.Public() != first.Public() {
 		t.Errorf("second draw: fresh %v, same %v, %v", fresh, again.Public() == first.Public(), err)
 	}
 	pending, err := d.PendingNames()
@@ -286,7 +286,7 @@ func readSettings(d *Directory) error {
 func TestSettings(t *testing.T) {
 	d := create(t, vfs.NewMem())
 	none := func(string) (string, bool) { return "", false }
-	if s, err := d.Settings(none); err != nil || !reflect.DeepEqual(s, DefaultSettings()) {
+	if s, err := d.Settings(none); err != nil || !reflect.DeepEqual(s, defaultSettings()) {
 		t.Errorf("fresh: %+v, %v, want the defaults", s, err)
 	}
 	text := "snapshots_kept = 7\nlog_kept = certified all"

@@ -1,13 +1,28 @@
-// Package datadir reads and writes the directory of a ledger: its genesis, the node's id, the keys,
-// the settings, and the proofs of the membership changes. It runs no node and opens no state, so a
-// program that only connects to a cluster can use it too.
+// Package datadir creates and reads the directory of a ledger: its genesis, the node's id, the
+// keys, the settings, and the proofs of the membership changes. It runs no node and opens no state,
+// so a program that only connects to a cluster can use it too.
 //
-//	dir, err := datadir.Create("books", datadir.Options{Clients: []string{"bank"}})
-//	dir, err := datadir.Open("books")
-//	key, err := dir.ClientKey("bank")
+// This package is for applications (docs/develop/GO.md#go-packages).
 //
-// This package is for applications (docs/develop/GO.md#go-packages). To read its source, begin with
-// directory.go.
+// # Names for applications
+//
+// [Create] makes a ledger, with a key for each of [Options.Clients], which [juno/embedded] then
+// opens. A program that calls it at every start accepts [ErrExists]:
+//
+//	_, err := datadir.Create("books", datadir.Options{Clients: []string{"shop"}})
+//	if err != nil && !errors.Is(err, datadir.ErrExists) {
+//		return err
+//	}
+//
+// An encrypted key takes its passphrase from the environment (docs/operate/KEYS.md), or else from
+// the function given to [SetPassphrasePrompt]. Without the right one, the error is [ErrPassphrase].
+//
+// # Names for Juno's own packages
+//
+// The remaining names serve the node, the clients and the juno program, and may change in any
+// release. [Open] returns a [Directory], whose methods read and replace keys, [Settings] and the
+// proofs of epochs. [CreateCluster], [PrepareNode], [Begin] and [Backup] make directories, and
+// [Reservations] shares request numbers between programs. In the source, read directory.go first.
 //
 // # Concepts
 //

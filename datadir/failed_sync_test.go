@@ -14,7 +14,7 @@ func TestRetryAfterFailure(t *testing.T) {
 	for name, c := range map[string]struct{ write, read func(*Directory) (any, error) }{
 		"client key": {
 			func(d *Directory) (any, error) {
-				key, _, err := d.DrawKey("alice")
+				key, _, err := d.DrawKey("alice", "alice")
 				return key, err
 			},
 			func(d *Directory) (any, error) { return d.NextKey("alice") },

@@ -256,7 +256,7 @@ func TestNobodyGuessesWhichNodeItIs(t *testing.T) {
 		if err := mem.Remove(filepath.Join(d.Path, nodeFileName)); err != nil {
 			t.Fatal(err)
 		}
-		if id, err := d.NodeID(); !errors.Is(err, ErrNoNodeFile) {
+		if id, err := d.NodeID(); !errors.Is(err, errNoNodeFile) {
 			t.Errorf("%s is taken for %s, %v", d.Path, id, err)
 		}
 	}
@@ -282,7 +282,7 @@ func TestLostAndFoundIsLeftAlone(t *testing.T) {
 		err = d.Abandon()
 	}
 	if err == nil {
-		_, _, err = backupOn(mem, source.Path, "/disk")
+		_, _, err = backupOn(mem, source.Path, "/disk", &BackupOptions{})
 	}
 	if err == nil {
 		_, err = mem.Stat(found)

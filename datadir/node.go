@@ -33,9 +33,8 @@ func writeNodeFile(fsys vfs.FS, path string, id juno.NodeID) error {
 	return vfs.WriteFile(fsys, filepath.Join(path, nodeFileName), []byte(text))
 }
 
-// NodeID returns which member of its cluster the directory belongs to. It returns [ErrNoNodeFile]
-// if the file "node" is missing, the directory has an intact node key, and the id is not certain
-// without that file.
+// NodeID returns which member of its cluster the directory belongs to. It fails if the file "node"
+// is missing, the directory has an intact node key, and the id is not certain without that file.
 func (d *Directory) NodeID() (juno.NodeID, error) {
 	file := filepath.Join(d.Path, nodeFileName)
 	b, err := vfs.ReadFile(d.fsys, file, nodeFileBytesMax)
@@ -83,8 +82,8 @@ func (d *Directory) LogBegun() bool {
 	return !errors.Is(err, fs.ErrNotExist)
 }
 
-// ErrNoNodeFile is returned for a directory that lacks the file "node", and needs it.
-var ErrNoNodeFile = errors.New("the file that says which node this is is missing")
+// errNoNodeFile is returned for a directory that lacks the file "node", and needs it.
+var errNoNodeFile = errors.New("the file that says which node this is is missing")
 
 // onlyNode returns the id of a directory without the file "node", if only one node is possible. A
 // directory without an intact node key can only be read, and gets the id of the first voter.
@@ -110,7 +109,7 @@ func (d *Directory) onlyNode(file string) (juno.NodeID, error) {
 		text += fmt.Sprintf("; the key here is that of %s", id)
 	}
 	return 0, fmt.Errorf("%s: %w; a voter must never be started from a copy, see juno node "+
-		"recover; otherwise %s", file, ErrNoNodeFile, text)
+		"recover; otherwise %s", file, errNoNodeFile, text)
 }
 
 // memberWith returns the member that has a key in the newest membership that the directory proves,

@@ -50,9 +50,9 @@ func TestSettingsTable(t *testing.T) {
 
 func checkDefault(t *testing.T, name, value string) {
 	t.Helper()
-	s := DefaultSettings()
+	s := defaultSettings()
 	err := s.set(name, value)
-	if err != nil || !reflect.DeepEqual(s, DefaultSettings()) {
+	if err != nil || !reflect.DeepEqual(s, defaultSettings()) {
 		t.Errorf("%s = %s is not the default (%v)", name, value, err)
 	}
 }

@@ -97,9 +97,9 @@ const archiveCacheBytesMin, archiveCacheBytesMax = 16 << 20, 1 << 40
 // they are allocated in advance.
 const sizeBytesMin, sizeBytesMax = 16 << 20, 1 << 46
 
-// DefaultSettings returns the settings that an empty file gives, except that such a file gives a
+// defaultSettings returns the settings that an empty file gives, except that such a file gives a
 // smaller cache in a process with little memory.
-func DefaultSettings() Settings {
+func defaultSettings() Settings {
 	return Settings{
 		SnapshotsKept: 3,
 		QueryTime:     5 * time.Minute,
@@ -192,7 +192,7 @@ func (d *Directory) Settings(lookup func(string) (string, bool)) (Settings, erro
 
 // writtenSettings returns the settings as the file and the environment spell them.
 func (d *Directory) writtenSettings(lookup func(string) (string, bool)) (Settings, error) {
-	s := DefaultSettings()
+	s := defaultSettings()
 	s.CacheBytes = 0 // not set
 	file := filepath.Join(d.Path, settingsName)
 	b, err := vfs.ReadFile(d.fsys, file, settingsBytesMax)

@@ -14,8 +14,8 @@ func TestCacheFollowsMemory(t *testing.T) {
 		want          int64
 		refusal       string
 	}{
-		{"", "", DefaultSettings().CacheBytes, ""},
-		{"0", "", DefaultSettings().CacheBytes, ""},
+		{"", "", defaultSettings().CacheBytes, ""},
+		{"0", "", defaultSettings().CacheBytes, ""},
 		{"536870912", "", 112 << 20, ""},
 		{"536870912", "9000000", 9000000, ""},
 		{"536870912", "536870912", 0, "does not fit into memory_bytes"},

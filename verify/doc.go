@@ -1,19 +1,40 @@
-// Package verify decides what signed evidence proves about a ledger. Its rules validate receipts,
-// directories, exports, snapshots, imports, transferred states and the reads of a client. Outside
-// of the consensus engines (cluster/consensus and engines/cometbft), nothing else decides which
-// voters a certificate needs.
+// Package verify checks receipts offline, and decides what any signed evidence proves about a
+// ledger. The source of the evidence, such as a file, a disk or a node, may be faulty or malicious.
 //
-// This package is for applications (docs/develop/GO.md#go-packages).
+// This package is for applications (docs/develop/GO.md#go-packages). docs/GLOSSARY.md defines the
+// terms of a ledger.
 //
-// To check a receipt, call [Receipt] or [QueryReceipt]. In the source, read membership.go first,
-// then position.go and receipt.go. docs/GLOSSARY.md defines the terms of a ledger.
+// # Names for applications
 //
-// # Concepts
+// [Receipt] checks that a command was committed and applied, and returns a [Report]. It needs only
+// the receipt's file, and the ledger's cluster id from a source that you trust:
 //
-// Evidence comes from sources that may be faulty or malicious: a file, a disk, a node. To pin a
-// ledger is to give the verifier its cluster id from a source that you trust. With [Unpinned] in
-// its place, the evidence may be about any ledger, since anyone can create one, and every report
-// says so.
+//	receipt, err := juno.ParseReceipt(file)
+//	if err != nil {
+//		return err
+//	}
+//	report, err := verify.Receipt(receipt, clusterID)
+//	if err != nil {
+//		return err // verify.ErrNotApplied if the command was refused
+//	}
+//	fmt.Println(report) // Check that this is the payment that you expect.
+//
+// [ReceiptAnyResult] also accepts a refused command; check [Report.Verified] after it.
+// [Report.InheritedBy] returns [ErrLost] if a recovery has lost the entry. [QueryReceipt] checks
+// the signed rows of a query, and returns a [QueryReport]. A [Verdict] is the result of
+// [juno/verify/files], which checks a whole ledger. docs/books/RECEIPTS.md explains the verdicts.
+//
+// To give the cluster id is to pin the ledger. With [Unpinned] in its place, the evidence may be
+// about any ledger, since anyone can create one, and every report says so. A zero id gives
+// [ErrNoPin].
+//
+// # Names for Juno's own packages
+//
+// The remaining names may change in any release. They are the rules that validate directories,
+// exports, snapshots, imports, transferred states and the reads of a client. Outside of the
+// consensus engines (cluster/consensus and engines/cometbft), nothing else decides which voters a
+// certificate needs. The types whose names end in Record are the JSON forms of reports. In the
+// source, read membership.go first, then position.go and receipt.go.
 //
 // The cluster id is the hash of the genesis or, for a recovered ledger, the chain hash of its last
 // recovery (recovery.go). A Config entry ends an epoch. A commit certificate proves that a position
@@ -37,10 +58,9 @@
 //     epoch, and at or before the entry that ended it. The entry of a recovery has no votes; the
 //     genesis proves it.
 //   - [ProvenState]: the hash of the ledger's state after an entry. It is proven by a checkpoint
-//     certificate of the epoch in which that entry lies, by the signature of the epoch's only
-//     voter, or by replay from a proven state to a proven position. The state of the genesis needs
-//     no proof. A sandbox's only voter can also vouch for the states that the sandbox has copied,
-//     which proves nothing about the original.
+//     certificate of the epoch in which that entry lies, or by the signature of the epoch's only
+//     voter. The state of the genesis needs no proof. A sandbox's only voter can also vouch for the
+//     states that the sandbox has copied, which proves nothing about the original.
 //
 // A [QueryReport] is the result of a statement that f+1 voters of the newest proven epoch signed.
 // Here and below, f is the number of Byzantine voters that an epoch tolerates.

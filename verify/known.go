@@ -34,7 +34,7 @@ func (p *provenEntry) leadsTo(at juno.Pos) error {
 			"export that was made with --whole"
 	}
 	if err := chain.Check(at); err != nil {
-		return fmt.Errorf("%w: %w", ErrReceipt, err)
+		return fmt.Errorf("receipt: %w", err)
 	}
 	p.known = at.Index
 	return nil

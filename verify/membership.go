@@ -246,7 +246,7 @@ func (m *Memberships) inForce(epoch uint32, at juno.Pos) (*ProvenMembership, err
 	of := m.Of(epoch)
 	if of == nil {
 		return nil, fmt.Errorf("%w of epoch %d: the newest one that is proven is of epoch %d",
-			ErrNoMembership, epoch, m.Newest().config.Epoch)
+			errNoMembership, epoch, m.Newest().config.Epoch)
 	}
 	if at.Index <= of.begin.Index { // rule: epoch-begin
 		return nil, fmt.Errorf("epoch %d begins after %d", epoch, of.begin.Index)
@@ -262,8 +262,8 @@ func (m *Memberships) inForce(epoch uint32, at juno.Pos) (*ProvenMembership, err
 	return of, nil
 }
 
-// ErrNoMembership means that evidence belongs to an epoch whose membership is not proven.
-var ErrNoMembership = errors.New("no proven membership")
+// errNoMembership means that evidence belongs to an epoch whose membership is not proven.
+var errNoMembership = errors.New("no proven membership")
 
 // NodeKeys returns the keys of the nodes and administrators of all proven epochs. A statement
 // signed by one of these keys is only that signer's claim.

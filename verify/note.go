@@ -180,9 +180,9 @@ func (h TreeHead) String() string {
 // treeSizeMax is the largest tree size that other implementations read.
 const treeSizeMax = 1<<63 - 1
 
-// ParseTreeHead reads the text of a checkpoint. It ignores the lines after the third, whose meaning
+// parseTreeHead reads the text of a checkpoint. It ignores the lines after the third, whose meaning
 // each log defines for itself, but refuses an empty one.
-func ParseTreeHead(text string) (h TreeHead, err error) {
+func parseTreeHead(text string) (h TreeHead, err error) {
 	lines := strings.Split(text, "\n")
 	if len(lines) < 4 || lines[len(lines)-1] != "" {
 		return h, fmt.Errorf("checkpoint: %d lines, want origin, size and root", len(lines)-1)
@@ -263,7 +263,7 @@ func OpenCheckpoint(signed []byte, keys ...*NoteKey) (*Checkpoint, error) {
 		return nil, fmt.Errorf("%w: %w", ErrNote, err)
 	}
 	c := &Checkpoint{Text: n.Text}
-	if c.TreeHead, err = ParseTreeHead(n.Text); err != nil {
+	if c.TreeHead, err = parseTreeHead(n.Text); err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrNote, err)
 	}
 	for _, s := range n.Sigs {

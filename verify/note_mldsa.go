@@ -24,7 +24,7 @@ func (k *NoteKey) Cosigned(text string, at uint64) ([]byte, error) {
 	if k.kind != NoteByWitnessMLDSA {
 		return CosignedBytes(text, at), nil
 	}
-	head, err := ParseTreeHead(text)
+	head, err := parseTreeHead(text)
 	if err != nil {
 		return nil, err
 	}

@@ -9,30 +9,20 @@ import (
 
 // ProvenPosition is an entry that is committed, and with it everything before it.
 type ProvenPosition struct {
-	members *ProvenMembership
+	members *ProvenMembership // of the epoch that pos lies in
 	pos     juno.Pos
-	entry   juno.EntryHeader // the header of the entry at pos
-	nodes   []juno.NodeID    // the voters who signed the certificate
+	// nodes are the voters who signed the certificate: none for the entry of a recovery, which its
+	// genesis proves.
+	nodes []juno.NodeID
 }
 
 // Pos returns the position.
 func (p *ProvenPosition) Pos() juno.Pos { return p.pos }
 
-// Header returns the entry at the position, without its payload.
-func (p *ProvenPosition) Header() juno.EntryHeader { return p.entry }
-
-// Members returns the membership of the epoch that the position lies in.
-func (p *ProvenPosition) Members() *ProvenMembership { return p.members }
-
-// Attested returns the voters whose signatures are the proof: none for the entry of a recovery,
-// which its genesis proves. The caller must not change it.
-func (p *ProvenPosition) Attested() []juno.NodeID { return p.nodes }
-
 // Attestation is a commit certificate that passed every rule but the check of its signatures.
 type Attestation struct {
 	members     *ProvenMembership
 	certificate *juno.QuorumCertificate
-	entry       juno.EntryHeader
 }
 
 // Pos returns the position that the certificate is for.
@@ -60,7 +50,7 @@ func (m *Memberships) Attest(c *juno.QuorumCertificate, log juno.History) (*Atte
 	case r == nil:
 	case c.Pos == r.end.Pos && sameCertificate(c, r.end):
 		// The entry of a recovery has no votes: the genesis proves it.
-		return &Attestation{members: of, certificate: c, entry: c.Head}, nil
+		return &Attestation{members: of, certificate: c}, nil
 	case c.Term > r.end.Term: // rule: recovery-term
 		// The head of a recovery may be only prepared, and a later term may have abandoned it.
 		return nil, fmt.Errorf("%s certificate of term %s at %s: the ledger was recovered from "+
@@ -69,25 +59,25 @@ func (m *Memberships) Attest(c *juno.QuorumCertificate, log juno.History) (*Atte
 	if err := c.Check(of.config, log); err != nil { // rule: certificate
 		return nil, err
 	}
-	a := &Attestation{members: of, certificate: c, entry: c.Head}
+	entry := c.Head
 	if c.Detached {
 		err = checkHeaders(c)
 	} else {
 		// Check has accepted a certificate that is not detached, so there is a log.
-		a.entry, _ = log.HeaderAt(c.Pos.Index)
+		entry, _ = log.HeaderAt(c.Pos.Index)
 	}
 	// A Config entry ends its epoch. If the end of this epoch is proven, no other Config entry of
 	// the epoch can be committed.
 	if next := m.Of(of.config.Epoch + 1); err == nil && next != nil &&
-		a.entry.Type == juno.EntryConfig && c.Pos != next.begin { // rule: epoch-end-entry
+		entry.Type == juno.EntryConfig && c.Pos != next.begin { // rule: epoch-end-entry
 		err = fmt.Errorf("certificate at %s, which ends epoch %d: it ended at %s", c.Pos,
 			of.config.Epoch, next.begin)
 	}
-	if err == nil && a.entry.Time < of.time { // rule: position-time
+	if err == nil && entry.Time < of.time { // rule: position-time
 		err = fmt.Errorf("certificate at %s: the entry is of %s, its epoch began at %s", c.Pos,
-			a.entry.Time, of.time)
+			entry.Time, of.time)
 	}
-	return a, err
+	return &Attestation{members: of, certificate: c}, err
 }
 
 // checkHeaders applies CheckOrder to the entry headers of a detached certificate.
@@ -156,7 +146,7 @@ func proveEpoch(batch *juno.BatchVerifier, all []*Attestation, out []Outcome) {
 	opened := all[0].members.ring.OpenAllWith(batch, envelopes, 0)
 	for n, a := range all {
 		c := a.certificate
-		p := &ProvenPosition{members: a.members, pos: c.Pos, entry: a.entry}
+		p := &ProvenPosition{members: a.members, pos: c.Pos}
 		for i := range c.Votes {
 			if err := opened[i].By(c.Votes[i].Node); err != nil { // rule: vote-signature
 				out[n].Err = errors.Join(out[n].Err, fmt.Errorf(

@@ -50,7 +50,7 @@ type QueryReport struct {
 func QueryReceipt(r *juno.QueryReceipt, pinned juno.ClusterID) (*QueryReport, error) {
 	report, err := verifyQuery(r, pinned)
 	if err != nil {
-		return nil, fmt.Errorf("%w: %w", ErrReceipt, err)
+		return nil, fmt.Errorf("receipt: %w", err)
 	}
 	return report, nil
 }

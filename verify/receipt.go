@@ -98,10 +98,6 @@ func (r *Report) Problem() string {
 		"needs; the entry itself is proven", len(r.Answered), r.AnswerFaulty+1)
 }
 
-// ErrReceipt is wrapped by the errors of Receipt and QueryReceipt, and of their reports' methods
-// Known and Witness.
-var ErrReceipt = errors.New("receipt")
-
 // Receipt checks a receipt, offline, and reports what it proves. pinned is the hash of the ledger
 // that the caller expects, or Unpinned. The receipt of a command fails with ErrNotApplied unless it
 // proves that the command was applied. Receipt leaves the signatures on the witness checkpoint
@@ -114,7 +110,7 @@ func Receipt(r *juno.Receipt, pinned juno.ClusterID) (*Report, error) {
 		return nil, err
 	}
 	if err := report.RequireApplied(); err != nil {
-		return nil, fmt.Errorf("%w: %w; verify.ReceiptAnyResult accepts that", ErrReceipt, err)
+		return nil, fmt.Errorf("receipt: %w; verify.ReceiptAnyResult accepts that", err)
 	}
 	return report, nil
 }
@@ -126,7 +122,7 @@ func Receipt(r *juno.Receipt, pinned juno.ClusterID) (*Report, error) {
 func ReceiptAnyResult(r *juno.Receipt, pinned juno.ClusterID) (*Report, error) {
 	report, err := verifyReceipt(r, pinned)
 	if err != nil {
-		return nil, fmt.Errorf("%w: %w", ErrReceipt, err)
+		return nil, fmt.Errorf("receipt: %w", err)
 	}
 	return report, nil
 }
@@ -143,10 +139,10 @@ func verifyReceipt(r *juno.Receipt, pinned juno.ClusterID) (*Report, error) {
 	if err != nil {
 		return nil, err
 	}
-	of := at.Members().Config()
+	of := at.members.Config()
 	report := &Report{
 		Cluster: m.Cluster(), Pinned: m.Pinned(), Term: r.Entry.Term, Time: r.Entry.Time,
-		Type: r.Entry.Type, Certified: at.Pos(), Attested: at.Attested(),
+		Type: r.Entry.Type, Certified: at.Pos(), Attested: at.nodes,
 		Epoch: of.Epoch, Voters: len(of.Voters), Faulty: of.Faulty(), Recoveries: m.Recoveries(),
 		entry: provenEntry{
 			members: m, index: r.Entry.Index, term: r.Entry.Term, committedIn: r.Certificate.Term,
@@ -532,12 +528,12 @@ func (w *Witnesses) seen(
 	p *juno.WitnessProof, ledger juno.ClusterID, entry juno.Index,
 ) ([]Seen, error) {
 	if p == nil { // rule: witness-none
-		return nil, fmt.Errorf("%w: %w: the receipt says nothing of witnesses; take a new one "+
-			"when they have seen entry %d", ErrReceipt, ErrWitnesses, entry)
+		return nil, fmt.Errorf("receipt: %w: the receipt says nothing of witnesses; take a new "+
+			"one when they have seen entry %d", ErrWitnesses, entry)
 	}
 	t, err := w.Tree(p.Checkpoint, ledger)
 	if err != nil {
-		return nil, fmt.Errorf("%w: %w", ErrReceipt, err)
+		return nil, fmt.Errorf("receipt: %w", err)
 	}
 	return t.By(), nil
 }

@@ -73,7 +73,7 @@ func (m *Memberships) State(s *StateClaim) (*ProvenState, error) {
 				k.StateRoot.Short(), k.Pos(), s.Hash.Short(), s.Pos)
 	}
 	proven, err := m.Checkpoint(k)
-	if errors.Is(err, ErrNoMembership) {
+	if errors.Is(err, errNoMembership) {
 		return nil, &ClaimError{
 			What: "the state at " + s.Pos.String(), By: s.Node,
 			Want: fmt.Sprintf("a proof of who voted in epoch %d, the epoch of its certificate",
@@ -164,12 +164,4 @@ func (m *Memberships) bySingleVoter(s *StateClaim) (*ProvenState, error) {
 func (m *Memberships) signedByMember(s *StateClaim) bool {
 	ring, err := m.NodeKeys()
 	return err == nil && ring.OpenAll([]juno.Envelope{s.Envelope}, 0)[0].By(s.Node) == nil
-}
-
-// Replayed returns the state with the given hash, which the caller has computed by executing
-// exactly the entries after s up to the position to.
-func (s *ProvenState) Replayed(to *ProvenPosition, hash juno.Hash) *ProvenState {
-	return &ProvenState{
-		pos: to.pos, hash: hash, how: fmt.Sprintf("replay from %s (%s)", s.pos, s.how),
-	}
 }

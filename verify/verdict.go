@@ -232,7 +232,7 @@ func (v *Verdict) Record() VerdictRecord {
 	// A certificate also proves the entries before its own, but says nothing about a later head,
 	// which the base state proves.
 	if v.Proven != nil && v.Proven.Pos().Index >= v.Head().Index {
-		r.Attested = names(v.Proven.Attested())
+		r.Attested = names(v.Proven.nodes)
 	}
 	return r
 }

@@ -59,7 +59,7 @@ func TestFollowedLedgerIsReplaced(t *testing.T) {
 	}
 	create(path)
 	write("CreateAccount a")
-	_, _, err := datadir.Backup(path, old)
+	_, _, err := datadir.Backup(path, old, datadir.BackupOptions{})
 	must(err)
 	write("CreateAccount b")
 	c := cli.Console{Out: io.Discard, Err: io.Discard}

@@ -333,7 +333,7 @@ func TestFork(t *testing.T) {
 	b, to := openBooks(t), storeOf(t, vfs.NewMem())
 	b.pay(2)
 	old := filepath.Join(t.TempDir(), "old")
-	if _, _, err := datadir.Backup(b.Directory().Path, old); err != nil {
+	if _, _, err := datadir.Backup(b.Directory().Path, old, datadir.BackupOptions{}); err != nil {
 		t.Fatal(err)
 	}
 	b.pay(3)

@@ -14,7 +14,7 @@ func TestABackupReportsItsProgress(t *testing.T) {
 	must(t, l, "operator", `Group { Open "a" floor none; Open "b" }`,
 		`Post memo "`+memo+`" debit "a" 1 XXX, credit "b" 1 XXX`)
 	var copied int64
-	d, last, err := datadir.BackupWith(path, filepath.Join(t.TempDir(), "copy"),
+	d, last, err := datadir.Backup(path, filepath.Join(t.TempDir(), "copy"),
 		datadir.BackupOptions{Progress: func(bytes int64) { copied = bytes }})
 	if err != nil || last != l.Head().Index {
 		t.Fatalf("copied up to entry %d, %v", last, err)

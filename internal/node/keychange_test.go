@@ -80,7 +80,7 @@ func testDrawnKeysOutliveTheNode(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	key, fresh, err := dir.DrawKey("client2")
+	key, fresh, err := dir.DrawKey("client2", "client2")
 	if err != nil || !fresh {
 		t.Fatalf("draw a key: fresh %v, %v", fresh, err)
 	}

@@ -70,7 +70,7 @@ func TestRootKeepsTheOwner(t *testing.T) {
 
 	// A new directory is its creator's: the keys do not go to whoever owns its parent.
 	backup := filepath.Join(home, "backup")
-	if _, _, err := datadir.Backup(path, backup); err != nil {
+	if _, _, err := datadir.Backup(path, backup, datadir.BackupOptions{}); err != nil {
 		t.Fatal(err)
 	}
 	wantOwner(t, backup, 0, uint32(os.Getegid()))

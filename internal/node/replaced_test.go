@@ -25,7 +25,7 @@ func TestRestoreUnderARunningLedger(t *testing.T) {
 	l := open(t, path)
 	must(t, l, "operator", "CreateAccount a")
 	backup := filepath.Join(t.TempDir(), "monday")
-	if _, _, err := datadir.Backup(path, backup); err != nil {
+	if _, _, err := datadir.Backup(path, backup, datadir.BackupOptions{}); err != nil {
 		t.Fatal(err)
 	}
 	resumeCopy(t, backup) // now it has a state, too

@@ -199,7 +199,7 @@ func (d *directory) begin() (err error) {
 	if d.options.HashOnly {
 		return d.newest(r)
 	}
-	d.states, err = NewStates(d.members, r)
+	d.states, err = newStates(d.members, r)
 	return err
 }
 

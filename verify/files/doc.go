@@ -1,13 +1,35 @@
-// Package files verifies a ledger's directory, an export or a snapshot. It reads the files, and
-// passes their contents to package verify, which alone decides what they prove, and to db/audit,
-// which replays the log. In the source, read options.go and directory.go first.
+// Package files verifies a ledger's directory, an export or a snapshot. It needs no key, no running
+// node, and no trust in whoever kept the files.
 //
 // This package is for applications (docs/develop/GO.md#go-packages).
 //
+// # Names for applications
+//
+// [Directory], [Export] and [Snapshot] each return a [verify.Verdict], which has a finding for each
+// check. [Options.Pinned] is the ledger's cluster id, from a source that you trust. Damaged or
+// forged files give a verdict that is not verified, so check both results:
+//
+//	verdict, err := files.Directory(ctx, "books", files.Options{Pinned: clusterID})
+//	if err != nil {
+//		return err // The files could not be checked, or belong to another ledger.
+//	}
+//	if !verdict.Verified() {
+//		return errors.New(verdict.Problem())
+//	}
+//
+// # Names for Juno's own packages
+//
+// The remaining names let a node check what it imports or recovers, and may change in any release.
+// An [ExportAudit] checks an export while its caller reads it, an [Attachment] is the snapshot in
+// an export, and [States] proves the states of snapshots.
+//
+// This package reads the files, and passes their contents to package verify, which alone decides
+// what they prove, and to db/audit, which replays the log. In the source, read options.go and
+// directory.go first.
+//
 // # Concepts
 //
-// [Directory], [Export] and [Snapshot] each return a verify.Verdict, which has a finding for each
-// check. All three begin with the genesis in the files, and prove every membership from there,
+// Every verification begins with the genesis in the files, and proves every membership from there,
 // whatever else is checked or skipped.
 //
 // The base is the state from which the log is replayed. It is the genesis if the log begins with

@@ -36,9 +36,9 @@ type States struct {
 	checkpoints map[juno.Index]*juno.CheckpointCertificate
 }
 
-// NewStates returns a States for the snapshots that belong to a log, whose checkpoint certificates
+// newStates returns a States for the snapshots that belong to a log, whose checkpoint certificates
 // it reads. m holds the proven memberships.
-func NewStates(m *verify.Memberships, log interface {
+func newStates(m *verify.Memberships, log interface {
 	Records(kind juno.RecordKind, lo, hi juno.Index) iter.Seq2[juno.Record, error]
 },
 ) (*States, error) {
@@ -54,7 +54,8 @@ func NewStates(m *verify.Memberships, log interface {
 	return s, nil
 }
 
-// StatesOf is like NewStates, but takes the checkpoint certificates directly.
+// StatesOf returns a States for snapshots with the given checkpoint certificates. m holds the
+// proven memberships.
 func StatesOf(m *verify.Memberships, all []*juno.CheckpointCertificate) *States {
 	s := &States{m, make(map[juno.Index]*juno.CheckpointCertificate)}
 	for _, k := range all {

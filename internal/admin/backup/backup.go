@@ -41,7 +41,7 @@ func Run(
 	}
 	for attempt := 1; ; attempt++ {
 		r := &run{ctx: ctx, source: source, warn: warn}
-		d, last, err = datadir.BackupWith(from, to,
+		d, last, err = datadir.Backup(from, to,
 			datadir.BackupOptions{Progress: progress, BeforeLog: r.takeState, AfterLog: r.finish})
 		if !errors.Is(err, errOvertaken) || attempt == attemptsMax {
 			return d, last, err

@@ -22,7 +22,7 @@ func TestTheArchiveSuppliesWhatABackupHasDropped(t *testing.T) {
 	b = openBooks(t, shortened)
 	b.pay(2)
 	// The backup has no state, like those of earlier releases.
-	backup, _, err := datadir.BackupWith(b.path, t.TempDir(), datadir.BackupOptions{
+	backup, _, err := datadir.Backup(b.path, t.TempDir(), datadir.BackupOptions{
 		AfterLog: func(*datadir.Directory, juno.Index) error { return nil },
 	})
 	end := must(b.Head().Pos, err)

@@ -24,7 +24,7 @@ func restoreWarning(t *testing.T, path string, sources ...string) (r Result, war
 }
 
 func (b *books) backup() *datadir.Directory {
-	dir, _, err := datadir.Backup(b.path, b.t.TempDir())
+	dir, _, err := datadir.Backup(b.path, b.t.TempDir(), datadir.BackupOptions{})
 	return must(dir, err)
 }
 

@@ -213,7 +213,7 @@ func TestFork(t *testing.T) {
 	b, to := openBooks(t), storeOf(t, vfs.NewMem())
 	b.pay(2)
 	old := filepath.Join(t.TempDir(), "old")
-	if _, _, err := datadir.Backup(b.dir.Path, old); err != nil {
+	if _, _, err := datadir.Backup(b.dir.Path, old, datadir.BackupOptions{}); err != nil {
 		t.Fatal(err)
 	}
 	b.pay(3)

@@ -43,7 +43,7 @@ func overdueLedger(t *testing.T, more ...string) (path, backup string) {
 		`Post ref "h" pending for 6 seconds debit "a" 40 XXX, credit "b" 40 XXX`,
 	}, more...), juno.Single, nil)
 	mustSucceed(t, err)
-	_, _, err = datadir.Backup(path, backup)
+	_, _, err = datadir.Backup(path, backup, datadir.BackupOptions{})
 	mustSucceed(t, err)
 	mustSucceed(t, l.Close())
 	return path, backup

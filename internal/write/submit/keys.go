@@ -307,7 +307,7 @@ func (k *Keys) introduce(ctx context.Context, op juno.KeyOp, file string) (juno.
 	name := op.Subject
 	// Either function stores the next key. fresh says that this call has stored it, so no earlier
 	// call can have submitted it.
-	prepare, from := k.Dir.DrawKeyFor, k.Name
+	prepare, from := k.Dir.DrawKey, k.Name
 	if file != "" {
 		prepare, from = k.Dir.StageKey, file
 	}

@@ -106,7 +106,7 @@ func TestRotationOfASharedKey(t *testing.T) {
 		s.join(elsewhere, keyOfShop(s.paths[0]))
 		dir, err := datadir.Open(elsewhere)
 		r.check(err)
-		key, _, err := dir.DrawKeyFor("shop", "shop")
+		key, _, err := dir.DrawKey("shop", "shop")
 		r.check(err)
 		r.check(dir.AdoptKey("shop"))
 		for _, path := range []string{s.paths[0], s.paths[1], s.cluster.Paths[0]} {

@@ -158,7 +158,7 @@ func (s *site) makeStandby() {
 		return
 	}
 	s.Log("backup")
-	_, _, err := datadir.Backup(s.primary.Paths[0], s.standby)
+	_, _, err := datadir.Backup(s.primary.Paths[0], s.standby, datadir.BackupOptions{})
 	s.check(err)
 	s.wantCopied(s.paid, s.paid)
 }
