@@ -54,7 +54,7 @@
 //
 // If a command has no outcome by its deadline, its outcome is unknown: it may be in the log, or get
 // there later. The outcome includes its request number. [Client.Ask] finds out later what became of
-// the command, and [Client.SubmitAt] with the same number and text sends it again. Neither executes
+// the command, and SubmitAt with the same number and text sends it again. Neither executes
 // it twice.
 //
 // Any number of programs can act for one client; numbers.go explains how they get their request

@@ -15,7 +15,6 @@ import (
 	"juno/internal/command/cost"
 	"juno/internal/keys/signing"
 	"juno/internal/write/submit"
-	"juno/internal/write/typed"
 )
 
 const (
@@ -31,26 +30,6 @@ const (
 	// voters are not that far apart, unless a caller has chosen a number that far ahead.
 	requestsAhead = 1 << 32
 )
-
-// Submit signs command texts, sends them, and waits for their outcomes. The error is nil only if
-// all were applied, and a *juno.RefusalError if the ledger refused one. If the error wraps
-// juno.ErrUnknown, some commands may have been applied, and the outcomes say which. After any other
-// error, none was.
-func (c *Client) Submit(
-	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
-) ([]juno.Outcome, error) {
-	outcomes, err := c.SubmitEach(ctx, texts, mode, progress)
-	return outcomes, cmp.Or(err, typed.Unapplied(outcomes, mode))
-}
-
-// SubmitAt is like Submit, but uses the request numbers from first on, as SubmitEachAt does.
-func (c *Client) SubmitAt(
-	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
-	progress juno.Progress,
-) ([]juno.Outcome, error) {
-	outcomes, err := c.SubmitEachAt(ctx, first, texts, mode, progress)
-	return outcomes, cmp.Or(err, typed.Unapplied(outcomes, mode))
-}
 
 // SubmitEach is like Submit, but returns an error only if nothing was sent: check Err and Result of
 // each outcome. It returns one outcome for each text, in the same order, even if ctx ends first.

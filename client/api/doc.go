@@ -1,5 +1,6 @@
-// Package api has the arguments and results that the clients of packages client and embedded share
-// for batches, dry runs, cosigned commands, deals and lists.
+// Package api has what the clients of packages client and embedded share. [Methods] describes their
+// writes and reads. The other types are the arguments and results of batches, dry runs, cosigned
+// commands, deals and lists.
 //
 // This package is for applications (docs/develop/GO.md#go-packages).
 //

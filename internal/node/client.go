@@ -1,7 +1,6 @@
 package node
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,11 +8,13 @@ import (
 	"sync"
 
 	"juno"
+	"juno/client/api"
 	"juno/cluster"
 	"juno/datadir"
 	"juno/internal/command/calltag"
 	"juno/internal/command/replay"
 	"juno/internal/keys/signing"
+	"juno/internal/write/service"
 	"juno/internal/write/submit"
 	"juno/internal/write/typed"
 )
@@ -25,6 +26,8 @@ const inFlightMax = 8192
 // Client signs, numbers and submits the commands of one client of the ledger. It is safe for
 // concurrent use. The commands of concurrent calls are numbered in no particular order.
 type Client struct {
+	api.Methods
+
 	ledger *Ledger
 	name   string
 	// reserved hands out request numbers that no other program on this directory gets.
@@ -108,22 +111,36 @@ func (l *Ledger) clientOf(name string, key juno.PrivateKey) *Client {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.clients[name] == nil {
-		l.clients[name] = &Client{
-			ledger: l, name: name, key: key, reserved: l.dir.Reservations(name),
-			session: rand.Uint64(),
-		}
+		l.clients[name] = l.newClient(name, key, nil)
 	}
 	return l.clients[name]
+}
+
+// newClient returns a Client that submits to the ledger's node, or to elsewhere if that is not nil.
+func (l *Ledger) newClient(name string, key juno.PrivateKey, elsewhere submitter) *Client {
+	c := &Client{
+		ledger: l, name: name, key: key, reserved: l.dir.Reservations(name),
+		session: rand.Uint64(), elsewhere: elsewhere,
+	}
+	c.Methods = &service.Methods{
+		Sender: c, Query: l.Query, Rules: &c.rules, Cluster: l.cluster, Genesis: l.dir.Genesis,
+		SubmitEachAt: c.SubmitEachAt, CurrentKey: c.storedKey,
+		SkipNumber: func(_ context.Context, failed juno.RequestID) { c.skip(failed) },
+	}
+	return c
 }
 
 // Name returns the name of the client.
 func (c *Client) Name() string { return c.name }
 
 // KeyID returns the id of the key with which the client signs.
-func (c *Client) KeyID() juno.KeyID {
+func (c *Client) KeyID() juno.KeyID { return c.storedKey().Public().ID() }
+
+// storedKey returns the client's key. Unlike currentKey, it does not look for a newer one.
+func (c *Client) storedKey() juno.PrivateKey {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.key.Public().ID()
+	return c.key
 }
 
 // numbers implements submit.Numbers. It returns the first of n request numbers, and the key to sign
@@ -229,26 +246,6 @@ func (c *Client) used(end juno.RequestID) {
 	c.next = max(c.next, end)
 }
 
-// Submit signs command texts, sends them, and waits for their outcomes. The error is nil only if
-// all were applied, and a *juno.RefusalError if the ledger refused one. If the error wraps
-// juno.ErrUnknown, some commands may have been applied, and the outcomes say which. After any other
-// error, none was.
-func (c *Client) Submit(
-	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
-) ([]juno.Outcome, error) {
-	outcomes, err := c.SubmitEach(ctx, texts, mode, progress)
-	return outcomes, cmp.Or(err, typed.Unapplied(outcomes, mode))
-}
-
-// SubmitAt is like Submit, but uses the request numbers from first on, as SubmitEachAt does.
-func (c *Client) SubmitAt(
-	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
-	progress juno.Progress,
-) ([]juno.Outcome, error) {
-	outcomes, err := c.SubmitEachAt(ctx, first, texts, mode, progress)
-	return outcomes, cmp.Or(err, typed.Unapplied(outcomes, mode))
-}
-
 // SubmitEach is like Submit, but returns an error only if nothing was sent: check Err and Result of
 // each outcome. It returns one outcome for each text, in the same order, even if ctx ends first.
 func (c *Client) SubmitEach(
@@ -326,7 +323,7 @@ func (c *Client) submit(
 	if err != nil {
 		return nil, err
 	}
-	if err := c.rules.RequireFor(ctx, c.queryTyped, texts...); err != nil {
+	if err := c.rules.RequireFor(ctx, c.ledger.Query, texts...); err != nil {
 		return nil, err
 	}
 	if progress == nil {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"math/rand/v2"
 	"sync/atomic"
 
 	"juno"
@@ -85,10 +84,7 @@ func (i internals) OverdueRemedy() string {
 
 // Client returns a client of a reader, which submits to the directory's node in another process.
 func (i internals) Client(name string, key juno.PrivateKey, to submitter) *Client {
-	return &Client{
-		ledger: i.l, name: name, key: key, reserved: i.l.dir.Reservations(name),
-		session: rand.Uint64(), elsewhere: to,
-	}
+	return i.l.newClient(name, key, to)
 }
 
 // submitter is the part of a Node that a client needs. It is safe for concurrent use.

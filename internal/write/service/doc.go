@@ -1,6 +1,6 @@
-// Package service implements the methods that take or return the types of package client/api, once
-// for the clients of packages client and embedded: batches of any commands, cosigned commands,
-// deals, dry runs, and the lists of an account.
+// Package service implements api.Methods, once for the clients of packages client and embedded. It
+// has the code for batches of any commands, cosigned commands, deals, dry runs, and the lists of an
+// account, and leaves single journal commands and the other reads to package typed.
 //
 // Every command has a request number, under which the ledger executes at most one command of its
 // sender. A cosigner is a signer other than the sender. A trial executes a command on the newest
@@ -16,5 +16,5 @@
 // The package keeps no state. A batch is checked whole before any of it is sent, and all pages of a
 // list are read at one log index. Numbering and resending are left to the [Sender], except that
 // this package signs a cosigned command again if its number proves unusable (cosign.go). Read
-// write.go first.
+// methods.go first, and then write.go.
 package service

@@ -1,0 +1,23 @@
+package client
+
+import (
+	"context"
+
+	"juno"
+	"juno/client/api"
+	"juno/internal/write/service"
+)
+
+// newMethods returns the value of c.Methods.
+func (c *Client) newMethods() api.Methods {
+	return &service.Methods{
+		Sender: c, Query: c.queryTyped, Rules: &c.rules, Cluster: c.cfg.Cluster,
+		Genesis: c.cfg.Genesis, SubmitEachAt: c.SubmitEachAt, SkipNumber: c.skip,
+		CurrentKey: func() juno.PrivateKey { return c.credential.Load().key },
+	}
+}
+
+// queryTyped runs the queries that helper packages such as typed make, with consistency Quorum.
+func (c *Client) queryTyped(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	return c.Query(ctx, q, Quorum)
+}
