@@ -9,10 +9,10 @@ import (
 	"strings"
 	"time"
 
-	"juno"
-	"juno/embedded/scratch"
 	"juno/internal/cli"
 	"juno/internal/command/journal"
+	"juno/internal/node"
+	"juno/internal/node/templedger"
 	"juno/internal/serve"
 	"juno/internal/serve/backend"
 	"juno/internal/serve/service"
@@ -24,16 +24,19 @@ import (
 func gatewayToScratch(
 	ctx context.Context, c cli.Console, clients []string, o serve.Options,
 ) (err error) {
-	ledger, err := scratch.Start(clients...)
+	open := func(t *templedger.Control) (*node.Ledger, error) {
+		return node.Open(t.Path, node.Options{Clock: t.Clock, Lookup: t.Lookup})
+	}
+	ledger, control, err := templedger.Start(clients, open)
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, ledger.Close()) }()
-	defer service.Share(o.Log, ledger.Ledger)()
-	node := backend.NewNode(backendOptions(c), ledger.Ledger, ledger.Report)
-	defer node.Disconnect()
+	defer func() { err = errors.Join(err, control.Close()) }()
+	defer service.Share(o.Log, ledger)()
+	local := backend.NewNode(backendOptions(c), ledger, ledger.Report)
+	defer local.Disconnect()
 	o.GenerateToken = true
-	ports, err := serve.Start(node, o)
+	ports, err := serve.Start(local, o)
 	if err != nil {
 		return err
 	}
@@ -48,7 +51,7 @@ func gatewayToScratch(
 	defer cancel()
 	ended := make(chan error, 2)
 	go func() { ended <- ports.Wait(ctx) }()
-	go func() { ended <- advanceOnInput(ctx, c, ledger, reply) }()
+	go func() { ended <- advanceOnInput(ctx, c, control, reply) }()
 	err = <-ended
 	return errors.Join(err, ports.Close())
 }
@@ -56,11 +59,11 @@ func gatewayToScratch(
 // advanceOnInput advances the ledger's clock for each line of input, such as "advance 7 days". It
 // prints reply as JSON with the ledger's time, once at the start and again after each line.
 func advanceOnInput(
-	ctx context.Context, c cli.Console, ledger *scratch.Ledger, reply map[string]string,
+	ctx context.Context, c cli.Console, control *templedger.Control, reply map[string]string,
 ) error {
 	lines := bufio.NewScanner(c.In)
 	for {
-		reply["time"] = juno.Millis(ledger.Now().UnixMilli()).String()
+		reply["time"] = control.Clock().String()
 		if err := json.NewEncoder(c.Out).Encode(reply); err != nil {
 			return err
 		}
@@ -72,7 +75,7 @@ func advanceOnInput(
 		if !found || err != nil {
 			return fmt.Errorf("input %.80q: want a line such as: advance 7 days", lines.Text())
 		}
-		if err := ledger.Advance(ctx, time.Duration(millis)*time.Millisecond); err != nil {
+		if err := control.Advance(ctx, time.Duration(millis)*time.Millisecond); err != nil {
 			return err
 		}
 	}

@@ -1,4 +1,4 @@
-package scratch_test
+package scratch
 
 import (
 	"errors"
@@ -10,7 +10,6 @@ import (
 
 	"juno"
 	"juno/client/api"
-	"juno/embedded/scratch"
 )
 
 func TestAdvance(t *testing.T) {
@@ -20,7 +19,7 @@ func TestAdvance(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	ledger, err := scratch.Start("bank")
+	ledger, err := Start("bank")
 	check(err)
 	defer ledger.Close()
 	bank, err := ledger.Client("bank")
@@ -51,7 +50,7 @@ func TestAdvance(t *testing.T) {
 		t.Errorf("the clock went from %s to %s, want a week", began, ledger.Now())
 	}
 	check(ledger.Close())
-	if _, err := os.Stat(ledger.Directory().Path); !errors.Is(err, fs.ErrNotExist) {
+	if _, err := os.Stat(ledger.control.Path); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("the directory after Close: %v", err)
 	}
 }

@@ -1,17 +1,14 @@
-// Package node runs a whole Juno ledger in one process and one directory, without a server.
+// Package node connects the log (wal), the state (db), consensus (cluster) and snapshots into one
+// running node of a ledger. Every program that opens a ledger's directory does so through this
+// package: juno server adds the network (package server), the shell and the gateway reach it
+// through package backend, and package embedded gives applications a small part of it. A ledger of
+// one node is a cluster of one voter, with the same consensus core, log and execution as a larger
+// cluster.
 //
-//	dir, err := datadir.Create("books", datadir.Options{Open: true})
-//	ledger, err := embedded.Open("books", embedded.Options{})
-//	defer ledger.Close()
-//	client, err := ledger.Client("operator")
-//	outcome, err := client.Post(ctx, juno.JournalEntry{Reference: "order-17", Postings: postings})
-//	rows, err := ledger.Query(ctx, juno.Query{Text: "SELECT * FROM accounts AS OF 12"})
-//
-// The package connects the log (wal), the state (db), consensus (cluster) and snapshots. So a
-// program that embeds Juno runs the same code as the juno command: a cluster of one voter, with the
-// same consensus core, log and execution as a larger cluster.
-//
-// This package is for applications (docs/develop/GO.md#go-packages).
+// A change here reaches applications only if package embedded passes it on. The comments of that
+// package state what applications rely on, above all that an acknowledged command is on disk and
+// synced, and that a repeated request number executes nothing twice. This package must keep those
+// guarantees. It opens no connections to other nodes, and has no rules of bookkeeping or consensus.
 //
 // # Concepts
 //
@@ -39,26 +36,12 @@
 //
 //	lines := cluster.NewSwitch()
 //	dirs, err := datadir.CreateCluster(places, datadir.Options{})
-//	ledger, err := embedded.Open(places[0].Path, embedded.Options{Transport: lines.Connect})
+//	ledger, err := node.Open(places[0].Path, node.Options{Transport: lines.Connect})
 //
 // Every healthy node answers queries and accepts commands. If a node stops, the others continue as
 // long as a quorum is left. Draft, Propose, Halt and similar functions change members, keys and
 // mode with the signatures of administrators. datadir.PrepareNode makes the directory of a node
 // that joins, or that replaces one whose disk was lost.
-//
-// # Guarantees
-//
-// An acknowledged command is on disk and synced: killing the process, a crash of the machine or a
-// full disk loses nothing that was acknowledged. The outcome of a command that was not acknowledged
-// is unknown. Submitting it again with the same request number executes nothing twice, and normally
-// returns the first result if there is one; [Client.SubmitEachAt] has the exceptions.
-//
-// # What it does not do
-//
-// A ledger of one voter detects damage to its log and its state, and proves its history to others
-// by its own signature. It cannot protect against the holder of that signing key; that takes more
-// voters. Without an archive, it does not notice if its whole directory is replaced by an older
-// one.
 //
 // # The source
 //
