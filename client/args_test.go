@@ -78,7 +78,7 @@ func TestQueryArgsChanged(t *testing.T) {
 				if name == "more" {
 					return // it refuses that itself
 				}
-				wantEvidence(t, c, 1, BadSignature)
+				wantEvidence(t, c, 1, badSignature)
 			})
 		})
 	}

@@ -32,7 +32,7 @@ func (c *Client) ask(ctx context.Context, l *link, r rpc.Request) (rpc.Response,
 		c.cancel(l, number)
 		return nil, ctx.Err()
 	case <-c.stop.Done():
-		return nil, ErrClosed
+		return nil, errClosed
 	}
 }
 

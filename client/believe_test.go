@@ -60,7 +60,7 @@ func TestBelieve(t *testing.T) {
 			if settled(wait) {
 				t.Error("one connection speaks for two nodes")
 			}
-			wantEvidence(t, c, 3, BadSignature)
+			wantEvidence(t, c, 3, badSignature)
 		})
 	})
 	t.Run("asked for something else", func(t *testing.T) {
@@ -85,7 +85,7 @@ func TestBelieve(t *testing.T) {
 			if settled(wait) {
 				t.Error("one node is two")
 			}
-			wantEvidence(t, c, 3, TwoAnswers)
+			wantEvidence(t, c, 3, twoAnswers)
 		})
 	})
 	t.Run("before the epoch", func(t *testing.T) {
@@ -204,8 +204,8 @@ func TestReading(t *testing.T) {
 				t.Errorf("%s: %v", name, err)
 			}
 		}
-		wantEvidence(t, c, 3, BadRows)
-		wantEvidence(t, c, 3, BadSignature)
+		wantEvidence(t, c, 3, badRows)
+		wantEvidence(t, c, 3, badSignature)
 	})
 }
 

@@ -11,7 +11,7 @@ import (
 )
 
 // mute takes frames and never answers.
-type mute struct{ Conn }
+type mute struct{ nodeConn }
 
 func (mute) Send([]byte) bool { return true }
 

@@ -16,8 +16,8 @@ type Node struct {
 	Key     juno.PublicKey
 }
 
-// Conn is a connection to one node. It reconnects by itself when it breaks.
-type Conn interface {
+// nodeConn is a connection to one node. It reconnects by itself when it breaks.
+type nodeConn interface {
 	// Send hands over a frame, which must not change afterwards, and reports whether it is on its
 	// way. It does not block.
 	Send(frame []byte) bool
@@ -25,17 +25,19 @@ type Conn interface {
 	Close()
 }
 
-// Dial connects to a node. It does not wait for the node, and calls neither callback from the
+// dialFunc connects to a node. It does not wait for the node, and calls neither callback from the
 // caller's goroutine.
 //
 // receive is called with every incoming frame, in order, from one goroutine at a time, and owns the
 // frame. changed is called from any goroutine: with nil when the connection is up, and otherwise
-// with the reason. The client treats a reason that wraps ErrNotAdmitted or ErrWrongKey as a refusal
-// rather than an outage.
-type Dial func(node Node, receive func(frame []byte), changed func(problem error)) (Conn, error)
+// with the reason. The client treats a reason that wraps ErrNotAdmitted or wire.ErrWrongKey as a
+// refusal rather than an outage.
+type dialFunc func(
+	node Node, receive func(frame []byte), changed func(problem error),
+) (nodeConn, error)
 
-// Config configures a Client for Open.
-type Config struct {
+// clientConfig configures a Client for openClient.
+type clientConfig struct {
 	// Cluster is the ledger's id. It is the only value that the client has to trust; everything
 	// else is verified against it.
 	Cluster juno.ClusterID
@@ -55,16 +57,13 @@ type Config struct {
 	// Key signs commands; the nodes know the client by it.
 	Key juno.PrivateKey
 	// Dial connects to nodes.
-	Dial Dial
+	Dial dialFunc
 	// KeyPending, if not nil, reports whether a new key was generated for the client, which may be
 	// in force by now. Await then does not wait for nodes that refuse the present key.
 	KeyPending func() bool
-	// OnEvidence, if not nil, is called from any goroutine for each misbehaviour that the client
-	// detects. It must not block.
+	// OnEvidence and OnChange are as in Options.
 	OnEvidence func(Evidence)
-	// OnChange, if not nil, is called with nil when the connection to a node is up, and with the
-	// reason when it is not. It is called from any goroutine, and must return soon.
-	OnChange func(node juno.NodeID, problem error)
+	OnChange   func(node juno.NodeID, problem error)
 	// Timeout is how long the client waits for a command if the context has no deadline; 0 means
 	// DefaultTimeout. In a submission of many commands, it applies to each next outcome. A large
 	// atomic batch can extend the wait.
@@ -81,10 +80,11 @@ type Config struct {
 	Session uint64
 }
 
-// DefaultTimeout is the default of Config.Timeout. It allows for a few changes of leader.
+// DefaultTimeout is how long the client waits for a command if the context has no deadline. It
+// allows for a few changes of leader.
 const DefaultTimeout = 30 * time.Second
 
-func (c *Config) check() error {
+func (c *clientConfig) check() error {
 	switch {
 	case c.Genesis != nil && c.Genesis.ID() != c.Cluster:
 		return fmt.Errorf("the genesis is of ledger %s, want %s", c.Genesis.ID(), c.Cluster)
@@ -96,11 +96,8 @@ func (c *Config) check() error {
 	return nil
 }
 
-// Errors of outcomes and of calls.
-var (
-	// ErrNoQuorum means that too few nodes respond, or agree, for a trustworthy result. A call to a
-	// single node, such as ExportAfter, also returns it if that node is unreachable.
-	ErrNoQuorum = juno.ErrNoQuorum
-	// ErrClosed means that the client was closed.
-	ErrClosed = errors.New("the client is closed")
-)
+// ErrNoQuorum means that too few nodes respond, or agree, for a trustworthy result. A call to a
+// single node, such as ExportAfter, also returns it if that node is unreachable.
+var ErrNoQuorum = juno.ErrNoQuorum
+
+var errClosed = errors.New("the client is closed")

@@ -28,19 +28,17 @@ type Options struct {
 	Addresses map[juno.NodeID]string
 	// Software names this program to the nodes.
 	Software string
-	// OnEvidence may be nil; see Config.
+	// OnEvidence, if not nil, is called from any goroutine for each misbehaviour that the client
+	// detects. It must not block.
 	OnEvidence func(Evidence)
-	// OnChange may be nil; see Config.
+	// OnChange, if not nil, is called with nil when the connection to a node is up, and with the
+	// reason when it is not. It is called from any goroutine, and must return soon.
 	OnChange func(node juno.NodeID, problem error)
 }
 
 // ErrNotAdmitted is the state of the connection to a node that does not admit the client's key: the
 // key is not in the node's log yet, or has ended there.
 var ErrNotAdmitted = wire.ErrNotAdmitted
-
-// ErrWrongKey is the state of the connection to a node whose key differs from its key in the
-// membership that the client knows.
-var ErrWrongKey = wire.ErrWrongKey
 
 // Connect returns a client of the cluster that a directory belongs to, over the network, as soon as
 // the membership of the cluster is proven. It does not wait for the nodes: [Client.Await] does.
@@ -65,10 +63,10 @@ func Connect(ctx context.Context, path string, o Options) (*Client, error) {
 		dial = zmq.Dial
 	}
 	g := dir.Genesis
-	source := keySource{dir, name, func(key juno.PrivateKey) Dial {
+	source := keySource{dir, name, func(key juno.PrivateKey) dialFunc {
 		return dialer(dial, g.ID(), key, o.Software)
 	}}
-	cfg := Config{
+	cfg := clientConfig{
 		NumbersSpread: NumbersSpread,
 		Cluster:       g.ID(), Genesis: g, Key: key, OnEvidence: o.OnEvidence,
 		Dial: source.dialer(key), OnChange: o.OnChange,
@@ -87,7 +85,7 @@ func Connect(ctx context.Context, path string, o Options) (*Client, error) {
 	for id, address := range o.Addresses {
 		cfg.Nodes = append(cfg.Nodes, Node{ID: id, Address: address})
 	}
-	// The stored epoch changes are optional, and Open verifies them.
+	// The stored epoch changes are optional, and openClient verifies them.
 	cfg.Epochs, _ = dir.Epochs()
 	var noting sync.Mutex
 	cfg.OnEpochs = func(all []juno.EpochChange) {
@@ -95,7 +93,7 @@ func Connect(ctx context.Context, path string, o Options) (*Client, error) {
 		defer noting.Unlock()
 		_ = dir.NoteEpochs(all) // after a failure, the next run learns them again
 	}
-	c, err := Open(ctx, cfg)
+	c, err := openClient(ctx, cfg)
 	if err != nil {
 		return nil, fmt.Errorf("connect to the nodes of %s: %w", path, err)
 	}
@@ -119,12 +117,12 @@ func (o *Options) signer(dir *datadir.Directory) (string, juno.PrivateKey, error
 	return name, key, err
 }
 
-// dialer adapts the dial function of a transport to a Dial.
+// dialer adapts the dial function of a transport to a dialFunc.
 func dialer(
 	dial func(wire.DialConfig) (*wire.Conn, error), cluster juno.ClusterID, key juno.PrivateKey,
 	software string,
-) Dial {
-	return func(node Node, receive func([]byte), changed func(error)) (Conn, error) {
+) dialFunc {
+	return func(node Node, receive func([]byte), changed func(error)) (nodeConn, error) {
 		c, err := dial(wire.DialConfig{
 			Cluster: cluster, Address: node.Address, Server: node.Key, Key: key,
 			Software: software, Receive: receive, OnChange: changed,
@@ -140,5 +138,5 @@ func dialer(
 // conn is a connection as a Client sees it.
 type conn struct{ *wire.Conn }
 
-// Close implements Conn. Nothing can be done about an error: the connection is gone.
+// Close implements nodeConn. Nothing can be done about an error: the connection is gone.
 func (c conn) Close() { _ = c.Conn.Close() }

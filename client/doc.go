@@ -9,17 +9,16 @@
 //
 // [Connect] reads a clients' directory (package datadir), which `juno init --nodes` creates. The
 // directory holds the client's keys and the ledger's genesis, which identifies the ledger and lists
-// its first members. A lost directory can be rebuilt from the genesis and the keys. [Open] takes
-// the same information, and the transport, from the caller instead.
+// its first members. A lost directory can be rebuilt from the genesis and the keys.
+//
+// The writes and reads that a [Client] shares with an embedded ledger, such as Post and Balance,
+// are described at [api.Methods].
 //
 // [Keys] changes the keys of clients. [Client.ChangeMembers] and [Client.ChangeMode] submit a
 // change that administrators have signed, and wait until it is in force.
 //
-// This package is for applications (docs/develop/GO.md#go-packages).
-//
-// Read client.go first, which defines the terms of the source. Then read submit.go and pending.go
-// for commands, or read.go and quorum.go for queries. docs/GLOSSARY.md defines the terms of a
-// ledger.
+// This package is for applications (docs/develop/GO.md#go-packages). docs/GLOSSARY.md defines the
+// terms of a ledger.
 //
 // # What it trusts
 //
@@ -67,4 +66,9 @@
 // keys, the end of the numbers that were taken, and the proofs of the membership in the file
 // "epochs" of its directory, it keeps nothing on disk. A large query result may pass through a
 // temporary file.
+//
+// # The source
+//
+// Read client.go first, which defines the terms of the source. Then read submit.go and pending.go
+// for commands, or read.go and quorum.go for queries.
 package client

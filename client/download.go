@@ -54,7 +54,7 @@ func (c *Client) awaitChunk(ctx context.Context, k *call, place int) (*rpc.Chunk
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	case <-c.stop.Done():
-		return nil, ErrClosed
+		return nil, errClosed
 	}
 	if e, failed := r.(*rpc.Error); failed && e.Code == rpc.CodeQuery {
 		return nil, refusedDownload{e}

@@ -6,17 +6,17 @@ import (
 	"juno"
 )
 
-// Fault is a kind of misbehaviour.
+// Fault names a kind of misbehaviour, such as "bad signature".
 type Fault string
 
 // The faults that a client can find.
 const (
-	BadFrame      Fault = "bad frame"      // a frame that cannot be decoded
-	BadSignature  Fault = "bad signature"  // a wrong signature, or one in another's name
-	BadProof      Fault = "bad proof"      // an invalid membership or certificate
-	Contradiction Fault = "contradiction"  // a result that differs from what f+1 signed
-	TwoAnswers    Fault = "two answers"    // two different results for one command
-	BadRows       Fault = "different rows" // rows or a hash of rows that are wrong
+	badFrame      Fault = "bad frame"      // a frame that cannot be decoded
+	badSignature  Fault = "bad signature"  // a wrong signature, or one in another's name
+	badProof      Fault = "bad proof"      // an invalid membership or certificate
+	contradiction Fault = "contradiction"  // a result that differs from what f+1 signed
+	twoAnswers    Fault = "two answers"    // two different results for one command
+	badRows       Fault = "different rows" // rows or a hash of rows that are wrong
 )
 
 // Evidence records a node's misbehaviour, in most cases with the messages that show it. The cause
@@ -35,7 +35,7 @@ func (e Evidence) String() string { return fmt.Sprintf("%s: %s: %s", e.Node, e.F
 // evidenceMax bounds the stored evidence. The first pieces are kept, as they explain the most.
 const evidenceMax = 256
 
-// accuse stores a piece of evidence against a node, and passes it to Config.OnEvidence.
+// accuse stores a piece of evidence against a node, and passes it to Options.OnEvidence.
 func (c *Client) accuse(node juno.NodeID, f Fault, frames [][]byte, format string, args ...any) {
 	e := Evidence{Node: node, Fault: f, Text: fmt.Sprintf(format, args...), Frames: frames}
 	c.evidenceMu.Lock()

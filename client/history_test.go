@@ -61,7 +61,7 @@ func TestHistory(t *testing.T) {
 			if !porcupine.CheckOperations(adder, history) {
 				t.Errorf("seed %d: no machine has this history: %+v", seed, history)
 			}
-			wantEvidence(t, c, 2, Contradiction)
+			wantEvidence(t, c, 2, contradiction)
 		})
 	}
 }
@@ -114,8 +114,8 @@ func TestHistoryOfSharedReads(t *testing.T) {
 				n.delay, n.liesSQL, n.falseQC = 0, n.id == 2, n.id == 2
 			})
 		}
-		writer, reader := w.open(), w.open(func(cfg *Config) {
-			cfg.Dial = func(to Node, receive func([]byte), changed func(error)) (Conn, error) {
+		writer, reader := w.open(), w.open(func(cfg *clientConfig) {
+			cfg.Dial = func(to Node, receive func([]byte), changed func(error)) (nodeConn, error) {
 				late := w.cable(receive)
 				t.Cleanup(late.close)
 				return w.dial(to, func(f []byte) { late.send(f, 9*time.Millisecond) }, changed)

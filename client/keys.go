@@ -16,16 +16,10 @@ import (
 	"juno/internal/write/submit"
 )
 
-// KeyStep is a point during a change of keys at which the directory holds the new key, beside the
-// old one if there is one. Keys.OnStep is called at each.
+// KeyStep names a point during a change of keys at which the directory holds the new key, beside
+// the old one if there is one. At the first, the new key was not sent. At the second, it is in the
+// log, but not yet installed on disk. Keys.OnStep is called at each.
 type KeyStep string
-
-// The steps of a change that brings a new key.
-const (
-	KeyDrawn = KeyStep(submit.KeyDrawn) // the new key is on disk, and was not sent
-	// KeyAcknowledged says that the key is in the log, but not yet installed on disk.
-	KeyAcknowledged = KeyStep(submit.KeyAcknowledged)
-)
 
 // Keys changes the keys of a cluster's clients, on behalf of the client that signs. A new key is
 // stored beside the present one before the change is sent. It replaces the present key once f+1

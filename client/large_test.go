@@ -25,10 +25,10 @@ func longAdds() []string {
 }
 
 // tap makes a client tell out of every frame that it sends, and receive only what in lets pass.
-func tap(out func(Node, []byte), in func(rpc.Header, rpc.Response) bool) func(*Config) {
-	return func(cfg *Config) {
+func tap(out func(Node, []byte), in func(rpc.Header, rpc.Response) bool) func(*clientConfig) {
+	return func(cfg *clientConfig) {
 		dial := cfg.Dial
-		cfg.Dial = func(n Node, receive func([]byte), changed func(error)) (Conn, error) {
+		cfg.Dial = func(n Node, receive func([]byte), changed func(error)) (nodeConn, error) {
 			conn, err := dial(n, func(frame []byte) {
 				if h, r, _ := rpc.ParseResponse(frame); in == nil || in(h, r) {
 					receive(frame)
@@ -40,13 +40,13 @@ func tap(out func(Node, []byte), in func(rpc.Header, rpc.Response) bool) func(*C
 }
 
 type tapped struct {
-	Conn
+	nodeConn
 	out func([]byte)
 }
 
 func (c tapped) Send(frame []byte) bool {
 	c.out(frame)
-	return len(frame) <= rpc.FrameBytesMax && c.Conn.Send(frame)
+	return len(frame) <= rpc.FrameBytesMax && c.nodeConn.Send(frame)
 }
 
 func TestALargeBatchIsSentOnceOverASlowLink(t *testing.T) {

@@ -246,7 +246,7 @@ func (c *Client) ChangeMode(ctx context.Context, change *juno.ModeChange) (voter
 		case <-ctx.Done():
 			err = ctx.Err()
 		case <-c.stop.Done():
-			err = ErrClosed
+			err = errClosed
 		}
 		pause.Stop()
 		return voters, &submitted{fmt.Sprintf("%d of %d voters have obeyed, too few for certainty",

@@ -53,7 +53,7 @@ func TestNumbersOfTwoPrograms(t *testing.T) {
 		want(6)
 		var all sync.WaitGroup
 		for range 10 {
-			c := w.open(func(c *Config) { c.NumbersSpread = 1 << 40 })
+			c := w.open(func(c *clientConfig) { c.NumbersSpread = 1 << 40 })
 			all.Go(func() { pay(c) })
 		}
 		all.Wait()
@@ -71,7 +71,7 @@ func TestReservedNumbers(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, 4)
 		open := func() *Client {
-			return w.open(func(c *Config) {
+			return w.open(func(c *clientConfig) {
 				c.Reserved = dir.Reservations("alice")
 			})
 		}
@@ -134,7 +134,7 @@ func TestNumbersOfBusyPrograms(t *testing.T) {
 		session := uint64(0)
 		open := func() *Client {
 			session++
-			return w.open(func(c *Config) {
+			return w.open(func(c *clientConfig) {
 				c.Session, c.Reserved = session, dir.Reservations("alice")
 			})
 		}

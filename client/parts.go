@@ -86,7 +86,7 @@ func (c *Client) awaitPart(k *call) error {
 	case <-k.lost:
 	case <-time.After(rpc.SessionLease):
 	case <-c.stop.Done():
-		return ErrClosed
+		return errClosed
 	}
 	return errPartsLost
 }

@@ -79,7 +79,7 @@ const settledMax = 4096
 // onAnswers verifies an answer sheet, and counts its answers.
 func (c *Client) onAnswers(l *link, s *juno.AnswerSheet, frame []byte) {
 	if s.Node != l.node.ID {
-		c.accuse(l.node.ID, BadSignature, [][]byte{frame}, "it answers in the name of %s", s.Node)
+		c.accuse(l.node.ID, badSignature, [][]byte{frame}, "it answers in the name of %s", s.Node)
 		return
 	}
 	if s.Client != c.KeyID() {
@@ -97,7 +97,7 @@ func (c *Client) onAnswers(l *link, s *juno.AnswerSheet, frame []byte) {
 	err := m.Opens(l.verify, s.Node, s.Envelope())
 	l.verifyMu.Unlock()
 	if err != nil {
-		c.accuse(l.node.ID, BadSignature, [][]byte{frame}, "answers: %v", err)
+		c.accuse(l.node.ID, badSignature, [][]byte{frame}, "answers: %v", err)
 		return
 	}
 	c.count(l, m, s, frame)
@@ -159,7 +159,7 @@ func (c *Client) hear(m *members, k *command, voter int, a *juno.AnswerItem, s *
 		agrees := g.item.Agrees(a)
 		if g.nodes.has(voter) && !agrees {
 			return []Evidence{{
-				Node: s.Node, Fault: TwoAnswers, Frames: [][]byte{g.frame, frame},
+				Node: s.Node, Fault: twoAnswers, Frames: [][]byte{g.frame, frame},
 				Text: fmt.Sprintf("request %d: %s, and %s", k.request, say(&g.item), say(a)),
 			}}
 		}
@@ -214,7 +214,7 @@ func contradictions(m *members, k *command, i int, nodes voterSet) (all []Eviden
 	for v := range m.config.Voters {
 		if nodes.has(v) {
 			all = append(all, Evidence{
-				Node: m.config.Voters[v].ID, Fault: Contradiction,
+				Node: m.config.Voters[v].ID, Fault: contradiction,
 				Frames: [][]byte{g.frame, accepted.frame},
 				Text: fmt.Sprintf("request %d: %s; %d others: %s", k.request, say(&g.item),
 					accepted.nodes.count(), say(&accepted.item)),

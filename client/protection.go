@@ -42,7 +42,7 @@ func (c *Client) awaitProtection(
 		case <-ctx.Done():
 			return 0, &submitted{state, ctx.Err()}
 		case <-c.stop.Done():
-			return 0, &submitted{state, ErrClosed}
+			return 0, &submitted{state, errClosed}
 		}
 	}
 }

@@ -23,7 +23,7 @@ const (
 )
 
 // ReachError explains why too few nodes respond. It matches ErrNoQuorum with errors.Is. It also
-// matches ErrWrongKey if MembersChanged is set, or else ErrNotAdmitted if KeyRefused is set.
+// matches ErrNotAdmitted if KeyRefused is set and MembersChanged is not.
 type ReachError struct {
 	Members *juno.EpochConfig // the newest proven membership
 	Key     juno.KeyID        // the client's key
@@ -74,7 +74,7 @@ func (e *ReachError) Error() string {
 func (e *ReachError) Unwrap() []error {
 	switch {
 	case e.MembersChanged:
-		return []error{ErrNoQuorum, ErrWrongKey}
+		return []error{ErrNoQuorum, wire.ErrWrongKey}
 	case e.KeyRefused:
 		return []error{ErrNoQuorum, ErrNotAdmitted}
 	}
@@ -133,7 +133,7 @@ func (c *Client) reach(ctx context.Context, try func(step context.Context) error
 		step, done := context.WithTimeout(ctx, awaitStep)
 		err := try(step)
 		done()
-		if err == nil || errors.Is(err, ErrClosed) || errors.Is(err, juno.ErrSigner) ||
+		if err == nil || errors.Is(err, errClosed) || errors.Is(err, juno.ErrSigner) ||
 			errors.Is(ctx.Err(), context.Canceled) {
 			return err
 		}

@@ -11,14 +11,15 @@ import (
 	"time"
 
 	"juno"
+	"juno/cluster/wire"
 )
 
 // troubled returns a client of four nodes, of which none answers and some have a problem.
 func troubled(w *world, problems map[juno.NodeID]error, pending bool) *Client {
-	c := w.open(func(cfg *Config) {
+	c := w.open(func(cfg *clientConfig) {
 		cfg.Genesis = w.genesis
 		cfg.KeyPending = func() bool { return pending }
-		cfg.Dial = func(n Node, receive func([]byte), changed func(error)) (Conn, error) {
+		cfg.Dial = func(n Node, receive func([]byte), changed func(error)) (nodeConn, error) {
 			if p := problems[n.ID]; p != nil {
 				go changed(p)
 			}
@@ -31,7 +32,7 @@ func troubled(w *world, problems map[juno.NodeID]error, pending bool) *Client {
 // TestAwait: f+1 voters that refuse end the wait early, and f do not.
 func TestAwait(t *testing.T) {
 	refused := fmt.Errorf("node: %w", ErrNotAdmitted)
-	strange := fmt.Errorf("node: %w", ErrWrongKey)
+	strange := fmt.Errorf("node: %w", wire.ErrWrongKey)
 	hostile := fmt.Errorf("node: %w: \x1b[31mred\nline", ErrNotAdmitted)
 	for _, row := range []struct {
 		name     string
@@ -56,18 +57,18 @@ func TestAwait(t *testing.T) {
 			"two refuse",
 			map[juno.NodeID]error{1: refused, 3: refused},
 			false, ErrNotAdmitted,
-			ErrWrongKey, refusedWithin + 2*awaitStep, "it has ended, is not in the log yet",
+			wire.ErrWrongKey, refusedWithin + 2*awaitStep, "it has ended, is not in the log yet",
 		},
 		{
 			"two refuse a key that is being changed",
 			map[juno.NodeID]error{1: refused, 3: hostile},
-			true, ErrNotAdmitted, ErrWrongKey,
+			true, ErrNotAdmitted, wire.ErrWrongKey,
 			2 * awaitStep, "was being changed",
 		},
 		{
 			"two have other keys",
 			map[juno.NodeID]error{2: strange, 4: strange},
-			true, ErrWrongKey,
+			true, wire.ErrWrongKey,
 			ErrNotAdmitted, refusedWithin + 2*awaitStep, "copy the file epochs",
 		},
 	} {

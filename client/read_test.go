@@ -140,7 +140,7 @@ func TestQueryFaults(t *testing.T) {
 		fault    Fault
 		disagree bool
 	}{
-		{"other rows", func(n *fakeNode) { n.liesSQL, n.delay = true, 0 }, BadRows, true},
+		{"other rows", func(n *fakeNode) { n.liesSQL, n.delay = true, 0 }, badRows, true},
 		{"other release", func(n *fakeNode) {
 			n.liesSQL, n.delay, n.release = true, 0, "2.0"
 		}, "", true},
@@ -150,7 +150,7 @@ func TestQueryFaults(t *testing.T) {
 				other.release = "unknown"
 			}
 		}, "", true},
-		{"false position", func(n *fakeNode) { n.falseQC, n.delay = true, 0 }, BadProof, false},
+		{"false position", func(n *fakeNode) { n.falseQC, n.delay = true, 0 }, badProof, false},
 		{"dead", func(n *fakeNode) { n.dead = true }, "", false},
 		{"slow", func(n *fakeNode) { n.delay = 20 * time.Second }, "", false},
 	} {
@@ -316,7 +316,7 @@ func TestMembersUnproven(t *testing.T) {
 				if c.Members().Epoch != 0 {
 					t.Error("followed without a proof")
 				}
-				if all := c.Evidence(); len(all) == 0 || all[0].Fault != BadProof {
+				if all := c.Evidence(); len(all) == 0 || all[0].Fault != badProof {
 					t.Errorf("evidence %v", all)
 				}
 			})
@@ -350,7 +350,7 @@ func TestOther(t *testing.T) {
 		if text, err := c.Receipt(ctx, 3); err == nil {
 			t.Errorf("%d bytes are taken for a receipt", len(text))
 		}
-		if all := c.Evidence(); len(all) != 3 || all[0].Fault != BadProof {
+		if all := c.Evidence(); len(all) != 3 || all[0].Fault != badProof {
 			t.Errorf("%d pieces of evidence, of 3 nodes that sent false receipts", len(all))
 		}
 		short, done := context.WithTimeout(ctx, 3*time.Second)

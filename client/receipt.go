@@ -110,7 +110,7 @@ func (c *Client) checkReceipt(l *link, index juno.Index, text []byte) error {
 		return nil
 	}
 	if !errors.Is(err, juno.ErrNewer) { // an honest node may run a later release
-		c.accuse(l.node.ID, BadProof, [][]byte{text}, "a receipt: %v", err)
+		c.accuse(l.node.ID, badProof, [][]byte{text}, "a receipt: %v", err)
 	}
 	return fmt.Errorf("%s: %w", l.node.ID, err)
 }

@@ -26,10 +26,10 @@ const (
 type credential struct {
 	key  juno.PrivateKey
 	id   juno.KeyID
-	dial Dial
+	dial dialFunc
 }
 
-func newCredential(key juno.PrivateKey, dial Dial) *credential {
+func newCredential(key juno.PrivateKey, dial dialFunc) *credential {
 	return &credential{key, key.Public().ID(), dial}
 }
 
@@ -37,7 +37,7 @@ func newCredential(key juno.PrivateKey, dial Dial) *credential {
 type keySource struct {
 	dir    *datadir.Directory
 	name   string
-	dialer func(juno.PrivateKey) Dial
+	dialer func(juno.PrivateKey) dialFunc
 }
 
 // FollowKey makes a client from Connect switch to the new key when a rotation puts one into
@@ -163,7 +163,7 @@ func (c *Client) replaceRefused(id juno.KeyID) bool {
 func (c *Client) probe(k *credential) (admitted, refused bool) {
 	ctx, cancel := context.WithTimeout(c.stop, 2*refusedWithin)
 	defer cancel()
-	p, err := Open(ctx, Config{
+	p, err := openClient(ctx, clientConfig{
 		Cluster: c.cfg.Cluster, Genesis: c.cfg.Genesis, Epochs: c.Epochs(0), Nodes: c.cfg.Nodes,
 		Key: k.key, Dial: k.dial,
 	})

@@ -37,7 +37,7 @@ func (c *Client) launch(ctx context.Context, w *waiting, at int, units []*unit) 
 		if gaveUp != nil {
 			unsent = gaveUp
 		} else if c.closed {
-			unsent = ErrClosed
+			unsent = errClosed
 			// Otherwise the key may have been rotated during the signing.
 		} else if c.following.Load() && u.key != c.KeyID() {
 			unsent = juno.ErrKeyNotValid

@@ -284,7 +284,7 @@ func (c *Client) Next(ctx context.Context) (juno.RequestID, error) {
 	err := c.await(ctx, func() bool { return c.next != 0 || c.findNext(time.Time{}) })
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if err != nil && !errors.Is(err, ErrClosed) && !errors.Is(err, juno.ErrSigner) {
+	if err != nil && !errors.Is(err, errClosed) && !errors.Is(err, juno.ErrSigner) {
 		heard := 0
 		for _, l := range c.voters() {
 			if l.info != nil {

@@ -207,18 +207,18 @@ func TestSubmitFaults(t *testing.T) {
 			w.change(3, func(n *fakeNode) {
 				n.lie = func(_ *juno.Entry, r *juno.Result) { r.Value = "7" }
 			})
-		}, never, Contradiction},
+		}, never, contradiction},
 		{"wrong index", func(w *world) {
 			w.change(3, func(n *fakeNode) {
 				n.lie = func(e *juno.Entry, _ *juno.Result) { e.Index++ }
 			})
-		}, never, Contradiction},
+		}, never, contradiction},
 		{"wrong index, and first", func(w *world) {
 			w.change(3, func(n *fakeNode) {
 				n.delay = 0
 				n.lie = func(e *juno.Entry, _ *juno.Result) { e.Index++ }
 			})
-		}, never, Contradiction},
+		}, never, contradiction},
 	} {
 		for _, mode := range []juno.Mode{juno.Single, juno.Batch} {
 			t.Run(fmt.Sprintf("%s, mode %d", f.name, mode), func(t *testing.T) {
@@ -407,7 +407,7 @@ func TestOneVoice(t *testing.T) {
 				if err != nil || !errors.Is(outcomes[0].Err, juno.ErrUnknown) {
 					t.Errorf("believed %+v, %v", outcomes, err)
 				}
-				wantEvidence(t, c, 4, BadSignature)
+				wantEvidence(t, c, 4, badSignature)
 			})
 		})
 	}

@@ -15,8 +15,10 @@ func TestLeaderIsUnreachable(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				w := newWorld(t, 4)
-				c := w.open(func(cfg *Config) {
-					cfg.Dial = func(n Node, got func([]byte), changed func(error)) (Conn, error) {
+				c := w.open(func(cfg *clientConfig) {
+					cfg.Dial = func(
+						n Node, got func([]byte), changed func(error),
+					) (nodeConn, error) {
 						if n.ID != 1 {
 							return w.dial(n, got, changed)
 						}

@@ -179,9 +179,9 @@ func (w *world) elect(id juno.NodeID) {
 }
 
 // open returns a client that knows only the ledger's id and where the nodes are.
-func (w *world) open(opts ...func(*Config)) *Client {
+func (w *world) open(opts ...func(*clientConfig)) *Client {
 	w.t.Helper()
-	cfg := Config{
+	cfg := clientConfig{
 		Cluster: w.cluster, Key: clientKey, Dial: w.dial,
 	}
 	for _, m := range w.config.Voters {
@@ -190,7 +190,7 @@ func (w *world) open(opts ...func(*Config)) *Client {
 	for _, o := range opts {
 		o(&cfg)
 	}
-	c, err := Open(context.Background(), cfg)
+	c, err := openClient(context.Background(), cfg)
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -275,7 +275,7 @@ type fakeConn struct {
 	closed   bool
 }
 
-func (w *world) dial(to Node, receive func([]byte), changed func(error)) (Conn, error) {
+func (w *world) dial(to Node, receive func([]byte), changed func(error)) (nodeConn, error) {
 	n := w.node(to.ID)
 	if n == nil {
 		return nil, fmt.Errorf("nobody is at %s", to.Address)
@@ -323,14 +323,14 @@ func (n *fakeNode) reachable() (time.Duration, bool) {
 	return n.delay, !n.dead
 }
 
-// Send implements Conn.
+// Send implements nodeConn.
 func (c *fakeConn) Send(frame []byte) bool {
 	delay, _ := c.n.reachable()
 	c.there.send(frame, delay)
 	return true
 }
 
-// Close implements Conn.
+// Close implements nodeConn.
 func (c *fakeConn) Close() {
 	c.delivery.Lock()
 	c.closed = true
