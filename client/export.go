@@ -11,7 +11,7 @@ import (
 
 // ExportAfter writes an export that one node sends to w. It has the entries that follow the index
 // after, at least up to the index upto, with their certificates. Nothing in it is verified; see
-// embedded.ImportOptions.Update. A node ends the stream after rpc.TimeoutMax.
+// node.ImportOptions.Update. A node ends the stream after rpc.TimeoutMax.
 func (c *Client) ExportAfter(
 	ctx context.Context, w io.Writer, node juno.NodeID, after, upto juno.Index,
 ) error {

@@ -3,7 +3,7 @@ package cluster
 import "juno"
 
 // The methods in this file are mainly for another consensus engine that replaces Node and uses the
-// same proposals and tickets. See embedded.Options.
+// same proposals and tickets. See node.Options.
 
 // Entries returns the entries of the proposal, which must be appended to the log atomically. Only
 // their type and payload are set, and they must not be changed.

@@ -6,7 +6,7 @@ import (
 	"juno"
 )
 
-// This file has the methods with which the node's host, such as package embedded, reads the node's
+// This file has the methods with which the node's host, such as package node, reads the node's
 // state or intervenes from outside the loop.
 
 // Fail stops the node because of a failure outside of it, such as a log that cannot be read. It

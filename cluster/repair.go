@@ -101,7 +101,7 @@ func (n *Node) raise(text string) {
 // (X3). It connects to the other members, serves them the intact entries, and fetches the damaged
 // ones. It makes no promise, such as a vote. It returns nil when the start is worth another
 // attempt. cfg needs no Machine, Validator or States, and its Log must be the implementation of
-// package embedded.
+// package node.
 func Repair(ctx context.Context, cfg Config, alarm func(text string)) (err error) {
 	n := newNode(cfg)
 	n.repairOnly, n.repairer = true, newRepairer(cfg.Log, alarm)

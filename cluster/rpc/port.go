@@ -11,7 +11,7 @@ import (
 // assigns the codes of other errors.
 //
 // To serve clients whose reads are limited to a scope, it also needs the method
-// AsReader(context.Context, juno.PublicKey) (context.Context, error); see embedded.Ledger.AsReader.
+// AsReader(context.Context, juno.PublicKey) (context.Context, error); see node.Ledger.AsReader.
 type Ledger interface {
 	// Genesis returns the ledger's genesis, which never changes.
 	Genesis() *juno.Genesis

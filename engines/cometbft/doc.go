@@ -10,7 +10,7 @@
 //
 // # Concepts
 //
-// [Engine] replaces the consensus below package embedded. Everything above stays as it is: the log,
+// [Engine] replaces the consensus below package node. Everything above stays as it is: the log,
 // the state machine with its contracts, SQL, snapshots, and the client protocol.
 //
 // A *transaction* is a command, a whole batch of a client, a change of keys, membership or mode, or

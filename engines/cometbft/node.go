@@ -113,7 +113,7 @@ type Node struct {
 
 var _ node.Node = (*Node)(nil)
 
-// Submit implements embedded.Node. A proposal that cannot get into the log ends at once.
+// Submit implements node.Node. A proposal that cannot get into the log ends at once.
 func (n *Node) Submit(p *cluster.Proposal) (*cluster.Ticket, error) {
 	if n.stopped.Load() {
 		return nil, cluster.ErrStopped
@@ -240,25 +240,25 @@ func (n *Node) publishKeys() error {
 	return nil
 }
 
-// Key implements embedded.Node.
+// Key implements node.Node.
 func (n *Node) Key(id juno.KeyID) (juno.KeyRecord, bool) { return n.keyring.Load().Lookup(id) }
 
-// Highest implements embedded.Node.
+// Highest implements node.Node.
 func (n *Node) Highest(client string) (juno.RequestID, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return n.prefix.Highest(client), nil
 }
 
-// Secret implements embedded.Node.
+// Secret implements node.Node.
 func (n *Node) Secret() juno.PrivateKey {
 	return n.keys.of(n.options.ID, n.status.Load().Config)
 }
 
-// Stamp implements embedded.Node.
+// Stamp implements node.Node.
 func (n *Node) Stamp() (juno.Index, error) { return n.status.Load().Last.Index, nil }
 
-// Flush implements embedded.Node.
+// Flush implements node.Node.
 func (n *Node) Flush(ctx context.Context) error {
 	if err := n.Err(); err != nil {
 		return err
@@ -266,7 +266,7 @@ func (n *Node) Flush(ctx context.Context) error {
 	return n.notary.flush(ctx, n.status.Load().Last.Index)
 }
 
-// Halt implements embedded.Node. The halt is a transaction like any other: commands before it in
+// Halt implements node.Node. The halt is a transaction like any other: commands before it in
 // the order of blocks are still executed.
 func (n *Node) Halt(change *juno.ModeChange) error {
 	p, err := cluster.NewProposal(juno.EntryMode, change.Payload())
@@ -277,14 +277,14 @@ func (n *Node) Halt(change *juno.ModeChange) error {
 	return err
 }
 
-// Revolution implements embedded.Node. It always returns an error, because CometBFT has no lasting
+// Revolution implements node.Node. It always returns an error, because CometBFT has no lasting
 // leader.
 func (n *Node) Revolution(*consensus.Revolution) error {
 	return errors.New("ask for another leader: CometBFT gives each block another proposer by " +
 		"itself")
 }
 
-// Fail implements embedded.Node.
+// Fail implements node.Node.
 func (n *Node) Fail(err error) {
 	n.failing.Do(func() {
 		n.failure = n.withRemedy(err)
@@ -306,10 +306,10 @@ func (n *Node) failIf(err error) {
 	}
 }
 
-// Failed implements embedded.Node.
+// Failed implements node.Node.
 func (n *Node) Failed() <-chan struct{} { return n.ended }
 
-// Err implements embedded.Node.
+// Err implements node.Node.
 func (n *Node) Err() error {
 	select {
 	case <-n.ended:
@@ -326,7 +326,7 @@ func (n *Node) stopReason() error {
 	return cluster.ErrStopped
 }
 
-// Stop implements embedded.Node. The commands that clients still wait for get juno.ErrUnknown,
+// Stop implements node.Node. The commands that clients still wait for get juno.ErrUnknown,
 // because they may be in a later block.
 func (n *Node) Stop() error {
 	var err error

@@ -42,7 +42,7 @@ func newJournal() *journal {
 	return j
 }
 
-// add is an embedded.Options.Answer.
+// add is a node.Options.Answer.
 func (j *journal) add(
 	_ juno.Term, upto juno.Pos, entries []juno.Entry, results []juno.Result,
 ) {

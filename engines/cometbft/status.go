@@ -49,7 +49,7 @@ func (n *Node) wakeWatchers() {
 	n.news = make(chan struct{})
 }
 
-// Status implements embedded.Node.
+// Status implements node.Node.
 func (n *Node) Status() cluster.Status {
 	s := *n.status.Load()
 	n.watching.Lock()
@@ -190,7 +190,7 @@ func (n *Node) peers(c *juno.EpochConfig) (all []cluster.PeerStatus, reachable b
 	return all, 3*reached > 2*len(c.Voters)
 }
 
-// Watch implements embedded.Node.
+// Watch implements node.Node.
 func (n *Node) Watch(ctx context.Context, until func(*cluster.Status) bool) error {
 	for {
 		n.watching.Lock()

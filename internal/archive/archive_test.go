@@ -18,7 +18,7 @@ import (
 	"juno/verify/files"
 )
 
-// RealLedger is an *embedded.Ledger. That package imports this one, so only the external test
+// RealLedger is a *node.Ledger. That package imports this one, so only the external test
 // package can name it.
 type RealLedger interface {
 	Ledger

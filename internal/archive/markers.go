@@ -37,7 +37,7 @@ func (o *Options) recordWriters(ctx context.Context, after, to juno.Index) error
 	return nil
 }
 
-// memberLedger is a Ledger that knows its members, as embedded.Ledger does.
+// memberLedger is a Ledger that knows its members, as node.Ledger does.
 type memberLedger interface {
 	directoryLedger
 	Membership() *juno.EpochConfig
@@ -79,7 +79,7 @@ func (o *Options) enterTimeline(ctx context.Context, after, to juno.Index) error
 	return t.NoteEpochs(ctx, o.To, dir.Genesis, slices.DeleteFunc(epochs, later))
 }
 
-// haltable is a Ledger that knows of halts, as embedded.Ledger does.
+// haltable is a Ledger that knows of halts, as node.Ledger does.
 type haltable interface {
 	Halted(ctx context.Context) (halted bool, number uint64, err error)
 }

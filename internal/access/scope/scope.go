@@ -3,7 +3,7 @@
 // Read scope.go first, and then context.go.
 //
 // A front end puts the scope of its caller into the context with [With]. Every read of
-// embedded.Ledger, db, db/sql and client.Client that has a context takes the scope from there, and
+// node.Ledger, db, db/sql and client.Client that has a context takes the scope from there, and
 // either filters its answer or fails with an error that wraps [ErrForbidden]. A dry run (the table
 // trial, the writes of a transaction) is such a read. A reader is limited if its scope is not the
 // zero [Scope]. The head that a limited reader gets with an answer has no chain hash.

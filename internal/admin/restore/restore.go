@@ -3,7 +3,7 @@
 // a [Point]. It also updates such a directory with newer entries, unless it is rewound or a node
 // has run in it.
 //
-// Package salvage merges the sources into one stream of entries, which embedded.ImportFrom verifies
+// Package salvage merges the sources into one stream of entries, which node.ImportFrom verifies
 // and executes. No source is changed. A snapshot that no quorum has certified is trusted only with
 // Import.TrustState. Unless Import.Update is set or the source is a cluster, a wrong signature of a
 // client is only a warning. A new directory does not open as a ledger until it is complete. One
@@ -94,7 +94,7 @@ type Options struct {
 	// Writer is the id of a disputed writer whose entries the operator has chosen. If it names a
 	// timeline with abandoned entries, those are restored, and the copy is read-only.
 	Writer string
-	// Import is passed on to embedded.ImportFrom, but Run sets its Prepare, Open.Warn and
+	// Import is passed on to node.ImportFrom, but Run sets its Prepare, Open.Warn and
 	// Open.Lookup. Without Import.Keys, a main source that is the directory of a ledger's only
 	// voter supplies its own keys, except to a sandbox or to an existing copy without a node key.
 	Import node.ImportOptions

@@ -22,7 +22,7 @@ import (
 type SandboxOptions struct {
 	// HoldDeadlines makes the sandbox begin with held deadlines, as in juno.ConfigChange.
 	HoldDeadlines bool
-	// StateBytesMax and Open are as in embedded.ImportOptions.
+	// StateBytesMax and Open are as in node.ImportOptions.
 	StateBytesMax int64
 	Open          node.Options
 	Warn          func(string)

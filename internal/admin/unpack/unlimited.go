@@ -2,7 +2,7 @@ package unpack
 
 import "os"
 
-// Unlimited is an embedded.Options.Lookup for a ledger that only a subcommand queries. The
+// Unlimited is a node.Options.Lookup for a ledger that only a subcommand queries. The
 // limits in the settings protect a service from its users, and must not end a restore or a
 // failover. Unlimited therefore raises a query's limits on time and rows, and takes all other
 // variables from the environment.

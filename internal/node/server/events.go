@@ -79,7 +79,7 @@ func (j journal) info(e Event, text string, fields ...any) {
 	j.write(slog.LevelInfo, e, text, fields...)
 }
 
-// damaged logs the damage or repair of a file. It is called from embedded.Options.Damage.
+// damaged logs the damage or repair of a file. It is called from node.Options.Damage.
 func (j journal) damaged(text string, repaired bool) {
 	if repaired {
 		j.warn(EventRepair, juno.Clean(text))

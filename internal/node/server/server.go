@@ -1,7 +1,7 @@
 // Package server runs a ledger's node on the network. It opens the data directory (package
-// embedded), connects the node to the other members and to clients over ZeroMQ or TLS (packages
+// node), connects the node to the other members and to clients over ZeroMQ or TLS (packages
 // cluster/zmq and cluster/tls), and answers clients (package cluster/rpc). It is separate from
-// package embedded, because an embedded ledger needs no network.
+// package node, because an embedded ledger needs no network.
 //
 // This package is not for applications (docs/develop/GO.md#go-packages).
 //
@@ -80,7 +80,7 @@ type Options struct {
 	// with it (package chaos).
 	Transport func(cluster.Connector) cluster.Connector
 	// FS, Clock and SegmentBytes, if set, replace the file system, the clock and the size of the
-	// log's files; see embedded.Options.
+	// log's files; see node.Options.
 	FS           vfs.FS
 	Clock        func() juno.Millis
 	SegmentBytes int64

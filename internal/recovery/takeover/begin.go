@@ -23,7 +23,7 @@ const Ordinary Intent = 0
 const (
 	// Prepare catches up or refuses as a start does, but starts no node.
 	Prepare Intent = 1 << iota
-	// Resume is for juno resume and embedded.Options.Resume. It lets a copy without an archive take
+	// Resume is for juno resume and node.Options.Resume. It lets a copy without an archive take
 	// over, and fences nobody.
 	Resume
 	// Logs says that the start logs a mode change before anything else. A copy then stays a copy

@@ -151,7 +151,7 @@ func KeyProblems(l *node.Ledger) (inventory.Problems, error) {
 	return inventory.Of(prefix).Compare(l.Directory(), l.Directory()), nil
 }
 
-// Promote is embedded.Standby.Promote of a ledger's standby, with a limit of time. Unless
+// Promote is node.Standby.Promote of a ledger's standby, with a limit of time. Unless
 // acceptKeys is set, it refuses a directory with a key that cannot sign.
 func Promote(ctx context.Context, l *node.Ledger, s *node.Standby, acceptKeys bool) error {
 	s.CheckKeys = nil

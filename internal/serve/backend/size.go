@@ -4,7 +4,7 @@ import "juno/datadir"
 
 var _, _ Disk = (*Local)(nil), (*Standby)(nil)
 
-// Disk is a ledger that has files, such as an *embedded.Ledger.
+// Disk is a ledger that has files, such as a *node.Ledger.
 type Disk interface {
 	// DiskBytes returns the sizes of the log, the state and the snapshots, in bytes.
 	DiskBytes() (log, state, snapshots int64)

@@ -12,7 +12,7 @@ import (
 	"juno/internal/node"
 )
 
-// goClient is what embedded.Client and client.Client have in common.
+// goClient is what node.Client and client.Client have in common.
 type goClient interface {
 	typedClient
 	SubmitEach(context.Context, []string, juno.Mode, juno.Progress) ([]juno.Outcome, error)

@@ -76,7 +76,7 @@ func set(path string, rules uint8) error {
 	return walport.CreateEmpty(vfs.OS{}, d.LogPath(), &g)
 }
 
-// Ledger is an open ledger of one node and no administrators, such as an *embedded.Ledger.
+// Ledger is an open ledger of one node and no administrators, such as a *node.Ledger.
 type Ledger interface {
 	// Directory returns the ledger's directory.
 	Directory() *datadir.Directory

@@ -28,7 +28,7 @@ import (
 	"juno/internal/sql/ties"
 )
 
-// Engine runs statements in this process, as a sql.Engine and an embedded.Ledger do.
+// Engine runs statements in this process, as a sql.Engine and a node.Ledger do.
 type Engine interface {
 	// Query starts a statement, and must pass the values of the context on to the sql.Engine.
 	Query(context.Context, juno.Query) (juno.Rows, error)

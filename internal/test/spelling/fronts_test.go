@@ -72,7 +72,7 @@ func sqlWays(send func(p *payment, text string, args []string) verdict) (all []w
 	return all
 }
 
-// goClient is what embedded.Client and client.Client have in common.
+// goClient is what node.Client and client.Client have in common.
 type goClient interface {
 	SubmitEach(context.Context, []string, juno.Mode, juno.Progress) ([]juno.Outcome, error)
 	Post(context.Context, juno.JournalEntry) (juno.Outcome, error)

@@ -25,7 +25,7 @@ func (p Progress) String() string {
 		p.Committed, p.Certified, p.Executed, p.State)
 }
 
-// Ledger is *embedded.Ledger, whose own tests import this package.
+// Ledger is *node.Ledger, whose own tests import this package.
 type Ledger interface {
 	// Status has the committed and the executed entry.
 	Status() cluster.Status

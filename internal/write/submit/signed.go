@@ -7,7 +7,7 @@ import (
 	"juno"
 )
 
-// Some functions, such as Ledger.SubmitSigned of package embedded, accept a signed batch in place
+// Some functions, such as Ledger.SubmitSigned of package node, accept a signed batch in place
 // of the payload of a signed command. The batch is identified by its first command. It is encoded
 // as its head, followed by each command as a byte string. The first byte tells the three kinds of
 // payloads apart. The head of an atomic batch begins with atomicHeadVersion. The head of an
