@@ -9,6 +9,7 @@ import (
 	"juno/internal/node/health"
 	"juno/internal/node/scrub"
 	"juno/internal/recovery/takeover"
+	"juno/internal/sys/vfs"
 	"juno/verify"
 )
 
@@ -63,9 +64,9 @@ func (l *Ledger) reach() (last juno.Index, heard bool) {
 }
 
 // warnIfOutdated warns if the directory's own files say that it is retired or fenced.
-func (l *Ledger) warnIfOutdated() {
-	if text := takeover.Outdated(l.fsys, l.dir.Path); text != "" {
-		l.warn(text)
+func warnIfOutdated(fsys vfs.FS, path string, warn func(string)) {
+	if text := takeover.Outdated(fsys, path); text != "" {
+		warn(text)
 	}
 }
 
@@ -75,7 +76,7 @@ func (l *Ledger) warnIfOutdated() {
 func (l *Ledger) warnIfStillOutdated(ctx context.Context) {
 	if takeover.Outdated(l.fsys, l.dir.Path) != "" {
 		l.guard.Check(ctx)
-		l.warnIfOutdated()
+		warnIfOutdated(l.fsys, l.dir.Path, l.warn)
 	}
 }
 

@@ -103,6 +103,23 @@ type Options struct {
 	DeferDeadlines bool
 }
 
+// setDefaults fills in the options that are nil and have a default.
+func (o *Options) setDefaults() {
+	if o.FS == nil {
+		o.FS = vfs.OS{}
+	}
+	if o.Clock == nil {
+		o.Clock = func() juno.Millis { return juno.Millis(time.Now().UnixMilli()) }
+		o.elapsed = uptime.Start()
+	}
+	if o.Lookup == nil {
+		o.Lookup = os.LookupEnv
+	}
+	if o.Warn == nil {
+		o.Warn = func(string) {}
+	}
+}
+
 func limits(o *Options) consensus.Limits {
 	if o.Limits != nil {
 		return *o.Limits
@@ -271,20 +288,8 @@ func readDirectory(path string, o *Options) (*Ledger, error) {
 }
 
 // ledgerIn fills in the defaults of o, and returns a ledger of which nothing is open yet.
-func ledgerIn(dir *datadir.Directory, o *Options) (_ *Ledger, err error) {
-	if o.FS == nil {
-		o.FS = vfs.OS{}
-	}
-	if o.Clock == nil {
-		o.Clock = func() juno.Millis { return juno.Millis(time.Now().UnixMilli()) }
-		o.elapsed = uptime.Start()
-	}
-	if o.Lookup == nil {
-		o.Lookup = os.LookupEnv
-	}
-	if o.Warn == nil {
-		o.Warn = func(string) {}
-	}
+func ledgerIn(dir *datadir.Directory, o *Options) (*Ledger, error) {
+	o.setDefaults()
 	// The genesis of a recovered ledger includes its recoveries, which must be verified before they
 	// are used.
 	if len(dir.Genesis.Recoveries) > 0 {
@@ -292,29 +297,20 @@ func ledgerIn(dir *datadir.Directory, o *Options) (_ *Ledger, err error) {
 			return nil, fmt.Errorf("genesis of %s: %w", dir.Path, err)
 		}
 	}
-	l := &Ledger{
-		dir: dir, cluster: dir.Genesis.ID(), warn: o.Warn, fsys: o.FS,
-		segmentBytes: o.SegmentBytes, spoil: o.spoil, readOnly: o.ReadOnly,
-		started: make(chan struct{}), defersDeadlines: o.DeferDeadlines, acceptsLoss: o.AcceptLoss,
-		clients: make(map[string]*Client), undecided: make(map[string]*cluster.Ticket),
-	}
 	// An update or a repair warns of a fenced directory only after it has appended entries, which
 	// may lift the fence. A standby lifts it too. So these get no warning here.
 	if !o.updates && len(o.RepairFrom) == 0 && !o.intent.Has(takeover.Follow) {
-		l.warnIfOutdated()
+		warnIfOutdated(o.FS, dir.Path, o.Warn)
 	}
-	l.damage.prepare(o)
-	l.derived.ctx, l.derived.cancel = context.WithCancel(context.Background())
-	if l.settings, err = dir.Settings(o.Lookup); err != nil {
+	settings, err := dir.Settings(o.Lookup)
+	if err != nil {
 		return nil, err
 	}
-	l.guard, l.coverage = l.newGuard(o.Lookup), l.newTracker()
-	l.repairer = l.newRepairer()
-	l.tail.prepare(o.intent)
-	if err := budget.Confine(l.settings.MemoryBytes); err != nil {
+	if err := budget.Confine(settings.MemoryBytes); err != nil {
 		return nil, err
 	}
-	l.shares, err = budget.Divide(l.settings.MemoryBytes, l.settings.CacheBytes)
+	l := assemble(dir, &settings, o)
+	l.shares, err = budget.Divide(settings.MemoryBytes, settings.CacheBytes)
 	return l, err
 }
 
@@ -365,15 +361,20 @@ func (l *Ledger) logOptions() wal.Options {
 // useLog installs an open log in the ledger, and prepares the witnesses and the archive, which
 // depend on it.
 func (l *Ledger) useLog(log *wal.Log, o wal.Options) {
-	l.log = &clusterLog{
+	l.log = l.newClusterLog(log, o)
+	l.witnessed = witness.NewLedger(l.fsys, l.dir.WitnessesPath(), l.cluster,
+		witnessedHistory{l})
+	l.openArchive()
+}
+
+// newClusterLog adapts an open log to the node of this ledger.
+func (l *Ledger) newClusterLog(log *wal.Log, o wal.Options) *clusterLog {
+	return &clusterLog{
 		log: log, options: o, dir: l.dir, settings: &l.settings,
 		fatal: l.fatal, warn: l.warn, damage: &l.damage, commit: l.commit,
 		ownEngine: l.settings.Engine == datadir.OwnEngine,
 		readBack:  readBack{Ledger: l, requests: make(chan *confirmation, 1)},
 	}
-	l.witnessed = witness.NewLedger(l.fsys, l.dir.WitnessesPath(), l.cluster,
-		witnessedHistory{l})
-	l.openArchive()
 }
 
 // startNode brings the validator up to the end of the log, and starts the consensus engine. With

@@ -14,6 +14,7 @@ import (
 	"juno/internal/recovery/logswap"
 	"juno/internal/recovery/salvage"
 	"juno/internal/sys/vfs"
+	"juno/wal"
 )
 
 // Reset deletes a node's log, state and snapshots, so that it fetches everything from the other
@@ -76,14 +77,12 @@ func retainBeforeReset(dir *datadir.Directory, settings *datadir.Settings) error
 		return retainLog(dir, settings.Engine, 0, 0)
 	}
 	defer log.Close()
-	// Build just enough of a Ledger for retainIfNeeded. An archived position that cannot be read or
-	// compared counts as none, so the log is retained.
-	closed := &Ledger{fsys: vfs.OS{}, dir: dir, settings: *settings, warn: func(string) {}}
-	closed.coverage = closed.newTracker()
-	l := &clusterLog{
-		log: log, dir: dir, settings: settings, fatal: func(error) {}, warn: closed.warn,
-		readBack: readBack{Ledger: closed},
-	}
-	l.options.FS = closed.fsys
-	return l.retainIfNeeded()
+	// Warnings are discarded. An archived position that cannot be read or compared counts as none,
+	// so the log is retained.
+	var o Options
+	o.setDefaults()
+	l := assemble(dir, settings, &o)
+	defer l.derived.cancel()
+	l.log = l.newClusterLog(log, wal.Options{FS: l.fsys})
+	return l.log.retainIfNeeded()
 }

@@ -1,0 +1,28 @@
+package node
+
+import (
+	"context"
+
+	"juno/cluster"
+	"juno/datadir"
+)
+
+// assemble is the only function that makes a Ledger. It connects the parts that exist before
+// anything is open, and changes no file. o must have its defaults.
+//
+// The log, the archive, the state and the node come later, and some of them can be replaced. So the
+// parts get functions that return the current ones.
+func assemble(dir *datadir.Directory, settings *datadir.Settings, o *Options) *Ledger {
+	l := &Ledger{
+		dir: dir, settings: *settings, cluster: dir.Genesis.ID(), warn: o.Warn, fsys: o.FS,
+		segmentBytes: o.SegmentBytes, spoil: o.spoil, readOnly: o.ReadOnly,
+		started: make(chan struct{}), defersDeadlines: o.DeferDeadlines, acceptsLoss: o.AcceptLoss,
+		clients: make(map[string]*Client), undecided: make(map[string]*cluster.Ticket),
+	}
+	l.damage.prepare(o)
+	l.derived.ctx, l.derived.cancel = context.WithCancel(context.Background())
+	l.guard, l.coverage = l.newGuard(o.Lookup), l.newTracker()
+	l.repairer = l.newRepairer()
+	l.tail.prepare(o.intent)
+	return l
+}
