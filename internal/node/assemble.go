@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 
+	"juno"
 	"juno/cluster"
 	"juno/datadir"
 )
@@ -15,7 +16,7 @@ import (
 func assemble(dir *datadir.Directory, settings *datadir.Settings, o *Options) *Ledger {
 	l := &Ledger{
 		dir: dir, settings: *settings, cluster: dir.Genesis.ID(), warn: o.Warn, fsys: o.FS,
-		segmentBytes: o.SegmentBytes, spoil: o.spoil, readOnly: o.ReadOnly,
+		segmentBytes: o.SegmentBytes, readOnly: o.ReadOnly,
 		started: make(chan struct{}), defersDeadlines: o.DeferDeadlines, acceptsLoss: o.AcceptLoss,
 		clients: make(map[string]*Client), undecided: make(map[string]*cluster.Ticket),
 	}
@@ -24,5 +25,14 @@ func assemble(dir *datadir.Directory, settings *datadir.Settings, o *Options) *L
 	l.guard, l.coverage = l.newGuard(o.Lookup), l.newTracker()
 	l.repairer = l.newRepairer()
 	l.tail.prepare(o.intent)
+
+	id := func() juno.NodeID { return l.id }
+	node := func() Node { return l.node }
+	log := func() *clusterLog { return l.log }
+	l.check.checkNeeds = checkNeeds{
+		dir: dir, fsys: l.fsys, cluster: l.cluster, warn: l.warn, fatal: l.fatal, spoil: o.spoil,
+		started: l.started, watching: &l.watching, id: id, node: node, log: log, db: l.db,
+		status: l.Status, membership: l.Membership, nodeKey: l.NodeKey, rejectState: l.rejectState,
+	}
 	return l
 }

@@ -124,9 +124,7 @@ func (l *Ledger) completeCheckpoint(k *begunCheckpoint) (_ juno.Hash, made bool,
 	}
 	l.snapshots.due(point)
 	// Only tests set spoil, to make this node report a wrong hash.
-	if l.spoil != nil {
-		l.spoil(&point.StateHash)
-	}
+	l.check.spoil(&point.StateHash)
 	return point.StateHash, true, nil
 }
 

@@ -124,12 +124,8 @@ type Ledger struct {
 	mu      sync.Mutex
 	clients map[string]*Client
 
-	// spoil is Options.spoil.
-	spoil func(*juno.Hash)
 	// started is closed when the node runs.
 	started chan struct{}
-	// dumping counts the goroutines that write the details of a quarantine.
-	dumping sync.WaitGroup
 	// stopWatch ends watchLog. It is nil without a node.
 	stopWatch func()
 	// checkpointer completes the node's checkpoints while execution goes on.
@@ -141,6 +137,9 @@ type Ledger struct {
 	derived derivedRepairs
 	// check compares the state with the voters' states, and holds the quarantine (state_check.go).
 	check stateCheck
+	// readiness is one of the inputs, like the quarantine, that decide whether the node serves
+	// requests (state_verdict.go).
+	readiness readiness
 	// damage lists the damaged files (damage.go).
 	damage damageRecord
 	// repairer repairs the log from the sources.
@@ -241,7 +240,7 @@ func (l *Ledger) Close() error {
 		}
 		failure := l.stopNode()
 		l.clock.stop()
-		l.dumping.Wait()
+		l.check.dumping.Wait()
 		l.backfill.control.Lock()
 		l.backfill.stop()
 		l.backfill.control.Unlock()

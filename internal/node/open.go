@@ -115,6 +115,9 @@ func (o *Options) setDefaults() {
 	if o.Lookup == nil {
 		o.Lookup = os.LookupEnv
 	}
+	if o.spoil == nil {
+		o.spoil = func(*juno.Hash) {}
+	}
 	if o.Warn == nil {
 		o.Warn = func(string) {}
 	}
@@ -245,7 +248,7 @@ func (l *Ledger) startBackground() {
 	l.stopWatch = l.watchLog()
 	l.watching.Go(func() { l.log.watchArchive(l.derived.ctx) })
 	l.watching.Go(func() { l.guard.Watch(l.derived.ctx, l.warn) })
-	l.watching.Go(func() { l.watchStates(l.derived.ctx) })
+	l.watching.Go(func() { l.check.watchStates(l.derived.ctx) })
 	l.entered()
 }
 
@@ -273,7 +276,7 @@ func (l *Ledger) start(o *Options) error {
 	l.dropAtStart(l.db().Applied())
 	l.snapshots.prepare(l)
 	l.loadDenied()
-	l.loadRejection()
+	l.check.loadRejection()
 	return l.startNode(o)
 }
 
@@ -433,8 +436,8 @@ func (l *Ledger) startNode(o *Options) error {
 				o.Progress(int(done), int(total))
 			}
 		},
-		Quarantine: l.quarantine, Entered: l.entered, FindKey: l.findNodeKey, Denied: l.deny,
-		Known: known,
+		Quarantine: l.check.noteQuarantine, Entered: l.entered, FindKey: l.findNodeKey,
+		Denied: l.deny, Known: known,
 		Clock: l.clock.now,
 		Rand:  rand.New(rand.NewPCG(rand.Uint64(), rand.Uint64())),
 	}
@@ -442,7 +445,7 @@ func (l *Ledger) startNode(o *Options) error {
 		config, prefix, l.StateHash, l.membershipAt, l.proofFrom, l.listSnapshots,
 	})
 	if err != nil {
-		l.recordEngineRejection(err)
+		l.check.recordEngineRejection(err)
 		return err
 	}
 	// Only Juno's own engine, which has no Start function, is waited for.

@@ -11,8 +11,10 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/cluster/statecheck"
+	"juno/datadir"
 	"juno/db"
 	"juno/internal/directory/rejection"
+	"juno/internal/sys/vfs"
 )
 
 const (
@@ -32,6 +34,8 @@ const (
 // at the same position. The verdict confirms the state if the two hashes are equal, and otherwise
 // contradicts it.
 type stateCheck struct {
+	checkNeeds
+
 	// quarantine is the reason why the node refuses requests, or nil.
 	quarantine atomic.Pointer[error]
 	// generation counts the changes of quarantine; see health.Verdict.
@@ -44,9 +48,8 @@ type stateCheck struct {
 	// executedTime is the time of the newest entry that applySampling has executed with a
 	// transport, or 0. backfill.executing guards it.
 	executedTime juno.Millis
-	// readiness is one of the inputs, like the quarantine, that decide whether the node serves
-	// requests (state_verdict.go).
-	readiness readiness
+	// dumping counts the goroutines that write the details of a quarantine.
+	dumping sync.WaitGroup
 
 	// mu guards transport, and the contents of samples and received.
 	mu        sync.Mutex
@@ -74,6 +77,30 @@ type stateCheck struct {
 	disputed int
 	// reported holds the outcomes of a rejected state until they are compared, or is nil.
 	reported *rejection.Outcomes
+}
+
+// checkNeeds is all that the comparison of states uses of the rest of the ledger.
+type checkNeeds struct {
+	dir     *datadir.Directory
+	fsys    vfs.FS
+	cluster juno.ClusterID
+	warn    func(string)
+	fatal   func(error)
+	// spoil is Options.spoil.
+	spoil func(*juno.Hash)
+	// started is closed when the node runs, and Close waits for the goroutines in watching.
+	started  <-chan struct{}
+	watching *sync.WaitGroup
+
+	id         func() juno.NodeID
+	node       func() Node
+	log        func() *clusterLog
+	db         func() *db.Ledger
+	status     func() cluster.Status
+	membership func() *juno.EpochConfig
+	nodeKey    func(epoch uint32) (juno.PrivateKey, bool)
+	// rejectState rebuilds the state, and returns its new hash after the disputed entry, or zero.
+	rejectState func(ctx context.Context, disputed juno.Index, cause error) juno.Hash
 }
 
 // tap wraps a connector so that the check receives the frames with samples, and the engine all
@@ -107,13 +134,12 @@ func (c *stateCheck) tap(connect cluster.Connector) cluster.Connector {
 // sample is taken before an entry that begins a new samplePeriod, but only if that entry is the
 // first of a call. So this call stops before the last such entry among the others, and the next
 // call takes a sample there. A node that catches up on years of entries thus takes few samples.
-func (l *Ledger) applySampling(s *db.Ledger, entries []juno.Entry) ([]juno.Result, error) {
-	c := &l.check
+func (c *stateCheck) applySampling(s *db.Ledger, entries []juno.Entry) ([]juno.Result, error) {
 	if c.samples == nil || len(entries) == 0 {
 		return s.ApplySome(entries)
 	}
 	if statecheck.BeginsPeriod(c.executedTime, &entries[0], samplePeriod) {
-		s.Sample(l.noteSample)
+		s.Sample(c.noteSample)
 	}
 	for i := len(entries) - 1; i > 0; i-- {
 		if statecheck.BeginsPeriod(entries[i-1].Time, &entries[i], samplePeriod) {
@@ -128,86 +154,82 @@ func (l *Ledger) applySampling(s *db.Ledger, entries []juno.Entry) ([]juno.Resul
 	return results, err
 }
 
-func (l *Ledger) noteSample(pos juno.Pos, hash juno.Hash) {
-	if l.spoil != nil {
-		l.spoil(&hash)
-	}
-	l.check.mu.Lock()
-	defer l.check.mu.Unlock()
-	l.check.samples.Add(l.id, statecheck.Sample{Pos: pos, State: hash})
+func (c *stateCheck) noteSample(pos juno.Pos, hash juno.Hash) {
+	c.spoil(&hash)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.samples.Add(c.id(), statecheck.Sample{Pos: pos, State: hash})
 }
 
 // watchStates compares states until ctx ends or the node fails.
-func (l *Ledger) watchStates(ctx context.Context) {
-	if l.check.samples == nil {
+func (c *stateCheck) watchStates(ctx context.Context) {
+	if c.samples == nil {
 		return
 	}
-	l.loadOutcomes()
-	defer func() { l.recordEngineRejection(l.node.Err()) }()
-	l.check.applied = l.db().Applied()
+	c.loadOutcomes()
+	defer func() { c.recordEngineRejection(c.node().Err()) }()
+	c.applied = c.db().Applied()
 	// inherited is true if an earlier run has begun the quarantine.
-	inherited := l.check.refusal() != nil
+	inherited := c.refusal() != nil
 	for tick := time.Tick(compareEvery); ; {
 		select {
 		case <-tick:
 		case <-ctx.Done():
 			return
-		case <-l.node.Failed():
+		case <-c.node().Failed():
 			return
 		}
 		// The state of an inherited quarantine is rebuilt before the first comparison. That
 		// comparison might otherwise confirm a later state whose history is still wrong.
 		if inherited {
 			inherited = false
-			l.resumeQuarantine(ctx)
+			c.resumeQuarantine(ctx)
 		}
-		members := l.Membership()
-		l.sampleIfIdle(ctx)
-		l.sendSamples(members)
-		if verdict := l.compareSamples(members); verdict != nil {
-			l.obeyVerdict(ctx, verdict)
+		members := c.membership()
+		c.sampleIfIdle(ctx)
+		c.sendSamples(members)
+		if verdict := c.compareSamples(members); verdict != nil {
+			c.obeyVerdict(ctx, verdict)
 		}
-		l.settleDispute(ctx, members)
+		c.settleDispute(ctx, members)
 	}
 }
 
 // sampleIfIdle takes a sample if no entry was executed since the last comparison. An idle ledger
 // begins no new period, so its newest state would otherwise not be compared.
-func (l *Ledger) sampleIfIdle(ctx context.Context) {
-	before := l.check.applied
-	l.check.applied = l.db().Applied()
-	if l.check.applied != before {
+func (c *stateCheck) sampleIfIdle(ctx context.Context) {
+	before := c.applied
+	c.applied = c.db().Applied()
+	if c.applied != before {
 		return
 	}
 	// A state that has failed is reported elsewhere.
-	if pos, hash, err := l.db().Projected(ctx); err == nil {
-		l.noteSample(pos, hash)
+	if pos, hash, err := c.db().Projected(ctx); err == nil {
+		c.noteSample(pos, hash)
 	}
 }
 
 // sendSamples sends this node's signed samples to all other members. It sends nothing unless the
 // node is a voter, and the engine itself is not in quarantine.
-func (l *Ledger) sendSamples(members *juno.EpochConfig) {
-	c := &l.check
+func (c *stateCheck) sendSamples(members *juno.EpochConfig) {
 	c.mu.Lock()
-	report, transport := c.samples.Report(l.id), c.transport
+	report, transport := c.samples.Report(c.id()), c.transport
 	c.mu.Unlock()
-	key, inForce := l.NodeKey(members.Epoch)
-	_, votes := members.Voter(l.id)
-	if !votes || !inForce || transport == nil || l.node.Status().Quarantine != "" {
+	key, inForce := c.nodeKey(members.Epoch)
+	_, votes := members.Voter(c.id())
+	if !votes || !inForce || transport == nil || c.node().Status().Quarantine != "" {
 		return
 	}
-	frame := report.Seal(key, l.cluster)
+	frame := report.Seal(key, c.cluster)
 	for _, m := range slices.Concat(members.Voters, members.Observers) {
-		if m.ID != l.id {
+		if m.ID != c.id() {
 			transport.Send(m.ID, cluster.LaneVotes, frame)
 		}
 	}
 }
 
 // compareSamples returns the verdict on this node's state, or nil.
-func (l *Ledger) compareSamples(members *juno.EpochConfig) *statecheck.Verdict {
-	c := &l.check
+func (c *stateCheck) compareSamples(members *juno.EpochConfig) *statecheck.Verdict {
 	if v := c.checkpoint.Swap(nil); v != nil && v.Own.Pos.Index > c.rebuilt {
 		return v
 	}
@@ -215,13 +237,13 @@ func (l *Ledger) compareSamples(members *juno.EpochConfig) *statecheck.Verdict {
 	defer c.mu.Unlock()
 	for _, m := range members.Voters {
 		frame := c.received[m.ID]
-		if m.ID == l.id || bytes.Equal(frame, c.opened[m.ID]) {
+		if m.ID == c.id() || bytes.Equal(frame, c.opened[m.ID]) {
 			continue
 		}
-		if report, ok := statecheck.Open(frame, m, l.cluster); ok {
+		if report, ok := statecheck.Open(frame, m, c.cluster); ok {
 			c.opened[m.ID] = frame
 			c.samples.Add(m.ID, report.Samples...)
 		}
 	}
-	return c.samples.Compare(l.id, members)
+	return c.samples.Compare(c.id(), members)
 }

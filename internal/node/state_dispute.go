@@ -18,14 +18,13 @@ const disputeComparisons = 5
 
 // settleDispute rebuilds the state, once, if another voter has contradicted it for some time and no
 // voter has confirmed it.
-func (l *Ledger) settleDispute(ctx context.Context, members *juno.EpochConfig) {
-	c := &l.check
+func (c *stateCheck) settleDispute(ctx context.Context, members *juno.EpochConfig) {
 	c.mu.Lock()
-	dispute := c.samples.Dispute(l.id, members)
+	dispute := c.samples.Dispute(c.id(), members)
 	c.mu.Unlock()
 	// There is nothing to do without a dispute, or during a quarantine. A rebuild would not help on
 	// another engine, such as CometBFT, which has stored the state hash in its own files.
-	if dispute == nil || c.refusal() != nil || !l.log.ownEngine {
+	if dispute == nil || c.refusal() != nil || !c.log().ownEngine {
 		return
 	}
 	c.disputed++
@@ -33,10 +32,10 @@ func (l *Ledger) settleDispute(ctx context.Context, members *juno.EpochConfig) {
 		return
 	}
 	cause := dispute.Err()
-	l.warn(fmt.Sprintf("%v; no third voter decides, so the state is rebuilt from the log", cause))
-	l.storeOutcomes(l.newQuarantineFolder())
+	c.warn(fmt.Sprintf("%v; no third voter decides, so the state is rebuilt from the log", cause))
+	c.storeOutcomes(c.newQuarantineFolder())
 	// rejectState rebuilds the state, and returns its new hash at the disputed entry.
-	if l.rejectState(ctx, dispute.Own.Pos.Index, cause) == dispute.Own.State {
-		l.warn(fmt.Sprintf("the rebuild has given the same state: check %s", dispute.Voters[0]))
+	if c.rejectState(ctx, dispute.Own.Pos.Index, cause) == dispute.Own.State {
+		c.warn(fmt.Sprintf("the rebuild has given the same state: check %s", dispute.Voters[0]))
 	}
 }

@@ -24,61 +24,61 @@ const (
 )
 
 // loadOutcomes reads the outcomes that an earlier run has stored.
-func (l *Ledger) loadOutcomes() {
+func (c *stateCheck) loadOutcomes() {
 	var err error
-	if l.check.reported, err = rejection.ReadOutcomes(l.fsys, l.dir.Path); err != nil {
-		l.warn(fmt.Sprintf("the outcomes of a rejected state cannot be compared: %v; delete that "+
+	if c.reported, err = rejection.ReadOutcomes(c.fsys, c.dir.Path); err != nil {
+		c.warn(fmt.Sprintf("the outcomes of a rejected state cannot be compared: %v; delete that "+
 			"file", err))
 	}
 }
 
 // storeOutcomes keeps the results of the current state that the voters have not confirmed. dir is
 // the folder of the quarantine.
-func (l *Ledger) storeOutcomes(dir string) {
+func (c *stateCheck) storeOutcomes(dir string) {
 	// Keep the outcomes that are already stored. They are from the state that the clients saw,
 	// whereas the current state may already be rebuilt.
-	if l.check.reported != nil {
+	if c.reported != nil {
 		return
 	}
-	s := l.db()
+	s := c.db()
 	last := s.Applied()
 	o := &rejection.Outcomes{
-		Folder: filepath.Base(dir), First: max(l.check.confirmed+1, s.FirstEntry()),
+		Folder: filepath.Base(dir), First: max(c.confirmed+1, s.FirstEntry()),
 	}
 	if last >= o.First+rejection.OutcomesMax {
-		l.warn(fmt.Sprintf("the outcomes of entries %d to %d will not be compared: there are too "+
+		c.warn(fmt.Sprintf("the outcomes of entries %d to %d will not be compared: there are too "+
 			"many", o.First, last-rejection.OutcomesMax))
 		o.First = last - rejection.OutcomesMax + 1
 	}
 	for index := o.First; index <= last; index++ {
 		r, err := s.Result(index)
 		if err != nil {
-			l.warn(fmt.Sprintf("the outcomes of entries %d to %d will not be compared: %v", index,
+			c.warn(fmt.Sprintf("the outcomes of entries %d to %d will not be compared: %v", index,
 				last, err))
 			break
 		}
 		o.All = append(o.All, rejection.OutcomeOf(&r))
 	}
-	l.check.reported = o
-	if err := rejection.WriteOutcomes(l.fsys, l.dir.Path, o); err != nil {
-		l.warn(fmt.Sprintf("store the outcomes of the rejected state: %v", err))
+	c.reported = o
+	if err := rejection.WriteOutcomes(c.fsys, c.dir.Path, o); err != nil {
+		c.warn(fmt.Sprintf("store the outcomes of the rejected state: %v", err))
 	}
 }
 
 // compareOutcomes lists the stored outcomes that were wrong, once the state has all their entries.
 // The voters must have confirmed the state.
-func (l *Ledger) compareOutcomes() {
-	o := l.check.reported
-	if o == nil || l.db().Applied() < o.Last() {
+func (c *stateCheck) compareOutcomes() {
+	o := c.reported
+	if o == nil || c.db().Applied() < o.Last() {
 		return
 	}
-	l.check.reported = nil
-	err := l.listWrongOutcomes(wrongOutcomes(o, l.db()), o.Folder)
+	c.reported = nil
+	err := c.listWrongOutcomes(wrongOutcomes(o, c.db()), o.Folder)
 	if err == nil { // Otherwise the next start tries again.
-		err = rejection.ClearOutcomes(l.fsys, l.dir.Path)
+		err = rejection.ClearOutcomes(c.fsys, c.dir.Path)
 	}
 	if err != nil {
-		l.warn(fmt.Sprintf("list the wrong outcomes: %v", err))
+		c.warn(fmt.Sprintf("list the wrong outcomes: %v", err))
 	}
 }
 
@@ -104,22 +104,22 @@ func wrongOutcomes(reported *rejection.Outcomes, right *db.Ledger) (lines []stri
 }
 
 // listWrongOutcomes logs lines, and writes them into a folder of the quarantine.
-func (l *Ledger) listWrongOutcomes(lines []string, folder string) error {
+func (c *stateCheck) listWrongOutcomes(lines []string, folder string) error {
 	if len(lines) == 0 {
 		return nil
 	}
 	for _, line := range lines[:min(len(lines), outcomesLoggedMax)] {
-		l.warn("wrong outcome: " + line)
+		c.warn("wrong outcome: " + line)
 	}
-	dir := filepath.Join(l.dir.Path, quarantineName, filepath.Base(folder))
-	if err := vfs.MkdirAllSync(l.fsys, dir); err != nil {
+	dir := filepath.Join(c.dir.Path, quarantineName, filepath.Base(folder))
+	if err := vfs.MkdirAllSync(c.fsys, dir); err != nil {
 		return err
 	}
 	path := filepath.Join(dir, outcomesName)
-	if err := vfs.WriteFile(l.fsys, path, []byte(strings.Join(lines, "\n")+"\n")); err != nil {
+	if err := vfs.WriteFile(c.fsys, path, []byte(strings.Join(lines, "\n")+"\n")); err != nil {
 		return err
 	}
-	l.warn(fmt.Sprintf("clients and feeds of this node may have got the wrong outcomes that %s "+
+	c.warn(fmt.Sprintf("clients and feeds of this node may have got the wrong outcomes that %s "+
 		"lists; their number is %d", path, len(lines)))
 	return nil
 }

@@ -3,13 +3,10 @@ package node
 import (
 	"context"
 	"fmt"
-	"maps"
-	"slices"
 
 	"juno"
 	"juno/cluster"
 	"juno/cluster/statecheck"
-	"juno/db"
 	"juno/internal/access/optional"
 	"juno/internal/node/health"
 )
@@ -38,103 +35,52 @@ func (s *states) RebuildState(at juno.Pos, own, agreed juno.Hash) bool {
 //   - The node is in quarantine already, so its state has been rebuilt. It stays in quarantine.
 //   - On another engine, the node records the quarantine and stops.
 //   - Otherwise the node begins a quarantine, and rebuilds the state.
-func (l *Ledger) obeyVerdict(ctx context.Context, v *statecheck.Verdict) {
-	c, cause := &l.check, v.Err()
+func (c *stateCheck) obeyVerdict(ctx context.Context, v *statecheck.Verdict) {
+	cause := v.Err()
 	switch {
 	case cause == nil:
 		if v.Own.Pos.Index != c.confirmed {
 			c.confirmed, c.disputed = v.Own.Pos.Index, 0
 		}
-		l.compareOutcomes()
-		l.endQuarantine()
+		c.compareOutcomes()
+		c.endQuarantine()
 	case c.quarantine.Load() != nil: // a second rebuild would give the same state
 		c.incurable.Store(true)
 		c.setQuarantine(new(fmt.Errorf("%w, also after a rebuild", cause)))
-	case !l.log.ownEngine: // the engine has stored the wrong hash, too
+	case !c.log().ownEngine: // the engine has stored the wrong hash, too
 		c.setQuarantine(&cause)
-		l.recordRejection(v.Own.Pos.Index, v.Agreed)
-		l.storeOutcomes(l.writeDown(cause.Error()))
-		l.fatal(cause)
+		c.recordRejection(v.Own.Pos.Index, v.Agreed)
+		c.storeOutcomes(c.writeDown(cause.Error()))
+		c.fatal(cause)
 	default:
 		c.setQuarantine(&cause)
-		l.recordRejection(v.Own.Pos.Index, v.Agreed)
-		l.rebuildRejected(ctx, v, cause)
+		c.recordRejection(v.Own.Pos.Index, v.Agreed)
+		c.rebuildRejected(ctx, v, cause)
 	}
 }
 
 // rebuildRejected replaces the state of a quarantined node, and compares the new one with the hash
 // that the voters have agreed on.
-func (l *Ledger) rebuildRejected(ctx context.Context, v *statecheck.Verdict, cause error) {
-	l.check.setQuarantine(new(fmt.Errorf("%w; it is being rebuilt", cause)))
-	if node, ok := l.node.(optional.ResigningNode); ok {
-		l.watching.Go(func() { _ = node.Resign(ctx) }) // it fails unless the node leads
+func (c *stateCheck) rebuildRejected(ctx context.Context, v *statecheck.Verdict, cause error) {
+	c.setQuarantine(new(fmt.Errorf("%w; it is being rebuilt", cause)))
+	if node, ok := c.node().(optional.ResigningNode); ok {
+		c.watching.Go(func() { _ = node.Resign(ctx) }) // it fails unless the node leads
 	}
-	l.storeOutcomes(l.writeDown(cause.Error()))
-	v.Own.State = l.rejectState(ctx, v.Own.Pos.Index, cause)
+	c.storeOutcomes(c.writeDown(cause.Error()))
+	v.Own.State = c.rejectState(ctx, v.Own.Pos.Index, cause)
 	// If either hash is not known, the next samples decide.
 	if v.Own.State != (juno.Hash{}) && v.Agreed != (juno.Hash{}) {
-		l.obeyVerdict(ctx, v)
+		c.obeyVerdict(ctx, v)
 	}
 }
 
-// rejectState rebuilds the state, and replaces the snapshots that were taken of the wrong one. It
-// returns the new hash after the disputed entry, or zero if the rebuild has not given it.
-func (l *Ledger) rejectState(ctx context.Context, disputed juno.Index, cause error) juno.Hash {
-	// The rebuild fills in the right hashes at the disputed entry and at every snapshot, as far as
-	// its replay passes them.
-	hashes := map[juno.Index]juno.Hash{disputed: {}}
-	// The lock keeps a repair from beginning before rebuiltHashes is set.
-	l.backfill.control.Lock()
-	// A repair that held the lock has replaced the view, so the view is loaded only now.
-	old := l.view.Load()
-	old.state.Reject(cause)
-	snapshots, _ := l.listSnapshots() // the scrub reports what cannot be read
-	for _, s := range snapshots {
-		hashes[s.Index] = juno.Hash{}
-	}
-	old.rebuiltHashes = hashes
-	l.backfill.control.Unlock()
-	// repairState has already stopped the node.
-	if l.repairState(old) != nil {
-		return juno.Hash{}
-	}
-	l.check.rebuilt = old.state.Applied()
+// forgetState discards what is known of a rejected state, whose last entry was last.
+func (c *stateCheck) forgetState(last juno.Index) {
+	c.rebuilt = last
 	// This node's samples are from the rejected state.
-	l.check.mu.Lock()
-	delete(l.check.samples, l.id)
-	l.check.mu.Unlock()
-
-	l.snapshots.mu.Lock()
-	defer l.snapshots.mu.Unlock()
-	for _, s := range snapshots {
-		right := hashes[s.Index]
-		if s.Err == nil && right != (juno.Hash{}) && right != s.Manifest.StateHash {
-			l.snapshots.report(ctx, l.repairSnapshot(ctx, &s, statecheck.ErrDiffers))
-		}
-	}
-	return hashes[disputed]
-}
-
-// replayNotingHashes replays the log into the new state s, up to the last entry of the old one. On
-// the way it fills in old.rebuiltHashes.
-func (l *Ledger) replayNotingHashes(s *db.Ledger, old *view) error {
-	for _, index := range slices.Sorted(maps.Keys(old.rebuiltHashes)) {
-		if index < s.Applied() || index > old.state.Applied() {
-			continue
-		}
-		if err := l.replayRebuilt(s, index); err != nil {
-			return err
-		}
-		at, hash, err := s.StateHash(l.derived.ctx)
-		if err != nil {
-			return err
-		}
-		if l.spoil != nil {
-			l.spoil(&hash)
-		}
-		old.rebuiltHashes[at.Index] = hash
-	}
-	return l.replayRebuilt(s, old.state.Applied())
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	delete(c.samples, c.id())
 }
 
 // setQuarantine begins a quarantine or changes its cause, or ends it if cause is nil.

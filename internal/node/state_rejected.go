@@ -26,7 +26,7 @@ func (l *Ledger) refusal() error {
 	}
 	// The node of another process may reject the state at any time. A reader keeps the state that
 	// it has opened, so its refusal lasts even after that node has left the quarantine.
-	l.loadRejection()
+	l.check.loadRejection()
 	if l.check.refusal() == nil {
 		return nil
 	}
@@ -35,60 +35,60 @@ func (l *Ledger) refusal() error {
 }
 
 // loadRejection begins a quarantine if the directory has the record of one.
-func (l *Ledger) loadRejection() {
-	if l.check.refusal() != nil {
+func (c *stateCheck) loadRejection() {
+	if c.refusal() != nil {
 		return
 	}
-	if _, rejected := rejection.Read(l.fsys, l.dir.Path); rejected {
-		l.check.setQuarantine(new(rejection.Err(l.dir.Path)))
+	if _, rejected := rejection.Read(c.fsys, c.dir.Path); rejected {
+		c.setQuarantine(new(rejection.Err(c.dir.Path)))
 	}
 }
 
 // resumeQuarantine rebuilds a state that an earlier run has rejected. That run may have rebuilt it
 // already, but its hardware or its program may have been replaced since.
-func (l *Ledger) resumeQuarantine(ctx context.Context) {
-	cause := rejection.Err(l.dir.Path)
-	if !l.log.ownEngine {
+func (c *stateCheck) resumeQuarantine(ctx context.Context) {
+	cause := rejection.Err(c.dir.Path)
+	if !c.log().ownEngine {
 		// The engine has stored the wrong hash too, so only Reset helps.
-		l.fatal(cause)
+		c.fatal(cause)
 		return
 	}
-	record, _ := rejection.Read(l.fsys, l.dir.Path)
+	record, _ := rejection.Read(c.fsys, c.dir.Path)
 	v := &statecheck.Verdict{Agreed: record.Agreed}
 	v.Own.Pos.Index = record.Index
-	l.rebuildRejected(ctx, v, cause)
+	c.rebuildRejected(ctx, v, cause)
 }
 
 // recordRejection stores a verdict. If that fails, the quarantine still holds in this process.
-func (l *Ledger) recordRejection(index juno.Index, agreed juno.Hash) {
+func (c *stateCheck) recordRejection(index juno.Index, agreed juno.Hash) {
 	record := rejection.Record{Index: index, Agreed: agreed}
-	if err := rejection.Write(l.fsys, l.dir.Path, record); err != nil {
-		l.warn(fmt.Sprintf("record the quarantine: %v; a restart may serve the wrong state", err))
+	if err := rejection.Write(c.fsys, c.dir.Path, record); err != nil {
+		c.warn(fmt.Sprintf("record the quarantine: %v; a restart may serve the wrong state", err))
 	}
 }
 
 // recordEngineRejection begins a quarantine if an engine has stopped because it has found by itself
 // that the state is wrong, as CometBFT does by the hash in a block.
-func (l *Ledger) recordEngineRejection(failure error) {
-	if errors.Is(failure, statecheck.ErrDiffers) && l.check.refusal() == nil {
-		l.check.setQuarantine(&failure)
+func (c *stateCheck) recordEngineRejection(failure error) {
+	if errors.Is(failure, statecheck.ErrDiffers) && c.refusal() == nil {
+		c.setQuarantine(&failure)
 		// The engine's error has no fields for the entry and the right hash, so both are recorded
 		// as zero.
-		l.recordRejection(0, juno.Hash{})
-		l.storeOutcomes(l.newQuarantineFolder())
+		c.recordRejection(0, juno.Hash{})
+		c.storeOutcomes(c.newQuarantineFolder())
 	}
 }
 
 // endQuarantine lets the node answer again. If the record cannot be removed, the next confirmation
 // tries again, so that the node and the readers of its directory agree.
-func (l *Ledger) endQuarantine() {
-	if l.check.refusal() == nil {
+func (c *stateCheck) endQuarantine() {
+	if c.refusal() == nil {
 		return
 	}
-	if err := rejection.Clear(l.fsys, l.dir.Path); err != nil {
-		l.warn(fmt.Sprintf("end the quarantine: %v", err))
+	if err := rejection.Clear(c.fsys, c.dir.Path); err != nil {
+		c.warn(fmt.Sprintf("end the quarantine: %v", err))
 		return
 	}
-	l.check.incurable.Store(false)
-	l.check.setQuarantine(nil)
+	c.incurable.Store(false)
+	c.setQuarantine(nil)
 }

@@ -35,13 +35,13 @@ func (i internals) Verdict() health.Verdict {
 	l.reportConsensus(&r, &status)
 	// The finding of the newest check still counts, unless the node hears a quorum now, and so has
 	// been admitted since. A known removal from the membership is the more precise cause.
-	if l.check.readiness.keyRefused.Load() && !r.Reachable && r.Stalled != health.Removed {
+	if l.readiness.keyRefused.Load() && !r.Reachable && r.Stalled != health.Removed {
 		r.Stalled = health.KeyRefused
 	}
 	return health.OfNode(&r, health.Conditions{
 		Behind: status.Behind, Stopped: l.Err() != nil, Fenced: l.guard.CheckWrite(),
 		StateFailed: l.view.Load().failure() != nil,
-		Outage:      l.check.readiness.outage.Duration(), Generation: l.check.generation.Load(),
+		Outage:      l.readiness.outage.Duration(), Generation: l.check.generation.Load(),
 	})
 }
 
@@ -57,10 +57,10 @@ func (i internals) ReadinessReport() *juno.NodeReport {
 
 // ObserveReadiness records a report to which the caller has added the faults of the network.
 func (i internals) ObserveReadiness(r *juno.NodeReport) {
-	i.l.check.readiness.keyRefused.Store(r.Stalled == health.KeyRefused)
+	i.l.readiness.keyRefused.Store(r.Stalled == health.KeyRefused)
 	// A node that is not ready has no outage of its own if no other node can commit entries either.
 	// Its clients would gain nothing by leaving it.
-	i.l.check.readiness.outage.Observe(health.Ready(r) || health.SharesOutage(r, i.l.Membership()))
+	i.l.readiness.outage.Observe(health.Ready(r) || health.SharesOutage(r, i.l.Membership()))
 }
 
 // reportConsensus fills in the fields of a report that decide the node's verdict. Ledger.Report and

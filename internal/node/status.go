@@ -55,7 +55,7 @@ func (l *Ledger) Status() cluster.Status {
 	if newest, err := l.log.wal().Entry(s.Last.Index); err == nil {
 		s.Term, s.TermKnown = newest.Term, true
 	}
-	l.loadRejection()
+	l.check.loadRejection()
 	return l.check.annotate(s)
 }
 

@@ -212,7 +212,7 @@ func (m machine) Apply(entries []juno.Entry) ([]juno.Result, error) {
 // ApplySome implements optional.BoundedMachine, together with OverQuota and Lag. They let the node
 // limit the resources that one client can use.
 func (m machine) ApplySome(entries []juno.Entry) ([]juno.Result, error) {
-	return m.execute(entries, m.applySampling)
+	return m.execute(entries, m.check.applySampling)
 }
 
 func (m machine) OverQuota(client string) bool { return m.db().OverQuota(client) }
