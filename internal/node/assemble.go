@@ -6,6 +6,7 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/datadir"
+	"juno/internal/archive/tier"
 )
 
 // assemble is the only function that makes a Ledger. It connects the parts that exist before
@@ -33,6 +34,19 @@ func assemble(dir *datadir.Directory, settings *datadir.Settings, o *Options) *L
 		dir: dir, fsys: l.fsys, cluster: l.cluster, warn: l.warn, fatal: l.fatal, spoil: o.spoil,
 		started: l.started, watching: &l.watching, id: id, node: node, log: log, db: l.db,
 		status: l.Status, membership: l.Membership, nodeKey: l.NodeKey, rejectState: l.rejectState,
+	}
+	l.backfill.backfillNeeds = backfillNeeds{
+		dir: dir, fsys: l.fsys, settings: &l.settings, warn: l.warn, fatal: l.fatal,
+		guard: l.guard, coverage: l.coverage,
+		lifetime: l.derived.ctx, snapshotting: &l.snapshots.mu,
+		wholePath: l.wholePath(), interimPath: l.interimPath(), markerPath: l.markerPath(),
+		readOnly:  l.ReadOnly,
+		isReader:  func() bool { return l.reader != nil },
+		isStandby: func() bool { return l.tail.standby.Load() != nil },
+		archive:   func() *tier.Tier { return l.archive },
+		refusal:   l.refusal, log: log, history: l.history, dropped: l.Dropped,
+		view: &l.view, db: l.db, statePath: l.statePath,
+		openWhole: l.openWhole, replay: l.replay, promote: l.promote,
 	}
 	return l
 }

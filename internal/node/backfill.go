@@ -12,7 +12,10 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/db"
+	"juno/db/executor"
 	"juno/internal/access/optional"
+	"juno/internal/archive/coverage"
+	"juno/internal/archive/tier"
 	"juno/internal/directory/interim"
 	sqlquery "juno/internal/query"
 	"juno/internal/recovery/takeover"
@@ -40,6 +43,8 @@ const (
 
 // backfill rebuilds the history of a ledger from its archive or its log.
 type backfill struct {
+	backfillNeeds
+
 	// executing is held while the node executes entries, and while the backfill or a repair
 	// replaces the state. A goroutine that needs both locks takes control first.
 	executing sync.Mutex
@@ -68,6 +73,49 @@ type backfill struct {
 	// mu guards checkpoints, the indexes of the newest checkpoints of this run, oldest first.
 	mu          sync.Mutex
 	checkpoints []juno.Index
+
+	// retired is the interim state that the rebuilt one has replaced (interim.go).
+	retired retired
+}
+
+// backfillNeeds is all that the backfill uses of the rest of the ledger.
+type backfillNeeds struct {
+	dir      *datadir.Directory
+	fsys     vfs.FS
+	settings *datadir.Settings
+	warn     func(string)
+	fatal    func(error)
+	guard    *takeover.Guard
+	coverage *coverage.Tracker
+	// lifetime ends when the ledger is closed.
+	lifetime context.Context
+	// snapshotting is snapshotter.mu, which is held while a snapshot reads the state.
+	snapshotting *sync.Mutex
+	// These are the paths of state/, of the interim state, and of its marker file.
+	wholePath, interimPath, markerPath string
+
+	readOnly, isReader, isStandby func() bool
+	// refusal returns the error for every request that needs the state, or nil.
+	refusal func() error
+
+	// These read the entries. archive returns nil if there is none, and dropped returns the last
+	// entry before the log.
+	log     func() *clusterLog
+	archive func() *tier.Tier
+	history func(context.Context) history
+	dropped func() juno.Index
+
+	// These belong to the state that serves requests. view holds nil until that is open.
+	view      *atomic.Pointer[view]
+	db        func() *db.Ledger
+	statePath func() string
+
+	// These open the state with the whole history, execute entries in it, and let it serve.
+	openWhole func(dir string, log *backfillLog) (*db.Ledger, error)
+	replay    func(
+		context.Context, *db.Ledger, juno.Index, juno.Progress, *executor.Checkpoints,
+	) error
+	promote func(whole *db.Ledger, log *backfillLog) error
 }
 
 // errOtherState means that executing the history does not give the node's state. Trying again does
@@ -78,17 +126,17 @@ var errOtherState = errors.New("the history leads to another state than this nod
 // entries report how far the backfill has got.
 type interimSource struct {
 	*db.Ledger
-	l *Ledger
+	backfill *backfill
 }
 
 var _ optional.RebuildingSource = interimSource{}
 
 // Rebuilding implements optional.RebuildingSource.
 func (s interimSource) Rebuilding() error {
-	if !s.l.awaitsHistory(s.Ledger) {
+	b := s.backfill
+	if !b.awaitsHistory(s.Ledger) {
 		return nil
 	}
-	b := &s.l.backfill
 	err := sqlquery.NoEntriesYet(s.FirstEntry()-1, juno.Index(b.reached.Load()), s.origin())
 	if problem := b.problem.Load(); problem != nil {
 		err.Message += "; " + (*problem).Error()
@@ -98,7 +146,7 @@ func (s interimSource) Rebuilding() error {
 }
 
 // Awaited implements optional.RebuildingSource.
-func (s interimSource) Awaited() bool { return s.l.isRestored(s.Ledger) }
+func (s interimSource) Awaited() bool { return s.backfill.isRestored(s.Ledger) }
 
 // origin names where the backfill reads the history.
 func (s interimSource) origin() string {
@@ -110,23 +158,23 @@ func (s interimSource) origin() string {
 
 // rebuilding returns an error if the backfill has yet to provide the result of the entry at index,
 // and otherwise nil.
-func (l *Ledger) rebuilding(index juno.Index) error {
-	if s := l.db(); index < s.FirstEntry() {
-		return interimSource{s, l}.Rebuilding()
+func (b *backfill) rebuilding(index juno.Index) error {
+	if s := b.db(); index < s.FirstEntry() {
+		return interimSource{s, b}.Rebuilding()
 	}
 	return nil
 }
 
 // isInterim reports whether a state lacks history that the archive or the log has.
-func (l *Ledger) isInterim(s *db.Ledger) bool {
-	return l.archive != nil && s.FirstEntry() > 1 || l.isRestored(s)
+func (b *backfill) isInterim(s *db.Ledger) bool {
+	return b.archive() != nil && s.FirstEntry() > 1 || b.isRestored(s)
 }
 
 // awaitsHistory reports whether s is an interim state, and no entries have been given up. An
 // operator can give up entries that the archive has lost. In that case s serves like any state that
 // begins with a snapshot, until the archive has those entries again.
-func (l *Ledger) awaitsHistory(s *db.Ledger) bool {
-	return l.isRestored(s) || l.isInterim(s) && len(l.coverage.Last().GivenUp) == 0
+func (b *backfill) awaitsHistory(s *db.Ledger) bool {
+	return b.isRestored(s) || b.isInterim(s) && len(b.coverage.Last().GivenUp) == 0
 }
 
 // noteCheckpoint records that the node is making a sync point at a checkpoint, so that replay makes
@@ -137,71 +185,70 @@ func (b *backfill) noteCheckpoint(index juno.Index) {
 	b.checkpoints = append(b.checkpoints[max(0, len(b.checkpoints)+1-checkpointsKept):], index)
 }
 
-// beginBackfill starts the backfill near the end of Open. A ledger that is read-only or not on the
-// network makes the first attempt before Open returns, because its process may be too short-lived
-// for background work.
+// begin starts the backfill near the end of Open. A ledger that is read-only or not on the network
+// makes the first attempt before Open returns, because its process may be too short-lived for
+// background work.
 //
 // A restored ledger is to take payments at once. So it makes no such attempt if it has a node, or
 // is opened on the way to getting one.
-func (l *Ledger) beginBackfill(o *Options) error {
-	l.backfill.control.Lock()
-	defer l.backfill.control.Unlock()
-	atOnce, restored := !l.networked || l.readOnly, l.lacksHistory()
+func (b *backfill) begin(o *Options, networked bool) error {
+	b.control.Lock()
+	defer b.control.Unlock()
+	atOnce, restored := !networked || b.readOnly(), b.lacksHistory()
 	if restored {
-		atOnce = l.readOnly && !o.imports && !o.intent.Has(takeover.Prepare|takeover.Follow)
+		atOnce = b.readOnly() && !o.imports && !o.intent.Has(takeover.Prepare|takeover.Follow)
 	}
 	// Clear what an earlier process has written to the marker file (interim.go). The node of a
 	// restored ledger replaces it by its progress.
-	if !restored || l.readOnly {
-		l.publishBackfill("")
+	if !restored || b.readOnly() {
+		b.writeMarker("")
 	}
-	if l.awaitsHistory(l.db()) && atOnce {
+	if b.awaitsHistory(b.db()) && atOnce {
 		ctx := context.Background()
-		if l.readOnly {
+		if b.readOnly() {
 			ctx = cmp.Or(o.Context, ctx)
 		}
-		err := l.attemptBackfill(ctx, o.Progress)
-		l.withdrawProgress()
+		err := b.attempt(ctx, o.Progress)
+		b.withdrawProgress()
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
-		l.noteBackfill(err)
+		b.noteOutcome(err)
 	}
-	if l.readOnly {
-		return l.historyRefusal()
+	if b.readOnly() {
+		return b.historyRefusal()
 	}
-	l.startBackfill()
+	b.start()
 	return nil
 }
 
-// startBackfill rebuilds the history in the background, if the state is an interim one. The caller
-// holds control.
-func (l *Ledger) startBackfill() {
-	b := &l.backfill
-	if b.cancel != nil || !l.isInterim(l.db()) {
+// start rebuilds the history in the background, if the state is an interim one. The caller holds
+// control.
+func (b *backfill) start() {
+	if b.cancel != nil || !b.isInterim(b.db()) {
 		return
 	}
-	if l.awaitsHistory(l.db()) && !l.lacksHistory() {
-		l.warn(fmt.Sprintf("rebuilding the history of entries 1 to %d from the archive %s",
-			l.db().FirstEntry()-1, l.settings.Archive))
+	if b.awaitsHistory(b.db()) && !b.lacksHistory() {
+		b.warn(fmt.Sprintf("rebuilding the history of entries 1 to %d from the archive %s",
+			b.db().FirstEntry()-1, b.settings.Archive))
 	}
-	l.publishProgress()
+	b.publishProgress()
 	var ctx context.Context
 	ctx, b.cancel = context.WithCancel(context.Background())
 	b.done = make(chan struct{})
 	go func() {
 		defer close(b.done)
-		defer l.withdrawProgress()
+		defer b.withdrawProgress()
 		for pause := backfillPauseMin; ; pause = min(2*pause, backfillPauseMax) {
-			if l.waitWhileGivenUp(ctx) != nil {
+			if b.waitWhileGivenUp(ctx) != nil {
 				return
 			}
 			began, before := time.Now(), b.reached.Load()
-			err := l.attemptBackfill(ctx, nil)
+			err := b.attempt(ctx, nil)
 			if ctx.Err() != nil {
 				return
 			}
-			l.noteBackfill(err)
+			b.noteOutcome(err)
 			if err == nil || errors.Is(err, errOtherState) {
 				return
 			}
@@ -221,8 +268,8 @@ func (l *Ledger) startBackfill() {
 
 // waitWhileGivenUp returns nil once the state awaits its history, which it does not while entries
 // are given up. It checks that every backfillPauseMax. It returns an error if ctx ends first.
-func (l *Ledger) waitWhileGivenUp(ctx context.Context) error {
-	for !l.awaitsHistory(l.db()) {
+func (b *backfill) waitWhileGivenUp(ctx context.Context) error {
+	for !b.awaitsHistory(b.db()) {
 		select {
 		case <-time.After(backfillPauseMax):
 		case <-ctx.Done():
@@ -242,87 +289,86 @@ func (b *backfill) stop() {
 	}
 }
 
-// noteBackfill records and reports the outcome of an attempt. It does not report the same error
+// noteOutcome records and reports the outcome of an attempt. It does not report the same error
 // twice in a row, unless the backfill has got further in between.
-func (l *Ledger) noteBackfill(err error) {
+func (b *backfill) noteOutcome(err error) {
 	if err == nil {
-		l.backfill.problem.Store(nil)
-		if l.archive != nil && l.Dropped() > 0 {
-			l.warn("the history is rebuilt from the archive, and can be queried from entry 1 on")
+		b.problem.Store(nil)
+		if b.archive() != nil && b.dropped() > 0 {
+			b.warn("the history is rebuilt from the archive, and can be queried from entry 1 on")
 		}
 		return
 	}
-	if errors.Is(err, errOtherState) && l.lacksHistory() {
-		l.haltForHistory(err)
+	if errors.Is(err, errOtherState) && b.lacksHistory() {
+		b.haltForHistory(err)
 		return
 	}
 	if q, ok := errors.AsType[*juno.QueryError](err); ok {
 		err = errors.New(q.Message)
 	}
-	l.backfill.failedAt.Store(l.backfill.reached.Load())
-	if before := l.backfill.problem.Swap(&err); before == nil || (*before).Error() != err.Error() {
-		l.warn("rebuilding the history: " + l.withGivingUp(err))
-		l.publishBackfill(err.Error())
+	b.failedAt.Store(b.reached.Load())
+	if before := b.problem.Swap(&err); before == nil || (*before).Error() != err.Error() {
+		b.warn("rebuilding the history: " + b.withGivingUp(err))
+		b.writeMarker(err.Error())
 	}
 }
 
-// publishBackfill writes a problem, or an interim.Progress, into the marker file of the interim
-// state, where readers in other processes find it. An empty text means neither.
-func (l *Ledger) publishBackfill(problem string) {
-	if l.reader != nil || l.statePath() != l.interimPath() {
+// writeMarker writes a problem, or an interim.Progress, into the marker file of the interim state,
+// where readers in other processes find it. An empty text means neither.
+func (b *backfill) writeMarker(problem string) {
+	if b.isReader() || b.statePath() != b.interimPath {
 		return
 	}
 	text := []byte(problem[:min(len(problem), interim.TextBytesMax)])
-	if err := vfs.WriteFile(l.fsys, l.markerPath(), text); err != nil {
-		l.warn(err.Error())
+	if err := vfs.WriteFile(b.fsys, b.markerPath, text); err != nil {
+		b.warn(err.Error())
 	}
 }
 
-// recallBackfill loads into a reader what publishBackfill has written.
-func (l *Ledger) recallBackfill() {
-	marker := interim.Read(l.dir.Path)
-	l.backfill.reached.Store(uint64(marker.Reached))
+// readMarker loads into a reader what writeMarker has written.
+func (b *backfill) readMarker() {
+	marker := interim.Read(b.dir.Path)
+	b.reached.Store(uint64(marker.Reached))
 	if marker.Problem != "" {
-		l.backfill.problem.Store(new(errors.New(marker.Problem)))
+		b.problem.Store(new(errors.New(marker.Problem)))
 	}
 }
 
-// backfillDamage returns a text that explains why the history cannot be rebuilt, or "".
-func (l *Ledger) backfillDamage() string {
-	problem := l.backfill.problem.Load()
-	if problem == nil || !l.awaitsHistory(l.db()) {
+// damage returns a text that explains why the history cannot be rebuilt, or "".
+func (b *backfill) damage() string {
+	problem := b.problem.Load()
+	if problem == nil || !b.awaitsHistory(b.db()) {
 		return ""
 	}
 	// A log that keeps only the entries that its node needs does not rely on the archive. So an
 	// archive to which nothing has been written yet has lost nothing.
-	if l.settings.LogKept == datadir.KeepUncertified && l.guard.AwaitsFirstRound() &&
-		!l.lacksHistory() {
+	if b.settings.LogKept == datadir.KeepUncertified && b.guard.AwaitsFirstRound() &&
+		!b.lacksHistory() {
 		return ""
 	}
-	return "the history cannot be rebuilt: " + l.withGivingUp(*problem)
+	return "the history cannot be rebuilt: " + b.withGivingUp(*problem)
 }
 
 // withGivingUp returns the text of a problem, followed by the command that gives up lost entries.
-func (l *Ledger) withGivingUp(problem error) string {
+func (b *backfill) withGivingUp(problem error) string {
 	// A primary can run that command only if its archive still has the tail. The remedy for an
 	// emptied archive is in the report of the coverage. A restored ledger needs no archive.
-	if l.lacksHistory() || takeover.IsBound(l.fsys, l.dir.Path) && !l.guard.Last().HasFiles() {
+	if b.lacksHistory() || takeover.IsBound(b.fsys, b.dir.Path) && !b.guard.Last().HasFiles() {
 		return problem.Error()
 	}
 	return fmt.Sprintf("%v. If no copy of some entries is left, give them up with %s", problem,
-		l.coverage.AcceptCommand())
+		b.coverage.AcceptCommand())
 }
 
-// attemptBackfill executes the history into state/, and then lets that state replace the interim
-// state.
-func (l *Ledger) attemptBackfill(ctx context.Context, progress juno.Progress) (err error) {
-	log := &backfillLog{l.history(ctx)}
+// attempt executes the history into state/, and then lets that state replace the interim state.
+func (b *backfill) attempt(ctx context.Context, progress juno.Progress) (err error) {
+	log := &backfillLog{b.history(ctx)}
 	// A state reads its last entries again when it indexes them, and stops the node if it cannot.
 	// So the archived entries just before the log are pinned in the cache.
 	if start := log.Log.Start().Index; start > 0 {
-		l.archive.Pin(start-min(start, db.LogBehind), start)
+		b.archive().Pin(start-min(start, db.LogBehind), start)
 	}
-	whole, err := l.openWhole(l.wholePath(), log)
+	whole, err := b.openWhole(b.wholePath, log)
 	if err != nil {
 		return err
 	}
@@ -332,24 +378,24 @@ func (l *Ledger) attemptBackfill(ctx context.Context, progress juno.Progress) (e
 			err = cmp.Or(err, whole.Close())
 		}
 	}()
-	l.backfill.reached.Store(uint64(whole.Applied()))
+	b.reached.Store(uint64(whole.Applied()))
 	for {
 		// The interim state keeps advancing. Replay until an iteration begins within backfillStep
 		// entries of it, and only then try to take over.
-		to := l.db().Applied()
+		to := b.db().Applied()
 		last := to <= whole.Applied()+backfillStep
-		if err := l.replayComparing(ctx, whole, to, l.noteReached(whole, progress)); err != nil {
+		if err := b.replayComparing(ctx, whole, to, b.noteReached(whole, progress)); err != nil {
 			return err
 		}
 		if !last {
 			continue
 		}
-		if done, err := l.tryPromote(ctx, whole, log); done || err != nil {
+		if done, err := b.tryPromote(ctx, whole, log); done || err != nil {
 			return err
 		}
 		// The state of a read-only ledger does not advance, so waiting would not help. A standby's
 		// does.
-		if l.readOnly && l.tail.standby.Load() == nil {
+		if b.readOnly() && !b.isStandby() {
 			return fmt.Errorf("it cannot take over at entry %d", to)
 		}
 		select {
@@ -362,16 +408,16 @@ func (l *Ledger) attemptBackfill(ctx context.Context, progress juno.Progress) (e
 
 // noteReached returns a progress function that records how far the state whole has been rebuilt,
 // and then calls progress, which may be nil.
-func (l *Ledger) noteReached(whole *db.Ledger, progress juno.Progress) juno.Progress {
+func (b *backfill) noteReached(whole *db.Ledger, progress juno.Progress) juno.Progress {
 	return func(_, _ int) {
-		b, at := &l.backfill, uint64(whole.Applied())
+		at := uint64(whole.Applied())
 		b.reached.Store(at)
 		if at > b.failedAt.Load() && b.problem.Swap(nil) != nil {
-			l.publishBackfill("")
+			b.writeMarker("")
 		}
-		l.publishProgress()
+		b.publishProgress()
 		if progress != nil {
-			progress(int(at), int(l.db().Applied()))
+			progress(int(at), int(b.db().Applied()))
 		}
 	}
 }
@@ -379,10 +425,12 @@ func (l *Ledger) noteReached(whole *db.Ledger, progress juno.Progress) juno.Prog
 // tryPromote blocks the node's execution, replays the last entries into whole, compares the hashes
 // of the two states, and lets whole serve. It returns false and no error if the caller should try
 // again later.
-func (l *Ledger) tryPromote(ctx context.Context, whole *db.Ledger, log *backfillLog) (bool, error) {
-	l.backfill.executing.Lock()
-	defer l.backfill.executing.Unlock()
-	serving := l.db()
+func (b *backfill) tryPromote(
+	ctx context.Context, whole *db.Ledger, log *backfillLog,
+) (bool, error) {
+	b.executing.Lock()
+	defer b.executing.Unlock()
+	serving := b.db()
 	progress, err := progressOf(serving)
 	at, rebuilt := serving.Applied(), whole.Applied()
 	// The states cannot be swapped inside a client's batch, or while the rebuilt state is ahead or
@@ -392,11 +440,11 @@ func (l *Ledger) tryPromote(ctx context.Context, whole *db.Ledger, log *backfill
 		return false, err
 	}
 	// A snapshot may be reading the interim state. Waiting for it here would block all writes.
-	if !l.snapshots.mu.TryLock() {
+	if !b.snapshotting.TryLock() {
 		return false, nil
 	}
-	defer l.snapshots.mu.Unlock()
-	if err := l.replayComparing(ctx, whole, at, nil); err != nil {
+	defer b.snapshotting.Unlock()
+	if err := b.replayComparing(ctx, whole, at, nil); err != nil {
 		return false, err
 	}
 	pos, want, err := serving.StateHash(ctx)
@@ -410,7 +458,7 @@ func (l *Ledger) tryPromote(ctx context.Context, whole *db.Ledger, log *backfill
 	if got.Pos != pos || got.StateHash != want {
 		return false, fmt.Errorf("%w: %s at %s, not %s at %s; run juno verify on %s and on "+
 			"this directory", errOtherState, got.StateHash.Short(), got.Pos, want.Short(), pos,
-			interimSource{serving, l}.origin())
+			interimSource{serving, b}.origin())
 	}
-	return true, l.promote(whole, log)
+	return true, b.promote(whole, log)
 }

@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/internal/archive/statecopy"
 	"juno/internal/directory/interim"
+	"juno/internal/node/scrub"
 	sqlquery "juno/internal/query"
 )
 
@@ -28,18 +29,17 @@ const (
 
 // awaitRestored waits until the ledger has its history, if it is a restored one. It fails if the
 // backfill has a problem, and at once in a ledger from OpenPresent.
-func (l *Ledger) awaitRestored(ctx context.Context) error {
-	b := &l.backfill
-	for s := l.db(); l.isRestored(s); s = l.db() {
-		if err := cmp.Or(l.refusal(), l.derived.ctx.Err()); err != nil {
+func (b *backfill) awaitRestored(ctx context.Context) error {
+	for s := b.db(); b.isRestored(s); s = b.db() {
+		if err := cmp.Or(b.refusal(), b.lifetime.Err()); err != nil {
 			return err
 		}
-		notYet := interimSource{s, l}.Rebuilding()
-		if l.reader != nil || b.problem.Load() != nil {
+		notYet := interimSource{s, b}.Rebuilding()
+		if b.isReader() || b.problem.Load() != nil {
 			return notYet
 		}
-		l.ensureBackfill()
-		l.noticeWait(juno.Index(b.reached.Load()), s.Applied())
+		b.ensureStarted()
+		b.noticeWait(juno.Index(b.reached.Load()), s.Applied())
 		select {
 		case <-time.After(historyPoll):
 		case <-ctx.Done():
@@ -50,32 +50,32 @@ func (l *Ledger) awaitRestored(ctx context.Context) error {
 }
 
 // awaitEntry is awaitRestored for a read of the entry at index, or of the state before it.
-func (l *Ledger) awaitEntry(ctx context.Context, index juno.Index) error {
-	if index >= l.db().FirstEntry() {
+func (b *backfill) awaitEntry(ctx context.Context, index juno.Index) error {
+	if index >= b.db().FirstEntry() {
 		return nil
 	}
-	return l.awaitRestored(ctx)
+	return b.awaitRestored(ctx)
 }
 
-// ensureBackfill starts the backfill of a restored ledger without a node, which has none until its
+// ensureStarted starts the backfill of a restored ledger without a node, which has none until its
 // history is needed.
-func (l *Ledger) ensureBackfill() {
-	if !l.readOnly || !l.lacksHistory() {
+func (b *backfill) ensureStarted() {
+	if !b.readOnly() || !b.lacksHistory() {
 		return
 	}
-	l.backfill.control.Lock()
-	defer l.backfill.control.Unlock()
-	if l.derived.ctx.Err() == nil {
-		l.startBackfill()
+	b.control.Lock()
+	defer b.control.Unlock()
+	if b.lifetime.Err() == nil {
+		b.start()
 	}
 }
 
 // noticeWait tells the user why a read waits, at most once in noticeEvery.
-func (l *Ledger) noticeWait(reached, last juno.Index) {
-	now, before := time.Now(), l.backfill.noticed.Load()
+func (b *backfill) noticeWait(reached, last juno.Index) {
+	now, before := time.Now(), b.noticed.Load()
 	due := before == nil || now.Sub(*before) >= noticeEvery
-	if due && l.backfill.noticed.CompareAndSwap(before, &now) {
-		l.warn(fmt.Sprintf("waiting for the history, which is being built after a restore: at "+
+	if due && b.noticed.CompareAndSwap(before, &now) {
+		b.warn(fmt.Sprintf("waiting for the history, which is being built after a restore: at "+
 			"entry %d of %d", reached, last))
 	}
 }
@@ -84,9 +84,9 @@ func (l *Ledger) noticeWait(reached, last juno.Index) {
 //
 // A statement can reach the missing history after it has delivered rows, when it is too late to
 // start again. So it is first run to its end without delivering any.
-func (l *Ledger) awaitForQuery(ctx context.Context, q juno.Query) error {
-	v := l.view.Load()
-	if !l.isRestored(v.state) {
+func (b *backfill) awaitForQuery(ctx context.Context, q juno.Query) error {
+	v := b.view.Load()
+	if !b.isRestored(v.state) {
 		return nil
 	}
 	rows, err := v.engine.Query(ctx, q)
@@ -101,25 +101,37 @@ func (l *Ledger) awaitForQuery(ctx context.Context, q juno.Query) error {
 	if !lacks && !sqlquery.IsMissing(err, sqlquery.MissingEntriesYet) {
 		return nil
 	}
-	return l.awaitRestored(ctx)
+	return b.awaitRestored(ctx)
+}
+
+// awaitHistory is the part of a pass that waits until the backfill has ended or failed. So a
+// finished pass shows whether the archive can restore the history.
+func (b *backfill) awaitHistory(_ context.Context, _ []byte, pace scrub.Pace) ([]byte, error) {
+	poll := time.Tick(backfillPauseMin / 10)
+	for ; b.awaitsHistory(b.db()) && b.problem.Load() == nil; <-poll {
+		if err := pace(0); err != nil {
+			return nil, err
+		}
+	}
+	return nil, nil
 }
 
 // findRequest is db.Ledger.Find, and waits for the history if the request may be in it.
-func (l *Ledger) findRequest(
+func (b *backfill) findRequest(
 	ctx context.Context, client string, request juno.RequestID,
 ) (juno.Index, bool, error) {
-	s := l.db()
+	s := b.db()
 	index, found, err := s.Find(client, request)
-	if found || err != nil || !l.isRestored(s) {
+	if found || err != nil || !b.isRestored(s) {
 		return index, found, err
 	}
 	if highest, err := s.HighestAtBase(client); err != nil || request > highest {
 		return 0, false, err
 	}
-	if err := l.awaitRestored(ctx); err != nil {
+	if err := b.awaitRestored(ctx); err != nil {
 		return 0, false, err
 	}
-	return l.db().Find(client, request)
+	return b.db().Find(client, request)
 }
 
 // awaitBackfillElsewhere runs before a reader borrows the state. It waits while another process
@@ -132,7 +144,8 @@ func (l *Ledger) awaitBackfillElsewhere(o *Options) error {
 	ctx, last := cmp.Or(o.Context, context.Background()), l.heldPosition().Index
 	for {
 		marker := interim.Read(l.dir.Path)
-		if err := l.checkHistoryAgrees(); err != nil || !interim.IsSet(l.fsys, l.dir.Path) {
+		err := l.backfill.checkHistoryAgrees()
+		if err != nil || !interim.IsSet(l.fsys, l.dir.Path) {
 			return err
 		}
 		if !marker.IsRunning(heartbeatLost) {
@@ -143,7 +156,7 @@ func (l *Ledger) awaitBackfillElsewhere(o *Options) error {
 			return nil
 		}
 		last = max(last, marker.Reached)
-		l.noticeWait(marker.Reached, last)
+		l.backfill.noticeWait(marker.Reached, last)
 		if o.Progress != nil {
 			o.Progress(int(marker.Reached), int(last))
 		}

@@ -16,7 +16,7 @@ func (l *Ledger) Balance(
 	if err := l.refusal(); err != nil {
 		return juno.Amount{}, err
 	}
-	if err := l.awaitEntry(ctx, at+1); err != nil {
+	if err := l.backfill.awaitEntry(ctx, at+1); err != nil {
 		return juno.Amount{}, err
 	}
 	if err := l.checkLease(ctx); err != nil {

@@ -76,7 +76,7 @@ func (l *Ledger) storageReport() (s juno.StorageReport) {
 	if problem := l.reportScrub(&s); problem != "" {
 		open = append(open, problem)
 	}
-	if problem := l.backfillDamage(); problem != "" {
+	if problem := l.backfill.damage(); problem != "" {
 		open = append(open, problem)
 	}
 	if problem := l.guard.Problem(); problem != "" {

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -31,7 +32,7 @@ func (l *Ledger) wholePath() string { return filepath.Join(l.dir.Path, interim.W
 func (l *Ledger) interimPath() string { return filepath.Join(l.dir.Path, interim.StateName) }
 
 // markerPath returns the marker file, whose existence says that the interim state serves. Its
-// content is the backfill's problem or progress; see publishBackfill.
+// content is the backfill's problem or progress; see backfill.writeMarker.
 func (l *Ledger) markerPath() string { return filepath.Join(l.dir.Path, interim.MarkerName) }
 
 // markInterim creates the marker, so that the state is opened in the interim folder from now on.
@@ -53,7 +54,7 @@ func (l *Ledger) setAside(opened *db.Ledger) (*db.Ledger, error) {
 	if err := os.RemoveAll(l.interimPath()); err != nil {
 		l.warn(err.Error())
 	}
-	if !l.isInterim(opened) {
+	if !l.backfill.isInterim(opened) {
 		return opened, nil
 	}
 	err := opened.Close()
@@ -67,6 +68,25 @@ func (l *Ledger) setAside(opened *db.Ledger) (*db.Ledger, error) {
 		return nil, err
 	}
 	return db.Open(l.dbOptions())
+}
+
+// leaveInterim replaces a new interim state that begins with the genesis, as it does after the
+// restored one was damaged or deleted. It returns the state in state/, into which the caller
+// replays the rest of the log.
+func (l *Ledger) leaveInterim(opened *db.Ledger) (*db.Ledger, error) {
+	if err := opened.Close(); err != nil {
+		return nil, err
+	}
+	log := &backfillLog{l.queryHistory()}
+	whole, err := l.openWhole(l.wholePath(), log)
+	if err != nil {
+		return nil, err
+	}
+	err = errors.Join(l.fsys.Remove(l.markerPath()), l.fsys.SyncDir(l.dir.Path))
+	if err = cmp.Or(err, os.RemoveAll(l.interimPath())); err != nil {
+		return nil, errors.Join(err, whole.Close())
+	}
+	return whole, nil
 }
 
 // openWhole opens the state in dir that is to have the whole history. If that state begins with a
@@ -134,7 +154,7 @@ func (l *Ledger) promote(whole *db.Ledger, log *backfillLog) error {
 		return errors.Join(err, next.engine.Close())
 	}
 	log.serving.Store(true)
-	l.retire(l.view.Swap(next))
+	l.backfill.retire(l.view.Swap(next))
 	l.noteStateNeeded()
 	// If a crash undoes the removal of the marker, the next start makes an interim state and
 	// replaces it at once. So a failed sync is only a warning.
@@ -155,11 +175,11 @@ type retired struct {
 // retire closes and deletes a replaced interim state in the background. It waits for the time limit
 // of a statement, and then until all callers of borrow have released the state. A call of
 // retired.finish ends the wait early.
-func (l *Ledger) retire(old *view) {
+func (b *backfill) retire(old *view) {
 	hurry := make(chan struct{})
-	l.retired.hurry = hurry
-	l.retired.closing.Go(func() {
-		for pause, reading := l.settings.QueryTime+retireGrace, true; reading; pause = retireGrace {
+	b.retired.hurry = hurry
+	b.retired.closing.Go(func() {
+		for pause, reading := b.settings.QueryTime+retireGrace, true; reading; pause = retireGrace {
 			select {
 			case <-time.After(pause):
 				reading = old.readers.Load() > 0
@@ -169,8 +189,8 @@ func (l *Ledger) retire(old *view) {
 		}
 		// Errors do not matter, because the state is deleted.
 		_, _ = old.engine.Close(), old.state.Close()
-		if err := os.RemoveAll(l.interimPath()); err != nil {
-			l.warn(err.Error())
+		if err := os.RemoveAll(b.interimPath); err != nil {
+			b.warn(err.Error())
 		}
 	})
 }

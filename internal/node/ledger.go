@@ -150,10 +150,8 @@ type Ledger struct {
 	scrubber *scrub.Scrubber
 	// fresh says which entries the node may be able to repair from its memory (log_repair.go).
 	fresh fresh
-	// backfill rebuilds the history, and retired is the interim state that it has replaced
-	// (backfill.go, interim.go).
+	// backfill rebuilds the history (backfill.go).
 	backfill backfill
-	retired  retired
 	// denials has the commands that were refused before they reached the log (denied.go).
 	denials denials
 	// closeOnce runs Close once, and closeErr keeps its result.
@@ -178,7 +176,7 @@ func (l *Ledger) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if err := l.refusal(); err != nil {
 		return nil, err
 	}
-	if err := l.awaitForQuery(ctx, q); err != nil {
+	if err := l.backfill.awaitForQuery(ctx, q); err != nil {
 		return nil, err
 	}
 	if l.reader != nil {
@@ -218,7 +216,7 @@ func (l *Ledger) Head() juno.Head {
 func (l *Ledger) FirstEntry() juno.Index {
 	s := l.db()
 	// The reads of a restored ledger wait for its history.
-	if l.isRestored(s) {
+	if l.backfill.isRestored(s) {
 		return 1
 	}
 	return s.FirstEntry()
@@ -255,7 +253,7 @@ func (l *Ledger) release() error {
 	var errs []error
 	l.tail.close()
 	l.checkpointer.await()
-	l.retired.finish()
+	l.backfill.retired.finish()
 	if v := l.view.Load(); v != nil {
 		errs = append(errs, v.engine.Close(), v.state.Close())
 	}

@@ -192,7 +192,7 @@ func (l *Ledger) startAll(o Options) (err error) {
 	if err := l.syncNames(); err != nil {
 		return err
 	}
-	if err := cmp.Or(l.checkHistoryAgrees(), l.protectKeys()); err != nil {
+	if err := cmp.Or(l.backfill.checkHistoryAgrees(), l.protectKeys()); err != nil {
 		return err
 	}
 	if err := l.readIdentity(o.keyless); err != nil {
@@ -225,7 +225,7 @@ func (l *Ledger) startAll(o Options) (err error) {
 		l.startBackground()
 	}
 	// Only a ledger without a node can fail here, and so nothing runs in the background yet.
-	if err := l.beginBackfill(&o); err != nil {
+	if err := l.backfill.begin(&o, l.networked); err != nil {
 		return err
 	}
 	l.watching.Go(func() { l.repairer.Watch(l.derived.ctx) })

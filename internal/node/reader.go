@@ -200,7 +200,7 @@ func (l *Ledger) prepareHistory(o *Options, attempt readerAttempt) error {
 	if attempt.logOnly {
 		return nil
 	}
-	if err := l.checkHistoryAgrees(); err != nil || attempt.present {
+	if err := l.backfill.checkHistoryAgrees(); err != nil || attempt.present {
 		return err
 	}
 	return l.awaitBackfillElsewhere(o)

@@ -47,7 +47,7 @@ func (l *Ledger) receipt(ctx context.Context, index juno.Index) (*juno.Receipt, 
 	if err := l.refusal(); err != nil {
 		return nil, err
 	}
-	if err := l.awaitEntry(ctx, index); err != nil {
+	if err := l.backfill.awaitEntry(ctx, index); err != nil {
 		return nil, err
 	}
 	// A receipt shows the whole entry, so a limited reader gets one only for an entry that it may
@@ -63,7 +63,7 @@ func (l *Ledger) receipt(ctx context.Context, index juno.Index) (*juno.Receipt, 
 	if 0 < index && index < h.first() {
 		return nil, errNotHeld(fmt.Sprintf("receipt of entry %d: ", index), h.first()-1)
 	}
-	if err := l.rebuilding(index); err != nil && index > 0 {
+	if err := l.backfill.rebuilding(index); err != nil && index > 0 {
 		return nil, err
 	}
 	e, err := h.Entry(index)

@@ -88,10 +88,10 @@ func (l *Ledger) historyReport() juno.HistoryReport {
 		Archive:        salvage.NameOf(archivefile.Absolute(l.settings.Archive)),
 		ArchiveProblem: cmp.Or(found.Unreadable(), l.coverage.Warning(), found.Superseded()),
 	}
-	if l.awaitsHistory(l.db()) {
+	if l.backfill.awaitsHistory(l.db()) {
 		h.Rebuild = fmt.Sprintf("at entry %d of %d", l.backfill.reached.Load(), l.Head().Index)
 	}
-	if l.reader != nil && l.lacksHistory() &&
+	if l.reader != nil && l.backfill.lacksHistory() &&
 		!interim.Read(l.dir.Path).IsRunning(heartbeatLost) {
 		h.Rebuild = "but paused until you start a gateway or run: juno scrub " + l.dir.Path
 	}

@@ -42,7 +42,7 @@ func (l *Ledger) scrubOptions() scrub.Options {
 			{Name: "log", Bytes: l.logScrubBytes, Step: l.scrubLog},
 			{Name: "state", Bytes: l.stateScrubBytes, Step: l.scrubState},
 			{Name: "snapshots", Bytes: l.snapshotScrubBytes, Step: l.scrubSnapshot},
-			{Name: "history", Bytes: func() int64 { return 0 }, Step: l.awaitHistory},
+			{Name: "history", Bytes: func() int64 { return 0 }, Step: l.backfill.awaitHistory},
 			{Name: "archive", Bytes: func() int64 { return 0 }, Step: l.scrubArchive},
 		},
 	}
@@ -60,18 +60,6 @@ func (l *Ledger) scrubLog(
 		return juno.AppendU64(nil, next), err
 	}
 	return nil, l.repairer.Fill(ctx)
-}
-
-// awaitHistory is the part of a pass that waits until the backfill has ended or failed. So a
-// finished pass shows whether the archive can restore the history.
-func (l *Ledger) awaitHistory(_ context.Context, _ []byte, pace scrub.Pace) ([]byte, error) {
-	poll := time.Tick(backfillPauseMin / 10)
-	for ; l.awaitsHistory(l.db()) && l.backfill.problem.Load() == nil; <-poll {
-		if err := pace(0); err != nil {
-			return nil, err
-		}
-	}
-	return nil, nil
 }
 
 // reportScrub fills in the progress of scrubbing, and returns its problem or "". A reader takes

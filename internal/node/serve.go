@@ -115,7 +115,7 @@ func (l *Ledger) Request(ctx context.Context, key juno.KeyID, request juno.Reque
 	if !scope.From(ctx).Owns(record.Subject) {
 		return e, r, false, scope.Forbid("the request of another client")
 	}
-	index, found, err := l.findRequest(ctx, record.Subject, request)
+	index, found, err := l.backfill.findRequest(ctx, record.Subject, request)
 	if err != nil || !found {
 		return e, r, false, err
 	}

@@ -18,7 +18,7 @@ import (
 // refusal returns the error for every request that needs the state, if the voters have rejected it,
 // or the history has contradicted it.
 func (l *Ledger) refusal() error {
-	if err := l.historyRefusal(); err != nil {
+	if err := l.backfill.historyRefusal(); err != nil {
 		return err
 	}
 	if !l.readOnly {

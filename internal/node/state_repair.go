@@ -120,7 +120,7 @@ func (l *Ledger) repairState(v *view) error {
 	l.noteRebuilt()
 	select {
 	case <-l.started:
-		l.startBackfill()
+		l.backfill.start()
 	default: // The ledger is read-only, or Open has yet to start the node and the backfill.
 	}
 	return nil
@@ -140,7 +140,7 @@ func (l *Ledger) replaceState(old *view, cause error) error {
 	if err := l.derived.ctx.Err(); err != nil {
 		return err
 	}
-	l.retired.finish()
+	l.backfill.retired.finish()
 	// Close returns the damage, which is already known.
 	_ = old.state.Close()
 	opened, err := l.beginState(cause)

@@ -171,7 +171,7 @@ func (s *states) Install(juno.Pos) error {
 	l.backfill.control.Lock()
 	defer l.backfill.control.Unlock()
 	l.backfill.stop()
-	l.retired.finish()
+	l.backfill.retired.finish()
 	old := l.view.Load()
 	if err := errors.Join(old.engine.Close(), old.state.Close()); err != nil && !old.damaged() {
 		return err
@@ -190,6 +190,6 @@ func (s *states) Install(juno.Pos) error {
 	if err := l.serveState(opened); err != nil {
 		return err
 	}
-	l.startBackfill()
+	l.backfill.start()
 	return nil
 }

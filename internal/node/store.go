@@ -111,7 +111,7 @@ func (l *Ledger) findState() (*db.Ledger, error) {
 	tiered := l.archive != nil && l.dir.StatePath() == l.wholePath()
 	// The directory may have an interim state, whose backfill has published a problem.
 	if !tiered && l.reader != nil {
-		l.recallBackfill()
+		l.backfill.readMarker()
 	}
 	// A reader has no backfill in the background, so it first tries to get the whole history at
 	// once.
@@ -120,7 +120,7 @@ func (l *Ledger) findState() (*db.Ledger, error) {
 		if err == nil {
 			return opened, nil
 		}
-		l.noteBackfill(err)
+		l.backfill.noteOutcome(err)
 	}
 	opened, err := db.Open(l.dbOptions())
 	// db.ErrBehind means that the log has dropped the entries that follow the stored state.
@@ -170,8 +170,8 @@ func (l *Ledger) serveState(opened *db.Ledger) error {
 func (l *Ledger) newView(opened *db.Ledger) (v *view, err error) {
 	v = &view{state: opened}
 	var source sql.Source = opened
-	if l.isInterim(opened) {
-		source = interimSource{opened, l}
+	if l.backfill.isInterim(opened) {
+		source = interimSource{opened, &l.backfill}
 	}
 	v.engine, err = sql.New(source, sql.Options{
 		RowsMax: l.settings.QueryRowsMax,
@@ -233,7 +233,7 @@ func (m machine) Due() (juno.Millis, bool) {
 
 // Result implements cluster.Machine.
 func (m machine) Result(index juno.Index) (r juno.Result, err error) {
-	if err := m.awaitEntry(m.derived.ctx, index); err != nil {
+	if err := m.backfill.awaitEntry(m.derived.ctx, index); err != nil {
 		return r, err
 	}
 	err = m.withSoundState(func() error {
@@ -248,7 +248,7 @@ func (m machine) Find(
 	client string, request juno.RequestID,
 ) (index juno.Index, found bool, err error) {
 	err = m.withSoundState(func() error {
-		index, found, err = m.findRequest(m.derived.ctx, client, request)
+		index, found, err = m.backfill.findRequest(m.derived.ctx, client, request)
 		return err
 	})
 	return index, found, err

@@ -79,7 +79,7 @@ func (s *Standby) Timing() tail.Timing { return s.l.tail.timing }
 // primary, and that it has written nothing since the last poll.
 func (s *Standby) Poll(ctx context.Context) (silent bool, _ error) {
 	began := time.Now()
-	s.l.ensureBackfill()
+	s.l.backfill.ensureStarted()
 	news, err := s.follower.Follow(ctx)
 	problem := err
 	if lacksPrimary(err) && time.Since(s.readParts) < partsEvery {
@@ -99,8 +99,8 @@ func (s *Standby) Poll(ctx context.Context) (silent bool, _ error) {
 		s.noteHalt(ctx)
 	}
 	silent = problem == nil && !news
-	s.note(began, err, cmp.Or(s.l.historyRefusal(), problem, s.l.Internal().CheckVoterKey(),
-		s.signer))
+	s.note(began, err, cmp.Or(s.l.backfill.historyRefusal(), problem,
+		s.l.Internal().CheckVoterKey(), s.signer))
 	return silent, err
 }
 
@@ -320,7 +320,7 @@ func (s *Standby) Promote(ctx context.Context) error {
 func (s *Standby) prepareClaim() error {
 	s.takeNewKeys()
 	return cmp.Or(takeover.CheckRetired(s.l.fsys, s.l.dir.Path), s.l.guard.CheckVoter(),
-		s.l.historyRefusal())
+		s.l.backfill.historyRefusal())
 }
 
 // checkHidden refuses a claim if delete markers hide the end of the tail. The claim would take the

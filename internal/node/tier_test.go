@@ -343,7 +343,7 @@ func TestTierResumesAfterARestart(t *testing.T) {
 		t.Fatal(err)
 	}
 	ctx, cancel := context.WithCancel(t.Context())
-	if err := l.attemptBackfill(ctx, func(int, int) { cancel() }); !errors.Is(err, ctx.Err()) {
+	if err := l.backfill.attempt(ctx, func(int, int) { cancel() }); !errors.Is(err, ctx.Err()) {
 		t.Fatalf("the first attempt: %v", err)
 	}
 	reached, o := int(l.backfill.reached.Load()), tiered(t, vault)
@@ -373,9 +373,9 @@ func TestScrubAwaitsTheRebuildOfTheHistory(t *testing.T) {
 	l.backfill.control.Unlock()
 	l.backfill.problem.Store(nil) // as during a first attempt
 	polls := 0
-	_, err := l.awaitHistory(t.Context(), nil, func(int64) error {
+	_, err := l.backfill.awaitHistory(t.Context(), nil, func(int64) error {
 		if polls++; polls == 3 {
-			l.noteBackfill(errors.New("the archive is gone"))
+			l.backfill.noteOutcome(errors.New("the archive is gone"))
 		}
 		return nil
 	})
@@ -416,7 +416,7 @@ func TestTierChecksTheStateHash(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	done, err := l.tryPromote(t.Context(), other, log)
+	done, err := l.backfill.tryPromote(t.Context(), other, log)
 	if done || !errors.Is(err, errOtherState) {
 		t.Errorf("promoted: %t, %v", done, err)
 	}

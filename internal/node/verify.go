@@ -18,7 +18,7 @@ func (l *Ledger) Verify(
 	if err := l.guard.FindFence(ctx); err != nil {
 		return nil, err
 	}
-	if err := l.awaitRestored(ctx); err != nil {
+	if err := l.backfill.awaitRestored(ctx); err != nil {
 		return nil, err
 	}
 	first, last := l.log.Start().Index+1, l.Head().Index
