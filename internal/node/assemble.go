@@ -7,6 +7,7 @@ import (
 	"juno/cluster"
 	"juno/datadir"
 	"juno/internal/archive/tier"
+	"juno/internal/node/witness"
 )
 
 // assemble is the only function that makes a Ledger. It connects the parts that exist before
@@ -47,6 +48,16 @@ func assemble(dir *datadir.Directory, settings *datadir.Settings, o *Options) *L
 		refusal:   l.refusal, log: log, history: l.history, dropped: l.Dropped,
 		view: &l.view, db: l.db, statePath: l.statePath,
 		openWhole: l.openWhole, replay: l.replay, promote: l.promote,
+	}
+	l.prover = prover{
+		dir: dir, cluster: l.cluster, warn: l.warn, node: node, status: l.Status,
+		log: log, history: l.history, queryHistory: l.queryHistory, dropped: l.Dropped,
+		epochs: l.Epochs, witnessed: func() *witness.Ledger { return l.witnessed },
+		tailProof: l.tailProof, certifyHead: l.certifyHead,
+		db: l.db, head: l.Head, query: l.Query, membership: l.Membership,
+		signs: l.signs, id: id, secret: l.secret,
+		refusal: l.refusal, awaitEntry: l.backfill.awaitEntry, rebuilding: l.backfill.rebuilding,
+		checkNotAbandoned: l.checkNotAbandoned, overdueHint: l.overdueHint,
 	}
 	return l
 }

@@ -7,6 +7,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/db/state"
+	"juno/internal/directory/copymark"
 )
 
 // dueBy reports whether a pending entry may have to be ended at or before the time t. It is false
@@ -86,4 +87,18 @@ func (s *stateAfterDeadlines) Get(key []byte) ([]byte, error) {
 		return value, s.err
 	}
 	return s.View.Get(key)
+}
+
+// overdueHint returns advice for an entry that queries may show before the log has it, because its
+// deadline has passed while no node ran. Otherwise it returns "". A copy gets no advice, because
+// its queries show no such entry, and a write would fork the ledger.
+func (l *Ledger) overdueHint(index juno.Index) string {
+	if index <= l.Head().Index || copymark.IsSet(l.fsys, l.dir.Path) {
+		return ""
+	}
+	if overdue, err := l.Overdue(); err != nil || !overdue {
+		return ""
+	}
+	return "; deadlines of pending entries have passed, and the log does not have their outcome " +
+		"yet. To record it, " + internals{l}.OverdueRemedy()
 }

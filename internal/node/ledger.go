@@ -152,6 +152,8 @@ type Ledger struct {
 	fresh fresh
 	// backfill rebuilds the history (backfill.go).
 	backfill backfill
+	// prover makes proofs and receipts (proofs.go).
+	prover prover
 	// denials has the commands that were refused before they reached the log (denied.go).
 	denials denials
 	// closeOnce runs Close once, and closeErr keeps its result.
@@ -283,3 +285,6 @@ func (l *Ledger) release() error {
 func (l *Ledger) Position(index juno.Index) (juno.Pos, error) {
 	return l.history(context.Background()).Pos(index)
 }
+
+// Dropped returns the last entry that the log no longer holds; 0 if it begins with entry 1.
+func (l *Ledger) Dropped() juno.Index { return l.log.wal().Start().Index }

@@ -442,7 +442,7 @@ func (l *Ledger) startNode(o *Options) error {
 		Rand:  rand.New(rand.NewPCG(rand.Uint64(), rand.Uint64())),
 	}
 	l.node, err = o.Engine.start(EngineOptions{
-		config, prefix, l.StateHash, l.membershipAt, l.proofFrom, l.listSnapshots,
+		config, prefix, l.StateHash, l.membershipAt, l.prover.proofFrom, l.listSnapshots,
 	})
 	if err != nil {
 		l.check.recordEngineRejection(err)

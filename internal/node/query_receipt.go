@@ -19,35 +19,39 @@ import (
 // does the same in a directory without a voter's key, and in a cluster with four or more voters.
 // Use package client there, which collects the signatures of several nodes.
 func (l *Ledger) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error) {
+	return l.prover.queryReceipt(ctx, q)
+}
+
+func (p *prover) queryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error) {
 	d, err := reading.NewDraft(q, scope.From(ctx))
 	if err == nil && q.At != 0 { // the receipt has the header of that entry
-		err = reading.CheckEntry(ctx, l.Query, q.At)
+		err = reading.CheckEntry(ctx, p.query, q.At)
 	}
 	if err != nil {
 		return nil, err
 	}
-	if _, _, err := l.soleSigner(); err != nil {
+	if _, _, err := p.soleSigner(); err != nil {
 		return nil, err
 	}
 	if d.Query.At == 0 {
-		if d.Query.At = l.Head().Index; d.Query.At == 0 {
+		if d.Query.At = p.head().Index; d.Query.At == 0 {
 			return nil, reading.ErrEmpty
 		}
 	}
-	if err := l.checkNotAbandoned(ctx, d.Query.At); err != nil {
+	if err := p.checkNotAbandoned(ctx, d.Query.At); err != nil {
 		return nil, err
 	}
-	rows, err := l.Query(ctx, d.Query)
+	rows, err := p.query(ctx, d.Query)
 	if err != nil {
 		return nil, d.Explain(err)
 	}
 	if err := d.Collect(ctx, rows); err != nil {
 		return nil, err
 	}
-	if err := l.addPosition(d.Receipt); err != nil {
+	if err := p.addPosition(d.Receipt); err != nil {
 		return nil, err
 	}
-	if err := l.signQuery(ctx, d.Receipt); err != nil {
+	if err := p.signQuery(ctx, d.Receipt); err != nil {
 		return nil, err
 	}
 	return d.Receipt, nil
@@ -56,12 +60,12 @@ func (l *Ledger) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryRec
 // soleSigner returns this node's key and the current epoch. It fails unless the node's signature
 // alone proves a result. That needs a voter's key, and a ledger that tolerates no Byzantine voter,
 // which is one with at most three voters.
-func (l *Ledger) soleSigner() (key juno.PrivateKey, epoch uint32, err error) {
-	config := l.Membership()
+func (p *prover) soleSigner() (key juno.PrivateKey, epoch uint32, err error) {
+	config := p.membership()
 	if config.Faulty() > 0 {
 		return key, config.Epoch, reading.ErrOneNode
 	}
-	key, votes, err := l.secret()
+	key, votes, err := p.secret()
 	if err == nil && !votes {
 		err = reading.ErrNoKey
 	}
@@ -70,50 +74,50 @@ func (l *Ledger) soleSigner() (key juno.PrivateKey, epoch uint32, err error) {
 
 // addPosition adds the header that proves the time and the epoch of the receipt's entry, and the
 // witnesses' proof of that entry if there is one.
-func (l *Ledger) addPosition(r *juno.QueryReceipt) error {
-	log := &headers{history: l.queryHistory()}
+func (p *prover) addPosition(r *juno.QueryReceipt) error {
+	log := &headers{history: p.queryHistory()}
 	// log.err keeps the first failure of these two reads.
 	r.Prev, _ = log.HashAt(r.Index - 1)
 	r.Header, _ = log.HeaderAt(r.Index)
 	if r.Index < log.first() {
-		hint := fmt.Sprintf("ask at an entry after %d", l.Dropped())
+		hint := fmt.Sprintf("ask at an entry after %d", p.dropped())
 		return notHeld{sqlquery.NoEntryForReceipt(r.Index, hint)}
 	}
 	if log.err != nil {
 		return log.err
 	}
 	var err error
-	if r.Witnessed, err = l.witnessed.Proof(r.Index); err != nil {
-		l.warn(fmt.Sprintf("query receipt at entry %d, without witnesses: %v", r.Index, err))
+	if r.Witnessed, err = p.witnessed().Proof(r.Index); err != nil {
+		p.warn(fmt.Sprintf("query receipt at entry %d, without witnesses: %v", r.Index, err))
 	}
 	return nil
 }
 
 // signQuery adds the genesis, the membership changes up to the current epoch, and this node's
 // signature on the result, which is called a reading. It then verifies the receipt.
-func (l *Ledger) signQuery(ctx context.Context, r *juno.QueryReceipt) error {
-	key, epoch, err := l.soleSigner() // the membership may have changed during the query
+func (p *prover) signQuery(ctx context.Context, r *juno.QueryReceipt) error {
+	key, epoch, err := p.soleSigner() // the membership may have changed during the query
 	if err != nil {
 		return err
 	}
-	if l.node != nil && epoch > 0 { // the end of the last epoch may not be written yet
-		if err := l.node.Flush(ctx); err != nil {
+	if epoch > 0 { // the end of the last epoch may not be written yet
+		if err := p.flush(ctx); err != nil {
 			return err
 		}
 	}
-	epochs, err := l.Epochs(0)
+	epochs, err := p.epochs(0)
 	if err != nil {
 		return err
 	}
-	r.Genesis, r.Epochs = l.dir.Genesis, epochs[:min(len(epochs), int(epoch))]
+	r.Genesis, r.Epochs = p.dir.Genesis, epochs[:min(len(epochs), int(epoch))]
 	by, err := reading.Of(r)
 	if err != nil {
 		return err
 	}
 	// The node signs as a voter of the current epoch, even if the entry is from an earlier one.
-	by.Node, by.Term = l.id, max(r.Header.Term, juno.TermOf(epoch, 0))
-	by.Sign(key, l.cluster)
+	by.Node, by.Term = p.id(), max(r.Header.Term, juno.TermOf(epoch, 0))
+	by.Sign(key, p.cluster)
 	r.Readings = []juno.Reading{by}
-	_, err = verify.QueryReceipt(r, l.cluster)
+	_, err = verify.QueryReceipt(r, p.cluster)
 	return err
 }

@@ -11,7 +11,6 @@ import (
 	"juno/internal/access/scope"
 	"juno/internal/command/cost"
 	"juno/internal/command/deal"
-	"juno/internal/directory/copymark"
 	"juno/internal/query/reading"
 	"juno/wal"
 )
@@ -34,94 +33,92 @@ var ErrNotFinal = errors.New("it is not final yet, or its certificate is not wri
 func (l *Ledger) Receipt(ctx context.Context, index juno.Index) (r *juno.Receipt, err error) {
 	// Only a reader rebuilds a damaged state here. A node's client does not wait for a rebuild.
 	if l.reader == nil {
-		return l.receipt(ctx, index)
+		return l.prover.receipt(ctx, index)
 	}
 	err = l.withSoundState(func() error {
-		r, err = l.receipt(ctx, index)
+		r, err = l.prover.receipt(ctx, index)
 		return err
 	})
 	return r, err
 }
 
-func (l *Ledger) receipt(ctx context.Context, index juno.Index) (*juno.Receipt, error) {
-	if err := l.refusal(); err != nil {
+func (p *prover) receipt(ctx context.Context, index juno.Index) (*juno.Receipt, error) {
+	if err := p.refusal(); err != nil {
 		return nil, err
 	}
-	if err := l.backfill.awaitEntry(ctx, index); err != nil {
+	if err := p.awaitEntry(ctx, index); err != nil {
 		return nil, err
 	}
 	// A receipt shows the whole entry, so a limited reader gets one only for an entry that it may
 	// see entirely. These two checks refuse the others.
-	if err := scope.CheckResolved(ctx, l.db().AsReader); err != nil {
+	if err := scope.CheckResolved(ctx, p.db().AsReader); err != nil {
 		return nil, err
 	}
-	if err := reading.CheckEntry(ctx, l.Query, index); err != nil {
+	if err := reading.CheckEntry(ctx, p.query, index); err != nil {
 		return nil, err
 	}
-	h := l.history(ctx)
+	h := p.history(ctx)
 	h.timeout = archiveTimeout
 	if 0 < index && index < h.first() {
 		return nil, errNotHeld(fmt.Sprintf("receipt of entry %d: ", index), h.first()-1)
 	}
-	if err := l.backfill.rebuilding(index); err != nil && index > 0 {
+	if err := p.rebuilding(index); err != nil && index > 0 {
 		return nil, err
 	}
 	e, err := h.Entry(index)
 	if err != nil {
-		return nil, fmt.Errorf("receipt of entry %d: %w%s", index, err, l.overdueHint(index))
+		return nil, fmt.Errorf("receipt of entry %d: %w%s", index, err, p.overdueHint(index))
 	}
-	if l.node != nil {
-		if err := l.node.Flush(ctx); err != nil {
-			return nil, err
-		}
+	if err := p.flush(ctx); err != nil {
+		return nil, err
 	}
-	c, err := l.receiptCertificate(ctx, h, index)
+	c, err := p.receiptCertificate(ctx, h, index)
 	if err != nil {
 		return nil, err
 	}
-	signer, err := l.signerOf(ctx, &e)
+	signer, err := p.signerOf(ctx, &e)
 	if err != nil {
 		return nil, err
 	}
-	epochs, err := l.Epochs(0)
+	epochs, err := p.epochs(0)
 	if err != nil {
 		return nil, err
 	}
-	answered, err := l.hasAnswer(ctx, &e)
+	answered, err := p.hasAnswer(ctx, &e)
 	if err != nil {
 		return nil, err
 	}
 	// Without this node's signature, the receipt needs the memberships only up to the epoch of its
 	// certificate.
-	if !answered || !l.signs() {
+	if !answered || !p.signs() {
 		epochs = epochs[:min(len(epochs), int(c.Term.Epoch()))]
 	}
 	log := &headers{history: h}
-	r, err := juno.NewReceipt(l.dir.Genesis, epochs, log, e, c, signer.Public)
+	r, err := juno.NewReceipt(p.dir.Genesis, epochs, log, e, c, signer.Public)
 	if err != nil {
 		return nil, cmp.Or(log.err, err)
 	}
-	if r.Witnessed, err = l.witnessed.Proof(index); err != nil {
-		l.warn(fmt.Sprintf("receipt of entry %d, without what witnesses have seen: %v", index, err))
+	if r.Witnessed, err = p.witnessed().Proof(index); err != nil {
+		p.warn(fmt.Sprintf("receipt of entry %d, without what witnesses have seen: %v", index, err))
 	}
 	switch {
 	case !answered:
 		return r, nil
 	case e.Type != juno.EntryCommand:
-		return r, l.addAnswer(r, stepClient, juno.RequestID(index))
+		return r, p.addAnswer(r, stepClient, juno.RequestID(index))
 	}
-	return r, l.fillReceipt(ctx, r, signer.Subject)
+	return r, p.fillReceipt(ctx, r, signer.Subject)
 }
 
 // receiptCertificate returns the commit certificate that proves an entry in its receipt.
-func (l *Ledger) receiptCertificate(
+func (p *prover) receiptCertificate(
 	ctx context.Context, h history, index juno.Index,
 ) (*juno.QuorumCertificate, error) {
 	c, err := h.proofFrom(index)
 	// The entry is committed and has no certificate yet. Without a node, the only voter's key can
 	// still sign one.
-	if c == nil && err == nil && index <= l.Head().Index {
-		c, err = l.certifyHead()
+	if c == nil && err == nil && index <= p.head().Index {
+		c, err = p.certifyHead()
 	}
 	if err != nil {
 		return nil, err
@@ -130,24 +127,10 @@ func (l *Ledger) receiptCertificate(
 		return nil, fmt.Errorf("receipt of entry %d: %w", index, ErrNotFinal)
 	}
 	// The certificate is for the entry or a later one, and is evidence of both.
-	if err := l.checkNotAbandoned(ctx, c.Pos.Index); err != nil {
+	if err := p.checkNotAbandoned(ctx, c.Pos.Index); err != nil {
 		return nil, fmt.Errorf("receipt of entry %d: %w", index, err)
 	}
 	return c, nil
-}
-
-// overdueHint returns advice for an entry that queries may show before the log has it, because its
-// deadline has passed while no node ran. Otherwise it returns "". A copy gets no advice, because
-// its queries show no such entry, and a write would fork the ledger.
-func (l *Ledger) overdueHint(index juno.Index) string {
-	if index <= l.Head().Index || copymark.IsSet(l.fsys, l.dir.Path) {
-		return ""
-	}
-	if overdue, err := l.Overdue(); err != nil || !overdue {
-		return ""
-	}
-	return "; deadlines of pending entries have passed, and the log does not have their outcome " +
-		"yet. To record it, " + internals{l}.OverdueRemedy()
 }
 
 // stepClient stands for the client in the answer about an entry that no client has sent. The
@@ -156,12 +139,12 @@ const stepClient = "~ledger"
 
 // hasAnswer reports whether the receipt of an entry may state a result. It may for a command. It
 // also may for an entry that ended pending entries, unless the reader is limited.
-func (l *Ledger) hasAnswer(ctx context.Context, e *juno.Entry) (bool, error) {
+func (p *prover) hasAnswer(ctx context.Context, e *juno.Entry) (bool, error) {
 	// A step is a no-op entry or a term start, in which the ledger may end pending entries.
 	if !cost.IsStep(e.Type) {
 		return e.Type == juno.EntryCommand, nil
 	}
-	result, err := l.db().Result(e.Index)
+	result, err := p.db().Result(e.Index)
 	if errors.Is(err, db.ErrRange) {
 		return false, nil
 	}
@@ -171,12 +154,12 @@ func (l *Ledger) hasAnswer(ctx context.Context, e *juno.Entry) (bool, error) {
 }
 
 // signerOf returns the record of the key that signed an entry, or zero if no client signed it.
-func (l *Ledger) signerOf(ctx context.Context, e *juno.Entry) (juno.KeyRecord, error) {
+func (p *prover) signerOf(ctx context.Context, e *juno.Entry) (juno.KeyRecord, error) {
 	id, signed, err := signerID(e)
 	if err != nil || !signed {
 		return juno.KeyRecord{}, err
 	}
-	record, known, err := l.db().Key(ctx, id)
+	record, known, err := p.db().Key(ctx, id)
 	if err == nil && !known {
 		err = fmt.Errorf("receipt of entry %d: key %s: %w", e.Index, id, juno.ErrUnknownKey)
 	}
@@ -200,21 +183,21 @@ func signerID(e *juno.Entry) (id juno.KeyID, signed bool, err error) {
 
 // fillReceipt adds the remaining parts of a command's receipt: the batch in which it was signed,
 // the keys of its cosigners, and its result.
-func (l *Ledger) fillReceipt(ctx context.Context, r *juno.Receipt, client string) error {
+func (p *prover) fillReceipt(ctx context.Context, r *juno.Receipt, client string) error {
 	c, err := juno.ParseCommand(r.Entry.Payload)
 	if err != nil {
 		return err
 	}
 	if c.Batched {
-		if err := l.addBatch(r, &c); err != nil {
+		if err := p.addBatch(r, &c); err != nil {
 			return err
 		}
 	}
 	// A recovery changes the ledger hash, and the cosigners have signed under the hash of the
 	// entry's epoch.
-	cosigned, ledger := deal.Cosigned(&c), l.dir.Genesis.IDOf(r.Entry.Term.Epoch())
+	cosigned, ledger := deal.Cosigned(&c), p.dir.Genesis.IDOf(r.Entry.Term.Epoch())
 	for i := range c.Cosigners {
-		record, known, err := l.db().Key(ctx, c.Cosigners[i].Key)
+		record, known, err := p.db().Key(ctx, c.Cosigners[i].Key)
 		if err != nil {
 			return err
 		}
@@ -222,13 +205,13 @@ func (l *Ledger) fillReceipt(ctx context.Context, r *juno.Receipt, client string
 			r.Cosigners = append(r.Cosigners, record.Public)
 		}
 	}
-	return l.addAnswer(r, client, c.Request)
+	return p.addAnswer(r, client, c.Request)
 }
 
 // addAnswer adds the result of the entry with this node's signature. It adds nothing if the state
 // has no such result, or if the signature would not count.
-func (l *Ledger) addAnswer(r *juno.Receipt, client string, request juno.RequestID) error {
-	result, err := l.db().Result(r.Entry.Index)
+func (p *prover) addAnswer(r *juno.Receipt, client string, request juno.RequestID) error {
+	result, err := p.db().Result(r.Entry.Index)
 	if errors.Is(err, db.ErrRange) {
 		// The state begins with a later snapshot. The receipt still proves the entry.
 		return nil
@@ -236,32 +219,32 @@ func (l *Ledger) addAnswer(r *juno.Receipt, client string, request juno.RequestI
 	if err != nil {
 		return err
 	}
-	key, votes, err := l.secret()
+	key, votes, err := p.secret()
 	if err != nil {
 		return err
 	}
-	if int(l.Membership().Epoch) != len(r.Epochs) || !votes {
+	if int(p.membership().Epoch) != len(r.Epochs) || !votes {
 		// The receipt's memberships end before the current epoch, or this node is no voter in it. A
 		// verifier would not count the signature.
 		return nil
 	}
-	pos, err := l.queryHistory().Pos(r.Entry.Index)
+	pos, err := p.queryHistory().Pos(r.Entry.Index)
 	if err != nil {
 		return err
 	}
 	answer := juno.Answer{
-		Node: l.id, Client: client, Request: request,
+		Node: p.id(), Client: client, Request: request,
 		Command: juno.CommandID(r.Entry.Payload), Pos: pos, Result: result,
 	}
-	answer.Sign(key, l.cluster)
+	answer.Sign(key, p.cluster)
 	r.Result, r.Answers = &result, []juno.Answer{answer}
 	return nil
 }
 
 // addBatch adds the batch of a command to its receipt. The head of that batch is the nearest one
 // before the command, at most juno.AtomicCommandsMax entries earlier.
-func (l *Ledger) addBatch(r *juno.Receipt, c *juno.Command) error {
-	h := l.queryHistory()
+func (p *prover) addBatch(r *juno.Receipt, c *juno.Command) error {
+	h := p.queryHistory()
 	from := max(h.first(), r.Entry.Index-min(r.Entry.Index, juno.AtomicCommandsMax))
 	for e, err := range h.backward(from, r.Entry.Index) {
 		if err != nil {
