@@ -45,14 +45,24 @@
 //
 // # The source
 //
-// Read ledger.go first, for the parts of a ledger. Then read open.go, for the order in which they
-// are opened, and client.go. The other files are grouped by name:
+// Read ledger.go first, for the parts of a ledger, and assemble.go, which connects them. Then read
+// open.go, for the order in which they are opened, and client.go.
+//
+// Three parts have no pointer to the Ledger. Each lists what it uses of the rest in fields, which
+// assemble sets:
+//
+//   - stateCheck compares the state with the states of other nodes, and holds the quarantine. It
+//     begins in state_check.go.
+//   - backfill rebuilds a state's missing history from the archive or the log. It begins in
+//     backfill.go.
+//   - prover finds certificates and makes receipts. It begins in proofs.go.
+//
+// The other files are grouped by name:
 //
 //   - log*.go adapt the log to the node, and drop, repair and replace it.
-//   - store.go and states.go adapt the state to the node, and state_*.go repair it and compare it
-//     with the states of other nodes.
-//   - history.go reads entries from the log and the archive. backfill.go and interim.go rebuild a
-//     state's missing history from the archive.
+//   - store.go and states.go adapt the state to the node. state_repair.go and state_replace.go
+//     replace a damaged or rejected state, and interim.go one that lacks history.
+//   - history.go reads entries from the log and the archive.
 //   - export*.go, import*.go and update*.go write and read copies of the ledger.
 //
 // Labels such as H4 and X3 name rules in docs/internals/SPECIFICATION.md. The terms that only the
