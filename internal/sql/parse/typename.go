@@ -46,11 +46,12 @@ func (p *Parser) typeName(ofLiteral bool) *TypeName {
 		typ.Modifier.Args = []int{1}
 	// The argument of FLOAT is its precision in bits, which chooses between float4 and float8.
 	case t.Text == "float" && len(args) == 1:
-		if typ.Modifier.Args = nil; args[0] < 1 || args[0] > 53 {
-			Fail("22023", t.Start, "", "precision for type float must be from 1 to 53 bits")
-		} else if args[0] <= 24 {
-			typ.Name = "float4"
+		float := types.FloatOfBits(args[0])
+		if float == 0 {
+			Fail("22023", t.Start, "", "precision for type float must be from 1 to %d bits",
+				types.Float8Bits)
 		}
+		typ.Name, typ.Modifier.Args = float.Name(), nil
 	case t.Text == "interval" && args == nil:
 		p.intervalFields(typ)
 	case t.Text == "timestamp" || t.Text == "time":

@@ -70,18 +70,6 @@ func modified(name string, modifier value) string {
 
 var typeModifier = regexp.MustCompile(`\([\d\s,]+\)`)
 
-// floatType returns the type that float stands for with a modifier such as "(10)", which is the
-// number of bits in the mantissa. It returns "" if no type has that precision.
-func floatType(modifier string) string {
-	switch bits, _ := strconv.Atoi(strings.TrimSpace(strings.Trim(modifier, "()"))); {
-	case bits < 1 || bits > 53:
-		return ""
-	case bits <= 24:
-		return "float4"
-	}
-	return "float8"
-}
-
 // builtinType returns the oid of one of PostgreSQL's own types by any of its names, or 0. It
 // ignores a modifier such as (10), except after float, where it chooses the type.
 func builtinType(text string) uint32 {
@@ -94,7 +82,8 @@ func builtinType(text string) uint32 {
 		" ")
 	name := aliases[words]
 	if modifier := typeModifier.FindString(text); words == "float" && modifier != "" {
-		if name = floatType(modifier); name == "" {
+		bits, _ := strconv.Atoi(strings.TrimSpace(strings.Trim(modifier, "()")))
+		if name = types.FloatOfBits(bits).Name(); name == "" {
 			return 0
 		}
 	}

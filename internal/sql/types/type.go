@@ -158,6 +158,21 @@ func index() (byOID map[Type]info, byName map[string]Type, elements map[Type]Typ
 // Named returns the type that pg_type calls so, such as "int4" or "_text"; 0 if there is none.
 func Named(name string) Type { return byName[name] }
 
+// FloatOfBits returns the type that float(bits) stands for, where bits is the least precision of
+// the mantissa. It returns 0 if bits is not positive, or if no type is that precise.
+func FloatOfBits(bits int) Type {
+	switch {
+	case bits < 1 || bits > Float8Bits:
+		return 0
+	case bits <= float4Bits:
+		return Float4
+	}
+	return Float8
+}
+
+// The bits in the mantissas of Float4 and Float8.
+const float4Bits, Float8Bits = 24, 53
+
 // Name returns the name in pg_type, or "" for an oid that is not supported.
 func (t Type) Name() string { return byOID[t].name }
 
