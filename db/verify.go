@@ -282,8 +282,8 @@ func (l *Ledger) audit(
 }
 
 // feed passes the entries after o.Start and before o.To to an auditor, in chunks of bounded size,
-// with their certificates if proofs are checked. If signatures are checked and o.To cuts a client's
-// batch, it also passes the rest of the batch, because the signature covers all its commands.
+// with their certificates if proofs are checked. If o.To cuts a client's batch whose signature the
+// auditor checks, it also passes the rest of the batch.
 func (l *Ledger) feed(
 	ctx context.Context, a *audit.Auditor, o *audit.Options, progress func(done, total juno.Index),
 ) error {
@@ -302,18 +302,13 @@ func (l *Ledger) feed(
 				return nil
 			}
 			chunk = append(chunk, e)
-			if o.Signatures && e.Type == juno.EntryBatchHead && e.Index < o.To {
-				// The auditor reports a head that cannot be parsed.
-				if head, err := juno.ParseBatchHead(e.Payload); err == nil {
-					end = max(end, min(e.Index+juno.Index(head.Count), l.Applied())+1)
-				}
-			}
 			if bytes += len(e.Payload); bytes > views.ChunkBytesMax {
 				to = e.Index + 1
 				break
 			}
 		}
 		a.Entries(chunk)
+		end = max(end, min(a.BatchEnd(), l.Applied())+1)
 		if o.Proofs {
 			if err := l.feedProofs(a, max(from, o.From), min(to, o.To)); err != nil {
 				return err

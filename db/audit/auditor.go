@@ -300,6 +300,16 @@ func (a *Auditor) Proven() *verify.ProvenPosition {
 	return a.proofs.newest
 }
 
+// BatchEnd returns the last entry of the newest client batch whose signature is being checked, or 0
+// if there is none. The caller should pass the entries up to it even if they lie beyond Options.To,
+// because the signature covers all commands of the batch.
+func (a *Auditor) BatchEnd() juno.Index {
+	if a.valid == nil {
+		return 0
+	}
+	return a.valid.batchEnd
+}
+
 // Damage notes that the log could not be read at an entry. Nothing can follow it.
 func (a *Auditor) Damage(index juno.Index, err error) {
 	keep(&a.chain, fault{index, "an entry that can be read", "damage", err.Error()})
