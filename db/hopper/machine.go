@@ -77,9 +77,9 @@ type code func(*frame) Value
 // machine runs one command.
 type machine struct {
 	state    State
-	policy   policy       // nil before juno.RulesJournal
-	terms    accountTerms // nil before juno.RulesJournal
-	payments paymentRules // nil before juno.RulesAtomic
+	policy   Policy       // nil before juno.RulesJournal
+	terms    AccountTerms // nil before juno.RulesJournal
+	payments PaymentRules // nil before juno.RulesAtomic
 	limits   limits       // nil unless the command has a scope
 	env      *Env
 	gas      int64 // used

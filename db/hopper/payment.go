@@ -5,9 +5,9 @@ import (
 	"juno/internal/command/payment"
 )
 
-// paymentRules is the additional interface that the State of a ledger under juno.RulesAtomic
+// PaymentRules is the additional interface that the State of a ledger under juno.RulesAtomic
 // implements. With it a program pays by the rules of package payment, as every other command does.
-type paymentRules interface {
+type PaymentRules interface {
 	// OpensAccounts reports whether a payment creates the accounts that it names.
 	OpensAccounts() (bool, error)
 	// RefuseDebit returns the refusal for signers who do not satisfy the guard of an account.
@@ -17,6 +17,15 @@ type paymentRules interface {
 	CheckFunds(account, currency string, floor bool, before, left juno.Amount) (*Error, error)
 	// PendingDebits returns the sum of the debits of an account in open pending entries.
 	PendingDebits(account, currency string) (juno.Amount, error)
+}
+
+// RefuseDebit returns the refusal for signers who do not satisfy g, the guard of an account. sender
+// is the client that has sent the command, and limited says that it has a scope.
+func (g *Guard) RefuseDebit(account, sender string, limited bool) *juno.RefusalError {
+	if g.Kind == GuardClient && g.Name != sender {
+		return payment.NotOwner(account, g.Name, sender)
+	}
+	return payment.Guarded(account, g, limited)
 }
 
 // refuse ends the command with a refusal, unless that is nil.

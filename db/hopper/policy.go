@@ -7,8 +7,8 @@ import (
 	"juno"
 )
 
-// policy is an additional interface that the State of a ledger under juno.RulesJournal implements.
-type policy interface {
+// Policy is an additional interface that the State of a ledger under juno.RulesJournal implements.
+type Policy interface {
 	// Reserved returns the guard of those who may create an item, and a description of the item for
 	// messages. The guard is nil if anybody may. For example, only operators may create a currency
 	// with an ISO 4217 code, and the account "shop" may reserve names such as "shop:cash".
@@ -17,10 +17,10 @@ type policy interface {
 	MayOverdraw(account, currency string, left juno.Amount) (bool, error)
 }
 
-// accountTerms is the second interface that such a State implements. The terms of an account are
+// AccountTerms is the second interface that such a State implements. The terms of an account are
 // its settings beyond the guard, such as its status and its ceiling. The interface also enables the
 // paymentFunctions.
-type accountTerms interface {
+type AccountTerms interface {
 	// IsOpen reports whether an account is neither frozen nor closed.
 	IsOpen(account string) (bool, error)
 	// CheckBalance returns the error if the terms of an account forbid a change of its balance, or
@@ -32,9 +32,9 @@ type accountTerms interface {
 // returns an error if they do not match a nonzero Env.Rules, or if Env.Limited is set and the state
 // enforces no scope, because other rules would give a different outcome than on the other nodes.
 func (m *machine) bind() error {
-	m.policy, _ = m.state.(policy)
-	m.terms, _ = m.state.(accountTerms)
-	m.payments, _ = m.state.(paymentRules)
+	m.policy, _ = m.state.(Policy)
+	m.terms, _ = m.state.(AccountTerms)
+	m.payments, _ = m.state.(PaymentRules)
 	m.limits = limitsOf(m.state)
 	journal, atomic := m.env.Rules >= juno.RulesJournal, m.env.Rules >= juno.RulesAtomic
 	switch {

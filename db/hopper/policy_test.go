@@ -9,8 +9,8 @@ import (
 // enforcing is a state with the methods of rules version 3 and of a scope.
 type enforcing struct {
 	State
-	policy
-	accountTerms
+	Policy
+	AccountTerms
 	limits
 }
 
@@ -21,7 +21,7 @@ func TestAStateMustEnforceWhatTheEnvSays(t *testing.T) {
 	wrapped := struct{ State }{whole}
 	withoutTerms := struct {
 		State
-		policy
+		Policy
 	}{whole, whole}
 	for name, c := range map[string]struct {
 		state State

@@ -285,8 +285,5 @@ func (r *run) payEntry(postings []journal.Posting) error {
 
 // refuseSigners returns the refusal for signers who do not satisfy the guard of an account.
 func (r *run) refuseSigners(account string, g *hopper.Guard) *payment.Refusal {
-	if g.Kind == hopper.GuardClient && g.Name != r.client {
-		return payment.NotOwner(account, g.Name, r.client)
-	}
-	return payment.Guarded(account, g, r.scope.Limited())
+	return g.RefuseDebit(account, r.client, r.scope.Limited())
 }

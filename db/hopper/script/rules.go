@@ -11,55 +11,38 @@ import (
 	"juno/internal/command/payment"
 )
 
-// accountTerms and policy mirror the optional interfaces that package hopper looks for in a state
-// under rules version 3.
-type (
-	accountTerms interface {
-		IsOpen(account string) (bool, error)
-		CheckBalance(*hopper.Change) (*hopper.Error, error)
-	}
-	policy interface {
-		accountTerms
-		Reserved(hopper.Item) (g *hopper.Guard, why string, err error)
-		MayOverdraw(account, currency string, left juno.Amount) (bool, error)
-	}
-)
+// journalRules is what a state supplies from rules version 3 on.
+type journalRules interface {
+	hopper.AccountTerms
+	hopper.Policy
+}
 
 // policyOverlay is an overlay whose base supplies the account terms and the policy of rules version
 // 3.
 type policyOverlay struct {
 	overlay
-	policy
-}
-
-// paymentRules mirrors the interface that package hopper looks for from rules version 4 on.
-type paymentRules interface {
-	OpensAccounts() (bool, error)
-	RefuseDebit(account string, g *hopper.Guard) *juno.RefusalError
-	CheckFunds(account, currency string, floor bool, before, left juno.Amount) (
-		*hopper.Error, error)
-	PendingDebits(account, currency string) (juno.Amount, error)
+	journalRules
 }
 
 // paymentOverlay is a policyOverlay whose base also supplies the payment rules.
 type paymentOverlay struct {
 	policyOverlay
-	paymentRules
+	hopper.PaymentRules
 	signers []hopper.Signer
 }
 
 // RefuseDebit returns the refusal for signers who do not satisfy the guard of an account. The base
-// cannot word it, because it does not know the sender.
+// cannot word it, because it does not know the sender, who is the first signer.
 func (o paymentOverlay) RefuseDebit(account string, g *hopper.Guard) *juno.RefusalError {
-	if g.Kind == hopper.GuardClient && len(o.signers) > 0 {
-		return payment.NotOwner(account, g.Name, o.signers[0].Client)
+	if len(o.signers) == 0 {
+		return payment.Guarded(account, g, false)
 	}
-	return payment.Guarded(account, g, false)
+	return g.RefuseDebit(account, o.signers[0].Client, false)
 }
 
 // testLedger is the state of a script that has no Runner.Base. It has the built-in functions and
-// the account terms (status and ceiling) of rules version 3. It does not implement the interface
-// policy, so it reserves no names, and scripts that were written for earlier rules still pass.
+// the account terms (status and ceiling) of rules version 3. It does not implement hopper.Policy,
+// so it reserves no names, and scripts that were written for earlier rules still pass.
 type testLedger struct{ Memory }
 
 // statusItem and ceilingItem are the items under which a testLedger keeps the terms that setTerms
@@ -127,11 +110,11 @@ func (s *session) ledger() hopper.State {
 		return testLedger{s.state}
 	}
 	o := overlay{s.state, s.Base}
-	p, ok := s.Base.(policy)
+	p, ok := s.Base.(journalRules)
 	if !ok {
 		return o
 	}
-	if rules, ok := s.Base.(paymentRules); ok {
+	if rules, ok := s.Base.(hopper.PaymentRules); ok {
 		return paymentOverlay{policyOverlay{o, p}, rules, s.env.Signers}
 	}
 	return policyOverlay{o, p}
@@ -154,7 +137,7 @@ func (s *session) exec(text string) (*hopper.Outcome, error) {
 				juno.CommandTextBytesMax),
 		}}, nil
 	}
-	terms, ok := ledger.(accountTerms)
+	terms, ok := ledger.(hopper.AccountTerms)
 	for i := range out.Diff {
 		if c := &out.Diff[i]; ok && c.Item.Kind == hopper.ItemBalance {
 			refusal, err := terms.CheckBalance(c)
