@@ -25,18 +25,9 @@ func (g *Group) Go(work func()) { g.running.Go(func() { g.Do(work) }) }
 // Do runs work in the caller's goroutine, and keeps its panic for Wait. The caller thus never
 // returns while other goroutines of the group still use its memory.
 func (g *Group) Do(work func()) {
-	// Reading a mapped file that was truncated must cause a panic, and not end the process.
-	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
-	defer func() {
-		if value := recover(); value != nil {
-			p, nested := value.(*Panic)
-			if !nested {
-				p = &Panic{value, debug.Stack()}
-			}
-			g.first.CompareAndSwap(nil, p)
-		}
-	}()
-	work()
+	if p := Catch(work); p != nil {
+		g.first.CompareAndSwap(nil, p)
+	}
 }
 
 // Wait waits for all goroutines. If any has panicked, Wait then panics with the first *Panic.
@@ -47,7 +38,25 @@ func (g *Group) Wait() {
 	}
 }
 
-// Panic is the panic of a goroutine of a Group, such as an index out of range.
+// Catch runs work, and returns its panic, or nil. It is for a goroutine that hands its panic to
+// another one at some other moment than Group.Wait.
+func Catch(work func()) (p *Panic) {
+	// Reading a mapped file that was truncated must cause a panic, and not end the process.
+	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
+	defer func() {
+		switch value := recover().(type) {
+		case nil:
+		case *Panic:
+			p = value
+		default:
+			p = &Panic{value, debug.Stack()}
+		}
+	}()
+	work()
+	return nil
+}
+
+// Panic is the panic of a goroutine that did a part of the work, such as an index out of range.
 type Panic struct {
 	Value any
 	// Stack is the stack of that goroutine, which the stack of the waiting goroutine does not show.
