@@ -271,14 +271,8 @@ func (l keyLedger) Submit(
 	}
 	// Gateways that sign with the same key can take the number first. The change is then certain
 	// not to be in the log, and is signed again with another number, as a command would be.
-	run := func(*submit.Submission, juno.Progress) []juno.Outcome {
-		o, err := c.sendKeyOp(ctx, op, key, next)
-		o.Err = cmp.Or(o.Err, err)
-		return []juno.Outcome{o}
-	}
-	skip := func(failed juno.RequestID) { c.skip(ctx, failed) }
-	one := &submit.Submission{Commands: make([]juno.Command, 1)}
-	o := submit.Renumbering(ctx, run, skip)(one, nil)[0]
+	send := func() (juno.Outcome, error) { return c.sendKeyOp(ctx, op, key, next) }
+	o := submit.RenumberingOne(ctx, send, func(failed juno.RequestID) { c.skip(ctx, failed) })
 	return o, o.Err
 }
 

@@ -1,7 +1,6 @@
 package service
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"math/rand/v2"
@@ -63,18 +62,13 @@ type numbering func(juno.RequestID) (*juno.Command, error)
 // sendCosigned signs and submits a command. It tries again under a new request number if the number
 // proves unusable.
 func (c Client) sendCosigned(ctx context.Context, number numbering) juno.Outcome {
-	run := func(*submit.Submission, juno.Progress) []juno.Outcome {
+	return submit.RenumberingOne(ctx, func() (juno.Outcome, error) {
 		payload, err := c.signNext(ctx, number)
 		if err != nil {
-			return []juno.Outcome{{Err: fmt.Errorf("not sent: %w", err)}}
+			return juno.Outcome{}, fmt.Errorf("not sent: %w", err)
 		}
-		o, err := c.Sender.SubmitSigned(ctx, juno.EntryCommand, payload)
-		o.Err = cmp.Or(o.Err, err)
-		return []juno.Outcome{o}
-	}
-	// Renumbering needs a submission with one command. run ignores it, and builds its own.
-	one := &submit.Submission{Commands: make([]juno.Command, 1)}
-	return submit.Renumbering(ctx, run, c.Skip)(one, nil)[0]
+		return c.Sender.SubmitSigned(ctx, juno.EntryCommand, payload)
+	}, c.Skip)
 }
 
 // signNext reserves a request number, builds the command for it, and returns its signed payload.

@@ -1,6 +1,7 @@
 package submit
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
@@ -59,6 +60,20 @@ func Renumbering(ctx context.Context, run Run, skip func(failed juno.RequestID))
 		}
 		return outcomes
 	}
+}
+
+// RenumberingOne is Renumbering for a single entry that send numbers, signs and submits itself,
+// such as a key change or a cosigned command. An error of send becomes the outcome's error, unless
+// the outcome has one.
+func RenumberingOne(
+	ctx context.Context, send func() (juno.Outcome, error), skip func(failed juno.RequestID),
+) juno.Outcome {
+	run := func(*Submission, juno.Progress) []juno.Outcome {
+		o, err := send()
+		o.Err = cmp.Or(o.Err, err)
+		return []juno.Outcome{o}
+	}
+	return Renumbering(ctx, run, skip)(&Submission{Commands: make([]juno.Command, 1)}, nil)[0]
 }
 
 // NumberUnusable reports whether a command is certain never to be in the log under its number.
