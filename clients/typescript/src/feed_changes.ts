@@ -3,10 +3,10 @@
 // The amounts of a change depend on the state, so only those that a new pending entry states are
 // compared.
 
-import type { Entry, JournalEntry, PendingChange } from "./feed.ts";
 import type { Statement } from "./feed_journal.ts";
 import { expectedActor, isBalanced, isComputed, PENDING_EVENTS } from "./feed_journal.ts";
 import { readStatements, sameTotals } from "./feed_journal.ts";
+import type { Entry, JournalEntry, PendingChange } from "./feed_lines.ts";
 
 const CHANGE_EVENTS: Record<string, string> = { ...PENDING_EVENTS, Capture: "captured" };
 

@@ -6,7 +6,7 @@
 // entries after a program or a Do in a group.
 
 import { amountText, SWEEP_WORDS } from "./amounts.ts";
-import type { Entry, JournalEntry, PendingEvent } from "./feed.ts";
+import type { Entry, JournalEntry, PendingEvent } from "./feed_lines.ts";
 import { canonical, type Fields } from "./json.ts";
 import { CALLER } from "./language.ts";
 

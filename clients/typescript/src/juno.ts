@@ -13,7 +13,7 @@ export type { Deal, DealOptions, DealReport, Party } from "./deals.ts";
 export { verifyExport } from "./export.ts";
 export * as formats from "./formats.ts";
 export { languageOf } from "./language.ts";
-export type { Entry, JournalEntry, PendingChange, PendingEvent } from "./feed.ts";
+export type { Entry, JournalEntry, PendingChange, PendingEvent } from "./feed_lines.ts";
 export { NumberTooOld, NumberUsed, Problem, Unavailable, Unknown } from "./errors.ts";
 export { Declined, PendingReference } from "./errors.ts";
 export type { Question } from "./gateway.ts";

@@ -1,18 +1,18 @@
 // Built of src by: npm run build
-var Ms=Object.defineProperty;var a=(t,e)=>Ms(t,"name",{value:e,configurable:!0});var Bc=(t,e)=>{for(var n in e)Ms(t,n,{get:e[n],enumerable:!0})};var Pc=a(t=>t/2**32|0,"fromNumH"),Nc=a(t=>t>>>0,"fromNumL");function Hs(t,e,n,r){let o=Pc(n),s=Nc(n);
+var Ms=Object.defineProperty;var a=(t,e)=>Ms(t,"name",{value:e,configurable:!0});var Bc=(t,e)=>{for(var n in e)Ms(t,n,{get:e[n],enumerable:!0})};var Nc=a(t=>t/2**32|0,"fromNumH"),Pc=a(t=>t>>>0,"fromNumL");function Hs(t,e,n,r){let o=Nc(n),s=Pc(n);
 t.setUint32(e,r?s:o,r),t.setUint32(e+4,r?o:s,r)}a(Hs,"setU64FromNum");function Un(t){return t instanceof Uint8Array||ArrayBuffer.isView(t)&&t.constructor.name==="Uint8Arr\
 ay"&&"BYTES_PER_ELEMENT"in t&&t.BYTES_PER_ELEMENT===1}a(Un,"isBytes");var Mn=a(t=>t?`"${t}" `:"","at\
 itle");function qe(t,e=""){if(typeof t!="number")throw new TypeError(Mn(e)+"expected number, got "+typeof t);
 if(!Number.isSafeInteger(t)||t<0)throw new RangeError(Mn(e)+"expected integer >= 0, got "+t);return t}
 a(qe,"anumber");function Ds(t,e=""){if(typeof t!="boolean")throw new TypeError(Mn(e)+"expected boolean, got type="+typeof t);
-return t}a(Ds,"abool");function Ne(t,e,n=""){if(Un(t)&&(e===void 0||t.length===e))return t;e!==void 0&&
+return t}a(Ds,"abool");function Pe(t,e,n=""){if(Un(t)&&(e===void 0||t.length===e))return t;e!==void 0&&
 qe(e,"length");let r=Un(t),o=e!==void 0?` of length ${e}`:"",s=r?`length=${t.length}`:`type=${typeof t}`,
-i=Mn(n)+"expected Uint8Array"+o+", got "+s;throw r?new RangeError(i):new TypeError(i)}a(Ne,"abytes");function ro(t,e=!0){if(e!==!0&&e!==!1)throw new TypeError('"checkFinished" expected boolean, got typ\
+i=Mn(n)+"expected Uint8Array"+o+", got "+s;throw r?new RangeError(i):new TypeError(i)}a(Pe,"abytes");function ro(t,e=!0){if(e!==!0&&e!==!1)throw new TypeError('"checkFinished" expected boolean, got typ\
 e='+typeof e);if(t.destroyed)throw new Error("hash was destroyed");if(e&&t.finished)throw new Error(
-"digest() was already called")}a(ro,"aexists");function Ls(t,e){Ne(t,void 0,"output");let n=e.outputLen;
+"digest() was already called")}a(ro,"aexists");function Ls(t,e){Pe(t,void 0,"output");let n=e.outputLen;
 if(!(t.length>=n))throw new RangeError('"output" expected length >= '+n)}a(Ls,"aoutput");function Hn(...t){for(let e=0;e<t.length;e++)t[e].fill(0)}a(Hn,"clean");function oo(t){return new DataView(
 t.buffer,t.byteOffset,t.byteLength)}a(oo,"createView");var qs=typeof Uint8Array.from([]).toHex=="function"&&typeof Uint8Array.fromHex=="function",Ic=Array.
-from({length:256},(t,e)=>e.toString(16).padStart(2,"0"));function M(t){if(Ne(t),qs)return t.toHex();
+from({length:256},(t,e)=>e.toString(16).padStart(2,"0"));function M(t){if(Pe(t),qs)return t.toHex();
 let e=[],n="";for(let r of t)e.push(Ic[r]),e.length===4096&&(n+=e.join(""),e.length=0);return n+e.join(
 "")}a(M,"bytesToHex");function js(t){return t>=48&&t<=57?t-48:t>=65&&t<=70?t-55:t>=97&&t<=102?t-87:void 0}
 a(js,"asciiToBase16");function Je(t){if(typeof t!="string")throw new TypeError("hex string expected,\
@@ -20,7 +20,7 @@ a(js,"asciiToBase16");function Je(t){if(typeof t!="string")throw new TypeError("
 o.message):o}let e=t.length,n=e/2;if(e%2)throw new RangeError("hex string expected, got unpadded hex\
  of length "+e);let r=new Uint8Array(n);for(let o=0,s=0;o<n;o++,s+=2){let i=js(t.charCodeAt(s)),c=js(
 t.charCodeAt(s+1));if(i===void 0||c===void 0){let u=t[s]+t[s+1];throw new RangeError('hex string exp\
-ected, got non-hex character "'+u+'" at index '+s)}r[o]=i*16+c}return r}a(Je,"hexToBytes");function R(...t){let e=0;for(let r=0;r<t.length;r++){let o=t[r];Ne(o),e+=o.length}let n=new Uint8Array(
+ected, got non-hex character "'+u+'" at index '+s)}r[o]=i*16+c}return r}a(Je,"hexToBytes");function R(...t){let e=0;for(let r=0;r<t.length;r++){let o=t[r];Pe(o),e+=o.length}let n=new Uint8Array(
 e);for(let r=0,o=0;r<t.length;r++){let s=t[r];n.set(s,o),o+=s.length}return n}a(R,"concatBytes");function so(t,e,n,r=!1){let o=Uint8Array.prototype,s=Object.getPrototypeOf,i=ArrayBuffer.isView,c=Object.
 prototype.hasOwnProperty,u=Object.getOwnPropertyDescriptor(s(o),Symbol.toStringTag).get;return Object.
 freeze(Object.assign(a((f,l)=>r&&l!==void 0||!i(f)||s(f)!==o||u.call(f)!=="Uint8Array"||c.call(f,"le\
@@ -33,7 +33,7 @@ getRandomValues!="function")throw new Error("crypto.getRandomValues must be defi
 `"bytesLength" expected <= 65536, got ${t}`);return e.getRandomValues(new Uint8Array(t))}a(Fs,"rando\
 mBytes");var ao=a(t=>({oid:Uint8Array.from([6,9,96,134,72,1,101,3,4,2,t])}),"oidNist");var Wt=class{static{a(this,"HashMD")}blockLen;outputLen;canXOF=!1;padOffset;isLE;buffer;view;finished=!1;length=0;pos=0;destroyed=!1;constructor(e,n,r,o){
 qe(e,"blockLen"),qe(n,"outputLen"),qe(r,"padOffset"),Ds(o,"isLE"),this.blockLen=e,this.outputLen=n,this.
-padOffset=r,this.isLE=o,this.buffer=new Uint8Array(e),this.view=oo(this.buffer)}update(e){ro(this),Ne(
+padOffset=r,this.isLE=o,this.buffer=new Uint8Array(e),this.view=oo(this.buffer)}update(e){ro(this),Pe(
 e);let{view:n,buffer:r,blockLen:o}=this,s=e.length,i=!1;for(let c=0;c<s;){let u=Math.min(o-this.pos,
 s-c);if(u===o){if(s-c<2*o&&e.byteLength-c>=o){r.set(s===o?e:e.subarray(c,c+o)),this.process(n,0),r.fill(
 0),c+=o,i=!0;continue}let d=oo(e);for(;o<=s-c;c+=o)this.process(d,c);i=!0;continue}r.set(c===0&&u===
@@ -51,18 +51,18 @@ c,r=(r<<5)-r+c|0}}if(r!==n)throw new Error("invalid SHA2 constants");return t}a(
 new Uint32Array(8),Math.sqrt,-1516613119);var fo=Uint32Array.from([1779033703,4089235720,3144134277,2227873595,1013904242,4271175723,2773480762,
 1595750129,1359893119,2917565137,2600822924,725511199,528734635,4215389547,1541459225,327033209]);var Gs=co(new Int32Array(64),Math.cbrt,-366505483),jn=new Int32Array(new ArrayBuffer(64)),ho=!1;function zs(t,e,n){
 t[e]=n>>>24,t[e+1]=n>>>16,t[e+2]=n>>>8,t[e+3]=n}a(zs,"setBig32");var Uc=new Int32Array(8);function Vs(t,e){
-let n=t[0],r=t[1],o=t[2],s=t[3],i=t[4],c=t[5],u=t[6],d=t[7],f=0,l=0;for(let p=0;p<64;p+=2){let g=p&15,
-y=e[g];if(p>=16){let T=e[g+1&15],w=e[g+14&15];y=(y+((T>>>7|T<<25)^(T>>>18|T<<14)^T>>>3)|0)+(e[g+9&15]+
-((w>>>17|w<<15)^(w>>>19|w<<13)^w>>>10)|0)|0,e[g]=y}f=((d+Gs[p]|0)+y|0)+(u^i&(c^u))|0,f=f+((i>>>6|i<<
+let n=t[0],r=t[1],o=t[2],s=t[3],i=t[4],c=t[5],u=t[6],d=t[7],f=0,l=0;for(let p=0;p<64;p+=2){let m=p&15,
+y=e[m];if(p>=16){let T=e[m+1&15],w=e[m+14&15];y=(y+((T>>>7|T<<25)^(T>>>18|T<<14)^T>>>3)|0)+(e[m+9&15]+
+((w>>>17|w<<15)^(w>>>19|w<<13)^w>>>10)|0)|0,e[m]=y}f=((d+Gs[p]|0)+y|0)+(u^i&(c^u))|0,f=f+((i>>>6|i<<
 26)^(i>>>11|i<<21)^(i>>>25|i<<7))|0,l=((n>>>2|n<<30)^(n>>>13|n<<19)^(n>>>22|n<<10))+(n&r^o&(n^r))|0,
-d=u,u=c,c=i,i=s+f|0,s=o,o=r,r=n,n=f+l|0;let m=p+1&15,x=e[m];if(p>=16){let T=e[m+1&15],w=e[m+14&15];x=
-(x+((T>>>7|T<<25)^(T>>>18|T<<14)^T>>>3)|0)+(e[m+9&15]+((w>>>17|w<<15)^(w>>>19|w<<13)^w>>>10)|0)|0,e[m]=
+d=u,u=c,c=i,i=s+f|0,s=o,o=r,r=n,n=f+l|0;let g=p+1&15,x=e[g];if(p>=16){let T=e[g+1&15],w=e[g+14&15];x=
+(x+((T>>>7|T<<25)^(T>>>18|T<<14)^T>>>3)|0)+(e[g+9&15]+((w>>>17|w<<15)^(w>>>19|w<<13)^w>>>10)|0)|0,e[g]=
 x}f=((d+Gs[p+1]|0)+x|0)+(u^i&(c^u))|0,f=f+((i>>>6|i<<26)^(i>>>11|i<<21)^(i>>>25|i<<7))|0,l=((n>>>2|n<<
 30)^(n>>>13|n<<19)^(n>>>22|n<<10))+(n&r^o&(n^r))|0,d=u,u=c,c=i,i=s+f|0,s=o,o=r,r=n,n=f+l|0}t[0]=n+t[0]|
 0,t[1]=r+t[1]|0,t[2]=o+t[2]|0,t[3]=s+t[3]|0,t[4]=i+t[4]|0,t[5]=c+t[5]|0,t[6]=u+t[6]|0,t[7]=d+t[7]|0}
 a(Vs,"sha256Compress");function Mc(t,e,n,r,o,s){s.set(n);for(let c=0;;c+=64){let u=Math.min(64,Math.
-max(0,e-c)),d=0;for(;d+4<=u;d+=4){let g=c+d;o[d>>>2]=t[g]<<24|t[g+1]<<16|t[g+2]<<8|t[g+3]}for(let g=d>>>
-2;g<16;g++)o[g]=0;let f=0,l=24;for(;d<u;d++,l-=8)f|=t[c+d]<<l;e>=c&&u<64&&(o[d>>>2]=f|128<<l);let p=e-
+max(0,e-c)),d=0;for(;d+4<=u;d+=4){let m=c+d;o[d>>>2]=t[m]<<24|t[m+1]<<16|t[m+2]<<8|t[m+3]}for(let m=d>>>
+2;m<16;m++)o[m]=0;let f=0,l=24;for(;d<u;d++,l-=8)f|=t[c+d]<<l;e>=c&&u<64&&(o[d>>>2]=f|128<<l);let p=e-
 c<56;if(p&&(o[15]=e*8),Vs(s,o),p)break}let i=new Uint8Array(r);for(let c=0;c<r;c+=4)zs(i,c,s[c>>>2]);
 return i}a(Mc,"sha256OneShotCore");function Hc(t,e,n,r){let o=!ho,s=o?jn:new Int32Array(16),i=o?Uc:new Int32Array(
 8);o&&(ho=!0);try{return Mc(t,e,n,r,s,i)}finally{for(let c=0;c<16;c++)s[c]=0;for(let c=0;c<8;c++)i[c]=
@@ -71,23 +71,23 @@ r,o,e,n))}a(jc,"sha256Wrap");var po=class extends Wt{static{a(this,"SHA2_32B")}S
 64,e,8,!1);let r=new Int32Array(8);r.set(n),this.S=r}get(){return this.S}_cloneInto(e){return(e||=new this.
 constructor).S.set(this.S),this._cloneIntoMeta(e)}process(e,n){for(let r=0;r<16;r++,n+=4)jn[r]=e.getInt32(
 n,!1);Vs(this.S,jn)}roundClean(){for(let e=0;e<16;e++)jn[e]=0}destroy(){this.destroyed=!0,this.buffer.
-fill(0);for(let e=0;e<8;e++)this.S[e]=0}},go=class extends po{static{a(this,"_SHA256")}constructor(){
+fill(0);for(let e=0;e<8;e++)this.S[e]=0}},mo=class extends po{static{a(this,"_SHA256")}constructor(){
 super(32,uo)}};var Ws=(()=>{let t=new Uint32Array(160),e=BigInt,n=e(2),r=e(3),o=e(2**32);for(let s=2,i=0;i<160;s++){
 let c=2;for(;s%c;)c++;if(c<s)continue;let u=e(s)<<e(192),d=e(Math.ceil(Math.cbrt(s)*2**40))<<e(24),f;
 do f=d,d=(n*f+u/(f*f))/r;while(d<f);t[i++]=Number(f/o),t[i++]=Number(f%o)}return t})(),Dn=new Uint32Array(
 16),Ln=new Uint32Array(16),Dc=new Int32Array(16),lo=!1;function Ys(t,e,n){let r=t[0]|0,o=t[1]|0,s=t[2]|
-0,i=t[3]|0,c=t[4]|0,u=t[5]|0,d=t[6]|0,f=t[7]|0,l=t[8]|0,p=t[9]|0,g=t[10]|0,y=t[11]|0,m=t[12]|0,x=t[13]|
+0,i=t[3]|0,c=t[4]|0,u=t[5]|0,d=t[6]|0,f=t[7]|0,l=t[8]|0,p=t[9]|0,m=t[10]|0,y=t[11]|0,g=t[12]|0,x=t[13]|
 0,T=t[14]|0,w=t[15]|0;for(let E=0;E<80;E++){let v=E&15;if(E>=16){let A=e[v+1&15],B=n[v+1&15],H=e[v+14&
 15],D=n[v+14&15],oe=A>>>1^B<<31^A>>>8^B<<24^A>>>7,fe=A<<31^B>>>1^A<<24^B>>>8^A<<25^B>>>7,le=H>>>19^D<<
-13^H<<3^D>>>29^H>>>6,me=H<<13^D>>>19^H>>>29^D<<3^H<<26^D>>>6,ye=n[v+9&15]+n[v]+(fe>>>0)+(me>>>0);e[v]=
+13^H<<3^D>>>29^H>>>6,ge=H<<13^D>>>19^H>>>29^D<<3^H<<26^D>>>6,ye=n[v+9&15]+n[v]+(fe>>>0)+(ge>>>0);e[v]=
 e[v+9&15]+e[v]+oe+le+(ye/2**32|0),n[v]=ye}let b=l>>>14^p<<18^l>>>18^p<<14^l<<23^p>>>9,I=l<<18^p>>>14^
-l<<14^p>>>18^l>>>9^p<<23,$=(w>>>0)+Ws[2*E+1]+n[v]+((x^p&(y^x))>>>0)+(I>>>0),L=T+Ws[2*E]+e[v]+(m^l&(g^
-m))+b,U=r>>>28^o<<4^r<<30^o>>>2^r<<25^o>>>7,N=r<<4^o>>>28^r>>>2^o<<30^r>>>7^o<<25,G=r&s^c&(r^s),F=o&
-i^u&(o^i);T=m,w=x,m=g,x=y,g=l,y=p;let C=(f>>>0)+$;l=d+L+(C/2**32|0)|0,p=C|0,d=c,f=u,c=s,u=i,s=r,i=o;
-let k=$+(N>>>0)+(F>>>0);r=L+U+G+(k/2**32|0)|0,o=k|0}let O=(t[1]>>>0)+(o>>>0);t[0]+=r+(O/2**32|0),t[1]=
+l<<14^p>>>18^l>>>9^p<<23,$=(w>>>0)+Ws[2*E+1]+n[v]+((x^p&(y^x))>>>0)+(I>>>0),L=T+Ws[2*E]+e[v]+(g^l&(m^
+g))+b,U=r>>>28^o<<4^r<<30^o>>>2^r<<25^o>>>7,P=r<<4^o>>>28^r>>>2^o<<30^r>>>7^o<<25,G=r&s^c&(r^s),F=o&
+i^u&(o^i);T=g,w=x,g=m,x=y,m=l,y=p;let C=(f>>>0)+$;l=d+L+(C/2**32|0)|0,p=C|0,d=c,f=u,c=s,u=i,s=r,i=o;
+let k=$+(P>>>0)+(F>>>0);r=L+U+G+(k/2**32|0)|0,o=k|0}let O=(t[1]>>>0)+(o>>>0);t[0]+=r+(O/2**32|0),t[1]=
 O,O=(t[3]>>>0)+(i>>>0),t[2]+=s+(O/2**32|0),t[3]=O,O=(t[5]>>>0)+(u>>>0),t[4]+=c+(O/2**32|0),t[5]=O,O=
 (t[7]>>>0)+(f>>>0),t[6]+=d+(O/2**32|0),t[7]=O,O=(t[9]>>>0)+(p>>>0),t[8]+=l+(O/2**32|0),t[9]=O,O=(t[11]>>>
-0)+(y>>>0),t[10]+=g+(O/2**32|0),t[11]=O,O=(t[13]>>>0)+(x>>>0),t[12]+=m+(O/2**32|0),t[13]=O,O=(t[15]>>>
+0)+(y>>>0),t[10]+=m+(O/2**32|0),t[11]=O,O=(t[13]>>>0)+(x>>>0),t[12]+=g+(O/2**32|0),t[13]=O,O=(t[15]>>>
 0)+(w>>>0),t[14]+=T+(O/2**32|0),t[15]=O}a(Ys,"sha512Compress");function Ks(t,e,n){if(n+4<=e)return t[n]<<
 24|t[n+1]<<16|t[n+2]<<8|t[n+3];let r=0;for(let o=0;o<4&&n+o<=e;o++)r|=(n+o<e?t[n+o]:128)<<24-8*o;return r}
 a(Ks,"sha512PaddedWord");function Lc(t,e,n,r,o,s,i){o.set(n);let c=e<112?128:256;for(let d=0;d<c;d+=
@@ -95,12 +95,12 @@ a(Ks,"sha512PaddedWord");function Lc(t,e,n,r,o,s,i){o.set(n);let c=e<112?128:256
 r);for(let d=0;d<r;d+=4)zs(u,d,o[d>>>2]);return u}a(Lc,"sha512OneShotCore");function qc(t,e,n,r){let o=!lo,
 s=o?Dc:new Int32Array(16),i=o?Dn:new Uint32Array(16),c=o?Ln:new Uint32Array(16);o&&(lo=!0);try{return Lc(
 t,e,n,r,s,i,c)}finally{Hn(s,i,c),o&&(lo=!1)}}a(qc,"sha512HashOneShot");function Fc(t,e){let n=t.outputLen;
-return so(t,239,(r,o)=>qc(r,o,e,n))}a(Fc,"sha512Wrap");var mo=class extends Wt{static{a(this,"SHA2_6\
+return so(t,239,(r,o)=>qc(r,o,e,n))}a(Fc,"sha512Wrap");var go=class extends Wt{static{a(this,"SHA2_6\
 4B")}S;constructor(e,n){super(128,e,16,!1),this.S=new Int32Array(n)}get(){return this.S}_cloneInto(e){
 return(e||=new this.constructor).S.set(this.S),this._cloneIntoMeta(e)}process(e,n){for(let r=0;r<16;r++,
 n+=8)Dn[r]=e.getUint32(n),Ln[r]=e.getUint32(n+4);Ys(this.S,Dn,Ln)}roundClean(){Hn(Dn,Ln)}destroy(){this.
-destroyed=!0,Hn(this.buffer,this.S)}},yo=class extends mo{static{a(this,"_SHA512")}constructor(){super(
-64,fo)}};var Kt=jc(io(()=>new go,ao(1)),uo);var wo=Fc(io(()=>new yo,ao(3)),fo);var Y=class extends Error{static{a(this,"Refused")}constructor(e,n){super(e&&Ie(e),n)}},Fe=class extends Y{static{
+destroyed=!0,Hn(this.buffer,this.S)}},yo=class extends go{static{a(this,"_SHA512")}constructor(){super(
+64,fo)}};var Kt=jc(io(()=>new mo,ao(1)),uo);var wo=Fc(io(()=>new yo,ao(3)),fo);var Y=class extends Error{static{a(this,"Refused")}constructor(e,n){super(e&&Ie(e),n)}},Fe=class extends Y{static{
 a(this,"Newer")}constructor(e){super(`${e} is newer than this program: upgrade it`)}};function kt(t,e,n){
 let r=typeof t=="string"&&new RegExp(`^${e} ([1-9]\\d{0,8})$`).exec(t);if(r&&Number(r[1])>n)throw new Fe(
 `the format "${t}"`)}a(kt,"refuseNewerFormat");var Gc=" -~\xA3\xA5\xA7\xB0\u20AC\xC0-\xD6\xD8-\xF6\xF8-\u0130\u0134-\u0137\u0139-\u013E\u0141-\u0148\u014A-\u017E\u0218-\u021B\u3041-\u3096\u30A1-\u30FA\u4E00-\u9FFF\uAC00-\uD7A3",
@@ -109,19 +109,19 @@ Kc=new RegExp(`[A-Za-z${Zs}]+|[^${Gc}]`,"g"),zc=new RegExp(`^[${Zs}]+$`);functio
 \\u"+n.charCodeAt(0).toString(16).padStart(4,"0"),"escape");return t.replace(Kc,n=>zc.test(n)&&Wc.test(
 n)?n:n.replace(/[^ -~]/g,e))}a(Ie,"visible");function h(t,e){if(!t)throw new Y(e)}a(h,"want");function _(t,e){
 let n=typeof t=="string"&&t.length%2===0&&/^[0-9a-f]*$/.test(t);return h(n&&(e??t.length/2)*2===t.length,
-"bad hexadecimal digits"),Je(t)}a(_,"unhex");var P=a(t=>new TextEncoder().encode(t),"utf8"),Vc=new TextDecoder(
+"bad hexadecimal digits"),Je(t)}a(_,"unhex");var N=a(t=>new TextEncoder().encode(t),"utf8"),Vc=new TextDecoder(
 "utf-8",{fatal:!0,ignoreBOM:!0});function xo(t){try{return Vc.decode(t)}catch{throw new Y("a text th\
 at is not UTF-8")}}a(xo,"fromUTF8");function j(t,...e){let n=e.map(r=>typeof r=="string"?Je(r):r);return M(
-Kt(R(P(t),...n)))}a(j,"hash");function K(t,e){return Je(BigInt(t).toString(16).padStart(2*e,"0"))}a(
+Kt(R(N(t),...n)))}a(j,"hash");function K(t,e){return Je(BigInt(t).toString(16).padStart(2*e,"0"))}a(
 K,"fixed");function z(t){let e=[],n=BigInt(t);for(;n>=128n;n>>=7n)e.push(Number(n&127n)|128);return Uint8Array.
-from([...e,Number(n)])}a(z,"uvarint");var ae=a(t=>R(z(t.length),t),"sized"),ge=2n**64n-1n,zt=2n**63n-
+from([...e,Number(n)])}a(z,"uvarint");var ae=a(t=>R(z(t.length),t),"sized"),me=2n**64n-1n,zt=2n**63n-
 1n,pe=a((t,e)=>t.index===e.index&&t.hash===e.hash,"same"),Qe=class{constructor(e){this.data=e}data;static{
 a(this,"Reader")}at=0;bytes(e){return h(e<=this.data.length-this.at,`${e} bytes wanted at ${this.at}\
-, fewer are left`),this.at+=e,this.data.subarray(this.at-e,this.at)}hex(e){return M(this.bytes(e))}u64(e=ge){
+, fewer are left`),this.at+=e,this.data.subarray(this.at-e,this.at)}hex(e){return M(this.bytes(e))}u64(e=me){
 let n=BigInt("0x"+this.hex(8));return h(n<=e,`${n} at ${this.at}, at most ${e}`),n}u32(){return parseInt(
 this.hex(4),16)}byte(...e){let n=this.bytes(1)[0];return h(e.includes(n),`${n} at ${this.at}, this p\
 rogram knows ${e}`),n}version(...e){let[n,r]=[this.data[this.at]??0,Math.max(...e)];if(n>r)throw new Fe(
-`version ${n} at ${this.at+1}, after ${r},`);return this.byte(...e)}uvarint(e=ge){let n=0n;for(let r=0n;;r+=
+`version ${n} at ${this.at+1}, after ${r},`);return this.byte(...e)}uvarint(e=me){let n=0n;for(let r=0n;;r+=
 7n){h(r<70n,"a number that never ends");let o=this.bytes(1)[0];if(n|=BigInt(o&127)<<r,!(o>127))return h(
 n<=e,`${n} at ${this.at}, at most ${e}`),h(o>0||r===0n,"a number that is longer than it has to be"),
 n}}sized(e){return this.bytes(Number(this.uvarint(BigInt(e))))}text(e){return xo(this.sized(e))}line(){
@@ -129,7 +129,7 @@ let e=this.text(256);return h(!/[\0-\x1f\x7f-\x9f]/.test(e),"a name with control
 let e=this.line();return h(e,"an empty name"),e}position(){return{index:this.u64(),hash:this.hex(32)}}list(e,n){
 let r=[];for(let o=this.uvarint(BigInt(e));o>0n;o--)r.push(n(this));return r}since(e){return this.data.
 subarray(e,this.at)}};function S(t,e){let n=new Qe(t),r=e(n);return h(n.at===t.length,`${t.length-n.
-at} bytes left over`),r}a(S,"whole");function qn(t){let e=t.map(n=>M(P(n)));return e.every((n,r)=>r===
+at} bytes left over`),r}a(S,"whole");function qn(t){let e=t.map(n=>M(N(n)));return e.every((n,r)=>r===
 0||e[r-1]<n)}a(qn,"ascend");var Yc=/^(-?\d+)(?:\.(\d+)|%(0*[1-9]\d*))?$/;var Vt={debit:"all",credit:"rest"},Xs=a((t,e)=>e?Xs(e,t%e):t,"gcd");function ke(t){if(typeof t!="str\
 ing"&&typeof t!="bigint")throw new TypeError(`an amount is a string or a bigint, not the ${typeof t}\
  ${t}`);let e=String(t),n=e.length<=1e3&&Yc.exec(e);if(!n)throw new RangeError(`"${e.slice(0,80)}" i\
@@ -202,13 +202,13 @@ paysAgain&&(i.unset||"idempotencyKey"in t));if(!o)return;let s=o.unset??"idempot
 `${s} has no value, so a retry would pay again: set it, or leave it out`)}a(Jt,"keyOf");function $e(t,e,n){
 let r=t[e];if(e in t&&r==null)throw new TypeError(`${e} is ${r}: set it, or leave it out ${n}`)}a($e,
 "refuseUnset");var ai=256;function Ue(t,e){let n=W(t);if(t==="")throw new RangeError(`${e} is empty`);
-if(P(t).length>ai)throw new RangeError(`${e} has more than ${ai} bytes`);if(/\p{Cc}/u.test(t))throw new RangeError(
+if(N(t).length>ai)throw new RangeError(`${e} has more than ${ai} bytes`);if(/\p{Cc}/u.test(t))throw new RangeError(
 `${e} has a control character`);return n}a(Ue,"quoteName");function ce(t,e,n){if(typeof t=="string"&&
 new RegExp(`^(${e})$`).test(t))return t;throw new RangeError(`"${String(t).slice(0,80)}" is not ${n}`)}
 a(ce,"bareWord");function Qt(t){if(ce(t,"(?!0000)\\d{4}-\\d\\d-\\d\\d","a date such as 2026-01-31"),
 new Date(t).toJSON()?.startsWith(t))return t;throw new RangeError(`there is no day ${t}`)}a(Qt,"date\
 Text");function ci(t){if(Object.prototype.toString.call(t)!=="[object Object]")throw new TypeError(`\
-want a plain object, not ${t}`);return Object.entries(t).sort(([e],[n])=>M(P(e))<M(P(n))?-1:1)}a(ci,
+want a plain object, not ${t}`);return Object.entries(t).sort(([e],[n])=>M(N(e))<M(N(n))?-1:1)}a(ci,
 "sorted");var Ke=class{static{a(this,"Clauses")}words;body={};needs;rules;constructor(e,n,r){this.words=
 [e],dt(n,r)}write(e,n){let{words:r,body:o,needs:s,rules:i}=this;return{text:r.join(" "),method:e,path:n,
 body:o,needs:s,rules:i}}payment(e,n){let r=n.reference===void 0&&n.id===void 0,o=r?["reference","id"].
@@ -272,11 +272,11 @@ r.amendment(e);let o=!r.part(e),s=zn.find(c=>c in e);if(o&&s)throw new TypeError
  set it, or leave it out to capture everything. For an optional amount, write { ...(amount !== undef\
 ined && { amount, currency }) }`);if(o&&e.keep)throw new RangeError("keep needs an amount or posting\
 s: without them nothing is left");r.flag("keep","keep",e.keep),r.force(e.force);let i="/v1/pending/c\
-aptures";return e.keep||e.force?r.payment(i,e):r.write("POST",i)}a(pi,"capture");function gi(t,e){let n=[
+aptures";return e.keep||e.force?r.payment(i,e):r.write("POST",i)}a(pi,"capture");function mi(t,e){let n=[
 ...So,...zn,"prorata",...Ao,"expect"],r=tr("Adjust",t,e,n);r.amendment(e);let o=r.part(e);if(!r.deadline(
 e)&&!o)throw new RangeError("adjust needs an amount, postings or a deadline");return r.write("POST",
-"/v1/pending/adjustments")}a(gi,"adjust");function mi(t,e){let n=tr("Void",t,e,[...So,"index","expec\
-t"]);return n.amendment(e),n.write("POST","/v1/pending/voids")}a(mi,"voidEntry");function yi(t,e){let n=new Ke(
+"/v1/pending/adjustments")}a(mi,"adjust");function gi(t,e){let n=tr("Void",t,e,[...So,"index","expec\
+t"]);return n.amendment(e),n.write("POST","/v1/pending/voids")}a(gi,"voidEntry");function yi(t,e){let n=new Ke(
 "Open",e,[...ui,"owner","ifNotExists"]);return n.name("","name",t),e.owner!==void 0&&n.name("owner",
 "owner",e.owner),$e(e,"ceiling","for an account without one"),$e(e,"currencies","for an account that\
  takes any"),n.settings(e),n.laterFlag("if not exists","if_not_exists",e.ifNotExists,ut),n.write("PO\
@@ -328,7 +328,7 @@ e number from 0, not ${t.version}`);o.json.version=t.version,o.precondition=` ex
 on ${t.version}`}for(let[s,i,c,u,d]of vi){if(!(s in t))continue;let f=ke(t[s]),l=`${e}.${i}: ${t.account}\
  would have ${u} ${f} ${r}${d}`;o.json[i]=f,o.forms.push(`(require (${c} ${n} "${r}") ${f}) ${W(l)})`)}
 if(o.precondition||o.forms.length)return o;throw new RangeError("want version, balanceMin, balanceMa\
-x or availableMin")}a(hu,"check");function lu(t){let e=j("juno1/key-state",ae(P(`id	${t}`)),ae(P("fa\
+x or availableMin")}a(hu,"check");function lu(t){let e=j("juno1/key-state",ae(N(`id	${t}`)),ae(N("fa\
 lse")));return` expect ${W(t)} state "id:${e.slice(0,40)}"`}a(lu,"unusedID");function Me(t,e){$e(e,"\
 expect","for a write without conditions");let{expect:n=[]}=e;if(!Array.isArray(n))throw new TypeError(
 "expect is a list of conditions");let r=Array.from(n,(f,l)=>{try{return hu(f,`expect[${l}]`)}catch(p){
@@ -342,22 +342,22 @@ let r=typeof e=="string"?{text:e}:e;return this.write(r,()=>(dt(r,["text"]),bi(r
 return this.write(n,()=>(dt(n,[]),W(e),Qn(Gn(e)===3?e.trimStart():e)))}reverse(e,n={}){return this.write(
 n,()=>Me(di(e,n),n))}refund(e,n){return this.write(n,()=>Me(fi(e,n),n))}tag(e,n,r,o={}){return this.
 write(o,()=>hi(e,n,r,o))}postPending(e,n){return this.write(n,()=>Me(li(e,n),n))}capture(e,n={}){return this.
-write(n,()=>Me(pi(e,n),n))}adjust(e,n){return this.write(n,()=>Me(gi(e,n),n))}void(e,n={}){return this.
-write(n,()=>Me(mi(e,n),n))}openAccount(e,n={}){return this.write(n,()=>yi(e,n))}setAccount(e,n){return this.
+write(n,()=>Me(pi(e,n),n))}adjust(e,n){return this.write(n,()=>Me(mi(e,n),n))}void(e,n={}){return this.
+write(n,()=>Me(gi(e,n),n))}openAccount(e,n={}){return this.write(n,()=>yi(e,n))}setAccount(e,n){return this.
 write(n,()=>wi(e,n))}},nr=class extends ft{constructor(n){super();this.write=n}write;static{a(this,"\
-ForwardedCommands")}};var Ei=11e4,Po=1e4,pu=15<<20,gu=65e3;function mu(t,e){try{let{postings:n,...r}=t;if(!n)throw new TypeError(
+ForwardedCommands")}};var Ei=11e4,No=1e4,pu=15<<20,mu=65e3;function gu(t,e){try{let{postings:n,...r}=t;if(!n)throw new TypeError(
 "want an object with postings");if("idempotencyKey"in r)throw new TypeError("only the batch has an i\
 dempotencyKey");return Me(Jn(n,r),r)}catch(n){throw n instanceof Error&&(n.message=`entries[${e}]: ${n.
-message}`),n}}a(mu,"entryWrite");var rr=class{static{a(this,"WriteList")}all=[];size=0;add(e){let n=this.
-size+P(e.text).length;if(this.all.length===Ei||n>pu)throw new RangeError(`a batch holds at most ${Ei}\
+message}`),n}}a(gu,"entryWrite");var rr=class{static{a(this,"WriteList")}all=[];size=0;add(e){let n=this.
+size+N(e.text).length;if(this.all.length===Ei||n>pu)throw new RangeError(`a batch holds at most ${Ei}\
  entries, 15 MiB of text`);this.all.push(e),this.size=n}},or=class extends ft{static{a(this,"Batch")}list=new rr;get length(){
 return this.list.all.length}write(e,n){let r=n();if("idempotencyKey"in e)throw new TypeError("only t\
 he batch has an idempotencyKey");this.list.add(r)}};function en(t){if(!(t instanceof or))throw new TypeError(
 "want a Batch");return[...t.list.all]}a(en,"writesOf");function Oi(t){let e=new rr;for(let[n,r]of t.
-entries())e.add(mu(r,n));return e.all}a(Oi,"entryWrites");var Ai=a(t=>t.map(e=>ko(e.text)).join("; "),
-"statements"),sr=a(t=>!t.some(e=>To(e.text))&&P(Ai(t)).length<=gu,"fitsGroup"),No=a(t=>({entries:t.map(
+entries())e.add(gu(r,n));return e.all}a(Oi,"entryWrites");var Ai=a(t=>t.map(e=>ko(e.text)).join("; "),
+"statements"),sr=a(t=>!t.some(e=>To(e.text))&&N(Ai(t)).length<=mu,"fitsGroup"),Po=a(t=>({entries:t.map(
 e=>e.path==="/v1/journal"?e.body:{type:"command",text:e.text})}),"batchBody");function tn(t){return{
-text:`Group { ${Ai(t)} }`,method:"POST",path:"/v1/batches",body:No(t)}}a(tn,"batchWrite");function Ti(t,e){
+text:`Group { ${Ai(t)} }`,method:"POST",path:"/v1/batches",body:Po(t)}}a(tn,"batchWrite");function Ti(t,e){
 let{status:n,message:r=""}=t,[o="",s=1]=/^statement (\d+) of the group: /.exec(r)??[];if(n!=="refuse\
 d"||!o&&e>1)return t;let i=Number(s)-1;return{...t,entry:i,message:`entries[${i}]: ${r.slice(o.length)}`}}
 a(Ti,"nameRefusedEntry");var Io=class{static{a(this,"Health")}answeredAt=-1/0;probedAt=-1/0;downAt=-1/0;unfitAt=-1/0;cancellations=0;countedAt=-1/0;answered(){
@@ -371,7 +371,7 @@ let o=n.get("Juno-Ledger")??"";if(this.ledger??=o,o!==this.ledger)throw new ne(`
 ledger, ${o}`);if(!r)return;let s=n.get("Juno-Signer")??`the unnamed signer of ${e}`;if(this.signer??=
 s,s!==this.signer)throw new ne(`${e} could pay again: it signs as ${s}, not as ${this.signer}`)}};var yu=18,wu=864e5,Co=6e4;function Si(t){if(t===null)return 0;let e=/^\d+$/.test(t)?Number(t)*1e3:Date.
 parse(t)-Date.now();return e>0?e:0}a(Si,"retryAfterOf");var ht=a(t=>t instanceof q&&t.status===429,"\
-isOverload");function Pt(t){return ht(t)?t.retryAfter:t instanceof Error?Pt(t.cause):0}a(Pt,"request\
+isOverload");function Nt(t){return ht(t)?t.retryAfter:t instanceof Error?Nt(t.cause):0}a(Nt,"request\
 edPause");var ki=a(()=>new DOMException("the call has timed out","TimeoutError"),"timedOut"),Ri=new WeakMap;
 function xu(t){let e=Ri.get(t);if(e)return e;let n=new Set;return t.addEventListener("abort",()=>n.forEach(
 r=>r())),Ri.set(t,n),n}a(xu,"waitersOf");var ze=class t{constructor(e,n,r=1/0){this.timeout=e;this.signal=
@@ -384,7 +384,7 @@ this.signal?.reason),"aborted"),c=Math.max(Math.min(n,this.left),0),u=c<1/0?setT
 void 0,d=this.signal&&xu(this.signal).add(i);this.signal?.aborted&&i();try{return await Promise.race(
 [s,e])}catch(f){throw r?.(),f}finally{clearTimeout(u),d?.delete(i)}}async pause(e){let n,r=new Promise(
 o=>n=setTimeout(o,e));await this.wait(r,1/0,()=>clearTimeout(n))}async backOff(e,n,r){let{left:o}=this,
-s=o===1/0;if(n>=(r??(s?yu:1/0)))return!1;let i=Math.max(50*2**Math.min(n,5),Pt(e));if(i>(s?Co:o))return!1;
+s=o===1/0;if(n>=(r??(s?yu:1/0)))return!1;let i=Math.max(50*2**Math.min(n,5),Nt(e));if(i>(s?Co:o))return!1;
 let c=Math.min(i/4,(o-i)/2)*Math.random();return this.pause(i+c).then(()=>!0,()=>!1)}};var ir=500,$i=2e3,bu=45e3,vu=3,Bi=6e4,nn=class{constructor(e,n,r){this.url=e;this.patience=r.started().
 left/2;let[o,s]=[n(e,this.controller.signal),r.timeout];this.result=r.wait(o,s??Bi,()=>this.controller.
 abort()),this.ended=this.result.then(()=>({attempt:this}),i=>({attempt:this,error:i}))}url;static{a(
@@ -399,11 +399,11 @@ s.url,s.result}async answer(e){let{addresses:n,limit:r}=this;r.check();let o=new
 urls.length===1)return{attempt:o,error:null,repeated:!1};let s=await this.race(o,e);return n.health(
 s.attempt.url).answered(),s.attempt!==o&&n.failed(o.url),s.repeated&&(n.current=s.attempt.url),s}async race(e,n){
 let{addresses:r,limit:o}=this,s=r.after(e.url).map(u=>({url:u,freeAt:0})),[i,c]=[[e],!1];try{for(;;){
-let u=Math.max(...i.map(m=>this.trust(m.url,m.patience,m.began))),d=s.findIndex(({freeAt:m})=>m<=performance.
+let u=Math.max(...i.map(g=>this.trust(g.url,g.patience,g.began))),d=s.findIndex(({freeAt:g})=>g<=performance.
 now());!u&&i.includes(e)&&d>=0&&(o.check(),i.push(new nn(s.splice(d,1)[0].url,n,o)),c=!0);let f=Promise.
-race(i.map(m=>m.ended)),l=await _i(f,Math.min(u||1/0,ir));if(!l)continue;let{attempt:p,error:g}=l;if(i=
-i.filter(m=>m!==p),"error"in l&&o.signal?.throwIfAborted(),!Ee(g))return{attempt:p,error:g,repeated:c};
-if(!i.length)throw g;ht(g)||r.failed(p.url);let y=Math.max(Pt(g),ir);s.push({url:p.url,freeAt:performance.
+race(i.map(g=>g.ended)),l=await _i(f,Math.min(u||1/0,ir));if(!l)continue;let{attempt:p,error:m}=l;if(i=
+i.filter(g=>g!==p),"error"in l&&o.signal?.throwIfAborted(),!Ee(m))return{attempt:p,error:m,repeated:c};
+if(!i.length)throw m;ht(m)||r.failed(p.url);let y=Math.max(Nt(m),ir);s.push({url:p.url,freeAt:performance.
 now()+y})}}catch(u){throw Ee(u)?ht(u)||r.failed(e.url):this.countCancellation(e.url,e.began),u}finally{
 for(let u of i)u.controller.abort()}}async readFeed(e,n){let r=this.limit.wait(n,Bi);if(this.addresses.
 urls.length===1)return r;let o=performance.now();do{let s=await _i(r,ir);if(s)return s}while(this.trust(
@@ -415,8 +415,8 @@ now()];r<n.probedAt+$i||(n.probedAt=r,await new nn(e,this.isFit,new ze($i)).resu
 q&&![502,504].includes(s.status))||n.answeredAt>=r)||(this.addresses.failed(e),n.downAt=performance.
 now())}};function _i(t,e){let n,r=new Promise(o=>{n=setTimeout(()=>o(void 0),e+1)});return Promise.race(
 [t,r]).finally(()=>clearTimeout(n))}a(_i,"within");var It=a(t=>btoa(Array.from(t,e=>String.fromCharCode(e)).join("")),"toBase64"),rn=a(t=>Uint8Array.from(
-atob(t),e=>e.charCodeAt(0)),"fromBase64"),Pi=a((t,e)=>t+(t.includes("?")?"&":"?")+e,"withParameter"),
-Nt=class t{constructor(e,n,r,o={}){this.addresses=e;this.token=n;this.limit=r;this.wishes=o}addresses;token;limit;wishes;static{
+atob(t),e=>e.charCodeAt(0)),"fromBase64"),Ni=a((t,e)=>t+(t.includes("?")?"&":"?")+e,"withParameter"),
+Pt=class t{constructor(e,n,r,o={}){this.addresses=e;this.token=n;this.limit=r;this.wishes=o}addresses;token;limit;wishes;static{
 a(this,"Gateway")}withLimit(e,n={}){let{balances:r=this.wishes.balances,read:o=this.wishes.read}=n;return new t(
 this.addresses,this.token,e,{balances:r,read:o})}get failover(){let e=a(async(n,r)=>{let o=await(await this.
 request(n,"/livez?verbose=1",{signal:r})).text();try{return!JSON.parse(o).unfit}catch{return!0}},"is\
@@ -425,7 +425,7 @@ request(r,e,{signal:o})}));return this.failover.send(n,!1)}async send(e,n,r="POS
 body:JSON.stringify(n)}:{},i=!!n&&!e.startsWith("/v1/query"),c=this.checked(o!==void 0,async(u,d)=>{
 let f=await this.request(u,e,{...s,signal:d},o);return{headers:f.headers,text:await f.text()}});return i?
 this.failover.send(c,!0):this.failover.read(c)}async ask(e,n,r="POST",o){return JSON.parse((await this.
-send(e,n,r,o)).text)}async askWrite(e,n,r="POST",o){this.wishes.balances&&(e=Pi(e,"balances=1"));try{
+send(e,n,r,o)).text)}async askWrite(e,n,r="POST",o){this.wishes.balances&&(e=Ni(e,"balances=1"));try{
 return await this.ask(e,n,r,o)}catch(s){if(!Wn(s))throw s;let i={...s.details,status:"refused"};return delete i.
 title,i}}checked(e,n){let{addresses:r}=this,o=r.urls.length>1;return async(s,i)=>(o&&r.check(s,await this.
 identity(s,i),e),n(s,i))}async identity(e,n){let r=this.addresses.identities.get(e);if(r)return r;let o=await this.
@@ -439,14 +439,14 @@ n))}catch(s){if(!Ee(s))throw s;let i=n.timeout&&!(s instanceof q&&s.status===500
 s,++r):++o<this.addresses.urls.length+ +(s instanceof TypeError)||i&&await n.backOff(s,o);if(n.check(),
 !c)throw s}}get(e,n={}){let o=Object.entries(n).filter(([,s])=>s!==void 0).map(([s,i])=>`${s}=${encodeURIComponent(
 i)}`).join("&");return this.read(o?`${e}?${o}`:e)}async run(e,n){return this.read("/v1/query",on(e,n))}async read(e,n){
-this.wishes.read&&(e=Pi(e,`read=${this.wishes.read}`));let r=await this.retryRead(i=>i.ask(e,n)),{warnings:o=[],
+this.wishes.read&&(e=Ni(e,`read=${this.wishes.read}`));let r=await this.retryRead(i=>i.ask(e,n)),{warnings:o=[],
 lacks:s}=r;for(let i of o)console.warn(`juno: ${i}`);return s&&console.warn(`juno: the result lacks \
 entries 1 to ${s}, which are not held there`),r}};function on(t,e){let n=e.map(o=>typeof o=="bigint"?
 Eu(o):o),r={...typeof t=="string"?{sql:t}:t,args:n};return delete r.limited,r}a(on,"questionBody");var Eu=a(
-t=>({type:BigInt.asIntN(64,t)===t?"integer":"amount",value:String(t)}),"bigArgument");var Ni=["secret","accounts","client","until"],Ou=2e4,Uo=class{static{a(this,"Books")}gateway;constructor(e,n){
-se(n,["token","timeout"]),this.gateway=new Nt(new Bt(e),n.token,new ze(n.timeout))}async create(e){return(await this.
+t=>({type:BigInt.asIntN(64,t)===t?"integer":"amount",value:String(t)}),"bigArgument");var Pi=["secret","accounts","client","until"],Ou=2e4,Uo=class{static{a(this,"Books")}gateway;constructor(e,n){
+se(n,["token","timeout"]),this.gateway=new Pt(new Bt(e),n.token,new ze(n.timeout))}async create(e){return(await this.
 manage("PUT",`/${Ct(e)}`)).ledger}async list(){return(await this.manage("GET","")).books}async tokens(e){
-return(await this.manage("GET",`/${Ct(e)}/tokens`)).tokens}async putToken(e,n,r,o={}){se(o,Ni);for(let c of Ni)
+return(await this.manage("GET",`/${Ct(e)}/tokens`)).tokens}async putToken(e,n,r,o={}){se(o,Pi);for(let c of Pi)
 $e(o,c,"to get the default");let s=o.secret??M(crypto.getRandomValues(new Uint8Array(20))),i=`/${Ct(
 e)}/tokens/${Ct(n)}`;return await this.manage("PUT",i,JSON.stringify({...o,role:r,secret:s})),s}async revokeToken(e,n){
 await this.manage("DELETE",`/${Ct(e)}/tokens/${Ct(n)}`)}async manage(e,n,r){let{addresses:o}=this.gateway,
@@ -468,60 +468,60 @@ if(r.code=t,Error.captureStackTrace&&Error.captureStackTrace(r,X),!n)throw r;ret
 for(var r=0,o=0;r<n;++r)o|=t[e++]<<(r<<3);return o},"rb"),$u=a(function(t,e){return(t[e]|t[e+1]<<8|t[e+
 2]<<16|t[e+3]<<24)>>>0},"b4"),_u=a(function(t,e){var n=t[0]|t[1]<<8|t[2]<<16;if(n==3126568&&t[3]==253){
 var r=t[4],o=r>>5&1,s=r>>2&1,i=r&3,c=r>>6;r&8&&X(0);var u=6-o,d=i==3?4:i,f=Ii(t,u,d);u+=d;var l=c?1<<
-c:o,p=Ii(t,u,l)+(c==1&&256),g=p;if(!o){var y=1<<10+(t[5]>>3);g=y+(y>>3)*(t[5]&7)}g>2145386496&&X(1);
-var m=new Q((e==1?p||g:e?0:g)+12);return m[0]=1,m[4]=4,m[8]=8,{b:u+l,y:0,l:0,d:f,w:e&&e!=1?e:m.subarray(
-12),e:g,o:new ur(m.buffer,0,3),u:p,c:s,m:Math.min(131072,g)}}else if((n>>4|t[3]<<20)==25481893)return $u(
+c:o,p=Ii(t,u,l)+(c==1&&256),m=p;if(!o){var y=1<<10+(t[5]>>3);m=y+(y>>3)*(t[5]&7)}m>2145386496&&X(1);
+var g=new Q((e==1?p||m:e?0:m)+12);return g[0]=1,g[4]=4,g[8]=8,{b:u+l,y:0,l:0,d:f,w:e&&e!=1?e:g.subarray(
+12),e:m,o:new ur(g.buffer,0,3),u:p,c:s,m:Math.min(131072,m)}}else if((n>>4|t[3]<<20)==25481893)return $u(
 t,4)+8;X(0)},"rzfh"),lt=a(function(t){for(var e=0;1<<e<=t;++e);return e-1},"msb"),cn=a(function(t,e,n){
 var r=(e<<3)+4,o=(t[e]&15)+5;o>n&&X(3);for(var s=1<<o,i=s,c=-1,u=-1,d=-1,f=s,l=new Tu(512+(s<<2)),p=new ku(
-l,0,256),g=new cr(l,0,256),y=new cr(l,512,s),m=512+(s<<1),x=new Q(l,m,s),T=new Q(l,m+s);c<255&&i>0;){
+l,0,256),m=new cr(l,0,256),y=new cr(l,512,s),g=512+(s<<1),x=new Q(l,g,s),T=new Q(l,g+s);c<255&&i>0;){
 var w=lt(i+1),O=r>>3,E=(1<<w+1)-1,v=(t[O]|t[O+1]<<8|t[O+2]<<16)>>(r&7)&E,b=(1<<w)-1,I=E-i-1,$=v&b;if($<
 I?(r+=w,v=$):(r+=w+1,v>b&&(v-=I)),p[++c]=--v,v==-1?(i+=v,x[--f]=c):i-=v,!v)do{var L=r>>3;u=(t[L]|t[L+
-1]<<8)>>(r&7)&3,r+=2,c+=u}while(u==3)}(c>255||i)&&X(0);for(var U=0,N=(s>>1)+(s>>3)+3,G=s-1,F=0;F<=c;++F){
-var C=p[F];if(C<1){g[F]=-C;continue}for(d=0;d<C;++d){x[U]=F;do U=U+N&G;while(U>=f)}}for(U&&X(0),d=0;d<
-s;++d){var k=g[x[d]]++,A=T[d]=o-lt(k);y[d]=(k<<A)-s}return[r+7>>3,{b:o,s:x,n:T,t:y}]},"rfse"),Bu=a(function(t,e){
+1]<<8)>>(r&7)&3,r+=2,c+=u}while(u==3)}(c>255||i)&&X(0);for(var U=0,P=(s>>1)+(s>>3)+3,G=s-1,F=0;F<=c;++F){
+var C=p[F];if(C<1){m[F]=-C;continue}for(d=0;d<C;++d){x[U]=F;do U=U+P&G;while(U>=f)}}for(U&&X(0),d=0;d<
+s;++d){var k=m[x[d]]++,A=T[d]=o-lt(k);y[d]=(k<<A)-s}return[r+7>>3,{b:o,s:x,n:T,t:y}]},"rfse"),Bu=a(function(t,e){
 var n=0,r=-1,o=new Q(292),s=t[e],i=o.subarray(0,256),c=o.subarray(256,268),u=new cr(o.buffer,268);if(s<
-128){var d=cn(t,e+1,6),f=d[0],l=d[1];e+=s;var p=f<<3,g=t[e];g||X(0);for(var y=0,m=0,x=l.b,T=x,w=(++e<<
-3)-8+lt(g);w-=x,!(w<p);){var O=w>>3;if(y+=(t[O]|t[O+1]<<8)>>(w&7)&(1<<x)-1,i[++r]=l.s[y],w-=T,w<p)break;
-O=w>>3,m+=(t[O]|t[O+1]<<8)>>(w&7)&(1<<T)-1,i[++r]=l.s[m],x=l.n[y],y=l.t[y],T=l.n[m],m=l.t[m]}++r>255&&
+128){var d=cn(t,e+1,6),f=d[0],l=d[1];e+=s;var p=f<<3,m=t[e];m||X(0);for(var y=0,g=0,x=l.b,T=x,w=(++e<<
+3)-8+lt(m);w-=x,!(w<p);){var O=w>>3;if(y+=(t[O]|t[O+1]<<8)>>(w&7)&(1<<x)-1,i[++r]=l.s[y],w-=T,w<p)break;
+O=w>>3,g+=(t[O]|t[O+1]<<8)>>(w&7)&(1<<T)-1,i[++r]=l.s[g],x=l.n[y],y=l.t[y],T=l.n[g],g=l.t[g]}++r>255&&
 X(0)}else{for(r=s-127;n<r;n+=2){var E=t[++e];i[n]=E>>4,i[n+1]=E&15}++e}var v=0;for(n=0;n<r;++n){var b=i[n];
 b>11&&X(0),v+=b&&1<<b-1}var I=lt(v)+1,$=1<<I,L=$-v;for(L&L-1&&X(0),i[r++]=lt(L)+1,n=0;n<r;++n){var b=i[n];
-++c[i[n]=b&&I+1-b]}var U=new Q($<<1),N=U.subarray(0,$),G=U.subarray($);for(u[I]=0,n=I;n>0;--n){var F=u[n];
-an(G,n,F,u[n-1]=F+c[n]*(1<<I-n))}for(u[0]!=$&&X(0),n=0;n<r;++n){var C=i[n];if(C){var k=u[C];an(N,n,k,
-u[C]=k+(1<<I-C))}}return[e,{n:G,b:I,s:N}]},"rhu"),Pu=cn(new Q([81,16,99,140,49,198,24,99,12,33,196,24,
-99,102,102,134,70,146,4]),0,6)[1],Nu=cn(new Q([33,20,196,24,99,140,33,132,16,66,8,33,132,16,66,8,33,
+++c[i[n]=b&&I+1-b]}var U=new Q($<<1),P=U.subarray(0,$),G=U.subarray($);for(u[I]=0,n=I;n>0;--n){var F=u[n];
+an(G,n,F,u[n-1]=F+c[n]*(1<<I-n))}for(u[0]!=$&&X(0),n=0;n<r;++n){var C=i[n];if(C){var k=u[C];an(P,n,k,
+u[C]=k+(1<<I-C))}}return[e,{n:G,b:I,s:P}]},"rhu"),Nu=cn(new Q([81,16,99,140,49,198,24,99,12,33,196,24,
+99,102,102,134,70,146,4]),0,6)[1],Pu=cn(new Q([33,20,196,24,99,140,33,132,16,66,8,33,132,16,66,8,33,
 68,68,68,68,68,68,68,68,36,9]),0,6)[1],Iu=cn(new Q([32,132,16,66,102,70,68,68,68,68,36,73,2]),0,5)[1],
 Ui=a(function(t,e){for(var n=t.length,r=new ur(n),o=0;o<n;++o)r[o]=e,e+=1<<t[o];return r},"b2bl"),Ho=new Q(
 new ur([0,0,0,0,16843009,50528770,134678020,202050057,269422093]).buffer,0,36),Cu=Ui(Ho,0),jo=new Q(
 new ur([0,0,0,0,0,0,0,0,16843009,50528770,117769220,185207048,252579084,16]).buffer,0,53),Uu=Ui(jo,3),
 sn=a(function(t,e,n){var r=t.length,o=e.length,s=t[r-1],i=(1<<n.b)-1,c=-n.b;s||X(0);for(var u=0,d=n.
-b,f=(r<<3)-8+lt(s)-d,l=-1;f>c&&l<o;){var p=f>>3,g=(t[p]|t[p+1]<<8|t[p+2]<<16)>>(f&7);u=(u<<d|g)&i,e[++l]=
+b,f=(r<<3)-8+lt(s)-d,l=-1;f>c&&l<o;){var p=f>>3,m=(t[p]|t[p+1]<<8|t[p+2]<<16)>>(f&7);u=(u<<d|m)&i,e[++l]=
 n.s[u],f-=d=n.n[u]}(f!=c||l+1!=o)&&X(0)},"dhu"),Mu=a(function(t,e,n){var r=6,o=e.length,s=o+3>>2,i=s<<
 1,c=s+i;sn(t.subarray(r,r+=t[0]|t[1]<<8),e.subarray(0,s),n),sn(t.subarray(r,r+=t[2]|t[3]<<8),e.subarray(
 s,i),n),sn(t.subarray(r,r+=t[4]|t[5]<<8),e.subarray(i,c),n),sn(t.subarray(r),e.subarray(c),n)},"dhu4"),
 Hu=a(function(t,e,n){var r,o=e.b,s=t[o],i=s>>1&3;e.l=s&1;var c=s>>3|t[o+1]<<5|t[o+2]<<13,u=(o+=3)+c;
 if(i==1)return o>=t.length?void 0:(e.b=o+1,n?(an(n,t[o],e.y,e.y+=c),n):an(new Q(c),t[o]));if(!(u>t.length)){
 if(i==0)return e.b=u,n?(n.set(t.subarray(o,u),e.y),e.y+=c,n):Mo(t,o,u);if(i==2){var d=t[o],f=d&3,l=d>>
-2&3,p=d>>4,g=0,y=0;f<2?l&1?p|=t[++o]<<4|(l&2&&t[++o]<<12):p=d>>3:(y=l,l<2?(p|=(t[++o]&63)<<4,g=t[o]>>
-6|t[++o]<<2):l==2?(p|=t[++o]<<4|(t[++o]&3)<<12,g=t[o]>>2|t[++o]<<6):(p|=t[++o]<<4|(t[++o]&63)<<12,g=
-t[o]>>6|t[++o]<<2|t[++o]<<10)),++o;var m=n?n.subarray(e.y,e.y+e.m):new Q(e.m),x=m.length-p;if(f==0)m.
-set(t.subarray(o,o+=p),x);else if(f==1)an(m,t[o++],x);else{var T=e.h;if(f==2){var w=Bu(t,o);g+=o-(o=
-w[0]),e.h=T=w[1]}else T||X(0);(y?Mu:sn)(t.subarray(o,o+=g),m.subarray(x),T)}var O=t[o++];if(O){O==255?
-O=(t[o++]|t[o++]<<8)+32512:O>127&&(O=O-128<<8|t[o++]);var E=t[o++];E&3&&X(0);for(var v=[Nu,Iu,Pu],b=2;b>
+2&3,p=d>>4,m=0,y=0;f<2?l&1?p|=t[++o]<<4|(l&2&&t[++o]<<12):p=d>>3:(y=l,l<2?(p|=(t[++o]&63)<<4,m=t[o]>>
+6|t[++o]<<2):l==2?(p|=t[++o]<<4|(t[++o]&3)<<12,m=t[o]>>2|t[++o]<<6):(p|=t[++o]<<4|(t[++o]&63)<<12,m=
+t[o]>>6|t[++o]<<2|t[++o]<<10)),++o;var g=n?n.subarray(e.y,e.y+e.m):new Q(e.m),x=g.length-p;if(f==0)g.
+set(t.subarray(o,o+=p),x);else if(f==1)an(g,t[o++],x);else{var T=e.h;if(f==2){var w=Bu(t,o);m+=o-(o=
+w[0]),e.h=T=w[1]}else T||X(0);(y?Mu:sn)(t.subarray(o,o+=m),g.subarray(x),T)}var O=t[o++];if(O){O==255?
+O=(t[o++]|t[o++]<<8)+32512:O>127&&(O=O-128<<8|t[o++]);var E=t[o++];E&3&&X(0);for(var v=[Pu,Iu,Nu],b=2;b>
 -1;--b){var I=E>>(b<<1)+2&3;if(I==1){var $=new Q([0,0,t[o++]]);v[b]={s:$.subarray(2,3),n:$.subarray(
 0,1),t:new cr($.buffer,0,1),b:0}}else I==2?(r=cn(t,o,9-(b&1)),o=r[0],v[b]=r[1]):I==3&&(e.t||X(0),v[b]=
-e.t[b])}var L=e.t=v,U=L[0],N=L[1],G=L[2],F=t[u-1];F||X(0);var C=(u<<3)-8+lt(F)-G.b,k=C>>3,A=0,B=(t[k]|
-t[k+1]<<8)>>(C&7)&(1<<G.b)-1;k=(C-=N.b)>>3;var H=(t[k]|t[k+1]<<8)>>(C&7)&(1<<N.b)-1;k=(C-=U.b)>>3;var D=(t[k]|
-t[k+1]<<8)>>(C&7)&(1<<U.b)-1;for(++O;--O;){var oe=G.s[B],fe=G.n[B],le=U.s[D],me=U.n[D],ye=N.s[H],Le=N.
+e.t[b])}var L=e.t=v,U=L[0],P=L[1],G=L[2],F=t[u-1];F||X(0);var C=(u<<3)-8+lt(F)-G.b,k=C>>3,A=0,B=(t[k]|
+t[k+1]<<8)>>(C&7)&(1<<G.b)-1;k=(C-=P.b)>>3;var H=(t[k]|t[k+1]<<8)>>(C&7)&(1<<P.b)-1;k=(C-=U.b)>>3;var D=(t[k]|
+t[k+1]<<8)>>(C&7)&(1<<U.b)-1;for(++O;--O;){var oe=G.s[B],fe=G.n[B],le=U.s[D],ge=U.n[D],ye=P.s[H],Le=P.
 n[H];k=(C-=ye)>>3;var it=1<<ye,we=it+((t[k]|t[k+1]<<8|t[k+2]<<16|t[k+3]<<24)>>>(C&7)&it-1);k=(C-=jo[le])>>
 3;var Xe=Uu[le]+((t[k]|t[k+1]<<8|t[k+2]<<16)>>(C&7)&(1<<jo[le])-1);k=(C-=Ho[oe])>>3;var at=Cu[oe]+((t[k]|
 t[k+1]<<8|t[k+2]<<16)>>(C&7)&(1<<Ho[oe])-1);if(k=(C-=fe)>>3,B=G.t[B]+((t[k]|t[k+1]<<8)>>(C&7)&(1<<fe)-
-1),k=(C-=me)>>3,D=U.t[D]+((t[k]|t[k+1]<<8)>>(C&7)&(1<<me)-1),k=(C-=Le)>>3,H=N.t[H]+((t[k]|t[k+1]<<8)>>
+1),k=(C-=ge)>>3,D=U.t[D]+((t[k]|t[k+1]<<8)>>(C&7)&(1<<ge)-1),k=(C-=Le)>>3,H=P.t[H]+((t[k]|t[k+1]<<8)>>
 (C&7)&(1<<Le)-1),we>3)e.o[2]=e.o[1],e.o[1]=e.o[0],e.o[0]=we-=3;else{var Ot=we-(at!=0);Ot?(we=Ot==3?e.
-o[0]-1:e.o[Ot],Ot>1&&(e.o[2]=e.o[1]),e.o[1]=e.o[0],e.o[0]=we):we=e.o[0]}for(var b=0;b<at;++b)m[A+b]=
-m[x+b];A+=at,x+=at;var At=A-we;if(At<0){var Tt=-At,_c=e.e+At;Tt>Xe&&(Tt=Xe);for(var b=0;b<Tt;++b)m[A+
-b]=e.w[_c+b];A+=Tt,Xe-=Tt,At=0}for(var b=0;b<Xe;++b)m[A+b]=m[At+b];A+=Xe}if(A!=x)for(;x<m.length;)m[A++]=
-m[x++];else A=m.length;n?e.y+=A:m=Mo(m,0,A)}else if(n){if(e.y+=p,x)for(var b=0;b<p;++b)m[b]=m[x+b]}else
-x&&(m=Mo(m,x));return e.b=u,m}X(2)}},"rzb"),Ci=a(function(t,e){if(t.length==1)return t[0];for(var n=new Q(
+o[0]-1:e.o[Ot],Ot>1&&(e.o[2]=e.o[1]),e.o[1]=e.o[0],e.o[0]=we):we=e.o[0]}for(var b=0;b<at;++b)g[A+b]=
+g[x+b];A+=at,x+=at;var At=A-we;if(At<0){var Tt=-At,_c=e.e+At;Tt>Xe&&(Tt=Xe);for(var b=0;b<Tt;++b)g[A+
+b]=e.w[_c+b];A+=Tt,Xe-=Tt,At=0}for(var b=0;b<Xe;++b)g[A+b]=g[At+b];A+=Xe}if(A!=x)for(;x<g.length;)g[A++]=
+g[x++];else A=g.length;n?e.y+=A:g=Mo(g,0,A)}else if(n){if(e.y+=p,x)for(var b=0;b<p;++b)g[b]=g[x+b]}else
+x&&(g=Mo(g,x));return e.b=u,g}X(2)}},"rzb"),Ci=a(function(t,e){if(t.length==1)return t[0];for(var n=new Q(
 e),r=0,o=0;r<t.length;++r){var s=t[r];n.set(s,o),o+=s.length}return n},"cct");var Mi=(function(){function t(e){this.ondata=e,this.c=[],this.l=0,this.z=0}return a(t,"Decompress"),
 t.prototype.push=function(e,n){if(typeof this.s=="number"){var r=Math.min(e.length,this.s);e=e.subarray(
 r),this.s-=r}var o=e.length,s=o+this.l;if(!this.s){if(n){if(!s){this.ondata(new Q(0),!0);return}s<5&&
@@ -533,10 +533,10 @@ l=0),!this.z&&s<(this.z=e[this.s.b]&2?4:3+(e[this.s.b]>>3|e[this.s.b+1]<<5|e[thi
 this.s.w,0,i.length),this.s.w.set(i,this.s.w.length-i.length);else{n&&X(5);var c=e.subarray(this.s.b);
 this.s.b=0,this.c.push(c),this.l+=c.length;return}if(this.s.l){var u=e.subarray(this.s.b);this.s=this.
 s.c*4,this.push(u,n);return}}}else n&&X(5)},t})();var kr={};Bc(kr,{CONFIG:()=>Be,TYPES:()=>Ae,chainHash:()=>te,readAnswer:()=>is,readBatchHead:()=>rt,
-readCertificate:()=>Ve,readChange:()=>xn,readCommand:()=>de,readEntry:()=>je,readGenesis:()=>Pe,readHeader:()=>wt,
+readCertificate:()=>Ve,readChange:()=>xn,readCommand:()=>de,readEntry:()=>je,readGenesis:()=>Ne,readHeader:()=>wt,
 readKeyChange:()=>bn,readMembership:()=>Or,readModeChange:()=>ss,readProof:()=>Ar,readResult:()=>Tr});var Ut=5n<<48n,un=a(t=>t>Ut&&t-Ut<253402300800000n,"isDealTag");function dn(t,e,n,r){return R(K(258,
 2),_(t),z(e),z(n),r)}a(dn,"cosignedBody");function fr(t,e,n=()=>{}){if(!Array.isArray(t))throw new TypeError(`"${e}" expected array, got type=${typeof t}`);
-for(let r=0;r<t.length;r++)n(t[r],`${e}[${r}]`);return t}a(fr,"aarray");var he=a((t,e,n)=>Ne(t,e,n),
+for(let r=0;r<t.length;r++)n(t[r],`${e}[${r}]`);return t}a(fr,"aarray");var he=a((t,e,n)=>Pe(t,e,n),
 "abytes"),Mt=qe;function et(t,e="object"){if(t===null||typeof t!="object"||Array.isArray(t)||ArrayBuffer.isView(t)||
 Object.prototype.toString.call(t)!=="[object Object]")throw new TypeError(e==="object"?"expected val\
 id options object":`"${e}" expected object, got type=${typeof t}`);return t}a(et,"aobject");var Hi=a(
@@ -553,7 +553,7 @@ ber");function hn(t,e=""){if(typeof t!="number"){let n=e&&`"${e}" `;throw new Ty
 number, got type="+typeof t)}if(!Number.isSafeInteger(t)){let n=e&&`"${e}" `;throw new RangeError(n+
 "expected safe integer, got "+t)}}a(hn,"asafenumber");function qi(t){if(typeof t!="string")throw new TypeError("hex string expected, got "+typeof t);return t===
 ""?dr:BigInt("0x"+t)}a(qi,"hexToNumber");function hr(t){return qi(M(t))}a(hr,"bytesToNumberBE");function Ht(t){
-return qi(M(nt(Ne(t)).reverse()))}a(Ht,"bytesToNumberLE");function qo(t,e){if(qe(e),e===0)throw new Error(
+return qi(M(nt(Pe(t)).reverse()))}a(Ht,"bytesToNumberLE");function qo(t,e){if(qe(e),e===0)throw new Error(
 "zero output length is invalid");t=Du(t);let n=e*2,r=t.toString(16);if(r.length>n)throw new RangeError(
 "number is too large");return Je(r.padStart(n,"0"))}a(qo,"numberToBytesBE");function Fi(t,e){return qo(
 t,e).reverse()}a(Fi,"numberToBytesLE");function nt(t){return Uint8Array.from(he(t))}a(nt,"copyBytes");function tt(t){return typeof t=="bigint"&&dr<=t}a(tt,"isPosBig");function Fo(t,e,n){return tt(t)&&tt(
@@ -564,7 +564,7 @@ ed valid "+t+": "+n+" <= n < "+r+", got "+e)}a(Go,"aInRange");function Wo(t){if(
 i)}catch{throw new TypeError(`${d} is invalid: expected own property`)}if(u&&f===void 0)return;let l=typeof f;
 if(l!==c||f===null)throw new TypeError(`${d} is invalid: expected ${c}, got ${l}`)}a(o,"checkField");
 let s=a((i,c)=>Object.entries(i).forEach(([u,d])=>o(u,d,c)),"iter");s(e,!1),s(n,!0)}a(He,"validateOb\
-ject");var ue=BigInt(0),J=BigInt(1),gt=BigInt(2),zi=BigInt(3),Ko=BigInt(4),Vi=BigInt(5),Lu=BigInt(7),Yi=BigInt(
+ject");var ue=BigInt(0),J=BigInt(1),mt=BigInt(2),zi=BigInt(3),Ko=BigInt(4),Vi=BigInt(5),Lu=BigInt(7),Yi=BigInt(
 8),qu=BigInt(9),Fu=BigInt(15),Zi=BigInt(16),Gu=BigInt("0x10000000000000000");function re(t,e){if(e<=
 ue)throw new Error("mod: expected positive modulus, got "+e);let n=t%e;return n>=ue?n:e+n}a(re,"mod");
 function Wu(t,e,n){if(n<=J)throw new Error("pow: expected modulus > 1, got "+n);if(typeof e!="bigint")
@@ -581,19 +581,19 @@ n,u=r-n*c,d=o-s*c;r=n,n=u,o=s,s=d}if(r!==J)throw new Error("invert: does not exi
 a(Wi,"invert");function zo(t,e,n){let r=t;if(!r.eql(r.sqr(e),n))throw new Error("Cannot find square root")}a(zo,"as\
 sertIsSquare");function Vo(t,e){if((t&J)===ue)throw new Error(e+": expected odd modulus, got "+t)}a(
 Vo,"aoddModulus");function Xi(t,e){let n=t,r=(n.ORDER+J)/Ko,o=n.pow(e,r);return zo(n,o,e),o}a(Xi,"sq\
-rt3mod4");function Ku(t,e){let n=t,r=(n.ORDER-Vi)/Yi,o=n.mul(e,gt),s=n.pow(o,r),i=n.mul(e,s),c=n.mul(
-n.mul(i,gt),s),u=n.mul(i,n.sub(c,n.ONE));return zo(n,u,e),u}a(Ku,"sqrt5mod8");function zu(t){let e=gr(
+rt3mod4");function Ku(t,e){let n=t,r=(n.ORDER-Vi)/Yi,o=n.mul(e,mt),s=n.pow(o,r),i=n.mul(e,s),c=n.mul(
+n.mul(i,mt),s),u=n.mul(i,n.sub(c,n.ONE));return zo(n,u,e),u}a(Ku,"sqrt5mod8");function zu(t){let e=mr(
 t),n=Ji(t),r=n(e,e.neg(e.ONE)),o=n(e,r),s=n(e,e.neg(r)),i=(t+Lu)/Zi;return((c,u)=>{let d=c,f=d.pow(u,
-i),l=d.mul(f,r),p=d.mul(f,o),g=d.mul(f,s),y=d.eql(d.sqr(l),u),m=d.eql(d.sqr(p),u);f=d.cmov(f,l,y),l=
-d.cmov(g,p,m);let x=d.eql(d.sqr(l),u),T=d.cmov(f,l,x);return zo(d,T,u),T})}a(zu,"sqrt9mod16");function Ji(t){
+i),l=d.mul(f,r),p=d.mul(f,o),m=d.mul(f,s),y=d.eql(d.sqr(l),u),g=d.eql(d.sqr(p),u);f=d.cmov(f,l,y),l=
+d.cmov(m,p,g);let x=d.eql(d.sqr(l),u),T=d.cmov(f,l,x);return zo(d,T,u),T})}a(zu,"sqrt9mod16");function Ji(t){
 if(t<zi)throw new Error("sqrt is not defined for small field");Vo(t,"tonelliShanks");let e=t-J,n=0;for(;e%
-gt===ue;)e/=gt,n++;let r=gt,o=gr(t);for(;ln(o,r)===1;)if(r++>1e3)throw new Error("Cannot find square\
- root: probably non-prime P");if(n===1)return Xi;let s=o.pow(r,e),i=(e+J)/gt;return a(function(u,d){
+mt===ue;)e/=mt,n++;let r=mt,o=mr(t);for(;ln(o,r)===1;)if(r++>1e3)throw new Error("Cannot find square\
+ root: probably non-prime P");if(n===1)return Xi;let s=o.pow(r,e),i=(e+J)/mt;return a(function(u,d){
 let f=u;if(f.is0(d))return d;if(ln(f,d)!==1)throw new Error("Cannot find square root");let l=n,p=f.mul(
-f.ONE,s),g=f.pow(d,e),y=f.pow(d,i);for(;!f.eql(g,f.ONE);){if(f.is0(g))throw new Error("Cannot find s\
-quare root: probably non-prime P");let m=1,x=f.sqr(g);for(;!f.eql(x,f.ONE);)if(m++,x=f.sqr(x),m===l)
-throw new Error("Cannot find square root");let T=J<<BigInt(l-m-1),w=f.pow(p,T);l=m,p=f.sqr(w),g=f.mul(
-g,p),y=f.mul(y,w)}return y},"tonelliSlow")}a(Ji,"tonelliShanks");function Vu(t){return Vo(t,"Fp.sqrt"),
+f.ONE,s),m=f.pow(d,e),y=f.pow(d,i);for(;!f.eql(m,f.ONE);){if(f.is0(m))throw new Error("Cannot find s\
+quare root: probably non-prime P");let g=1,x=f.sqr(m);for(;!f.eql(x,f.ONE);)if(g++,x=f.sqr(x),g===l)
+throw new Error("Cannot find square root");let T=J<<BigInt(l-g-1),w=f.pow(p,T);l=g,p=f.sqr(w),m=f.mul(
+m,p),y=f.mul(y,w)}return y},"tonelliSlow")}a(Ji,"tonelliShanks");function Vu(t){return Vo(t,"Fp.sqrt"),
 t%Ko===zi?Xi:t%Yi===Vi?Ku:t%Zi===qu?zu(t):Ji(t)}a(Vu,"FpSqrt");var Qi=a((t,e)=>(re(t,e)&J)===J,"isNe\
 gativeLE"),Yu=["create","isValid","is0","neg","inv","sqrt","sqr","eql","add","sub","mul","pow","div",
 "addN","subN","mulN","sqrN"];function jt(t){if(et(t,"field"),typeof t.ORDER!="bigint")throw new TypeError(
@@ -602,7 +602,7 @@ S");for(let e of Yu)pt(t[e],"field."+e);if(t.BYTES<1||t.BITS<1)throw new Error("
 ted BYTES/BITS > 0");if(t.ORDER<=J)throw new Error("invalid field: expected ORDER > 1, got "+t.ORDER);
 return t}a(jt,"validateField");function pr(t,e,n=!1){jt(t),fr(e,"nums"),Oe(n,"passZero");let r=t,o=new Array(e.length).fill(n?r.ZERO:
 void 0),s=e.reduce((c,u,d)=>r.is0(u)?c:(o[d]=c,r.mul(c,u)),r.ONE),i=r.inv(s);return e.reduceRight((c,u,d)=>r.
-is0(u)?c:(o[d]=r.mul(c,o[d]),r.mul(c,u)),i),o}a(pr,"FpInvertBatch");function ln(t,e){jt(t);let n=t;Vo(n.ORDER,"FpLegendre");let r=(n.ORDER-J)/gt,o=n.pow(e,r),s=n.eql(o,
+is0(u)?c:(o[d]=r.mul(c,o[d]),r.mul(c,u)),i),o}a(pr,"FpInvertBatch");function ln(t,e){jt(t);let n=t;Vo(n.ORDER,"FpLegendre");let r=(n.ORDER-J)/mt,o=n.pow(e,r),s=n.eql(o,
 n.ONE),i=n.eql(o,n.ZERO),c=n.eql(o,n.neg(n.ONE));if(!s&&!i&&!c)throw new Error("invalid Legendre sym\
 bol result");return s?1:i?0:-1}a(ln,"FpLegendre");function Zu(t,e){if(e!==void 0&&Mt(e),t<=ue)throw new Error("invalid n length: expected positive n, \
 got "+t);if(e!==void 0&&e<1)throw new Error("invalid n length: expected positive bit length, got "+e);
@@ -629,11 +629,11 @@ o)throw new Error("Field.fromBytes: expected "+r+" bytes, got "+e.length);let d=
 set(e,s?0:d.length-e.length),e=d}if(e.length!==o)throw new Error("Field.fromBytes: expected "+o+" by\
 tes, got "+e.length);let u=s?Ht(e):hr(e);if(c&&(u=re(u,i)),!n&&!this.isValid(u))throw new Error("inv\
 alid field element: outside of range 0..ORDER");return u}invertBatch(e){return pr(this,e,!0)}cmov(e,n,r){
-return Oe(r,"condition"),r?n:e}};function gr(t,e={}){return Object.freeze(lr.prototype),new lr(t,e)}
-a(gr,"Field");var Xo=BigInt(0),pn=BigInt(1),Xu=BigInt(4),Yo=16,ea=128,Ju=5,ta=2**31;function gn(t){let e=t;if(typeof e!=
+return Oe(r,"condition"),r?n:e}};function mr(t,e={}){return Object.freeze(lr.prototype),new lr(t,e)}
+a(mr,"Field");var Xo=BigInt(0),pn=BigInt(1),Xu=BigInt(4),Yo=16,ea=128,Ju=5,ta=2**31;function mn(t){let e=t;if(typeof e!=
 "function")throw new TypeError('"Point" expected constructor, got type='+typeof t);pt(e.fromAffine,"\
 Point.fromAffine"),pt(e.fromBytes,"Point.fromBytes"),pt(e.fromHex,"Point.fromHex"),et(e.BASE,"Point.\
-BASE"),et(e.ZERO,"Point.ZERO"),jt(e.Fp),jt(e.Fn)}a(gn,"validatePointCons");function ra(t,e){gn(t),oa(
+BASE"),et(e.ZERO,"Point.ZERO"),jt(e.Fp),jt(e.Fn)}a(mn,"validatePointCons");function ra(t,e){mn(t),oa(
 e,t);let n=pr(t.Fp,e.map(r=>r.Z));return e.map((r,o)=>t.fromAffine(r.toAffine(n[o])))}a(ra,"normaliz\
 eZ");function Qu(t,e,n=1){if(Mt(t,"windowSize"),t<n||t>e)throw new RangeError("invalid window size, \
 expected ["+n+".."+e+"], got W="+t)}a(Qu,"validateW");function ed(t,e){let n=t*(4*e+128);if(n>ta)throw new RangeError(
@@ -651,13 +651,13 @@ e),c=[];for(let u=0;u<n;u++){let d=Number(t&s);t>>=i,d>o&&(d-=r,t+=pn),c.push(d)
 "invalid wnaf");return c}a(sd,"signedWindowDigits");function id(t,e,n){let r=0;for(let s of n)r=Math.
 max(r,s.length);let o=t;for(let s=r-1;s>=0;s--){s!==r-1&&(o=o.double());for(let i=0;i<n.length;i++){
 let c=n[i][s];if(c){let u=e[i][Math.abs(c)-1>>1];o=o.add(c<0?u.negate():u)}}}return o}a(id,"wnafWalk");
-var mr=class{static{a(this,"ScalarMultiplier")}Point;BASE;ZERO;randomBytes;wnafPrecomputes=new WeakMap;baseCanBeBlinded;bits;constructor(e,n){
-gn(e),this.randomBytes=td(n,Yo),this.Point=e,this.BASE=e.BASE,this.ZERO=e.ZERO,this.bits=e.Fn.BITS}buildWnafTable(e,n,r){
+var gr=class{static{a(this,"ScalarMultiplier")}Point;BASE;ZERO;randomBytes;wnafPrecomputes=new WeakMap;baseCanBeBlinded;bits;constructor(e,n){
+mn(e),this.randomBytes=td(n,Yo),this.Point=e,this.BASE=e.BASE,this.ZERO=e.ZERO,this.bits=e.Fn.BITS}buildWnafTable(e,n,r){
 let o=Math.ceil(r/n)+1,s=2**(n-1),i=[],c=e;for(let u=0;u<o;u++){let d=c;for(let f=0;f<s;f++)i.push(d),
 d=d.add(c);c=i[i.length-1].double()}return{W:n,bits:r,windows:o,comp:i}}wnafCachedCT(e,n){let{W:r,windows:o,
-comp:s}=e,i=2**(r-1),c=sd(n,r,o),u=this.ZERO,d=this.BASE;for(let f=0;f<o;f++){let l=c[f],p=f*i,g=Math.
-abs(l)-1,y=s[p];for(let x=1;x<i;x++)y=x===g?s[p+x]:y;let m=y.negate();l===0?d=d.add(s[p]):u=u.add(l<
-0?m:y)}return{p:u,f:d}}getWnafPrecomputes(e,n,r,o){let s=this.wnafPrecomputes.get(n),i=s?.find(c=>c.
+comp:s}=e,i=2**(r-1),c=sd(n,r,o),u=this.ZERO,d=this.BASE;for(let f=0;f<o;f++){let l=c[f],p=f*i,m=Math.
+abs(l)-1,y=s[p];for(let x=1;x<i;x++)y=x===m?s[p+x]:y;let g=y.negate();l===0?d=d.add(s[p]):u=u.add(l<
+0?g:y)}return{p:u,f:d}}getWnafPrecomputes(e,n,r,o){let s=this.wnafPrecomputes.get(n),i=s?.find(c=>c.
 W===e&&c.bits===r);return i||(i=this.buildWnafTable(n,e,r),typeof o=="function"&&(i={...i,comp:o(i.comp)}),
 s||(s=[],this.wnafPrecomputes.set(n,s)),s.push(i)),i}assertPoint(e){if(!(e instanceof this.Point))throw new TypeError(
 '"point" expected Point instance, got type='+typeof e)}validateMulInput(e,n){if(this.assertPoint(e),
@@ -668,8 +668,8 @@ this.randomBytes===void 0)throw new Error("randomBytes is required for scalar bl
 Point.Fn.BITS+ea,s=this.randomBytes(Yo);if(!fn(s)||s.length!==Yo)throw new Error("randomBytes return\
 ed invalid byte array");s[0]=s[0]&63|128;let i=n+hr(s)*this.Point.Fn.ORDER;return this.runCT(e,i,o,r)}fixedWindowCT(e,n,r){
 let o=Ju,s=1<<o,i=Gi(o),c=new Array(s);c[0]=this.ZERO;for(let f=1;f<s;f++)c[f]=c[f-1].add(e);let u=Math.
-ceil(r/o),d=this.ZERO;for(let f=u-1;f>=0;f--){if(f!==u-1)for(let g=0;g<o;g++)d=d.double();let l=Number(
-n>>BigInt(f*o)&i),p=c[0];for(let g=1;g<s;g++)p=g===l?c[g]:p;d=d.add(p)}return{p:d,f:d}}shouldBlind(e,n){
+ceil(r/o),d=this.ZERO;for(let f=u-1;f>=0;f--){if(f!==u-1)for(let m=0;m<o;m++)d=d.double();let l=Number(
+n>>BigInt(f*o)&i),p=c[0];for(let m=1;m<s;m++)p=m===l?c[m]:p;d=d.add(p)}return{p:d,f:d}}shouldBlind(e,n){
 return this.randomBytes===void 0?!1:n===pn?!0:e!==this.BASE?!1:(this.baseCanBeBlinded===void 0&&(this.
 baseCanBeBlinded=this.mulUnsafe(this.BASE,this.Point.Fn.ORDER).is0()),this.baseCanBeBlinded)}mulSecret(e,n,r,o){
 return this.shouldBlind(e,r)?this.mulCTBlinded(e,n,o):this.mulCT(e,n,o)}mulUnsafe(e,n,r){if(this.assertPoint(
@@ -677,10 +677,10 @@ e),!tt(n))throw new Error("invalid scalar");let o=Zo(e);if(o===1||n>=this.Point.
 Point,[e],[n],!0);let s=this.getWnafPrecomputes(o,e,this.bits,r);return this.wnafCachedCT(s,n).p}setWindowSize(e,n){
 this.assertPoint(e),Qu(n,this.bits);let r=Math.ceil((this.bits+ea)/n)+1;ed(r*2**(n-1),this.Point.Fp.
 BYTES),sa.set(e,n),this.wnafPrecomputes.delete(e)}hasWindowSize(e){return Zo(e)!==1}};function ad(t,e,n,r=!1){
-if(gn(t),oa(e,t),Oe(r,"allowOversized"),nd(n,t.Fn,r?t.Fn.ORDER**Xu:void 0),e.length!==n.length)throw new Error(
+if(mn(t),oa(e,t),Oe(r,"allowOversized"),nd(n,t.Fn,r?t.Fn.ORDER**Xu:void 0),e.length!==n.length)throw new Error(
 "arrays of points and scalars must have equal length");let o=e.map(i=>rd(i,4)),s=n.map(i=>od(i,4));return id(
 t.ZERO,o,s)}a(ad,"mulAddUnsafe");function na(t,e,n){if(e){if(e.ORDER!==t)throw new Error("Field.ORDER must match order: Fp == p, Fn =\
-= n");return jt(e),e}else return gr(t,{isLE:n})}a(na,"createField");function ia(t,e,n={},r){if(t!=="\
+= n");return jt(e),e}else return mr(t,{isLE:n})}a(na,"createField");function ia(t,e,n={},r){if(t!=="\
 weierstrass"&&t!=="edwards")throw new Error('expected curve type "weierstrass" or "edwards"');if(r===
 void 0&&(r=t==="edwards"),!e||typeof e!="object")throw new Error(`expected valid ${t} CURVE object`);
 He(n);let o=t==="weierstrass"?"b":"d",s={};for(let u of["p","n","h","Gx","Gy","a",o]){let d=Z(e,u);d!==
@@ -688,107 +688,107 @@ void 0&&(s[u]=d)}for(let u of["p","n","h"]){let d=s[u];if(!(tt(d)&&d!==Xo))throw
  must be positive bigint`)}let i=na(s.p,Z(n,"Fp"),r),c=na(s.n,Z(n,"Fn"),r);for(let u of["Gx","Gy","a",
 o])if(!i.isValid(s[u]))throw new Error(`CURVE.${u} must be valid field element of CURVE.Fp`);return e=
 Object.freeze({...e,...s}),{CURVE:e,Fp:i,Fn:c}}a(ia,"createCurveFields");function aa(t,e){return a(function(r){
-let o=t(r);return{secretKey:o,publicKey:e(o)}},"keygen")}a(aa,"createKeygen");var yr=BigInt(0),mn=BigInt(1),wr=BigInt(2),cd=BigInt(4),ca=BigInt(8);function ud(t,e,n,r){let o=t.sqr(
+let o=t(r);return{secretKey:o,publicKey:e(o)}},"keygen")}a(aa,"createKeygen");var yr=BigInt(0),gn=BigInt(1),wr=BigInt(2),cd=BigInt(4),ca=BigInt(8);function ud(t,e,n,r){let o=t.sqr(
 n),s=t.sqr(r),i=t.add(t.mul(e.a,o),s),c=t.add(t.ONE,t.mul(e.d,t.mul(o,s)));return t.eql(i,c)}a(ud,"i\
 sEdValidXY");function ua(t,e={}){He(e,{},{FpFnLE:"boolean"},"extraOpts");let n=e,r=ia("edwards",t,n,
 Z(n,"FpFnLE")),{Fp:o,Fn:s}=r,i=r.CURVE,{h:c}=i;if(ln(o,i.a)!==1)throw new Error("edwards: CURVE.a mu\
 st be a square in Fp for complete addition formulas");if(ln(o,i.d)!==-1)throw new Error("edwards: CU\
 RVE.d must be a non-square in Fp for complete addition formulas");He(n,{},{uvRatio:"function",randomBytes:"\
-function"});let u=Z(n,"randomBytes")??Lo,d=Z(n,"uvRatio"),f=wr<<BigInt(o.BYTES*8)-mn;if(!o.isLE)throw new RangeError(
-"edwards: Fp must be little-endian");if(o.ORDER>=f>>mn)throw new RangeError("edwards: Fp needs a spa\
+function"});let u=Z(n,"randomBytes")??Lo,d=Z(n,"uvRatio"),f=wr<<BigInt(o.BYTES*8)-gn;if(!o.isLE)throw new RangeError(
+"edwards: Fp must be little-endian");if(o.ORDER>=f>>gn)throw new RangeError("edwards: Fp needs a spa\
 re top bit for the sign of x, use wider Fp");function l(O){if(!o.isOdd)throw new Error("Field does n\
 ot have .isOdd()");return o.isOdd(O)}a(l,"isOdd");let p=d===void 0?(O,E)=>{try{return{isValid:!0,value:o.
 sqrt(o.div(O,E))}}catch{return{isValid:!1,value:yr}}}:d;if(!ud(o,i,i.Gx,i.Gy))throw new Error("bad c\
-urve params: generator point");let g=o.eql(i.a,o.neg(o.ONE))?O=>o.neg(O):o.eql(i.a,o.ONE)?O=>O:O=>o.
-mul(i.a,O);function y(O,E,v=!1){let b=v?mn:yr;return Go("coordinate "+O,E,b,o.ORDER),E}a(y,"acoord");
-function m(O){if(!(O instanceof x))throw new Error("EdwardsPoint expected")}a(m,"aedpoint");class x{static{
+urve params: generator point");let m=o.eql(i.a,o.neg(o.ONE))?O=>o.neg(O):o.eql(i.a,o.ONE)?O=>O:O=>o.
+mul(i.a,O);function y(O,E,v=!1){let b=v?gn:yr;return Go("coordinate "+O,E,b,o.ORDER),E}a(y,"acoord");
+function g(O){if(!(O instanceof x))throw new Error("EdwardsPoint expected")}a(g,"aedpoint");class x{static{
 a(this,"Point")}static BASE=new x(i.Gx,i.Gy,o.ONE,o.mul(i.Gx,i.Gy));static ZERO=new x(o.ZERO,o.ONE,o.
 ONE,o.ZERO);static Fp=o;static Fn=s;X;Y;Z;T;constructor(E,v,b,I){this.X=y("x",E),this.Y=y("y",v),this.
 Z=y("z",b,!0),this.T=y("t",I),Object.freeze(this)}static CURVE(){return i}static fromAffine(E){if(E instanceof
 x)throw new Error("extended point not allowed");let{x:v,y:b}=E||{};return y("x",v),y("y",b),new x(v,
 b,o.ONE,o.mul(v,b))}static fromBytes(E,v=!1){let b=o.BYTES,{a:I,d:$}=i;E=nt(he(E,b,"point")),Oe(v,"z\
-ip215");let L=nt(E),U=E[b-1];L[b-1]=U&-129;let N=Ht(L),G=v?f:o.ORDER;Go("point.y",N,yr,G);let F=o.sqr(
-N),C=o.sub(F,o.ONE),k=o.sub(o.mulN($,F),I),{isValid:A,value:B}=p(C,k);if(!A)throw new RangeError("ba\
+ip215");let L=nt(E),U=E[b-1];L[b-1]=U&-129;let P=Ht(L),G=v?f:o.ORDER;Go("point.y",P,yr,G);let F=o.sqr(
+P),C=o.sub(F,o.ONE),k=o.sub(o.mulN($,F),I),{isValid:A,value:B}=p(C,k);if(!A)throw new RangeError("ba\
 d point: invalid y coordinate");let H=l(B),D=(U&128)!==0;if(!v&&o.is0(B)&&D)throw new RangeError("ba\
-d point: x=0 and x_0=1");return D!==H&&(B=o.neg(B)),x.fromAffine({x:B,y:v?o.create(N):N})}static fromHex(E,v=!1){
+d point: x=0 and x_0=1");return D!==H&&(B=o.neg(B)),x.fromAffine({x:B,y:v?o.create(P):P})}static fromHex(E,v=!1){
 return x.fromBytes(Li(E),v)}get x(){return this.toAffine().x}get y(){return this.toAffine().y}precompute(E=6,v=!0){
 return Oe(v,"isLazy"),w.setWindowSize(this,E),v||this.multiply(wr),this}assertValidity(){let E=this,
-{a:v,d:b}=i;if(E.is0())throw new RangeError("bad point: ZERO");let{X:I,Y:$,Z:L,T:U}=E,N=o.sqr(I),G=o.
-sqr($),F=o.sqr(L),C=o.sqr(F),k=o.mul(N,v),A=o.mul(o.add(k,G),F),B=o.add(C,o.mul(b,o.mul(N,G)));if(!o.
+{a:v,d:b}=i;if(E.is0())throw new RangeError("bad point: ZERO");let{X:I,Y:$,Z:L,T:U}=E,P=o.sqr(I),G=o.
+sqr($),F=o.sqr(L),C=o.sqr(F),k=o.mul(P,v),A=o.mul(o.add(k,G),F),B=o.add(C,o.mul(b,o.mul(P,G)));if(!o.
 eql(A,B))throw new RangeError("bad point: equation left != right (1)");let H=o.mul(I,$),D=o.mul(L,U);
-if(!o.eql(H,D))throw new RangeError("bad point: equation left != right (2)")}equals(E){m(E);let{X:v,
-Y:b,Z:I}=this,{X:$,Y:L,Z:U}=E,N=o.mul(v,U),G=o.mul($,I),F=o.mul(b,U),C=o.mul(L,I);return o.eql(N,G)&&
+if(!o.eql(H,D))throw new RangeError("bad point: equation left != right (2)")}equals(E){g(E);let{X:v,
+Y:b,Z:I}=this,{X:$,Y:L,Z:U}=E,P=o.mul(v,U),G=o.mul($,I),F=o.mul(b,U),C=o.mul(L,I);return o.eql(P,G)&&
 o.eql(F,C)}is0(){return this.equals(x.ZERO)}negate(){return new x(o.neg(this.X),this.Y,this.Z,o.neg(
-this.T))}double(){let{X:E,Y:v,Z:b}=this,I=o.sqr(E),$=o.sqr(v),L=o.mul(o.sqr(b),wr),U=g(I),N=o.addN(E,
-v),G=o.sub(o.subN(o.sqr(N),I),$),F=o.addN(U,$),C=o.subN(F,L),k=o.subN(U,$),A=o.mul(G,C),B=o.mul(F,k),
-H=o.mul(G,k),D=o.mul(C,F);return new x(A,B,D,H)}add(E){m(E);let{d:v}=i,{X:b,Y:I,Z:$,T:L}=this,{X:U,Y:N,
-Z:G,T:F}=E,C=o.mul(b,U),k=o.mul(I,N),A=o.mul(o.mulN(L,v),F),B=o.mul($,G),H=o.sub(o.subN(o.mulN(o.addN(
-b,I),o.addN(U,N)),C),k),D=o.subN(B,A),oe=o.addN(B,A),fe=o.sub(k,g(C)),le=o.mul(H,D),me=o.mul(oe,fe),
-ye=o.mul(H,fe),Le=o.mul(D,oe);return new x(le,me,Le,ye)}subtract(E){return m(E),this.add(E.negate())}multiply(E){
+this.T))}double(){let{X:E,Y:v,Z:b}=this,I=o.sqr(E),$=o.sqr(v),L=o.mul(o.sqr(b),wr),U=m(I),P=o.addN(E,
+v),G=o.sub(o.subN(o.sqr(P),I),$),F=o.addN(U,$),C=o.subN(F,L),k=o.subN(U,$),A=o.mul(G,C),B=o.mul(F,k),
+H=o.mul(G,k),D=o.mul(C,F);return new x(A,B,D,H)}add(E){g(E);let{d:v}=i,{X:b,Y:I,Z:$,T:L}=this,{X:U,Y:P,
+Z:G,T:F}=E,C=o.mul(b,U),k=o.mul(I,P),A=o.mul(o.mulN(L,v),F),B=o.mul($,G),H=o.sub(o.subN(o.mulN(o.addN(
+b,I),o.addN(U,P)),C),k),D=o.subN(B,A),oe=o.addN(B,A),fe=o.sub(k,m(C)),le=o.mul(H,D),ge=o.mul(oe,fe),
+ye=o.mul(H,fe),Le=o.mul(D,oe);return new x(le,ge,Le,ye)}subtract(E){return g(E),this.add(E.negate())}multiply(E){
 if(!s.isValidNot0(E))throw new RangeError("invalid scalar: expected 1 <= sc < curve.n");let{p:v,f:b}=w.
 mulSecret(this,E,c,T);return T([v,b])[0]}multiplyUnsafe(E){if(!s.isValid(E))throw new RangeError("in\
-valid scalar: expected 0 <= sc < curve.n");return E===yr?x.ZERO:this.is0()||E===mn?this:w.mulUnsafe(
+valid scalar: expected 0 <= sc < curve.n");return E===yr?x.ZERO:this.is0()||E===gn?this:w.mulUnsafe(
 this,E,T)}isSmallOrder(){return this.clearCofactor().is0()}isTorsionFree(){return w.mulUnsafe(this,i.
 n).is0()}toAffine(E){let v=this,b=E;if(b!=null&&typeof b!="bigint")throw new TypeError('"invertedZ" \
 expected bigint, got type='+typeof b);let{X:I,Y:$,Z:L}=v,U=v.is0();b==null&&(b=U?o.create(ca):o.inv(
-L));let N=o.mul(I,b),G=o.mul($,b),F=o.mul(L,b);if(U)return{x:o.ZERO,y:o.ONE};if(!o.eql(F,o.ONE))throw new Error(
-"invZ was invalid");return{x:N,y:G}}clearCofactor(){return c===mn?this:c===wr?this.double():c===cd?this.
+L));let P=o.mul(I,b),G=o.mul($,b),F=o.mul(L,b);if(U)return{x:o.ZERO,y:o.ONE};if(!o.eql(F,o.ONE))throw new Error(
+"invZ was invalid");return{x:P,y:G}}clearCofactor(){return c===gn?this:c===wr?this.double():c===cd?this.
 double().double():c===ca?this.double().double().double():this.multiplyUnsafe(c)}toBytes(){let{x:E,y:v}=this.
 toAffine(),b=o.toBytes(v);return b[b.length-1]|=l(E)?128:0,b}toHex(){return Di(this.toBytes())}toString(){
-return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let T=a(O=>ra(x,O),"normalize"),w=new mr(x,u);return w.
-bits>=6&&x.BASE.precompute(6),Object.freeze(x.prototype),Object.freeze(x),x}a(ua,"edwards");function da(t,e,n={}){if(gn(t),typeof e!="function")throw new Error('"hash" function param is requir\
+return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let T=a(O=>ra(x,O),"normalize"),w=new gr(x,u);return w.
+bits>=6&&x.BASE.precompute(6),Object.freeze(x.prototype),Object.freeze(x),x}a(ua,"edwards");function da(t,e,n={}){if(mn(t),typeof e!="function")throw new Error('"hash" function param is requir\
 ed');let r=e,o=n;He(o,{},{adjustScalarBytes:"function",randomBytes:"function",domain:"function",prehash:"\
 function",zip215:"boolean",mapToCurve:"function",toMontgomery:"function",toMontgomerySecret:"functio\
 n"});let s=Z(o,"prehash"),{BASE:i,Fp:c,Fn:u}=t;if(!u.isLE)throw new RangeError("eddsa: Fn must be li\
 ttle-endian");let d=r.outputLen,f=2*c.BYTES;if(d!==void 0&&(hn(d,"hash.outputLen"),d!==f))throw new Error(
-`hash.outputLen must be ${f}, got ${d}`);let l=Z(o,"randomBytes")??Lo,p=Z(o,"toMontgomery"),g=Z(o,"t\
-oMontgomerySecret"),y=Z(o,"adjustScalarBytes"),m=y===void 0?A=>A:y,x=Z(o,"domain"),T=x===void 0?(A,B,H)=>{
+`hash.outputLen must be ${f}, got ${d}`);let l=Z(o,"randomBytes")??Lo,p=Z(o,"toMontgomery"),m=Z(o,"t\
+oMontgomerySecret"),y=Z(o,"adjustScalarBytes"),g=y===void 0?A=>A:y,x=Z(o,"domain"),T=x===void 0?(A,B,H)=>{
 if(Oe(H,"phflag"),B.length||H)throw new Error("Contexts/pre-hash are not supported");return A}:x;function w(A){
-return u.create(Ht(A))}a(w,"modN_LE");function O(A){let B=N.secretKey;he(A,N.secretKey,"secretKey");
-let H=he(r(A),2*B,"hashedSecretKey"),D=m(H.slice(0,B)),oe=H.slice(B,2*B),fe=w(D);return{head:D,prefix:oe,
+return u.create(Ht(A))}a(w,"modN_LE");function O(A){let B=P.secretKey;he(A,P.secretKey,"secretKey");
+let H=he(r(A),2*B,"hashedSecretKey"),D=g(H.slice(0,B)),oe=H.slice(B,2*B),fe=w(D);return{head:D,prefix:oe,
 scalar:fe}}a(O,"getPrivateScalar");function E(A){let{head:B,prefix:H,scalar:D}=O(A),oe=i.multiply(D),
 fe=oe.toBytes();return{head:B,prefix:H,scalar:D,point:oe,pointBytes:fe}}a(E,"getExtendedPublicKey");
 function v(A){return E(A).pointBytes}a(v,"getPublicKey");function b(A=Uint8Array.of(),...B){let H=Do(
 ...B);return w(r(T(H,he(A,void 0,"context"),!!s)))}a(b,"hashDomainToScalar");function I(A,B,H={}){He(
 H,{},{},"options"),A=nt(he(A,void 0,"message"));let D=Z(H,"context");D!==void 0&&(D=nt(he(D,void 0,"\
-context"))),s&&(A=s(A));let{prefix:oe,scalar:fe,pointBytes:le}=E(B),me=b(D,oe,A),ye=i.multiply(me).toBytes(),
-Le=b(D,ye,le,A),it=u.create(me+Le*fe);if(!u.isValid(it))throw new Error("sign failed: invalid s");let we=Do(
-ye,u.toBytes(it));return he(we,N.signature,"result")}a(I,"sign");let $={zip215:Z(o,"zip215")};function L(A,B,H,D=$){
-He(D);let oe=Z(D,"context"),fe=Z(D,"zip215"),le=fe===void 0?!!$.zip215:fe,me=N.signature;A=nt(he(A,me,
-"signature")),B=he(B,void 0,"message"),H=nt(he(H,N.publicKey,"publicKey")),le!==void 0&&Oe(le,"zip21\
-5"),T(Uint8Array.of(),oe===void 0?Uint8Array.of():he(oe,void 0,"context"),!!s),s&&(B=s(B));let ye=me/
-2,Le=A.subarray(0,ye),it=Ht(A.subarray(ye,me)),we,Xe,at;try{we=t.fromBytes(H,le),Xe=t.fromBytes(Le,le),
+context"))),s&&(A=s(A));let{prefix:oe,scalar:fe,pointBytes:le}=E(B),ge=b(D,oe,A),ye=i.multiply(ge).toBytes(),
+Le=b(D,ye,le,A),it=u.create(ge+Le*fe);if(!u.isValid(it))throw new Error("sign failed: invalid s");let we=Do(
+ye,u.toBytes(it));return he(we,P.signature,"result")}a(I,"sign");let $={zip215:Z(o,"zip215")};function L(A,B,H,D=$){
+He(D);let oe=Z(D,"context"),fe=Z(D,"zip215"),le=fe===void 0?!!$.zip215:fe,ge=P.signature;A=nt(he(A,ge,
+"signature")),B=he(B,void 0,"message"),H=nt(he(H,P.publicKey,"publicKey")),le!==void 0&&Oe(le,"zip21\
+5"),T(Uint8Array.of(),oe===void 0?Uint8Array.of():he(oe,void 0,"context"),!!s),s&&(B=s(B));let ye=ge/
+2,Le=A.subarray(0,ye),it=Ht(A.subarray(ye,ge)),we,Xe,at;try{we=t.fromBytes(H,le),Xe=t.fromBytes(Le,le),
 at=i.multiplyUnsafe(it)}catch{return!1}if(!le&&we.isSmallOrder())return!1;let Ot=b(oe,Le,H,B);return Xe.
-add(we.multiplyUnsafe(Ot)).subtract(at).clearCofactor().is0()}a(L,"verify");let U=c.BYTES,N={secretKey:U,
-publicKey:U,signature:2*U,seed:U};function G(A){return A=A===void 0?l(N.seed):A,he(A,N.seed,"seed")}
-a(G,"randomSecretKey");function F(A){return fn(A)&&A.length===N.secretKey}a(F,"isValidSecretKey");function C(A,B){
+add(we.multiplyUnsafe(Ot)).subtract(at).clearCofactor().is0()}a(L,"verify");let U=c.BYTES,P={secretKey:U,
+publicKey:U,signature:2*U,seed:U};function G(A){return A=A===void 0?l(P.seed):A,he(A,P.seed,"seed")}
+a(G,"randomSecretKey");function F(A){return fn(A)&&A.length===P.secretKey}a(F,"isValidSecretKey");function C(A,B){
 B!==void 0&&Oe(B,"zip215");try{return!!t.fromBytes(A,B===void 0?$.zip215:B)}catch{return!1}}a(C,"isV\
 alidPublicKey");let k={getExtendedPublicKey:E,randomSecretKey:G,isValidSecretKey:F,isValidPublicKey:C,
 toMontgomery(A){if(p===void 0)throw new Error("Montgomery conversion is not supported for this curve");
-return p(t.fromBytes(A))},toMontgomerySecret(A){if(g===void 0)throw new Error("Montgomery conversion\
- is not supported for this curve");return g(A)}};return Object.freeze(N),Object.freeze(k),Object.freeze(
-{keygen:aa(G,v),getPublicKey:v,sign:I,verify:L,utils:k,Point:t,lengths:N})}a(da,"eddsa");var Jo=BigInt(1),fa=BigInt(2);var dd=BigInt(5),fd=BigInt(8),Qo=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
+return p(t.fromBytes(A))},toMontgomerySecret(A){if(m===void 0)throw new Error("Montgomery conversion\
+ is not supported for this curve");return m(A)}};return Object.freeze(P),Object.freeze(k),Object.freeze(
+{keygen:aa(G,v),getPublicKey:v,sign:I,verify:L,utils:k,Point:t,lengths:P})}a(da,"eddsa");var Jo=BigInt(1),fa=BigInt(2);var dd=BigInt(5),fd=BigInt(8),Qo=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
 fffffed"),hd={p:Qo,n:BigInt("0x1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed"),h:fd,
 a:BigInt("0x7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffec"),d:BigInt("0x52036cee2\
 b6ffe738cc740797779e89800700a4d4141d8ab75eb4dca135978a3"),Gx:BigInt("0x216936d3cd6e53fec0a4e231fdd6d\
 c5c692cc7609525a7b2c9562d608f25d51a"),Gy:BigInt("0x6666666666666666666666666666666666666666666666666\
 666666666666658")};function ld(t){let e=BigInt(10),n=BigInt(20),r=BigInt(40),o=BigInt(80),s=Qo,c=t*t%
-s*t%s,u=_e(c,fa,s)*c%s,d=_e(u,Jo,s)*t%s,f=_e(d,dd,s)*d%s,l=_e(f,e,s)*f%s,p=_e(l,n,s)*l%s,g=_e(p,r,s)*
-p%s,y=_e(g,o,s)*g%s,m=_e(y,o,s)*g%s,x=_e(m,e,s)*f%s;return{pow_p_5_8:_e(x,fa,s)*t%s,b2:c}}a(ld,"ed25\
+s*t%s,u=_e(c,fa,s)*c%s,d=_e(u,Jo,s)*t%s,f=_e(d,dd,s)*d%s,l=_e(f,e,s)*f%s,p=_e(l,n,s)*l%s,m=_e(p,r,s)*
+p%s,y=_e(m,o,s)*m%s,g=_e(y,o,s)*m%s,x=_e(g,e,s)*f%s;return{pow_p_5_8:_e(x,fa,s)*t%s,b2:c}}a(ld,"ed25\
 519_pow_2_252_3");function pa(t){return t[0]&=248,t[31]&=127,t[31]|=64,t}a(pa,"adjustScalarBytes");var ha=BigInt(
 "19681161376707505956807079304988542015446066515923890162744021073123829784752");function pd(t,e){let n=Qo,
 r=re(e*e*e,n),o=re(r*r*e,n),s=ld(t*o).pow_p_5_8,i=re(t*r*s,n),c=re(e*i*i,n),u=i,d=re(i*ha,n),f=c===t,
 l=c===re(-t,n),p=c===re(-t*ha,n);return f&&(i=u),(l||p)&&(i=d),Qi(i,n)&&(i=re(-i,n)),{isValid:f||l,value:i}}
-a(pd,"uvRatio");var es=ua(hd,{uvRatio:pd}),la=es.Fp;function gd(t){let{y:e}=t;return la.toBytes(la.div(
-Jo+e,Jo-e))}a(gd,"toMontgomery");function md(t){let e=es.Fp.BYTES;return Ne(t,e),pa(wo(t.subarray(0,
-e))).slice(0,e)}a(md,"toMontgomerySecret");function yd(t){return da(es,wo,Object.assign({adjustScalarBytes:pa,toMontgomery:gd,toMontgomerySecret:md,
+a(pd,"uvRatio");var es=ua(hd,{uvRatio:pd}),la=es.Fp;function md(t){let{y:e}=t;return la.toBytes(la.div(
+Jo+e,Jo-e))}a(md,"toMontgomery");function gd(t){let e=es.Fp.BYTES;return Pe(t,e),pa(wo(t.subarray(0,
+e))).slice(0,e)}a(gd,"toMontgomerySecret");function yd(t){return da(es,wo,Object.assign({adjustScalarBytes:pa,toMontgomery:md,toMontgomerySecret:gd,
 zip215:!0},t))}a(yd,"ed");var yn=yd({});var Dt=globalThis.process?.versions?.node?await import("node:crypto"):void 0,ns=a(t=>crypto.getRandomValues(
 new Uint8Array(t)),"randomBytes");function Lt(t,e,n){if(Dt){let o={kty:"OKP",crv:"Ed25519",x:Buffer.
 from(t,"hex").toString("base64url")};try{let s=Dt.createPublicKey({key:o,format:"jwk"});if(Dt.verify(
 null,e,s,n))return!0}catch{}}return yn.verify(n,e,_(t,32),{zip215:!0})}a(Lt,"goodSignature");function xe(t){
 let e=!1;try{e=!yn.Point.fromHex(t,!1).isSmallOrder()}catch{}h(e,`${t} is no public key, or a weak o\
-ne`)}a(xe,"checkKey");var V=a(t=>j("",t).slice(0,16),"keyID"),xr="0".repeat(16),ee=1,mt=2,ga=3,ma=7,
-br=9,ya=10,wn=11,vr=15;function Er(t,e,n){return R(P("juno1"),K(t,1),_(e),n)}a(Er,"toBeSigned");function be(t,e,n,r,o,s){
+ne`)}a(xe,"checkKey");var V=a(t=>j("",t).slice(0,16),"keyID"),xr="0".repeat(16),ee=1,gt=2,ma=3,ga=7,
+br=9,ya=10,wn=11,vr=15;function Er(t,e,n){return R(N("juno1"),K(t,1),_(e),n)}a(Er,"toBeSigned");function be(t,e,n,r,o,s){
 let i=Lt(t,Er(e,n,r),o);h(i,`the signature of ${s} is not one of key ${V(t)}`)}a(be,"checkSignature");
 function rs(t){let e="this client reads plain key files only";h(!t.includes("BEGIN OPENSSH PRIVATE K\
 EY"),`this is an encrypted or OpenSSH key; ${e}: see juno key decrypt`),h(!t.includes("signer ssh-ag\
@@ -811,28 +811,28 @@ w=>[w.node,w.key])),p=[...o,...s].map(w=>w.node);for(let w of[o,s]){let O=w.ever
 1].node<E.node);h(O,"nodes that are not in order")}h(qn(i.map(w=>w.name)),"administrators that are n\
 ot in order"),h(!p.includes(0)&&new Set(p).size===p.length,"a node twice, or node 0"),h(f.size===d.length&&
 !f.has(xr),"a key that is there twice"),h(c<=i.length,"more approvals wanted than there are administ\
-rators"),h(l.has(u),"a first leader who does not vote");let g=new Map(i.map(w=>[V(w.key),w.key])),y=new Map(
-i.map(w=>[V(w.key),w.name])),m=Math.floor((o.length-1)/3),x=Math.ceil((o.length+m+1)/2),T=j("juno1/c\
-onfig",t.since(e));return{epoch:n,voters:l,admins:g,names:y,keys:f,threshold:c,faulty:m,quorum:x,hash:T}}
-a(Or,"readMembership");function Pe(t){let e=t.version(1,2,3),n=e===3?t.at:t.at-1,r=e===3?t.byte(1,2):
+rators"),h(l.has(u),"a first leader who does not vote");let m=new Map(i.map(w=>[V(w.key),w.key])),y=new Map(
+i.map(w=>[V(w.key),w.name])),g=Math.floor((o.length-1)/3),x=Math.ceil((o.length+g+1)/2),T=j("juno1/c\
+onfig",t.since(e));return{epoch:n,voters:l,admins:m,names:y,keys:f,threshold:c,faulty:g,quorum:x,hash:T}}
+a(Or,"readMembership");function Ne(t){let e=t.version(1,2,3),n=e===3?t.at:t.at-1,r=e===3?t.byte(1,2):
 e;t.u64(zt);let o=t.bytes(32),s=t.byte(0,1)===1,i=Or(t),c=wa(t),u=r===2?t.byte(1,2):0,d=a((w,O)=>String.
 fromCharCode(...o.subarray(w,O)),"tag"),f=u===2&&d(0,11)==="juno1/rules"&&o[11]>=3,l=f?o[11]:0,p=f&&
 d(12,20)==="/protect";h(!p||i.threshold,"client protection without administrators"),h(i.epoch===0,"a\
- genesis of a later epoch");let g=new Set(c.map(w=>V(w.key)));h(g.size===c.length&&!g.has(xr),"a cli\
+ genesis of a later epoch");let m=new Set(c.map(w=>V(w.key)));h(m.size===c.length&&!m.has(xr),"a cli\
 ent's key that is there twice");for(let w of i.keys.values())xe(w);let y=j("juno1/genesis",t.since(n)),
-m=e===3?t.list(64,xd):[];h(e!==3||m.length,"a recovered ledger without a recovery");let[x,T]=[y,0];for(let{
-ends:w,predecessor:O,term:E,next:v,at:b}of m)T+=w.length+1,h(O===x,"a recovery of another ledger"),h(
+g=e===3?t.list(64,xd):[];h(e!==3||g.length,"a recovered ledger without a recovery");let[x,T]=[y,0];for(let{
+ends:w,predecessor:O,term:E,next:v,at:b}of g)T+=w.length+1,h(O===x,"a recovery of another ledger"),h(
 Number(E>>32n)+1===T&&v.epoch===T,"a recovery of another epoch"),x=b.hash;return{ledger:x,open:s,membership:i,
-clients:c,upgraded:f,rules:l,protects:p,origin:y,recoveries:m}}a(Pe,"readGenesis");function wa(t){let e=t.
+clients:c,upgraded:f,rules:l,protects:p,origin:y,recoveries:g}}a(Ne,"readGenesis");function wa(t){let e=t.
 list(1e4,n=>({name:n.name(),role:n.byte(1,2),key:n.hex(32)}));h(new Set(e.map(n=>n.name)).size===e.length,
 "a client twice");for(let{key:n}of e)xe(n);return e}a(wa,"readClients");function xd(t){let e=a(w=>({
 before:w.hex(32),entry:je(w),certificate:os(w)}),"end"),n=t.list(65536,e),[r,o,s]=[t.u64(),t.u64(zt),
 t.sized(524288)],i=t.byte(0,1)?os(t):void 0,[c,u]=[qt(t,100),qt(t,100)],d=S(s,w=>{let O=w.version(2,
 3)===3,[E,v]=[w.hex(32),Or(w)],[b,I]=[w.hex(32),w.position()],$=O?w.byte(...Array.from({length:15},(G,F)=>F+
-1)):0,[L,U,N]=[!!($&1),!!($&4),!!($&8)];return N&&wa(w),{previous:E,next:v,predecessor:b,head:I,halted:L,
-rewound:U,sandbox:N}}),{head:f,next:l}=d;h(f.index<2n**63n-1n,"a recovery after too many entries");for(let w of l.
-keys.values())xe(w);let[p,g]=[f.index+1n,j("",s)],y={index:p,hash:te(f.hash,p,{term:r,time:o,type:Be,
-payloadHash:g})},m=a(w=>M(K(w,8)),"u64"),x=`${m(r)}${m(o)}04${g}`,T=`010201${m(r)}${m(p)}${y.hash}00${f.
+1)):0,[L,U,P]=[!!($&1),!!($&4),!!($&8)];return P&&wa(w),{previous:E,next:v,predecessor:b,head:I,halted:L,
+rewound:U,sandbox:P}}),{head:f,next:l}=d;h(f.index<2n**63n-1n,"a recovery after too many entries");for(let w of l.
+keys.values())xe(w);let[p,m]=[f.index+1n,j("",s)],y={index:p,hash:te(f.hash,p,{term:r,time:o,type:Be,
+payloadHash:m})},g=a(w=>M(K(w,8)),"u64"),x=`${g(r)}${g(o)}04${m}`,T=`010201${g(r)}${g(p)}${y.hash}00${f.
 hash}${x}00`;return{ends:n,term:r,time:o,certificate:i,approvals:c,halts:u,...d,at:y,end:T}}a(xd,"re\
 adRecovery");function bd(t){let e=t.at;t.version(1);let[n,r,o]=[t.u64(),t.u32(),t.byte(0,1,2,3)],s=o&
 1?t.position():void 0,i=o&2?t.position():void 0,c=t.position();h(r,"a vote of node 0");let u=t.since(
@@ -852,19 +852,19 @@ t)}}a(xn,"readChange");function ss(t){let e=t.version(1,2,3,4),[n,r]=[e===2,e===
 adModeChange");function de(t){t.version(1);let[e,n,r,o]=[t.byte(0,1,2),t.hex(8),t.uvarint(),t.uvarint()],
 [s,i,c]=[t.at,t.bytes(1)[0],t.text(65536)],u=e===2?t.uvarint():0n,d=e===2?t.list(63,w=>w.hex(8)):[];
 h(e!==2||u||d.length,"a long form without a reason"),h(qn(d)&&!d.includes(n),"cosigners that are not\
- in order"),h(r,"request 0");let[f,l]=[t.since(0),t.since(s)],p=d.length>0&&un(o),g=p?dn(n,o,1n,l):f,
-y=e===1?new Uint8Array:t.bytes(64),m=d.map(()=>t.bytes(64)),x=R(f,...m);return{kind:ee,...{form:e,key:n,
-request:r,expires:o,language:i,text:c,gas:u,cosigners:d},cosigned:g,cosignatures:m,body:x,signature:y,
+ in order"),h(r,"request 0");let[f,l]=[t.since(0),t.since(s)],p=d.length>0&&un(o),m=p?dn(n,o,1n,l):f,
+y=e===1?new Uint8Array:t.bytes(64),g=d.map(()=>t.bytes(64)),x=R(f,...g);return{kind:ee,...{form:e,key:n,
+request:r,expires:o,language:i,text:c,gas:u,cosigners:d},cosigned:m,cosignatures:g,body:x,signature:y,
 terms:l,deal:p}}a(de,"readCommand");function rt(t){let e=t.version(1,2)===2,[n,r,o]=[t.hex(8),t.uvarint(),
-t.uvarint(e?110000n:4095n)];h(o&&r&&r+o<=ge,"a batch without commands or numbers");let[s,i]=[t.hex(32),
-t.since(0)];return{kind:mt,atomic:e,key:n,first:r,count:o,root:s,body:i,signature:t.bytes(64)}}a(rt,
+t.uvarint(e?110000n:4095n)];h(o&&r&&r+o<=me,"a batch without commands or numbers");let[s,i]=[t.hex(32),
+t.since(0)];return{kind:gt,atomic:e,key:n,first:r,count:o,root:s,body:i,signature:t.bytes(64)}}a(rt,
 "readBatchHead");function bn(t){let e=t.version(1,2),[n,r,o]=[t.byte(1,3,e===1?2:4),t.hex(8),t.uvarint()],
-s=t.at,[i,c,u]=[t.name(),t.byte(1,2),t.hex(32)],d=R(P("juno1/request"),t.since(s),K(0,1)),f=t.hex(8),
-l=R(P("juno1/key-approval"),K(n,1),t.since(s)),p=t.since(0),g=t.bytes(64),y=e===2?qt(t,100):[];h(o,"\
-request 0"),h(/[^0]/.test(u)===(n!==3),"with or without a new key"),h(g.some(Boolean)===(n!==3),"wit\
-h or without a proof of possession"),h(f!==xr==(n!==1),"with or without a key that ends");let m=t.since(
-0);return{kind:ya,key:r,request:o,...{action:n,client:i,role:c,fresh:u,ends:f,unsigned:p,possessed:g},
-...{version:e,requested:d,approved:l,approvals:y},body:m,signature:t.bytes(64)}}a(bn,"readKeyChange");
+s=t.at,[i,c,u]=[t.name(),t.byte(1,2),t.hex(32)],d=R(N("juno1/request"),t.since(s),K(0,1)),f=t.hex(8),
+l=R(N("juno1/key-approval"),K(n,1),t.since(s)),p=t.since(0),m=t.bytes(64),y=e===2?qt(t,100):[];h(o,"\
+request 0"),h(/[^0]/.test(u)===(n!==3),"with or without a new key"),h(m.some(Boolean)===(n!==3),"wit\
+h or without a proof of possession"),h(f!==xr==(n!==1),"with or without a key that ends");let g=t.since(
+0);return{kind:ya,key:r,request:o,...{action:n,client:i,role:c,fresh:u,ends:f,unsigned:p,possessed:m},
+...{version:e,requested:d,approved:l,approvals:y},body:g,signature:t.bytes(64)}}a(bn,"readKeyChange");
 function Tr(t){let e=t.at,n=t.version(1,2),[r,o,s]=[t.byte(1,2),t.text(32),t.text(65536)];n===2&&(h(
 t.uvarint(),"a program that cost nothing"),t.text(128),t.bytes(32));let i=j("juno1/result",t.since(e)),
 c=t.text(65536);return h((r===1?/^$/:/^E(-[A-Z0-9]+)+$/).test(o),`status ${r}, code ${o}`),{code:o,value:s,
@@ -883,7 +883,7 @@ term)===e.epoch,`a certificate not of epoch ${e.epoch}`);let s=[];for(let i of n
 ode${i.node}`,e.voters.get(i.node)],d=u&&!s.includes(i.node)&&i.term===n.term;h(d,`a vote of ${c} th\
 at does not count`),s.push(i.node);let f=a(l=>l&&r[Number(l.index-n.at.index)]===l.hash,"on");h(f(i.
 prepared)||n.prepare&&f(i.accepted),`a vote of ${c} for something else`),h(i.key===V(u),`a vote unde\
-r a key that is not that of ${c}`),be(u,ga,t,i.body,i.signature,c)}return h(s.length>=e.quorum,`${s.
+r a key that is not that of ${c}`),be(u,ma,t,i.body,i.signature,c)}return h(s.length>=e.quorum,`${s.
 length} votes, ${e.quorum} are a quorum`),s}a(Sr,"checkCertificate");function xa(t){return{members:t.
 membership,begin:{index:0n,hash:t.origin},time:0n}}a(xa,"firstEpoch");function En(t,e,n){let{entry:r,
 before:o,certificate:s}=n,i=e.members,c={index:r.index,hash:te(o,r.index,r)};h(r.type===Be&&pe(c,s.at),
@@ -919,16 +919,16 @@ before:i,entry:c,certificate:{...u,before:u.before,first:u.first}};n.push(En(s.p
 d)),o.push(r(d))}n.push(vd(n,s)),o.push(s.at.hash+s.end)}return e.forEach((s,i)=>{i>=o.length?n.push(
 En(t.ledger,n.at(-1),s)):h(r(s)===o[i],"an end of an epoch that is not the genesis's")}),n}a(bt,"pro\
 veEpochs");function vd(t,e){let[{members:n,begin:r,time:o},s]=[t.at(-1),e.certificate],[i,c,u]=[r,BigInt(
-n.epoch)<<32n,o];if(s){let{before:y,first:m}=s;h(y&&m,"a certificate that does not stand alone"),st(
-t,s.term,s.at),Sr(e.predecessor,n,{...s,before:y,first:m}),i=m.type===Be?{index:s.at.index-1n,hash:y}:
-s.at,[c,u]=[s.term,m.time>u?m.time:u]}h(pe(e.head,i),"a recovery after another entry than the certif\
+n.epoch)<<32n,o];if(s){let{before:y,first:g}=s;h(y&&g,"a certificate that does not stand alone"),st(
+t,s.term,s.at),Sr(e.predecessor,n,{...s,before:y,first:g}),i=g.type===Be?{index:s.at.index-1n,hash:y}:
+s.at,[c,u]=[s.term,g.time>u?g.time:u]}h(pe(e.head,i),"a recovery after another entry than the certif\
 ied one"),h(e.term===c&&e.time>=u,"a recovery of another term, or before its head"),h(e.previous===n.
-hash,"a recovery of other members");let d=e.rewound?cs(n):n,f=R(_("0101"),z(ge),ae(P(`superseded by \
+hash,"a recovery of other members");let d=e.rewound?cs(n):n,f=R(_("0101"),z(me),ae(N(`superseded by \
 ledger ${e.at.hash}`)));e.sandbox||(ot(e.predecessor,d,br,_("02"+e.at.hash),e.approvals),ot(e.predecessor,
 d,wn,f,e.halts));let l=i.index;if(s?.prepare){let y=s.votes.map(x=>x.committed.index).sort((x,T)=>x>
-T?-1:+(x<T)),m=y[n.faulty]>r.index?y[n.faulty]:r.index;m<l&&(l=m)}let p=[...n.names].filter(([y])=>e.
-approvals.some(m=>m.id===y)),g={...e,committed:l,names:p.map(([,y])=>y)};return{members:e.next,begin:e.
-at,time:e.time,recovery:g}}a(vd,"recoveredEpoch");function ba(t){let e=t.flatMap(n=>n.recovery??[]);
+T?-1:+(x<T)),g=y[n.faulty]>r.index?y[n.faulty]:r.index;g<l&&(l=g)}let p=[...n.names].filter(([y])=>e.
+approvals.some(g=>g.id===y)),m={...e,committed:l,names:p.map(([,y])=>y)};return{members:e.next,begin:e.
+at,time:e.time,recovery:m}}a(vd,"recoveredEpoch");function ba(t){let e=t.flatMap(n=>n.recovery??[]);
 return e.slice(e.map(n=>n.sandbox).lastIndexOf(!0)+1)}a(ba,"recoveriesOf");function Ed(t){let e=t.filter(
 n=>n.recovery?.sandbox).at(-1)?.recovery;return e?[`proven: ledger ${e.at.hash} is a SANDBOX, which \
 anybody can make: a copy for tests of ledger ${e.predecessor} up to entry ${e.head.index}, and not i\
@@ -937,14 +937,14 @@ hash} continues ledger ${r.predecessor} after entry ${r.head.index}/${r.head.has
 ted ${De(r.time)} that `+(r.names.length?`these administrators of epoch ${ve(r.term)} approved: ${Ie(
 r.names.join(", "))}`:"every voter approved")+(r.rewound?"; a point-in-time restore left any later e\
 ntries behind":""));return e.length&&e.push("not proven: that a recovery lost no entries, or that no\
- other ledger continues the same one"),[...Ed(t),...e]}a(Br,"recoverySentences");function Pr(t,e,n){
-let r=e&&S(e,Pe),o=[void 0,t.ledger,r?.ledger].includes(n);return h(o,`it is of ledger ${t.ledger}`),
-r}a(Pr,"readSuccessor");function Nr(t,e,n){if(!e)return Br(t.epochs);let r=bt(e);if(e.ledger!==t.ledger){
+ other ledger continues the same one"),[...Ed(t),...e]}a(Br,"recoverySentences");function Nr(t,e,n){
+let r=e&&S(e,Ne),o=[void 0,t.ledger,r?.ledger].includes(n);return h(o,`it is of ledger ${t.ledger}`),
+r}a(Nr,"readSuccessor");function Pr(t,e,n){if(!e)return Br(t.epochs);let r=bt(e);if(e.ledger!==t.ledger){
 let s=ba(r).find(u=>u.predecessor===t.ledger);h(s,`it is of ledger ${t.ledger}, which the successor \
 does not continue`);let c=t.epochs.slice(0,ve(s.term)+1).every((u,d)=>pe(u.begin,r[d].begin));h(c,"t\
 wo histories: an epoch with two ends"),Od(t,s)}let o=[`proven: entry ${t.index} is in the history of\
  ledger ${e.ledger}`];return n!==e.ledger&&o.push("not proven: that this is the successor you mean; \
-compare its hash"),[...o,...Br(r)]}a(Nr,"lineage");function Od(t,e){let n=t.chain[Number(e.head.index-
+compare its hash"),[...o,...Br(r)]}a(Pr,"lineage");function Od(t,e){let n=t.chain[Number(e.head.index-
 t.index)];n!==e.head.hash&&(h(t.index<e.head.index&&t.term<=e.term,`lost in the recovery: the receip\
 t proves entry ${t.index} of ledger ${t.ledger}, and ledger ${e.at.hash} does not have it: that one \
 continues after entry ${e.head.index}/${e.head.hash}`),h(t.index<=e.committed||!n&&t.committedIn<=e.
@@ -964,9 +964,9 @@ ck");var[Ir,us,ds,fs,va]=[1,4,5,6,7];function Rd(t,e,n){let r=new Qe(t),o=e?[Ir,
 fs],s,i=-1;for(;;){let c=r.at,u=r.byte(1,2,3,4,5,6,7);h(u!==2&&u!==3,"it begins with a state: only w\
 hole ledgers are checked here");let d=new Qe(r.bytes(r.u32()));r.bytes(4);let f=o.indexOf(e&&u===ds?
 us:u),l=f>i||f===i&&u!==Ir;if(h(d.data.length&&l,`a frame of type ${u} in the wrong place`),i=f,u===
-Ir){let p=S(d.data,Pe);h((n??p.ledger)===p.ledger,`it is of ledger ${p.ledger}`),s=new ls(p);continue}
-if(h(s,"an export without a genesis"),u===fs){let[p,g,y]=[d.u64(),d.u64(),d.hex(32)],m=!p&&g===s.tip.
-index&&d.at===d.data.length;return h(m&&y===j("",t.subarray(0,c)),"an export that was changed"),h(r.
+Ir){let p=S(d.data,Ne);h((n??p.ledger)===p.ledger,`it is of ledger ${p.ledger}`),s=new ls(p);continue}
+if(h(s,"an export without a genesis"),u===fs){let[p,m,y]=[d.u64(),d.u64(),d.hex(32)],g=!p&&m===s.tip.
+index&&d.at===d.data.length;return h(g&&y===j("",t.subarray(0,c)),"an export that was changed"),h(r.
 at===t.length,"something behind the end"),s}if(u===va)s.end(S(d.data,Sd));else if(u===ds)s.record(d,
 e);else for(;d.at<d.data.length;)s.append(je(d))}}a(Rd,"readFrames");function Sd(t){let[e,n]=[t.hex(
 32),je(t)];return{before:e,entry:n,certificate:Ve(t)}}a(Sd,"readEnd");var hs=2,Ea=4096n,ls=class{constructor(e){
@@ -996,7 +996,7 @@ this.judge(e);let{payload:o,...s}=e;this.headers.push(s),this.tip={index:e.index
 e.index,e)},this.hashes.push(this.tip.hash)}recover(e,n){h(!this.batch,"a batch that is not complete"),
 h(te(this.tip.hash,e.index,e)===n.at.hash,"another entry than the recovery"),h(!n.sandbox,"a sandbox\
 , whose exports only juno verify checks"),[this.signing,this.members]=[n.at.hash,n.next],this.mode.nonce===
-ge&&(this.mode={halted:!1,nonce:0n}),n.halted&&this.rules>=5&&(this.mode={halted:!0,nonce:this.mode.
+me&&(this.mode={halted:!1,nonce:0n}),n.halted&&this.rules>=5&&(this.mode={halted:!0,nonce:this.mode.
 nonce||1n})}judge(e){let n=Ae[e.type];if(n==="command")return this.command(e);if(h(!this.batch,"a ba\
 tch that is not complete"),n==="batch"){let r=S(e.payload,rt);h(!this.mode.halted,"a batch while the\
  ledger is halted"),h(this.rules>=4||!r.atomic,"an atomic batch before rules version 4"),this.check(
@@ -1038,14 +1038,14 @@ return{account:t,side:"credit",amount:e,currency:n}}a(Bd,"credit");function Oa(t
 "string"?"debit":"credit";return{account:t.account,side:e,amount:t[e],currency:t.currency}}a(Oa,"pos\
 tingOf");function ps(t){return t?{life:t.map(e=>({...e,postings:e.postings.map(Oa)}))}:{}}a(ps,"life\
 Of");function Aa({life:t,...e}){return{...e,tags:e.tags??{},postings:e.postings.map(Oa),...ps(t)}}a(
-Aa,"postedEntry");var Ta=4,Pd=100,Nd=/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s,:{}[\]"]+/g;function Id(t){let e=t[0]===255&&
+Aa,"postedEntry");var Ta=4,Nd=100,Pd=/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s,:{}[\]"]+/g;function Id(t){let e=t[0]===255&&
 t[1]===254,n=t[0]===254&&t[1]===255;return!e&&!n?xo(t).replace(/^\ufeff/,""):new TextDecoder(e?"utf-\
-16le":"utf-16be",{fatal:!0}).decode(t)}a(Id,"decode");function Cd(t){h(t.length<=Pd,"a number of mor\
+16le":"utf-16be",{fatal:!0}).decode(t)}a(Id,"decode");function Cd(t){h(t.length<=Nd,"a number of mor\
 e than 100 characters");let e=/^(-?\d+)\.?(\d*)[eE]?(.*)$/.exec(t);h(e,`${t}, which no receipt has`);
 let[,n="",r="",o]=e,s=(n+r).replace(/0+$/,"");if(s===""||s==="-")return 0n;let i=Number(o)+n.length-
-s.length,c=i>=0&&i<20?BigInt(s+"0".repeat(i)):-1n;return h(c>=0n&&c<=ge,`${t} is not an integer from\
+s.length,c=i>=0&&i<20?BigInt(s+"0".repeat(i)):-1n;return h(c>=0n&&c<=me,`${t} is not an integer from\
  0 to 2^64-1`),c}a(Cd,"exactInteger");function An(t,e=!1){let n=Id(t);JSON.parse(n);let r=n.matchAll(
-Nd),o=a(()=>r.next().value[0],"next");function s(i,c){if(i[0]==='"'){let d=JSON.parse(i);return h(!/\p{Surrogate}/u.
+Pd),o=a(()=>r.next().value[0],"next");function s(i,c){if(i[0]==='"'){let d=JSON.parse(i);return h(!/\p{Surrogate}/u.
 test(d),"an unpaired surrogate"),d}if(e&&i==="null")return null;if(i!=="{"&&i!=="[")return Cd(i);if(h(
 c<Ta,`nested more than ${Ta} levels deep`),i==="["){let d=[];for(;(i=o())!=="]";)d.push(s(i,c+1));return d}
 let u=Object.create(null);for(;(i=o())!=="}";){let d=s(i,c);h(!(d in u),`duplicate key ${JSON.stringify(
@@ -1066,24 +1066,24 @@ o")return!0;if(kn[s.verb])continue;let i=e[o++];if(!i||!Ia(s,i,n))return!1;if(s.
 e.length}a(_a,"journalMatches");function Ba(t,e,n){let r=0;for(let o of Hr(t,n)){let{verb:s,target:i,
 header:c,runs:u}=o;if(u)return!0;let d=kn[s],f=Ur(o,e[r]?.actor),l={event:d,reference:i??c.reference,
 actor:f};if(d&&ie({...e[r++]})!==ie(l))return!1}return r===e.length}a(Ba,"pendingMatches");function Ur(t,e){
-return(t.verb==="Reverse"||t.hasIndex)&&!t.hasOf?e:t.of}a(Ur,"expectedActor");function Pa(t,e){let n={
-...t[0],memo:void 0,postings:void 0};return t.length===1&&ie(n)===ie({date:e})}a(Pa,"isPlainEntry");
-function Na({journal:t,pending:e},n){if(!t)return(e??[]).every(({event:s})=>s==="expired");let[r]=t;
+return(t.verb==="Reverse"||t.hasIndex)&&!t.hasOf?e:t.of}a(Ur,"expectedActor");function Na(t,e){let n={
+...t[0],memo:void 0,postings:void 0};return t.length===1&&ie(n)===ie({date:e})}a(Na,"isPlainEntry");
+function Pa({journal:t,pending:e},n){if(!t)return(e??[]).every(({event:s})=>s==="expired");let[r]=t;
 if(e||t.length!==1||!r?.captures||!r.captures_actor)return!1;let o=Ca("Capture",r.captures,r.captures_actor);
-return o.header.reference=r.captures,Mr(r.postings)&&Ia(o,r,n)}a(Na,"isDeadlineStep");function Ia(t,e,n){
+return o.header.reference=r.captures,Mr(r.postings)&&Ia(o,r,n)}a(Pa,"isDeadlineStep");function Ia(t,e,n){
 let r={date:n,...t.header},{tags:o}=t;return t.verb==="Reverse"&&(r.reverses=t.target??e.reverses),t.
 verb==="Reverse"&&!t.header.date&&e.date>n&&(r.date=e.date),t.verb==="Capture"&&([r.captures,r.captures_actor]=
 [t.target,t.of],r.memo??=e.memo,o=[...new Map([...Object.entries(e.tags??{}),...o])].filter(([,c])=>c)),
 o.length&&(r.tags=Object.fromEntries(o)),ie({...e,postings:void 0})===ie(r)&&Ld(t,e.postings)}a(Ia,"\
 entryMatches");function Ld({verb:t,amount:e,postings:n},r){if(e){let i=["debit","credit"].map(c=>({...e,
 side:c,account:""}));return Tn(r,i,"side","currency")}if(!n.length)return!0;if(t!=="Post")return Tn(
-r,n,"account","side","currency");let o=r.map(i=>({...i,amount:ke(i.amount)})),s=n.map((i,c)=>gs(i)?{
-...i,amount:o[c]?.amount}:i);return ie(o)===ie(s)&&Mr(r)}a(Ld,"postingsMatch");var gs=a(t=>t.amount===
+r,n,"account","side","currency");let o=r.map(i=>({...i,amount:ke(i.amount)})),s=n.map((i,c)=>ms(i)?{
+...i,amount:o[c]?.amount}:i);return ie(o)===ie(s)&&Mr(r)}a(Ld,"postingsMatch");var ms=a(t=>t.amount===
 Vt[t.side],"isComputed");function Mr(t){let e=a(r=>t.filter(o=>o.side===r),"side");return t.every(r=>!r.
 amount.startsWith("-"))&&Tn(e("debit"),e("credit"),"currency")}a(Mr,"isBalanced");function Tn(t,e,...n){
-let r=new Map;for(let[o,s]of[...t,...e].entries()){let i=JSON.stringify(n.map(m=>s[m])),[c,u]=r.get(
-i)??[0n,1n],[d="",f="1"]=ke(s.amount).split("%"),[l="",p=""]=d.split("."),[g,y]=[BigInt(l+p),BigInt(
-f)*10n**BigInt(p.length)];r.set(i,[c*y+(o<t.length?g:-g)*u,u*y])}return[...r.values()].every(([o])=>o===
+let r=new Map;for(let[o,s]of[...t,...e].entries()){let i=JSON.stringify(n.map(g=>s[g])),[c,u]=r.get(
+i)??[0n,1n],[d="",f="1"]=ke(s.amount).split("%"),[l="",p=""]=d.split("."),[m,y]=[BigInt(l+p),BigInt(
+f)*10n**BigInt(p.length)];r.set(i,[c*y+(o<t.length?m:-m)*u,u*y])}return[...r.values()].every(([o])=>o===
 0n)}a(Tn,"sameTotals");function Ca(t,e,n){return{verb:t,target:e,of:n,header:{},tags:[],postings:[]}}
 a(Ca,"newStatement");function*Hr(t,e){let n=t.matchAll(ka),r=a(()=>n.next().value?.[0]??"","next");for(let o=r();o;o=
 r()){if(!Dd.includes(o))continue;let s=o==="Do"||o==="Post"?"":r(),i=s.startsWith('"')?Te(s):void 0,
@@ -1095,8 +1095,8 @@ push([Te(n()),Te(n())]),e==="amount"&&(t.amount={amount:n(),currency:n()}),e==="
 let[r,o,s]=[Te(n()),n(),n()],i=o===Vt[e]?o:ke(o);t.postings.push({account:r,side:e,amount:i,currency:s})}}
 a(qd,"readClause");var Ua="assumed: one of these witnesses is honest, and has forgotten nothing: whoever has the keys o\
 f all of them can show another history",Ma=/[ +\u0085\u00a0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000]/;
-function ms(t){let e="";try{e=atob(t??"")}catch{}return h(t&&btoa(e)===t,"bad base64"),Uint8Array.from(
-e,n=>n.charCodeAt(0))}a(ms,"unbase64");function jr({checkpoint:t,path:e}){h(P(t).length<=65536,"a ch\
+function gs(t){let e="";try{e=atob(t??"")}catch{}return h(t&&btoa(e)===t,"bad base64"),Uint8Array.from(
+e,n=>n.charCodeAt(0))}a(gs,"unbase64");function jr({checkpoint:t,path:e}){h(N(t).length<=65536,"a ch\
 eckpoint of more than 64 KiB"),h(!/[\0-\x09\x0b-\x1f]/.test(t),"a checkpoint with control characters"),
 h(e.length<=64,"a path that is too long"),e.forEach(d=>_(d,32));let n=t.lastIndexOf(`
 
@@ -1104,11 +1104,11 @@ h(e.length<=64,"a path that is too long"),e.forEach(d=>_(d,32));let n=t.lastInde
 `),o=t.slice(n+2).split(`
 `);h(o.pop()===""&&o.length>0&&o.length<=100,"a note without signatures"),h(r.length>=3&&r.every(Boolean),
 "a checkpoint without origin, size and root"),h(/^(0|[1-9][0-9]{0,18})$/.test(r[1]),"a size that is \
-no number");let[s,i]=[BigInt(r[1]),ms(r[2])];h(s<2n**63n&&i.length===32,"a size or a root that canno\
+no number");let[s,i]=[BigInt(r[1]),gs(r[2])];h(s<2n**63n&&i.length===32,"a size or a root that canno\
 t be");let c=o.map(d=>{let[f,l,...p]=d.split(" ");h(f==="\u2014"&&l&&!Ma.test(l),"a signature of nob\
-ody");let g=ms(p.join(" "));return h(g.length>=5,"a signature that is none"),{name:l,data:g}});return{
+ody");let m=gs(p.join(" "));return h(m.length>=5,"a signature that is none"),{name:l,data:m}});return{
 text:t.slice(0,n+1),origin:r[0],size:s,root:M(i),signatures:c,path:e}}a(jr,"readSeen");function Dr(t){
-let[e,n,...r]=t.split("+"),o=ms(r.join("+"));h(e&&!Ma.test(e)&&o.length===33&&o[0]===4,"no key of a \
+let[e,n,...r]=t.split("+"),o=gs(r.join("+"));h(e&&!Ma.test(e)&&o.length===33&&o[0]===4,"no key of a \
 witness");let s=M(o.subarray(1));return xe(s),h(j(e+`
 `,o).slice(0,8)===n,`a part of the key of ${e} is wrong`),{name:e,id:n,key:s}}a(Dr,"readWitness");function Lr(t,e,n,r,o){
 if(t){h(t.origin==="juno/"+e,"a checkpoint of another ledger"),h(n.index<=t.size,"an entry that witn\
@@ -1117,11 +1117,11 @@ is not the one that witnesses have seen")}if(!r.length)return h(!o,`${o} of 0 wi
 keys`),t?["not checked: which witnesses have seen it; name their keys"]:[];h(t,"a receipt that says \
 nothing of witnesses");let s=new Map;for(let{name:c,data:u}of t.signatures){let d=r.find(y=>y.name===
 c&&y.id===M(u.subarray(0,4)));if(!d||s.has(d.key))continue;let f=BigInt("0x"+M(u.subarray(4,12)).padStart(
-1,"0")),l=P(`cosignature/v1
+1,"0")),l=N(`cosignature/v1
 time ${f}
 ${t.text}`),p=u.length===76&&f<=253402300799n;h(p&&Lt(d.key,l,u.subarray(12)),`${c} did not sign tha\
-t`);let g=new Date(Number(f)*1e3).toISOString();s.set(d.key,`${c} has seen it in the one history tha\
-t it knows, at ${g} or before`)}let i=new Set(r.map(c=>c.key)).size===r.length;return h(i,"two witne\
+t`);let m=new Date(Number(f)*1e3).toISOString();s.set(d.key,`${c} has seen it in the one history tha\
+t it knows, at ${m} or before`)}let i=new Set(r.map(c=>c.key)).size===r.length;return h(i,"two witne\
 sses with the same key"),h(o>=1&&o<=r.length,`${o} of ${r.length} witnesses`),h(s.size>=o,`${s.size}\
  witnesses have cosigned, want ${o}`),[...s.values()].map(c=>`proven: ${c}`)}a(Lr,"checkSeen");function qr(t,e){if(e===void 0)return[];let n=/^[1-9]\d{0,19}\/[0-9a-f]{64}$/.test(e);h(n,"known: wa\
 nt the index of an entry, a slash and its whole hash");let r=BigInt(e.slice(0,-65)),o=t.index+BigInt(
@@ -1138,8 +1138,8 @@ Gd=/^(?:[`[$]$|[eE]'|[uU]&|\/\*.*\/\*|--.*\r.)/s,Wd=`
   restatements conversions`.match(/\w+/g);function Kd(t){let e=a(u=>t[u]??"","at"),n=[],r=[],o=[{owner:"",
 selects:!1}],[s,i]=[0,0];t.forEach((u,d)=>{let[f,l]=[o.at(-1),e(d-1)];if([".",":","@","#"].includes(
 l)&&u!=="("&&u!==")")return;let p=u==="from"&&f.selects&&l!=="distinct";if(u==="as")i=l===")"?s-1:d-
-1;else if(u==="("&&["as","materialized"].includes(l)){o.push({owner:e(i),selects:!1});let g=e(i).replace(
-/^["']+|["']+$/g,"");["with","recursive",","].includes(e(i-1))&&n.push(g)}else u==="("?(o.push({owner:f.
+1;else if(u==="("&&["as","materialized"].includes(l)){o.push({owner:e(i),selects:!1});let m=e(i).replace(
+/^["']+|["']+$/g,"");["with","recursive",","].includes(e(i-1))&&n.push(m)}else u==="("?(o.push({owner:f.
 owner,selects:!1}),s=d):u===")"&&o.length>1?o.pop():u==="select"?f.selects=!0:u==="balance"&&e(d+1)===
 "("&&["select",","].includes(l)?r.push([f.owner,"balance("]):(p||u==="join"||u==="table")&&r.push([f.
 owner,e(d+1)+(e(d+2)==="("?"(":"")])});let c=new Set([""]);for(let[u,d]of r.reverse())c.has(u)&&c.add(
@@ -1155,7 +1155,7 @@ out the ledger; the statement does not plainly read one of its tables"),c.length
 odes used"),d}a(Ha,"queryLimits");var ys=["any","integer","text","amount","real","bytes","boolean","index","time"],Vd=ys.slice(1,6),Yd={
 any:"text",index:"integer",time:"text"};function Fr(t){return h(ys.includes(t),"an unknown type"),Uint8Array.
 of(ys.indexOf(t))}a(Fr,"typeByte");function Rn(t){return h(typeof t=="string","a text that is not a \
-string"),ae(P(t))}a(Rn,"textBytes");function Zd(t){if(!Number.isFinite(t))return String(t);if(t===0)
+string"),ae(N(t))}a(Rn,"textBytes");function Zd(t){if(!Number.isFinite(t))return String(t);if(t===0)
 return Object.is(t,-0)?"-0.0":"0.0";let e=Math.abs(t);return e<1e-4||e>=1e16?t.toExponential().replace(
 /([+-])(\d)$/,"$10$2"):Number.isInteger(t)?`${t}.0`:String(t)}a(Zd,"realText");function Xd(t){let e=new Uint8Array(
 8),n=new DataView(e.buffer);return t.startsWith("NaN:")?(e.set(_(t.slice(4),8)),h(Number.isNaN(n.getFloat64(
@@ -1170,7 +1170,7 @@ h(typeof e=="string"&&t!=="any","a value that is not a string, or has no type");
 ja(e),1)):R(n,K(BigInt.asUintN(64,Jd(t,e)),8))}a(ws,"valueBytes");var xs=a(t=>JSON.stringify(Object.
 keys(t).sort()),"fieldsOf");function Da(t){if(xs(t)==='["type","value"]')return ws(t.type,t.value);h(
 xs(t)==='["hex","type"]'&&["text","amount"].includes(t.type),"a bad value");let e=_(t.hex),n=new TextDecoder(
-"utf-8",{ignoreBOM:!0}).decode(e);return h(M(P(n))!==t.hex,"UTF-8 in hexadecimal digits"),R(Fr(t.type),
+"utf-8",{ignoreBOM:!0}).decode(e);return h(M(N(n))!==t.hex,"UTF-8 in hexadecimal digits"),R(Fr(t.type),
 ae(e))}a(Da,"typedBytes");function La({name:t,...e}){let n=t===void 0||t!==null&&/^[A-Za-z_]\w{0,63}$/.
 test(t);h(n,"an argument with a name that no parameter has");let r=e.type==="null"&&xs(e)==='["type"\
 ]';return R(Rn(t??""),r?Uint8Array.of(0):Da(e))}a(La,"argumentBytes");function qa(t,e){let n=Yd[t]??
@@ -1180,7 +1180,7 @@ void 0;return h(Vd.includes(e.type)&&!o,"a cell with a type that it cannot have"
 tes");var Gr="juno query receipt 1",Qd=18,ef=1e6,Fa=["dialect","timezone","quotients","parameters","user",
 "database","scope"],bs=/^[ \t\r\n]*set/i,tf="assumed: nobody has the keys of a third or more of the \
 voters of any epoch, however old: whoever has can sign any rows, at an entry of that epoch or an inv\
-ented one";function Wr(t){try{let e=typeof t=="string"?P(t):t;return e.length>32<<20?!1:An(e,!0).format.
+ented one";function Wr(t){try{let e=typeof t=="string"?N(t):t;return e.length>32<<20?!1:An(e,!0).format.
 startsWith(Gr.slice(0,-1))}catch{return!1}}a(Wr,"isQueryReceipt");function nf(t){let e=t.at;t.version(
 1);let n={node:t.u32(),term:t.u64(),asked:t.hex(32),at:t.position()};return h(n.node,"a reading of n\
 o node"),{...n,answer:t.hex(32),body:t.since(e),key:t.hex(8),signature:t.bytes(64)}}a(nf,"readReadin\
@@ -1188,25 +1188,25 @@ g");function rf({sql:t,settings:e,args:n,at:r}){let o=a(([u,d])=>Fa.includes(u)&
 "object"&&!Array.isArray(e);h(s&&Object.entries(e).every(o),"a bad setting"),h(typeof t=="string"&&!bs.
 test(t),"a statement with settings in its text"),h(typeof r=="bigint"&&r>0n,"a statement that was no\
 t asked at an entry");let i=Fa.filter(u=>u in e).map(u=>`${u} = '${e[u].replaceAll("'","''")}'`).join(
-", "),c=Kt.create().update(P("juno1/typed-query"));return c.update(Rn(i?`SET STATEMENT ${i} FOR ${t}`:
+", "),c=Kt.create().update(N("juno1/typed-query"));return c.update(Rn(i?`SET STATEMENT ${i} FOR ${t}`:
 t)),c.update(z(0)).update(K(r,8)).update(z(n.length)),n.forEach(u=>c.update(La(u))),M(c.digest())}a(
 rf,"questionHash");function of({columns:t,rows:e}){h(t.length&&e.length*t.length<=ef,"no columns, or\
- too many cells");let n=Kt.create().update(P("juno1/rows")).update(z(t.length));return t.forEach(({name:r,
+ too many cells");let n=Kt.create().update(N("juno1/rows")).update(z(t.length));return t.forEach(({name:r,
 type:o})=>n.update(Rn(r)).update(Fr(o))),e.forEach(r=>{h(Array.isArray(r)&&r.length===t.length,"a ro\
 w of another width"),n.update(Uint8Array.of(1)),r.forEach((o,s)=>n.update(qa(t[s].type,o)))}),M(n.update(
 Uint8Array.of(0)).update(K(e.length,8)).digest())}a(of,"rowsHash");function sf(t){kt(t.format,"juno \
 query receipt",1),h(t.format===Gr,`this program knows the format "${Gr}"`),h(t.epochs.length<=4096&&
 t.readings.length<=100,"too many epochs or readings");let{index:e,previous_hash:n}=t.position;h(typeof e==
 "bigint","an index that is no number");let r=S(_(t.position.header),wt);return{words:t,genesis:S(_(t.
-genesis),Pe),ends:t.epochs.map(o=>({before:M(_(o.previous_hash,32)),entry:S(_(o.entry),je),certificate:S(
+genesis),Ne),ends:t.epochs.map(o=>({before:M(_(o.previous_hash,32)),entry:S(_(o.entry),je),certificate:S(
 _(o.certificate),Ve)})),header:r,asked:rf(t.query),at:{index:e,hash:te(M(_(n,32)),e,r)},answer:of(t),
 readings:t.readings.map(o=>S(_(o.bytes),nf)),seen:t.witnessed===void 0?void 0:jr(t.witnessed)}}a(sf,
 "readParts");function af(t){let e=t.words,{sql:n,settings:r,args:o,at:s}=e.query,{previous_hash:i,header:c}=e.
 position,[u,d]=[xt(t.header.term),De(t.header.time)];return{format:Gr,cluster:t.genesis.ledger,query:{
 sql:n,settings:r,args:o,at:s},columns:e.columns.map(({name:f,type:l})=>({name:f,type:l})),rows:e.rows,
 position:{...t.at,term:u,time:d,previous_hash:i,header:c},readings:t.readings.map((f,l)=>({node:`nod\
-e${f.node}`,bytes:e.readings[l].bytes})),epochs:e.epochs.map(({previous_hash:f,entry:l,certificate:p},g)=>({
-index:t.ends[g].entry.index,previous_hash:f,entry:l,certificate:p})),genesis:e.genesis,witnessed:e.witnessed&&
+e${f.node}`,bytes:e.readings[l].bytes})),epochs:e.epochs.map(({previous_hash:f,entry:l,certificate:p},m)=>({
+index:t.ends[m].entry.index,previous_hash:f,entry:l,certificate:p})),genesis:e.genesis,witnessed:e.witnessed&&
 {checkpoint:e.witnessed.checkpoint,path:e.witnessed.path}}}a(af,"inWords");function cf(t){h(t.length<=
 32<<20,"a receipt of more than 32 MiB");try{let e=An(t,!0),n=sf(e);return h(ie(e)===ie(af(n)),"words\
  that are not those of its bytes"),n}catch(e){throw e instanceof Y?e:new Y(`this is no query receipt\
@@ -1217,28 +1217,28 @@ is not that of ${s}`),be(i,Qd,t.genesis.ledger,o.body,o.signature,s),h(o.asked==
 d another statement, setting, argument or index`),h(pe(o.at,t.at),`${s} signed another position`),h(
 o.answer===t.answer,`${s} signed other rows or columns`),n.push(s)}let r=`${n.length} of the ${e.faulty+
 1} voter signatures`;return h(n.length>e.faulty,`the result has ${r} that it needs`),n}a(uf,"checkRe\
-adings");function vt(t,e,n=[],r=n.length,o,s){let i=Ft(e),c=cf(typeof t=="string"?P(t):t),{query:u,columns:d,
-rows:f,position:l}=c.words,[p,{index:g,hash:y}]=[c.genesis.ledger,c.at],m=Pr(c.genesis,o,i),x=bt(c.genesis,
-c.ends);h(g>=u.at,"a position before the entry that was asked for");let T=g>1n||l.previous_hash===c.
+adings");function vt(t,e,n=[],r=n.length,o,s){let i=Ft(e),c=cf(typeof t=="string"?N(t):t),{query:u,columns:d,
+rows:f,position:l}=c.words,[p,{index:m,hash:y}]=[c.genesis.ledger,c.at],g=Nr(c.genesis,o,i),x=bt(c.genesis,
+c.ends);h(m>=u.at,"a position before the entry that was asked for");let T=m>1n||l.previous_hash===c.
 genesis.origin;h(T,"a first entry that follows no genesis"),h(c.header.time>=st(x,c.header.term,c.at).
 time,"an entry older than its epoch");let[w,O]=[x.at(-1).members,De(c.header.time)],E=uf(c,w),v=Lr(c.
-seen,p,c.at,n.map(Dr),r),b={ledger:p,epochs:x,index:g,term:c.header.term,chain:[y],committedIn:ge},I=[
-`proven: that is the result at entry ${g} of ${O} in ledger ${p}`,`because that was signed in epoch ${w.
+seen,p,c.at,n.map(Dr),r),b={ledger:p,epochs:x,index:m,term:c.header.term,chain:[y],committedIn:me},I=[
+`proven: that is the result at entry ${m} of ${O} in ledger ${p}`,`because that was signed in epoch ${w.
 epoch} by ${E.join(", ")}; it needs ${w.faulty+1} of the voters' signatures`,`proven: the chain hash\
- of entry ${g} is ${y}`,...Ha(u.sql,u.settings),...qr(b,s),...v.map($=>`${$}; witnesses check the en\
-try, and not the rows`),...Nr(b,m,i),`assumed: at most ${w.faulty} of those ${w.voters.size} voters \
+ of entry ${m} is ${y}`,...Ha(u.sql,u.settings),...qr(b,s),...v.map($=>`${$}; witnesses check the en\
+try, and not the rows`),...Pr(b,g,i),`assumed: at most ${w.faulty} of those ${w.voters.size} voters \
 lie`,tf,"not proven: that later entries have not changed the result"];return i||I.push("not proven: \
-that this is the ledger you mean; compare its hash"),{ledger:p,...u,index:g,hash:y,time:O,columns:d,
+that this is the ledger you mean; compare its hash"),{ledger:p,...u,index:m,hash:y,time:O,columns:d,
 rows:f,proven:I.map(Ie)}}a(vt,"verifyQuery");function Ga(t){let e=a(r=>Ie(ie(r)),"json"),n={dialect:"\
 juno",timezone:"UTC",...t.settings};return[`proven: the statement ${e(t.sql)}`,`with settings ${e(n)}\
  and arguments ${e(t.args)}`,`has the columns ${e(t.columns)}`,`and exactly ${t.rows.length} ${t.rows.
 length===1?"row":"rows"}:`,...t.rows.map(r=>`    ${e(r)}`),...t.proven]}a(Ga,"querySentences");var Ye=class extends Y{static{a(this,"UnprovenResult")}proven;constructor(e,n){super(e),this.proven=
 n}},zr=class extends Y{static{a(this,"NotApplied")}proven;constructor(e,n){super(e),this.proven=n}};
 function df(t){let{status:e,code:n,value:r,message:o}=t,s=R(K(["ok","refused"].indexOf(e)+1,1),Kr(n),
-Kr(r)),i={status:e,code:n,value:r,message:o},c=BigInt(t.gas??0);return c&&(h(c>0n&&c<=ge,"gas that i\
+Kr(r)),i={status:e,code:n,value:r,message:o},c=BigInt(t.gas??0);return c&&(h(c>0n&&c<=me,"gas that i\
 s no number"),i={...i,gas:c,at:t.at||void 0,effects:t.effects},s=R(s,z(c),Kr(t.at??""),_(t.effects,32))),
 s=R(K(c?2:1,1),s,Kr(o)),{...S(s,Tr),status:e,words:i}}a(df,"readClaimed");function Kr(t){return h(typeof t==
-"string","a field of the result that is not a string"),ae(P(t))}a(Kr,"text");function ff(t,e){switch(Ae[t]){case"\
+"string","a field of the result that is not a string"),ae(N(t))}a(Kr,"text");function ff(t,e){switch(Ae[t]){case"\
 command":return S(e,de);case"batch":return S(e,rt);case"key":return S(e,bn)}}a(ff,"readSigned");function hf(t){
 let{batch:e,answers:n,links:r,certificate:o}=t,s=S(_(t.entry.bytes),je),i=a(c=>({before:Sn(c.previous_hash),
 entry:S(_(c.entry),je),certificate:S(_(c.certificate),Ve)}),"readEnd");return h(r.length<=131072&&t.
@@ -1246,43 +1246,43 @@ epochs.length<=4096,"too many links or epochs"),{entry:s,before:Sn(t.entry.previ
 s.type,s.payload),signer:t.signer===void 0?void 0:Sn(t.signer),cosigners:(t.cosigners??[]).map(Sn),head:e&&
 S(_(e.head),rt),path:(e?.path??[]).map(Sn),result:t.result&&df(t.result),answers:n.map(c=>S(_(c.bytes),
 is)),links:r.map(c=>S(_(c),wt)),certificate:S(_(o.bytes),Ve),ends:t.epochs.map(i),genesis:S(_(t.genesis),
-Pe),seen:t.witnessed===void 0?void 0:jr(t.witnessed)}}a(hf,"readParts");function Sn(t){return _(t,32),
+Ne),seen:t.witnessed===void 0?void 0:jr(t.witnessed)}}a(hf,"readParts");function Sn(t){return _(t,32),
 t}a(Sn,"hex32");var Wa=a(t=>t.length?t:void 0,"unlessEmpty");function lf(t,e){let{entry:n,certificate:r,
-signed:o,head:s}=t,i;if(o?.kind===ee){let{key:f,request:l,expires:p,language:g,text:y}=o;i={key:f,request:l,
-expires:p,language:g,text:y},i={...i,gas:o.gas||void 0,cosigners:Wa(o.cosigners)}}let c=s&&o?.kind===
+signed:o,head:s}=t,i;if(o?.kind===ee){let{key:f,request:l,expires:p,language:m,text:y}=o;i={key:f,request:l,
+expires:p,language:m,text:y},i={...i,gas:o.gas||void 0,cosigners:Wa(o.cosigners)}}let c=s&&o?.kind===
 ee?o.request-s.first:0n,u=s&&{place:c,count:s.count,head:e.batch.head,path:e.batch.path},d=r.votes.map(
 f=>`node${f.node}`);return{format:`juno receipt ${o?.kind===ee&&o.deal?3:t.seen?2:1}`,cluster:t.genesis.
 ledger,entry:{index:n.index,hash:te(t.before,n.index,n),term:xt(n.term),time:De(n.time),type:Ae[n.type],
 command:i,previous_hash:e.entry.previous_hash,bytes:e.entry.bytes},signer:e.signer,cosigners:Wa(t.cosigners),
 batch:u,result:t.result?.words,answers:t.answers.map((f,l)=>({node:`node${f.node}`,bytes:e.answers[l].
 bytes})),links:e.links,certificate:{index:r.at.index,term:xt(r.term),nodes:d,bytes:e.certificate.bytes},
-epochs:t.ends.map(({entry:f},l)=>{let{previous_hash:p,entry:g,certificate:y}=e.epochs[l];return{index:f.
-index,previous_hash:p,entry:g,certificate:y}}),genesis:e.genesis,witnessed:t.seen&&{checkpoint:e.witnessed.
+epochs:t.ends.map(({entry:f},l)=>{let{previous_hash:p,entry:m,certificate:y}=e.epochs[l];return{index:f.
+index,previous_hash:p,entry:m,certificate:y}}),genesis:e.genesis,witnessed:t.seen&&{checkpoint:e.witnessed.
 checkpoint,path:e.witnessed.path}}}a(lf,"inWords");function Vr(t){h(t.length<=32<<20,"a receipt of m\
 ore than 32 MiB");try{let e=An(t);kt(e.format,"juno receipt",3);let n=hf(e);return h(ie(e)===ie(lf(n,
 e)),"words that are not those of its bytes"),n}catch(e){throw e instanceof Y?e:new Y(`this is no rec\
 eipt: ${e}`)}}a(Vr,"readReceipt");function pf(t,e,n=[],r=n.length,o,s){let i=Ze(t,e,n,r,o,s);if(Wr(t))
-return i;let{entry:c,result:u}=Vr(typeof t=="string"?P(t):t),d="the receipt does not prove that the \
+return i;let{entry:c,result:u}=Vr(typeof t=="string"?N(t):t),d="the receipt does not prove that the \
 command was applied";if(!u&&Ae[c.type]==="command")throw new Ye(`${d}: it has no result`,i);if(u&&u.
 status!=="ok")throw new zr(`${d}: it was refused with ${u.code}`,i);return i}a(pf,"verify");function Ze(t,e,n=[],r=n.
-length,o,s){let i=Ft(e);if(Wr(t))return Ga(vt(t,e,n,r,o,s));let c=Vr(typeof t=="string"?P(t):t),{entry:u,
-certificate:d,links:f}=c,l=c.genesis.ledger,p=Pr(c.genesis,o,i),g=bt(c.genesis,c.ends),{members:y,voted:m}=$r(
-On(c.genesis,d.term),g,d);h(u.index>1n||c.before===c.genesis.origin,"a first entry that follows no g\
-enesis");let x={index:u.index,hash:te(c.before,u.index,u)};st(g,u.term,x);let T=[x.hash];if(pe(x,d.at))
-h(!f.length,"links that lead nowhere");else{let $=x;for(let U of f){let N=$.index+1n;$={index:N,hash:te(
-$.hash,N,U)},st(g,U.term,$),T.push($.hash)}let L=$.index+1n===d.at.index&&$.hash===d.before;h(L,"a c\
+length,o,s){let i=Ft(e);if(Wr(t))return Ga(vt(t,e,n,r,o,s));let c=Vr(typeof t=="string"?N(t):t),{entry:u,
+certificate:d,links:f}=c,l=c.genesis.ledger,p=Nr(c.genesis,o,i),m=bt(c.genesis,c.ends),{members:y,voted:g}=$r(
+On(c.genesis,d.term),m,d);h(u.index>1n||c.before===c.genesis.origin,"a first entry that follows no g\
+enesis");let x={index:u.index,hash:te(c.before,u.index,u)};st(m,u.term,x);let T=[x.hash];if(pe(x,d.at))
+h(!f.length,"links that lead nowhere");else{let $=x;for(let U of f){let P=$.index+1n;$={index:P,hash:te(
+$.hash,P,U)},st(m,U.term,$),T.push($.hash)}let L=$.index+1n===d.at.index&&$.hash===d.before;h(L,"a c\
 hain that does not lead to the certificate"),vn([u,...f,d.first]),T.push(d.at.hash)}let w=`entry ${u.
-index} (${Ae[u.type]}) of ${De(u.time)}`,O=gf(c),{result:E,problem:v}=mf(c,x,g.at(-1).members),b={ledger:l,
-epochs:g,index:u.index,term:u.term,chain:T,committedIn:d.term},I=[`proven: ${w} is in ledger ${l}`,`\
-proven: its chain hash is ${x.hash}, and with it everything before it`,m.length?`because ${m.length}\
- of the ${y.voters.size} voters of epoch ${y.epoch} signed that entry ${d.at.index} is final: ${m.map(
+index} (${Ae[u.type]}) of ${De(u.time)}`,O=mf(c),{result:E,problem:v}=gf(c,x,m.at(-1).members),b={ledger:l,
+epochs:m,index:u.index,term:u.term,chain:T,committedIn:d.term},I=[`proven: ${w} is in ledger ${l}`,`\
+proven: its chain hash is ${x.hash}, and with it everything before it`,g.length?`because ${g.length}\
+ of the ${y.voters.size} voters of epoch ${y.epoch} signed that entry ${d.at.index} is final: ${g.map(
 $=>`node${$}`).join(", ")}`:`because the chain leads to the recovery at index ${d.at.index}, which t\
 he ledger's id covers; no voter attests that entry`,...O,...E,...Lr(c.seen,l,x,n.map(Dr),r),...qr(b,
-s),...Nr(b,p,i),`assumed: at most ${y.faulty} of those ${y.voters.size} voters lie`,n.length?Ua:Rr];
+s),...Pr(b,p,i),`assumed: at most ${y.faulty} of those ${y.voters.size} voters lie`,n.length?Ua:Rr];
 if(i||I.push("not proven: that this is the ledger you mean; compare its hash"),v)throw new Ye(v,I.map(
 Ie));return I.map(Ie)}a(Ze,"verifyAnyResult");function Ka(t,e){let n=t.genesis.clients.find(r=>r.key===
 e)?.name;return n?`proven: the genesis says that this is a key of ${JSON.stringify(n)}`:"attested on\
-ly: whose key that is; the genesis does not know it, the voters accepted it"}a(Ka,"owner");function gf(t){
+ly: whose key that is; the genesis does not know it, the voters accepted it"}a(Ka,"owner");function mf(t){
 let{signed:e,signer:n,head:r}=t,o=On(t.genesis,t.entry.term);if(!e)return h(!n&&!t.cosigners.length&&
 !r,"a signer, of an entry that has none"),[];let s=e;if(e.kind===ee&&e.form===1){h(r&&r.key===e.key,
 "a command of a batch, without the head of its batch");let f=e.request-r.first;h(f>=0n&&f<r.count,"a\
@@ -1294,22 +1294,22 @@ Ka(t,n)],[u]=e.kind===ee&&e.language===3?Cr(e.text):[];if(u){let f=JSON.stringif
  that key signed for the caller ${f}; the ledger does not check that name`)}let d=[...t.cosigners];return e.
 kind===ee&&e.cosigners.forEach((f,l)=>{let p=d[0];if(!p||V(p)!==f){c.push(`not proven: that key ${f}\
  signed it, which it names`);return}xe(p),be(p,ee,o,e.cosigned,e.cosignatures[l],"a cosigner"),c.push(
-`proven: key ${f} signed it too`,Ka(t,p)),d.shift()}),h(!d.length,"a key of no cosigner"),c}a(gf,"ch\
-eckSigner");function mf(t,e,n){let{signed:r,result:o,answers:s}=t;if(!o)return h(!s.length,"answers \
+`proven: key ${f} signed it too`,Ka(t,p)),d.shift()}),h(!d.length,"a key of no cosigner"),c}a(mf,"ch\
+eckSigner");function gf(t,e,n){let{signed:r,result:o,answers:s}=t;if(!o)return h(!s.length,"answers \
 without a result"),{result:r?["not claimed: what came of it"+(r.kind===ee?"; the receipt holds no re\
 sult, and the command may have been refused":"")]:[]};let i=["noop","term-start"].includes(Ae[t.entry.
-type]??"")&&o.words.gas;h(i||r&&r.kind!==mt,"a result of an entry that has none");let c=r&&r.kind!==
-mt?r.request:t.entry.index,u=t.genesis.clients.find(m=>m.key===t.signer)?.name??s[0]?.client,d=new Set;
-for(let m of s){let[x,T]=[`node${m.node}`,n.voters.get(m.node)],w=m.client===u&&m.request===c&&pe(m.
-at,e);h(w&&m.command===t.entry.payloadHash,"an answer about something else"),h(m.result.hash===o.hash,
-"an answer with another result"),h(T&&!d.has(m.node),`an answer of ${x}, who is no voter or answered\
- twice`),h(m.key===V(T),`an answer under a key that is not that of ${x}`),be(T,ma,t.genesis.ledger,m.
-body,m.signature,x),d.add(m.node)}let f=s.some(m=>m.result.message===o.message);if(h(f||!s.length,"a\
- message that is not that of any answer"),d.size<=n.faulty){let m=`it has ${d.size} of the ${n.faulty+
-1} voter signatures that it needs`;return{result:[],problem:`the result is not proven: ${m}; the ent\
+type]??"")&&o.words.gas;h(i||r&&r.kind!==gt,"a result of an entry that has none");let c=r&&r.kind!==
+gt?r.request:t.entry.index,u=t.genesis.clients.find(g=>g.key===t.signer)?.name??s[0]?.client,d=new Set;
+for(let g of s){let[x,T]=[`node${g.node}`,n.voters.get(g.node)],w=g.client===u&&g.request===c&&pe(g.
+at,e);h(w&&g.command===t.entry.payloadHash,"an answer about something else"),h(g.result.hash===o.hash,
+"an answer with another result"),h(T&&!d.has(g.node),`an answer of ${x}, who is no voter or answered\
+ twice`),h(g.key===V(T),`an answer under a key that is not that of ${x}`),be(T,ga,t.genesis.ledger,g.
+body,g.signature,x),d.add(g.node)}let f=s.some(g=>g.result.message===o.message);if(h(f||!s.length,"a\
+ message that is not that of any answer"),d.size<=n.faulty){let g=`it has ${d.size} of the ${n.faulty+
+1} voter signatures that it needs`;return{result:[],problem:`the result is not proven: ${g}; the ent\
 ry itself is proven`}}let l=o.value&&JSON.stringify(o.value),p=[o.status,o.code,l].filter(Boolean).join(
-" "),g=n.faulty+1,y=`it has ${d.size} of the voters' signatures, and needs ${g}`;return{result:[`pro\
-ven: its result is ${p}; ${y}`]}}a(mf,"checkResult");var vs=2n**52n,$n=a(()=>BigInt("0x"+M(ns(8))),"random64"),Yr=a(()=>vs+$n()%vs,"newCallTag"),Zr=a(()=>M(
+" "),m=n.faulty+1,y=`it has ${d.size} of the voters' signatures, and needs ${m}`;return{result:[`pro\
+ven: its result is ${p}; ${y}`]}}a(gf,"checkResult");var vs=2n**52n,$n=a(()=>BigInt("0x"+M(ns(8))),"random64"),Yr=a(()=>vs+$n()%vs,"newCallTag"),Zr=a(()=>M(
 ns(16)),"newIdempotencyKey");function _n(t){try{let{expires:e,request:n}=S(t,de);return e/vs===1n?n:
 void 0}catch(e){if(e instanceof Y)return;throw e}}a(_n,"taggedRequest");async function Xr(t,e,n){let o=on(
 "SELECT log_index FROM commands WHERE client = ? AND request_id = ?",[e,n]),[s]=(await t.ask("/v1/qu\
@@ -1325,7 +1325,7 @@ t,i,o,e)))return{...i,command:r};await n()}catch(u){let d=`the outcome of reques
 firmed: ${u}`;throw new ne(d,{cause:u})}throw new Ce(`409: request ${o} is that of another command`)}
 a(za,"submitOnce");async function Jr(t,e,n,r){for(let o=0;;)try{return await t()}catch(s){let i=s instanceof
 q&&!(s instanceof ne);if(s instanceof Ce||s instanceof Se||i&&!o)throw s;if(i||!await e.backOff(s,++o,
-r))throw n(s)}}a(Jr,"untilKnown");async function Bn(t,e,n){let{text:r}=await t.send(`/v1/entries/${n}/receipt`),o=Vr(P(r));return h(o.
+r))throw n(s)}}a(Jr,"untilKnown");async function Bn(t,e,n){let{text:r}=await t.send(`/v1/entries/${n}/receipt`),o=Vr(N(r));return h(o.
 genesis.ledger===e,`the receipt is of ledger ${o.genesis.ledger}`),h(o.entry.index===BigInt(n),`the \
 receipt is of entry ${o.entry.index}, not ${n}`),{text:r,r:o}}a(Bn,"fetchReceipt");function Va({entry:t,
 signed:e},n){if(_n(n)||e?.kind!==ee)return t.payloadHash===j("",n);let r=a(s=>`${s.key} ${s.request}\
@@ -1337,14 +1337,14 @@ n.entry.index],i=`entry ${s} is not the command that was sent`;if(!Va(n,o)){h(r.
 t,r.client,S(o,de).request),{text:u,r:d}=await Bn(t,e,c);Ze(u,e),h(Va(d,o)&&d.result&&!d.result.words.
 gas,i),h(d.result.value.startsWith(`replay of entry ${s} at `),i)}}a(xf,"checkSent");async function Ya(t,e,n,r){
 let[o,s]=[n.entry.index,r.entry],c=s&&S(rn(r.command),de).form===1?await wf(t,e,n,s):n;if(await xf(t,
-e,c,r),!n.result)return;let{status:u,code:d,value:f,message:l}=n.result,g=(d==="E-CONFLICT"&&r.code===
+e,c,r),!n.result)return;let{status:u,code:d,value:f,message:l}=n.result,m=(d==="E-CONFLICT"&&r.code===
 "E-ID"&&/^the payment/.test(l)||d===(r.code??""))&&f===(r.value??""),y=r.status===(u==="ok"?"applied":
-"refused");h(g&&y,`entry ${o} has another result`)}a(Ya,"checkOutcome");async function Za(t,e,n){let r=S(
+"refused");h(m&&y,`entry ${o} has another result`)}a(Ya,"checkOutcome");async function Za(t,e,n){let r=S(
 n,de),{client:o}=await t.ask(`/v1/keys/${r.key}`),s=await Xr(t,o,r.request),{text:i,r:c}=await Bn(t,
 e,s),{answers:u}=c;try{Ze(i,e)}catch(p){if(!(p instanceof Ye))throw p;u=[]}let{signed:d}=c;if(h(d?.kind===
 ee,`entry ${s} is not a command`),h(d.request===r.request,`entry ${s} has another request number`),h(
 d.expires!==r.expires,`entry ${s} is the command that was sent`),d.key===r.key)return;let f=a(p=>c.genesis.
-clients.find(g=>V(g.key)===p)?.name,"owner"),l=u[0]?.client??f(d.key);h(l&&l===f(r.key),`entry ${s} \
+clients.find(m=>V(m.key)===p)?.name,"owner"),l=u[0]?.client??f(d.key);h(l&&l===f(r.key),`entry ${s} \
 is not proven to be this client's`)}a(Za,"proveTaken");var In=63,As="the deal's deadline has passed, but it can execute while deadlines are held";function Ts(t){
 if(typeof t=="string")return t;let e=en(t);if(e.length===1)return e[0].text;if(!sr(e))throw new RangeError(
 "a deal is one Group: at most 65,000 bytes, no groups");return tn(e).text}a(Ts,"dealText");function ec(t){
@@ -1354,15 +1354,15 @@ f="Do"in d&&i!=="id"?"Do":i;!s&&"{;".includes(u)?e.push({}):u[0]!=='"'?d[u]??=""
 (d[f]=Te(u)),[o,i]=[c.lastIndex,i==="Reverse"?"":u],s+=+(u==="(")-+(u===")")}}a(ec,"statementsOf");var Gt=a(
 (t,e)=>ec(t).find(n=>n[e])?.[e],"firstClause");function Qr(t){let e=Re(t)===3&&Gt(t,"ref");if(e)return e;
 throw new RangeError('a deal needs a reference: write Post ref "NAME" \u2026, or Group ref "NAME" { \u2026 }')}
-a(Qr,"dealReference");var Nn=a(t=>console.warn(`juno: ${t}`),"warn"),tc=a(t=>t-Ut<Date.now(),"isLate");
+a(Qr,"dealReference");var Pn=a(t=>console.warn(`juno: ${t}`),"warn"),tc=a(t=>t-Ut<Date.now(),"isLate");
 function*Xa(t,e){for(let n of ec(t))n.Open&&!n.owner?yield`the sender will own the account ${W(n.Open)}`:
 n.Do?.trimStart().startsWith("CreateAccount")?yield`the sender will own the account of ${W(n.Do)}`:"\
 pending"in n&&!n.holder&&(yield`the sender will be the holder of ${W(n.ref??"")}, and can capture an\
 y part of it, also after the deal's deadline`);Gt(t,"id")||(yield"the deal has no id: no cosigner ca\
 n withdraw it, and it executes twice if two parties propose it"),un(e+1n)?tc(e)&&(yield As):yield"th\
 e deal has no deadline"}a(Xa,"dealWarnings");function ks(t){/^\s*Group\s+ref\s*"(?:[^"\\]|\\.)*"\s*\{\s*\}/.
-test(t)&&Nn("an empty group ends no deal that another client has proposed; a cosigner uses withdrawD\
-eal")}a(ks,"warnOfEmptyGroup");var nc=a((t="")=>({reference:`withdrawn:${j("",P(t)).slice(0,40)}`,body:`\
+test(t)&&Pn("an empty group ends no deal that another client has proposed; a cosigner uses withdrawD\
+eal")}a(ks,"warnOfEmptyGroup");var nc=a((t="")=>({reference:`withdrawn:${j("",N(t)).slice(0,40)}`,body:`\
 { Do id ${W(t)} "(do unit)" }`}),"idWithdrawal"),bf={open:"another proposal with its id can still ex\
 ecute; cancel the deal to end them all",paid:"it is already paid, by another command with its id",superseded:"\
 another command has used its id, so the agreement may have executed",unknown:"another proposal with \
@@ -1380,10 +1380,10 @@ key)&&(i="revoked");let c=await ic(t,e.id);return c==="superseded"&&!s?["unknown
 pen"&&(i=c),s&&await n(`${rc} AND actor = ?`,e.reference,s)&&(await n(Os,e.text,s)?i!=="paid"&&i!=="\
 superseded"&&(i=await n(Os,`Group ref ${W(e.reference)} { }`,s)?"superseded":"withdrawn"):i="execute\
 d"),[i,c])}a(vf,"dealState");function Rs(t){try{let e=S(t,de);return e.cosigners.length&&e.expires===
-1n&&un(e.request)?e:void 0}catch(e){if(e instanceof Y)return;throw e}}a(Rs,"readProposal");function Pn(t){
+1n&&un(e.request)?e:void 0}catch(e){if(e instanceof Y)return;throw e}}a(Rs,"readProposal");function Nn(t){
 if(!(t instanceof Uint8Array))throw new TypeError("want the bytes of a deal's file");let e=Rs(t);return h(
-e,"the file holds no deal: it is damaged, or a command with a request number"),e}a(Pn,"wantProposal");
-var Es=a(t=>R(t,P("deal")),"proposed"),Qa=a(t=>t.some(Boolean),"isSigned"),eo=class{constructor(e,n,r){
+e,"the file holds no deal: it is damaged, or a command with a request number"),e}a(Nn,"wantProposal");
+var Es=a(t=>R(t,N("deal")),"proposed"),Qa=a(t=>t.some(Boolean),"isSigned"),eo=class{constructor(e,n,r){
 this.gateway=e;this.genesis=n;this.key=r}gateway;genesis;key;static{a(this,"Dealer")}get signer(){if(!this.
 key)throw new TypeError("a deal has to be signed: open the ledger with a key");return this.key}sign(e){
 return yt(this.signer,ee,this.genesis.ledger,e)}async findKey(e,n){let r=`SELECT subject, public_key\
@@ -1394,30 +1394,30 @@ test(e))return e;let n=await this.findKey("subject",e);if(n)return V(n.key);thro
  client "${e}" is visible; a limited sender gives the key id`)}altered(e){let{ledger:n}=this.genesis;
 return`bad signature of key ${e}: the deal was altered, or is for another ledger than ${n}`}async party(e,n,r){
 let o=await this.findKey("key_id",e);if(o&&r){let s=Er(ee,this.genesis.ledger,n);h(Lt(o.key,s,r),this.
-altered(e))}return{key:e,client:o?.name,signed:!!r}}async own(e){let[n,{id:r}]=[Pn(e),this.signer];if(n.
+altered(e))}return{key:e,client:o?.name,signed:!!r}}async own(e){let[n,{id:r}]=[Nn(e),this.signer];if(n.
 key!==r){let o=`the deal's state is ${(await this.read(e)).state}`;throw new Y(`the sender of the de\
 al is key ${n.key}, not ${r}; ${o}`)}return h(M(n.signature)===M(this.sign(Es(n.cosigned))),this.altered(
 r)),n}async propose(e,{cosigners:n,until:r}){if(!Array.isArray(n)||n.some(d=>typeof d!="string"))throw new TypeError(
-"cosigners is a list of client names or key ids");if(Qr(e),P(e).length>65536)throw new RangeError("t\
+"cosigners is a list of client names or key ids");if(Qr(e),N(e).length>65536)throw new RangeError("t\
 he text of a deal has at most 64 KiB");let[o,{id:s}]=[Ut+BigInt(Date.parse(Rt(r))),this.signer],i=(await Promise.
 all(n.map(d=>this.keyOf(d)))).sort();if(!i.length||i.length>In||new Set([s,...i]).size<=i.length)throw new RangeError(
 `want 1 to ${In} different cosigners besides the sender`);let c=R(z(i.length),_(i.join(""))),u=dn(s,
-o,1n,R(z(3),ae(P(e)),z(0),c));for(let d of Xa(e,o))Nn(d);return R(u,this.sign(Es(u)),new Uint8Array(
+o,1n,R(z(3),ae(N(e)),z(0),c));for(let d of Xa(e,o))Pn(d);return R(u,this.sign(Es(u)),new Uint8Array(
 64*i.length))}async read(e){let n=await this.terms(e);try{let[r,o]=await vf(this.gateway,n);n.state=
 r,["open","executed","paid"].includes(r)||n.warnings.push(...Ja(n.text,o))}catch(r){if(!(r instanceof
-q)||r instanceof ne)throw r}return n}async terms(e){let n=Pn(e),r=a((o,s)=>this.party(n.cosigners[s],
+q)||r instanceof ne)throw r}return n}async terms(e){let n=Nn(e),r=a((o,s)=>this.party(n.cosigners[s],
 n.cosigned,Qa(o)?o:void 0),"cosigner");return{ledger:this.genesis.ledger,sender:await this.party(n.key,
 Es(n.cosigned),n.signature),cosigners:await Promise.all(n.cosignatures.map(r)),text:n.text,reference:Qr(
 n.text),until:new Date(Number(n.request-Ut)),gas:Number(n.gas),id:Gt(n.text,"id"),warnings:[...Xa(n.
-text,n.request)],state:"unknown"}}async cosign(e,n){let[r,{id:o}]=[Pn(e),this.signer],{text:s,warnings:i}=await this.
+text,n.request)],state:"unknown"}}async cosign(e,n){let[r,{id:o}]=[Nn(e),this.signer],{text:s,warnings:i}=await this.
 terms(e);return h(s===n,`the deal has another text than the agreed one: ${s}`),h(r.cosigners.includes(
-o),`the sender has not named key ${o} as a cosigner`),i.forEach(Nn),r.cosignatures[r.cosigners.indexOf(
+o),`the sender has not named key ${o} as a cosigner`),i.forEach(Pn),r.cosignatures[r.cosigners.indexOf(
 o)]=this.sign(r.cosigned),R(r.cosigned,r.signature,...r.cosignatures)}async numbered(e,n){let r=await this.
 own(e),o=r.cosigners.filter((i,c)=>!Qa(r.cosignatures[c]));h(!o.length,`the deal is not signed yet b\
-y ${o.join(", ")}`),tc(r.request)&&Nn(As);let s=dn(r.key,n,r.request,r.terms);return R(s,this.sign(R(
-s,...r.cosignatures)),...r.cosignatures)}async warnAfterWithdrawal(e){let{key:n,text:r}=Pn(e);if(n!==
-this.signer.id)return;let o=ic(this.gateway,Gt(r,"id")).catch(()=>"unknown");Ja(r,await o).forEach(Nn)}async withdrawal(e,n){
-if(!Pn(e).cosigners.includes(this.signer.id)){let{text:u}=await this.own(e);if(!n)return`Group ref ${W(
+y ${o.join(", ")}`),tc(r.request)&&Pn(As);let s=dn(r.key,n,r.request,r.terms);return R(s,this.sign(R(
+s,...r.cosignatures)),...r.cosignatures)}async warnAfterWithdrawal(e){let{key:n,text:r}=Nn(e);if(n!==
+this.signer.id)return;let o=ic(this.gateway,Gt(r,"id")).catch(()=>"unknown");Ja(r,await o).forEach(Pn)}async withdrawal(e,n){
+if(!Nn(e).cosigners.includes(this.signer.id)){let{text:u}=await this.own(e);if(!n)return`Group ref ${W(
 Qr(u))} { }`;h(Gt(u,"id"),"not cancelled: a deal without an id can only be withdrawn")}let{id:r,sender:o}=await this.
 terms(e);h(r,`not withdrawn: the sender of the deal is key ${o.key}, and without an id only the send\
 er can withdraw it; ask for that, or rotate your key`);let{reference:i,body:c}=nc(r);return`Group re\
@@ -1433,13 +1433,13 @@ e),"same"),fc=a(t=>[t.event.replace("failed","expired"),t.reference,t.actor],"na
 let r=e?.reverses_actor??n,o=t.verb==="Reverse"?Ur(t,r):n;return e?.force===t.force&&r===o}a(Ef,"add\
 edFieldsMatch");function Of(t,e){let{verb:n,target:r=t.header.reference,postings:o}=t,s=Ur(t,e?.actor);
 if(!e||!dc(fc(e),[ac[n],r,s]))return!1;if(n!=="pending")return!0;let i=e.postings.every(f=>f.delta===
-f.amount),c=["account","side","currency"],u=o.filter(gs),d=a(f=>f.filter(l=>!u.some(p=>c.every(g=>l[g]===
-p[g]))),"stated");return i&&Tn(d(e.postings),d(o),...c)&&Mr(e.postings)}a(Of,"changeMatches");async function*hc(t,e,n,r,o,s){let i=Number(n),c=`follow=1&payload=1${r?"&journal=all":""}${o?"&pend\
+f.amount),c=["account","side","currency"],u=o.filter(ms),d=a(f=>f.filter(l=>!u.some(p=>c.every(m=>l[m]===
+p[m]))),"stated");return i&&Tn(d(e.postings),d(o),...c)&&Mr(e.postings)}a(Of,"changeMatches");async function*hc(t,e,n,r,o,s){let i=Number(n),c=`follow=1&payload=1${r?"&journal=all":""}${o?"&pend\
 ing=all":""}`;s&&(c+="&balances=1");for(let u=i===1?e:void 0;;){let d=1e3;try{let{url:f,response:l}=await t.
-open(`/v1/entries?from=${i}&${c}`);for await(let p of Rf(l,t,f)){let g=Ss(i,()=>Af(JSON.parse(p),i,u)),
-y=Ss(i,()=>Tf(g));try{Ss(i,()=>{kf(o?cc(g):g,r,y);let m=o?uc(g,y):!g.pending_changes;h(m,`the conten\
-t of entry ${i} was altered`)})}catch(m){throw await si(t,i),m}s&&(g.balances??=[]),[u,i]=[g.hash,i+
-1],yield g}}catch(f){if(!Ee(f))throw f;d=Math.min(Math.max(Pt(f),d),Co)}await t.limit.pause(d)}}a(hc,
+open(`/v1/entries?from=${i}&${c}`);for await(let p of Rf(l,t,f)){let m=Ss(i,()=>Af(JSON.parse(p),i,u)),
+y=Ss(i,()=>Tf(m));try{Ss(i,()=>{kf(o?cc(m):m,r,y);let g=o?uc(m,y):!m.pending_changes;h(g,`the conten\
+t of entry ${i} was altered`)})}catch(g){throw await si(t,i),g}s&&(m.balances??=[]),[u,i]=[m.hash,i+
+1],yield m}}catch(f){if(!Ee(f))throw f;d=Math.min(Math.max(Nt(f),d),Co)}await t.limit.pause(d)}}a(hc,
 "followLog");function Ss(t,e){try{return e()}catch(n){throw n instanceof Y?n:new Y(`entry ${t} is ma\
 lformed: ${n}`)}}a(Ss,"refuseMalformed");function Af(t,e,n=t.prev_hash){h(t.index===e,`entry ${e} wa\
 s left out`);let r=(t.prev_hash??(e===1&&n))===n;h(r,`entry ${e} does not follow the one before it`),
@@ -1453,28 +1453,28 @@ e);return}let[r,o]=[S(n,de),t.command];h(o.key===r.key&&BigInt(o.request)===r.re
 language===3?Cr(r.text):[void 0,r.text];if(("caller"in o||o.status==="applied")&&(h(o.caller===s,e),
 r.text=i),(o.text??"")!==r.text){let c=r.language===3&&Sa(r.text);h(c||"caller"in o,e),o.text=(c?$a:
 Ra)(r.text)}return r}a(Tf,"checkContent");function kf(t,e,n){let r=`the content of entry ${t.index} \
-was altered`,o=t.time.slice(0,10);if(t.type==="noop"||t.type==="term-start")return h(Na(t,o),r);if(!n)
+was altered`,o=t.time.slice(0,10);if(t.type==="noop"||t.type==="term-start")return h(Pa(t,o),r);if(!n)
 return h(!t.journal&&!t.pending,r);let s=t.command;if(t.pending){let c=n.language===3&&s.status==="a\
 pplied";h(c&&Ba(n.text,t.pending,s.client),r)}if(!t.journal)return;let i=n.language===3?_a(n.text,t.
-journal,o,s.client):e&&Pa(t.journal,o);h(i&&s.status==="applied",r)}a(kf,"checkMovements");async function*Rf(t,e,n){
+journal,o,s.client):e&&Na(t.journal,o);h(i&&s.status==="applied",r)}a(kf,"checkMovements");async function*Rf(t,e,n){
 let[r,o]=[t.body.getReader(),new TextDecoder];try{for(let s="";;){let{done:i,value:c}=await e.failover.
 readFeed(n,r.read());if(i)return;let u=(s+o.decode(c,{stream:!0})).split(`
 `);s=u.pop(),yield*u.filter(Boolean)}}finally{await r.cancel()}}a(Rf,"lines");var lc=1e3,$s="SELECT kind FROM accounts WHERE name = ? LIMIT 1",pc={sql:a(t=>`SELECT log_index, op,\
  side, amount, currency, balance_after, actor, reference, date, memo, committed_at FROM postings WHE\
 RE account = ? AND log_index >= ? ${t}`,"sql"),key:["log_index","op"],fields:"index _ side amount cu\
-rrency balance_after client reference date memo committed_at"},gc={sql:a(t=>`SELECT log_index, refer\
+rrency balance_after client reference date memo committed_at"},mc={sql:a(t=>`SELECT log_index, refer\
 ence, side, p.currency, sum(p.amount), p.actor, holder, expires_at FROM pending_postings p JOIN pend\
 ing_entries USING (reference, log_index) WHERE account = ? AND p.state = 'pending' AND log_index >= \
 ? ${t} GROUP BY 1, 2, 3, 4, 6, 7, 8`,"sql"),key:["log_index","reference","side","p.currency"],fields:"\
 index reference side currency amount client holder expires_at"};async function _s(t,e,n){let r=await t.
 run({sql:$s,at:n},[e]);if(r.rows.length)return r;throw Zt(404,"E-NOACCT",`there is no account ${JSON.
-stringify(e)}`)}a(_s,"requireAccount");async function mc(t,e,n){let{rows:r}=await t.run({sql:"SELECT\
+stringify(e)}`)}a(_s,"requireAccount");async function gc(t,e,n){let{rows:r}=await t.run({sql:"SELECT\
  1 FROM currencies WHERE name = ?",at:n},[e]);if(!r.length)throw Zt(404,"E-CURRENCY",`there is no cu\
-rrency ${JSON.stringify(e)}`)}a(mc,"requireCurrency");async function*Bs(t,{sql:e,key:n,fields:r},o,s){
+rrency ${JSON.stringify(e)}`)}a(gc,"requireCurrency");async function*Bs(t,{sql:e,key:n,fields:r},o,s){
 Ue(o,"account");let i=(await _s(t,o,s.at)).head.index,c=r.split(" ");for(let u=[];;){let d=u.length?
 `AND (${n}) > (${n.map(()=>"?")})`:"",f={sql:`${e(d)} ORDER BY ${n} LIMIT ${lc}`,at:i},{rows:l}=await t.
-run(f,[o,u[0]??s.start??1,...u]);for(let p of l){let g=Object.fromEntries(c.map((y,m)=>[y,p[m]]));delete g.
-_,yield{...g,side:g.side==="D"?"debit":"credit"}}if(l.length<lc)return;u=l.at(-1).slice(0,n.length)}}
+run(f,[o,u[0]??s.start??1,...u]);for(let p of l){let m=Object.fromEntries(c.map((y,g)=>[y,p[g]]));delete m.
+_,yield{...m,side:m.side==="D"?"debit":"credit"}}if(l.length<lc)return;u=l.at(-1).slice(0,n.length)}}
 a(Bs,"accountRows");function Sf(t){return t===null?{type:"null"}:typeof t=="object"?t:typeof t!="number"?{type:typeof t==
 "boolean"?"boolean":"text",value:String(t)}:{type:Number.isInteger(t)&&Math.abs(t)<2**63?"integer":"\
 amount",value:`${t}`}}a(Sf,"typed");function yc(t){let[,e,n="",r="1"]=/^([+-]?\d+)(?:\.(\d+))?(?:%([1-9]\d*))?$/.
@@ -1487,25 +1487,25 @@ if(bs.test(n.sql))throw new RangeError("pass settings as dialect and timezone, a
 ent");let{headers:o,text:s}=await t.send("/v1/query/receipt",n),i=o.get("Juno-Warning");i&&console.warn(
 `juno: ${i}`);let c=vt(s,e),u=a(x=>x.replace(/^[ \t\r\n]+/,""),"trimmed");h(u(c.sql)===u(n.sql),"the\
  receipt is of another statement");let{dialect:d="juno",timezone:f="",scope:l,...p}=c.settings;h(r||
-!l,"the receipt is limited to some accounts; pass limited: true to accept that");let g=d===(n.dialect||
-"juno")&&f===(n.timezone??"");h(g&&!Object.keys(p).length,"the receipt has other settings"),h(!n.at||
+!l,"the receipt is limited to some accounts; pass limited: true to accept that");let m=d===(n.dialect||
+"juno")&&f===(n.timezone??"");h(m&&!Object.keys(p).length,"the receipt has other settings"),h(!n.at||
 c.at===BigInt(n.at),`the receipt was asked at entry ${c.at}`);let y=JSON.parse(JSON.stringify(n.args)).
-map(Sf),m=y.length===c.args.length&&c.args.every((x,T)=>x.name===void 0&&$f(y[T],x));return h(m,"the\
+map(Sf),g=y.length===c.args.length&&c.args.every((x,T)=>x.name===void 0&&$f(y[T],x));return h(g,"the\
  receipt has other arguments"),s}a(to,"fetchQueryReceipt");var _f=4096n,Bf="SELECT subject FROM keys WHERE key_id = ?1 AND subject = ?2 AND EXISTS (SELECT 1 FR\
 OM commands WHERE client = ?2 AND request_id = ?3) AND NOT EXISTS (SELECT 1 FROM commands WHERE clie\
 nt = ?2 AND request_id = ?4)";async function wc(t,e,n){try{let r=S(n,de),o=await t.ask(`/v1/keys/${r.
 key}`),s=BigInt(o.highest_request);if(s<=r.request+_f)return!1;let i=[s,r.request].map(d=>({type:"in\
 teger",value:`${d}`})),c=[r.key,o.client,...i],u=await to(t,e,{sql:Bf,args:c},!1);return vt(u,e).rows.
-length>0}catch{return!1}}a(wc,"isPassed");var Ps=2,Ns=1,Pf=524288,Is=1025,xc=1n<<22n,bc=a(t=>t+xc+$n()%xc,"farAhead");function vc(t,e){let n=j(
-"juno1/client-batch",P(t.join(`
+length>0}catch{return!1}}a(wc,"isPassed");var Ns=2,Ps=1,Nf=524288,Is=1025,xc=1n<<22n,bc=a(t=>t+xc+$n()%xc,"farAhead");function vc(t,e){let n=j(
+"juno1/client-batch",N(t.join(`
 `))).slice(0,32);return[Ro(`Group key ${W(e)} digest "${n}"`,t[0]),...t.slice(1)]}a(vc,"keyedTexts");
-function Nf(t){let e=t.map(n=>j("\0",n));for(;e.length>1;){let n=[];for(let r=0;r<e.length;r+=2)n.push(
-r+1<e.length?j("",e[r],e[r+1]):e[r]);e=n}return e[0]}a(Nf,"rootOf");function If(t){let e=new Uint8Array(
-t.reduce((r,o)=>r+o.length,0)),n=0;for(let r of t)e.set(r,n),n+=r.length;return e}a(If,"joinAll");function Cs(t,e,n,r,o=Ps){
-let s=_(t.id),i=R(K(257,2),s),c=z(Yr()),u=r.map((p,g)=>R(i,z(n+BigInt(g)),c,K(Re(p),1),ae(P(p)))),d=R(
-z(n),z(u.length)),f=R(K(o,1),s,d,_(Nf(u))),l=new Uint8Array(o===Ns?1:0);return If([l,f,yt(t,mt,e,f),
+function Pf(t){let e=t.map(n=>j("\0",n));for(;e.length>1;){let n=[];for(let r=0;r<e.length;r+=2)n.push(
+r+1<e.length?j("",e[r],e[r+1]):e[r]);e=n}return e[0]}a(Pf,"rootOf");function If(t){let e=new Uint8Array(
+t.reduce((r,o)=>r+o.length,0)),n=0;for(let r of t)e.set(r,n),n+=r.length;return e}a(If,"joinAll");function Cs(t,e,n,r,o=Ns){
+let s=_(t.id),i=R(K(257,2),s),c=z(Yr()),u=r.map((p,m)=>R(i,z(n+BigInt(m)),c,K(Re(p),1),ae(N(p)))),d=R(
+z(n),z(u.length)),f=R(K(o,1),s,d,_(Pf(u))),l=new Uint8Array(o===Ps?1:0);return If([l,f,yt(t,gt,e,f),
 ...u.map(ae)])}a(Cs,"signBatch");function Ec(t,e){let n=[],r=0;for(let o of t.slice(0,Math.min(e,Is-
-1))){if(r>Pf||r&&/\b(Do|run)\s*"[^A-Za-z]/.test(o))break;n.push(o),r+=P(o).length}return n}a(Ec,"fir\
+1))){if(r>Nf||r&&/\b(Do|run)\s*"[^A-Za-z]/.test(o))break;n.push(o),r+=N(o).length}return n}a(Ec,"fir\
 stTexts");function Oc(t,e){let n=new Qe(t[0]?t:t.subarray(1));return rt(n),Array.from({length:e},()=>n.
 sized(524288))}a(Oc,"firstCommands");var Ac=a(t=>Oc(t,1)[0],"firstCommand");async function Tc(t,e){return{
 ...await Rc(t,"/v1/batches",e),command:It(Ac(e))}}a(Tc,"submitBatchOnce");async function kc(t,e,n){let r="\
@@ -1540,8 +1540,8 @@ super();this.gateway=n;this.key=r;this.hash=o;this.genesis=s}gateway;key;hash;ge
 "Ledger")}numbers={next:1n};rules=new Set;outcomes=[];turns=new no;cosigners=[];static async open(n,r={}){
 if(se(r,["key","token","ledger","timeout","raiseOnRefusal"]),$e(r,"ledger","to let the gateway choos\
 e the ledger"),(r.raiseOnRefusal??!0)!==!0)throw new RangeError("a refused write always throws: catc\
-h Declined, or use applyEach");let o=new Nt(new Bt(n),r.token,new ze(r.timeout)),s=o.withLimit(o.limit.
-started()),{genesis:i}=await s.get("/v1/genesis"),c=S(rn(i),Pe),u=c.ledger,d=new t(o,r.key,u,c);if(h(
+h Declined, or use applyEach");let o=new Pt(new Bt(n),r.token,new ze(r.timeout)),s=o.withLimit(o.limit.
+started()),{genesis:i}=await s.get("/v1/genesis"),c=S(rn(i),Ne),u=c.ledger,d=new t(o,r.key,u,c);if(h(
 (r.ledger??u)===u,`${d.url} serves ledger ${u}`),!r.key)return d;let f=await s.get(`/v1/keys/${r.key.
 id}`);return d.numbers.next=BigInt(f.next_request),d}get url(){return this.gateway.addresses.current}withOptions(n){
 if(se(n,["timeout","signal","cosigners","balances","read"]),![void 0,"quorum","local"].includes(n.read))
@@ -1558,10 +1558,10 @@ n),...o){let[s]=o,{key:i,cosigners:c}=this;if(!i)throw new Error("a command has 
 he ledger with a key");if(o.length&&$e({expires:s},"expires","for a command without expiry"),s&&!St(
 n))throw new RangeError('a command that expires needs a reference: write Post ref "NAME" \u2026, or Group\
  ref "NAME" { \u2026 }');let u=R(z(this.numbers.next++),z(s||Yr())),d=c.map(({id:y})=>_(y)),f=R(K(d.
-length?258:256,2),_(i.id),u),l=d.length?[z(0),z(d.length),...d]:[],p=R(f,K(r,1),ae(P(n)),...l),g=c.map(
-y=>yt(y,ee,this.hash,p));return R(p,yt(i,ee,this.hash,R(p,...g)),...g)}async submit(n,r){return Et(this.
+length?258:256,2),_(i.id),u),l=d.length?[z(0),z(d.length),...d]:[],p=R(f,K(r,1),ae(N(n)),...l),m=c.map(
+y=>yt(y,ee,this.hash,p));return R(p,yt(i,ee,this.hash,R(p,...m)),...m)}async submit(n,r){return Et(this.
 sendPayload(n,r))}async sendPayload(n,r){if(Rs(n))return this.started().submitDeal(n,r);let{gateway:o}=this.
-started(),s=a(d=>new Ge(n,d),"unknown"),i=a(()=>Za(o,this.hash,n),"taken"),c=n[0]===Ps?Tc:za,u=a(()=>c(
+started(),s=a(d=>new Ge(n,d),"unknown"),i=a(()=>Za(o,this.hash,n),"taken"),c=n[0]===Ns?Tc:za,u=a(()=>c(
 o,n,i),"attempt");try{return this.remember(await Jr(u,o.limit,s,r))}catch(d){throw!(d instanceof Se)||
 !await wc(o,this.hash,n)?d:new Ce("409: the request number can never be used")}}remember(n){return this.
 outcomes.push({...n})>Gf&&this.outcomes.shift(),n}async send(n,r){ks(n);let o=this.started(),s=o.requireRules(
@@ -1580,7 +1580,7 @@ n,!1)));return await r.dealer.warnAfterWithdrawal(n),o}async cancelDeal(n){let r
 r.sendText(await r.dealer.withdrawal(n,!0)))}submitDeal(n,r){let o=a(async()=>this.sendPayload(await this.
 dealer.numbered(n,this.numbers.next++),r).catch(s=>{throw s instanceof q&&s.status===409?new Ce(s.message):
 s}),"attempt");return this.turns.take(!1,this.gateway.limit,()=>this.renumbering("",o))}sendFirst(n,r){
-let{gateway:o,numbers:s}=this,i=a(()=>{let c=Cs(n,this.hash,s.next,r,Ns);return s.next+=BigInt(r.length),
+let{gateway:o,numbers:s}=this,i=a(()=>{let c=Cs(n,this.hash,s.next,r,Ps);return s.next+=BigInt(r.length),
 Jr(a(()=>kc(o,c,r.length),"once"),o.limit,d=>new Ge(new Uint8Array,d))},"attempt");return this.turns.
 take(!1,o.limit,()=>this.renumbering(r[0],i))}async sendEach(n,r){let o=this.cosigners.length?void 0:
 this.key,s=n.length;for(;o&&r.length<n.length;){let i=await this.sendFirst(o,Ec(n.slice(r.length),s));
@@ -1600,13 +1600,13 @@ sendAll(en(n),r,o))}async sendAll(n,r,o){dt(r,[]);let s=Jt(r,n);if(!n.length)thr
 sr(n))return Ti(await this.sendWrite(tn(n),s),n.length);if(this.cosigners.length)throw new RangeError(
 "a cosigned batch is one Group: at most 65,000 bytes, no groups");let i=n.map(c=>c.text);return this.
 sendBatch(this.key,i,s)}async applyEach(n,r={}){dt(r,[]);let[o,s]=[en(n),this.started()],i=Jt(r,o)??
-Zr();if(o.length>Po)throw new RangeError(`applyEach takes at most ${Po} commands`);if(await s.requireRules(
-o),o.length&&!this.key){let u={method:"POST",path:"/v1/batches/each",body:No(o)};return(await s.haveSigned(
+Zr();if(o.length>No)throw new RangeError(`applyEach takes at most ${No} commands`);if(await s.requireRules(
+o),o.length&&!this.key){let u={method:"POST",path:"/v1/batches/each",body:Po(o)};return(await s.haveSigned(
 u,i)).outcomes}let c=[];try{if(o.length){let d=await s.sendText(Zn("(now)",i));if(d.code==="E-IDEMPO\
 TENCY")return o.map(()=>d)}let u=o.map(({text:d},f)=>Zn(d,`${i} ${f}`));await s.sendEach(u,c)}catch(u){
 throw!c.length&&!(u instanceof Ge)?u:new Ge(new Uint8Array,u,i)}return c}async balance(n,r,o={}){se(
 o,["at"]),Ue(n,"account");let{gateway:s}=this.started(),i=await s.get("/v1/balances",{account:n,...o}),
-c=i.balances.find(f=>f.currency===r);if(c)return c;let u=(await _s(s,n,i.index)).rows[0][0];return await mc(
+c=i.balances.find(f=>f.currency===r);if(c)return c;let u=(await _s(s,n,i.index)).rows[0][0];return await gc(
 s,r,i.index),{account:n,kind:u,currency:r,balance:"0",book_balance:"0",...{pending_debits:"0",pending_credits:"\
 0",available:"0",version:0}}}async balances(...n){if(!n.length)return this.allBalances();let[r,o={}]=n;
 if(typeof r!="string")throw new TypeError(`account is ${r}: set it, or call allBalances for all acco\
@@ -1616,7 +1616,7 @@ s=r.date===void 0?void 0:Qt(r.date),i=[];for(let c=r.at,u;;){let d=await o.get("
 date:s,at:c,after:u});if(i.push(...d.balances),d.next===null)break;[c,u]=[d.index,d.next]}return n&&
 !i.length&&!(await o.run($s,[n])).rows.length&&console.warn(`juno: there is no account ${JSON.stringify(
 n)}`),i}postings(n,r={}){return se(r,["start","at"]),Bs(this.gateway,pc,n,r)}openHolds(n,r={}){return se(
-r,["at"]),Bs(this.gateway,gc,n,r)}async lookup(n,r={}){let o=$c(n,r);try{let{entries:s}=await this.gateway.
+r,["at"]),Bs(this.gateway,mc,n,r)}async lookup(n,r={}){let o=$c(n,r);try{let{entries:s}=await this.gateway.
 get("/v1/journal",o);return s.map(Aa)}catch(s){if(!(s instanceof q)||s.status!==409)throw s;let i=`4\
 09: ${JSON.stringify(n)} is a pending entry: see lookupPending`;throw Object.assign(new Yt(i),{details:s.
 details})}}async lookupPending(n,r={}){let[o,s]=[$c(n,r),this.started()];await s.requireRules([{needs:"\
