@@ -26,6 +26,7 @@ const clockClient = "scratch-clock"
 // Ledger is an open ledger whose clients have the type C. It is safe for concurrent use.
 type Ledger[C api.Methods] interface {
 	running
+	// Client returns the client with a name, whose key is in the directory.
 	Client(name string) (C, error)
 }
 
