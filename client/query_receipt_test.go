@@ -79,9 +79,10 @@ func testQueryReceipts(t *testing.T) {
 
 	for want, q := range map[string]juno.Query{
 		"differs from node to node": {Text: "SELECT * FROM nodes"},
-		"uncommitted writes":        query.Attach(juno.Query{Text: "SELECT 1"}, "bank", "x"),
-		"more than 4 rows":          {Text: "SELECT amount FROM transfers", RowsMax: 4},
-		"unknown dialect":           {Text: "SELECT 1", Dialect: "oracle"},
+		"uncommitted writes": query.Writes{Client: "bank", Command: "x"}.Attach(
+			juno.Query{Text: "SELECT 1"}),
+		"more than 4 rows": {Text: "SELECT amount FROM transfers", RowsMax: 4},
+		"unknown dialect":  {Text: "SELECT 1", Dialect: "oracle"},
 	} {
 		_, err := c.QueryReceipt(ctx, q)
 		if !errors.As(err, new(*juno.QueryError)) || !strings.Contains(fmt.Sprint(err), want) {

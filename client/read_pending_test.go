@@ -49,7 +49,8 @@ func testQuorumReadsPendingWrites(t *testing.T) {
 	q.At = plain.Head().Index
 	w.pay(ctx, bank, 3, juno.Single) // after the snapshot
 	const group = `Group { Post debit "000" 5 XXX, credit "001" 5 XXX }`
-	row, rows := read(query.Attach(q, "bank", pad(group, juno.CommandTextBytesMax)))
+	writes := query.Writes{Client: "bank", Command: pad(group, juno.CommandTextBytesMax)}
+	row, rows := read(writes.Attach(q))
 	if row[0].Text != "6" || row[1].Kind != juno.Null || rows.Head() != plain.Head() ||
 		len(rows.Proof().Nodes) < 2 {
 		t.Errorf("%v at %v, signed by %v", row, rows.Head(), rows.Proof().Nodes)
@@ -57,8 +58,8 @@ func testQuorumReadsPendingWrites(t *testing.T) {
 	if got := w.balance(ctx, bank, "001"); got != "4" {
 		t.Errorf("outside the transaction the balance is %s", got)
 	}
-	_, err := bank.Query(ctx, query.Attach(q, "bank", strings.Replace(group, "5 XXX", "6 XXX", 1)),
-		client.Quorum)
+	writes.Command = strings.Replace(group, "5 XXX", "6 XXX", 1)
+	_, err := bank.Query(ctx, writes.Attach(q), client.Quorum)
 	if code, _, _ := query.Refused(err); code != juno.CodeBalance {
 		t.Errorf("refused writes: %v", err)
 	}

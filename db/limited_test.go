@@ -13,7 +13,6 @@ import (
 	"juno"
 	"juno/db/sql"
 	"juno/internal/access/scope"
-	sqlquery "juno/internal/query"
 	"juno/internal/test/reference"
 	"juno/internal/test/testenv"
 )
@@ -223,7 +222,7 @@ func TestLimitedReadersCannotTellWhatIsOutside(t *testing.T) {
 		differ := 0
 		for _, text := range probes(t, a, b) {
 			plain := juno.Query{Text: text}
-			for i, q := range []juno.Query{plain, plain, sqlquery.Attach(plain, "bob", bobPays)} {
+			for i, q := range []juno.Query{plain, plain, attach(plain, "bob", bobPays)} {
 				x, errA := a.ask(a.reader(t, i == 1), q)
 				y, errB := b.ask(b.reader(t, i == 1), q)
 				if x, y = fmt.Sprint(x, errA), fmt.Sprint(y, errB); x != y ||

@@ -155,7 +155,7 @@ func TestJoinWithEvidenceWarns(t *testing.T) {
 		"journal USING (log_index, entry)": 0,
 	} {
 		q := juno.Query{Text: "SELECT 1 FROM transfers JOIN " + table}
-		rows, err := e.Query(t.Context(), sqlquery.Attach(q, "alice", `Open "new"`))
+		rows, err := e.Query(t.Context(), attach(q, "alice", `Open "new"`))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -368,7 +368,7 @@ func TestPendingWritesOfABusyAccount(t *testing.T) {
 	for _, text := range queries[1:] { // the real entry 501 must not show through other writes
 		q := juno.Query{Text: text, At: 500}
 		want, _ := answerOf(t, r.engine, q)
-		if got, _ := answerOf(t, r.engine, sqlquery.Attach(q, "alice", `Open "x"`)); got != want {
+		if got, _ := answerOf(t, r.engine, attach(q, "alice", `Open "x"`)); got != want {
 			t.Errorf("%s beside other writes\n got %s\nwant %s", text, got, want)
 		}
 	}
@@ -418,7 +418,7 @@ func TestPendingWritesAreNoEvidence(t *testing.T) {
 	w, e := exampleBooks(t)
 	const pay = `Group { Post ref "new" debit "assets:bank" 1 USD, credit "tax" 1 USD }`
 	ask := func(text string) string {
-		answer, _ := answerOf(t, e, sqlquery.Attach(juno.Query{Text: text}, "alice", pay))
+		answer, _ := answerOf(t, e, attach(juno.Query{Text: text}, "alice", pay))
 		return answer
 	}
 	same := []string{
@@ -449,7 +449,7 @@ func TestPendingWritesAreNoEvidence(t *testing.T) {
 	}
 	checkQueries(t, e, []queryCase{{"SELECT balance('tax')", "12"}})
 	later := juno.Query{Text: same[5], At: 7} // the time of the last entry
-	if got, _ := answerOf(t, e, sqlquery.Attach(later, "alice", pay)); !strings.Contains(got,
+	if got, _ := answerOf(t, e, attach(later, "alice", pay)); !strings.Contains(got,
 		"after the transaction's snapshot, entry 7") {
 		t.Errorf("a time after the snapshot: %s", got)
 	}
@@ -459,12 +459,12 @@ func TestPendingWritesFail(t *testing.T) {
 	_, e := exampleBooks(t)
 	const pay = `Group { Post debit "a" 1 USD, credit "b" 1 USD }`
 	q := juno.Query{Text: "SELECT 1"}
-	_, err := e.Query(t.Context(), sqlquery.Attach(q, "bob", pay))
+	_, err := e.Query(t.Context(), attach(q, "bob", pay))
 	if code, message, _ := sqlquery.Refused(err); code != juno.CodeAuth ||
 		!strings.Contains(message, "bob may not debit") {
 		t.Errorf("another's account: %v", err)
 	}
-	_, err = e.Query(t.Context(), sqlquery.Attach(q, "nobody", pay))
+	_, err = e.Query(t.Context(), attach(q, "nobody", pay))
 	if err == nil || !strings.Contains(err.Error(), `no client "nobody"`) {
 		t.Errorf("an unknown client: %v", err)
 	}
@@ -504,4 +504,9 @@ func TestPendingWritesAreBounded(t *testing.T) {
 		context.Canceled) {
 		t.Errorf("after cancellation: %v", err)
 	}
+}
+
+// attach returns a copy of q that also sees the effects of a client's uncommitted command.
+func attach(q juno.Query, client, command string) juno.Query {
+	return sqlquery.Writes{Client: client, Command: command}.Attach(q)
 }

@@ -92,8 +92,8 @@ func (e comparedEngines) check(ctx context.Context, t *testing.T, text, writes s
 	fast := juno.Query{Text: text}
 	plain := sqlquery.Request{Query: fast, FromLog: true}.Encode()
 	if writes != "" {
-		fast = sqlquery.Attach(fast, "alice", writes)
-		plain = sqlquery.Attach(plain, "alice", writes)
+		fast = attach(fast, "alice", writes)
+		plain = attach(plain, "alice", writes)
 	}
 	got, _ := outcome(ctx, e.fast, fast)
 	want, err := outcome(ctx, e.plain, plain)

@@ -279,7 +279,7 @@ func TestPagesShareTheNewestEntries(t *testing.T) {
 	}
 	// Three different entries have the next index: those of two transactions, and a committed one.
 	for _, i := range []int{200, 204} {
-		q := sqlquery.Attach(juno.Query{Text: bankPage}, "alice", shopOrder(i))
+		q := attach(juno.Query{Text: bankPage}, "alice", shopOrder(i))
 		if got, n := s.check(t.Context(), q); !strings.Contains(got, fmt.Sprint("r", i)) ||
 			n.entries != 0 {
 			t.Errorf("a transaction reads %d committed entries, and gets %s", n.entries, got)
@@ -507,8 +507,8 @@ func TestTagsOfPaymentsUseTheIndexAndTheBlocks(t *testing.T) {
 			q := juno.Query{Text: from + " WHERE " + condition}
 			s.check(t.Context(), q)
 			s.check(scope.With(t.Context(), sales), q)
-			s.check(t.Context(), sqlquery.Attach(q, "alice", `Tag "r9" "order" "500"`))
-			s.check(t.Context(), sqlquery.Attach(q, "alice", shopOrder(500)))
+			s.check(t.Context(), attach(q, "alice", `Tag "r9" "order" "500"`))
+			s.check(t.Context(), attach(q, "alice", shopOrder(500)))
 		}
 	}
 }
@@ -592,7 +592,7 @@ func TestTrialsSeeChangesOfCachedElements(t *testing.T) {
 	var outcomes []string
 	try := func(at juno.Index) string {
 		got, _ := s.check(t.Context(),
-			sqlquery.Attach(juno.Query{Text: "SELECT 1", At: at}, "alice", pay))
+			attach(juno.Query{Text: "SELECT 1", At: at}, "alice", pay))
 		return got
 	}
 	for _, change := range []string{

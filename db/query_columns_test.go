@@ -86,7 +86,7 @@ func TestQueriesOverBlocks(t *testing.T) {
 	const pay = `Post debit "plain" 70000 USD, credit "income" 70000 USD`
 	q := juno.Query{Text: "SELECT (SELECT count(*) FROM postings WHERE amount = 70000), side " +
 		"FROM postings WHERE currency = 'USD' ORDER BY -amount, 2 LIMIT 2"}
-	if got, _ := answerOf(t, engines[0], sqlquery.Attach(q, "alice", pay)); got != "2|C|\n2|D|\n" {
+	if got, _ := answerOf(t, engines[0], attach(q, "alice", pay)); got != "2|C|\n2|D|\n" {
 		t.Errorf("with uncommitted writes: %q", got)
 	}
 }

@@ -144,6 +144,6 @@ func TestNoReaderParsesTheLog(t *testing.T) {
 		}
 		q := juno.Query{Text: text}
 		check("limited", scope.With(t.Context(), assets), q)
-		check("transaction", t.Context(), sqlquery.Attach(q, "alice", ownWrites))
+		check("transaction", t.Context(), attach(q, "alice", ownWrites))
 	}
 }

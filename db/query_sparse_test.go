@@ -9,7 +9,6 @@ import (
 	"juno/db/internal/books"
 	"juno/db/sql"
 	"juno/internal/access/scope"
-	sqlquery "juno/internal/query"
 	"juno/internal/test/testenv"
 )
 
@@ -24,7 +23,7 @@ func (s *shop) askEveryone(text string, commands ...string) {
 	s.check(ctx, q)
 	s.check(scope.With(ctx, bank), q)
 	for _, command := range commands {
-		s.check(ctx, sqlquery.Attach(q, "alice", command))
+		s.check(ctx, attach(q, "alice", command))
 	}
 }
 

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"juno"
-	sqlquery "juno/internal/query"
 )
 
 // TestTextsThatReleasedClientsParse: released gateways and libraries decide by these texts whether
@@ -25,7 +24,7 @@ func TestTextsThatReleasedClientsParse(t *testing.T) {
 			refused + "E-REFERENCE: statement 2 of the group: ",
 		},
 	} {
-		got, _ := answerOf(t, e, sqlquery.Attach(juno.Query{Text: c.text}, "alice", c.writes))
+		got, _ := answerOf(t, e, attach(juno.Query{Text: c.text}, "alice", c.writes))
 		if !strings.HasPrefix(got, "error: "+c.want) {
 			t.Errorf("got %q, want %q", got, c.want)
 		}

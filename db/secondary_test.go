@@ -133,7 +133,7 @@ func checkIndexedQueries(t *testing.T, l *Ledger, r *rand.Rand) {
 					"$g", "(SELECT 4 + 97 * value AS n FROM generate_series(0, 7))",
 				).Replace(pattern)}}.Encode()
 				if c.writes != "" {
-					q = sqlquery.Attach(q, "alice", c.writes)
+					q = attach(q, "alice", c.writes)
 				}
 				return rowsOfQuery(c.ctx, t, e, q)
 			}

@@ -312,7 +312,7 @@ func checkHistoryQueries(t *testing.T, l *Ledger) {
 				text := strings.ReplaceAll(pattern, "$t", c.moment)
 				q := sqlquery.Request{FromLog: fromLog, Query: juno.Query{Text: text}}.Encode()
 				if c.writes != "" {
-					q = sqlquery.Attach(q, "alice", c.writes)
+					q = attach(q, "alice", c.writes)
 				}
 				return strings.Split(rowsOfQuery(c.ctx, t, e, q), "\n")
 			}

@@ -164,9 +164,6 @@ func (s *session) showNotes(rows juno.Rows) {
 	}
 }
 
-// LacksText returns the note for a result that lacks the rows of the entries up to last.
-func LacksText(last juno.Index) string { return query.LacksNote(last).String() }
-
 // separate puts an empty line between two answers of a script, for people.
 func (s *session) separate(out *output) {
 	if s.answers++; s.answers > 1 && !s.interactive && s.format.forPeople() {

@@ -1,6 +1,7 @@
 package consensus
 
 import (
+	"fmt"
 	"runtime"
 	"slices"
 	"testing"
@@ -34,18 +35,34 @@ func realKey(id int) juno.PrivateKey {
 	return juno.NewPrivateKey([juno.SeedBytes]byte{byte(id), 7})
 }
 
+// ringVerifier is a Verifier for the nodes of one membership.
+type ringVerifier struct{ ring *juno.Keyring }
+
+func (v ringVerifier) Verify(all []Statement) error {
+	for _, s := range all {
+		opened, err := v.ring.Open(s.Envelope, 0)
+		if err != nil {
+			return err
+		}
+		if signer := opened.Signer().Subject; signer != s.Node.String() {
+			return fmt.Errorf("statement of %s is signed by %s", s.Node, signer)
+		}
+	}
+	return nil
+}
+
 // realKeys knows the real keys of four nodes.
-func realKeys(t *testing.T) *Keys {
+func realKeys(t *testing.T) Verifier {
 	t.Helper()
 	config := testConfig(4)
 	for i := range config.Voters {
 		config.Voters[i].Public = realKey(i + 1).Public()
 	}
-	keys, err := NewKeys(testCluster, config)
+	ring, err := config.Keyring(testCluster)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return keys
+	return ringVerifier{ring}
 }
 
 // signedMessages are messages of node 2 that it signs itself, one of each kind.

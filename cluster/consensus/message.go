@@ -148,8 +148,7 @@ type Statement struct {
 	Envelope juno.Envelope
 }
 
-// Verifier verifies signatures with the keys of the epochs. The host supplies it. Keys is an
-// implementation.
+// Verifier verifies signatures with the keys of the epochs. The host supplies it.
 type Verifier interface {
 	// Verify returns nil if every statement was signed by the node that it names. The error wraps
 	// ErrUnknownEpoch if the membership of a statement is not known.

@@ -186,8 +186,8 @@ func (k *keyBook) good(public juno.PublicKey, e *juno.Envelope, admin bool) bool
 	return k.checked[h]
 }
 
-// verifier holds the memberships that a node knows. It is a consensus.Verifier that behaves like
-// consensus.Keys, but also accepts fast signatures.
+// verifier holds the memberships that a node knows. It is a consensus.Verifier that accepts
+// both real and fast signatures.
 type verifier struct {
 	book    *keyBook
 	configs []*juno.EpochConfig // by epoch, from 0 on

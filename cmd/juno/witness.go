@@ -84,7 +84,7 @@ func setupWitnessInit(set *flag.FlagSet) cli.Action {
 		if _, err := rand.Read(seed[:]); err != nil {
 			return err
 		}
-		key, err := witness.CreateOfKind(vfs.OS{}, words[0], *name, kind, seed)
+		key, err := witness.Create(vfs.OS{}, words[0], *name, kind, seed)
 		if err != nil {
 			return err
 		}

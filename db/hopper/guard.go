@@ -86,9 +86,6 @@ func KeysGuard(n int, keys ...Key) (*Guard, error) {
 	return &Guard{Kind: GuardKeys, N: n, Keys: sorted}, nil
 }
 
-// RefGuard returns a reference to a named guard. It is satisfied when that guard is.
-func RefGuard(name string) *Guard { return &Guard{Kind: GuardRef, Name: name} }
-
 // nodes returns how many conditions a guard has, itself included.
 func (g *Guard) nodes() int {
 	n := 1

@@ -80,7 +80,7 @@ func TestEveryFunctionEnds(t *testing.T) {
 		}
 		return strings.Join(args, ", ")
 	}
-	for _, name := range Functions() {
+	for _, name := range functionNames() {
 		overloads := builtin.Named(name)
 		if overloads == nil { // coalesce and the like
 			overloads = builtin.Named("concat_ws")

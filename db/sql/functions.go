@@ -6,15 +6,6 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Functions returns the names of all functions, sorted.
-func Functions() []string {
-	var names []string
-	for _, f := range FunctionUsages() {
-		names = append(names, f.Name)
-	}
-	return names
-}
-
 // FunctionUsages returns the functions of the default dialect that have a usage and do not read
 // PostgreSQL's catalog, sorted by name. In a usage, the parts in square brackets may be left out,
 // and … stands for any number of further arguments.

@@ -15,7 +15,7 @@ func TestFunctionUsages(t *testing.T) {
 			t.Errorf("%s is described as %q: %q", f.Name, f.Usage, f.Doc)
 		}
 	}
-	names := Functions()
+	names := functionNames()
 	for _, s := range builtin.Signatures() {
 		if s.Name[0] >= 'a' && s.Name[0] <= 'z' && (s.Only == types.Juno || s.Native != "") &&
 			!slices.Contains(names, s.Name) {
@@ -25,4 +25,13 @@ func TestFunctionUsages(t *testing.T) {
 	if !slices.IsSorted(names) || !slices.Contains(names, "iif") {
 		t.Errorf("the functions are %v", names)
 	}
+}
+
+// functionNames returns the names of all functions, sorted.
+func functionNames() []string {
+	var names []string
+	for _, f := range FunctionUsages() {
+		names = append(names, f.Name)
+	}
+	return names
 }

@@ -1,7 +1,9 @@
 package sql
 
 import (
+	"encoding/json"
 	"flag"
+	"fmt"
 	"os"
 	"slices"
 	"strings"
@@ -19,11 +21,12 @@ func TestSchemaFile(t *testing.T) {
 	const path = "../../internal/sql/schema/ledger.txt"
 	var want strings.Builder
 	for _, table := range catalog() {
-		line, err := schema.Format(describeTable(table))
+		described := describeTable(table)
+		encoded, err := json.Marshal(described)
 		if err != nil {
 			t.Fatal(err)
 		}
-		want.WriteString(line)
+		fmt.Fprintf(&want, "%s %s\n", described.Name, encoded)
 	}
 	if *writeSchema {
 		if err := os.WriteFile(path, []byte(want.String()), 0o644); err != nil {

@@ -189,11 +189,11 @@ func TestClosedLedger(t *testing.T) {
 			t.Errorf("%s holds %s %s, want %s", row.account, got, row.currency, row.balance)
 		}
 	}
-	supply, err := Supply(l.view, "USD")
+	supply, err := supplyOf(l.view, "USD")
 	if got, want := supply.String(), "10"; err != nil || got != want {
 		t.Errorf("supply of USD %s, %v, want %s", got, err, want)
 	}
-	if supply, err = Supply(l.view, "GOLD"); err != nil || supply.Sign() != 0 {
+	if supply, err = supplyOf(l.view, "GOLD"); err != nil || supply.Sign() != 0 {
 		t.Errorf("supply of GOLD %s, %v, want 0", supply, err)
 	}
 }
@@ -418,4 +418,15 @@ func TestApplyStopsAtBadViews(t *testing.T) {
 			t.Errorf("element %q damaged: %v, want %v", key, err, juno.ErrMalformed)
 		}
 	}
+}
+
+// supplyOf returns how much of a currency is in circulation, which is the amount that the issuance
+// account owes.
+func supplyOf(view View, currency string) (juno.Amount, error) {
+	value, err := view.Get(AppendBalanceKey(nil, IssuanceAccount, currency))
+	if err != nil || value == nil {
+		return juno.Amount{}, err
+	}
+	b, err := ParseBalance(value)
+	return b.Amount.Neg(), err
 }

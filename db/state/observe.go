@@ -154,14 +154,3 @@ func (a *answer) balances(view View, of scope.Range) error {
 	}
 	return err
 }
-
-// Supply returns how much of a currency is in circulation, which is the amount that the issuance
-// account owes.
-func Supply(view View, currency string) (juno.Amount, error) {
-	value, err := view.Get(AppendBalanceKey(nil, IssuanceAccount, currency))
-	if err != nil || value == nil {
-		return juno.Amount{}, err
-	}
-	b, err := ParseBalance(value)
-	return b.Amount.Neg(), err
-}

@@ -263,8 +263,3 @@ const effectsTag = "juno1/effects"
 // errAmount means that a program has left a balance that a ledger cannot hold. That is a bug in the
 // interpreter, which enforces the same bound.
 var errAmount = errors.New("a program left a balance beyond its limit")
-
-// ProgramOps appends the payments among the operations of a program.
-func ProgramOps(ops []Op, all []hopper.Op, memo string) []Op {
-	return appendJournalOps(ops, new(effects.Movements), effects.OfProgram(all, memo))
-}

@@ -197,7 +197,7 @@ func TestArchiveOfAState(t *testing.T) {
 	copyFile(t, to, state.Name, whole, newPart(b.id, 1, state.To, false).Name)
 	b.wantRefusal(whole, "damaged files")
 	a := files.NewExportAudit(files.Options{})
-	v, err := a.Verdict(ReadPartial(t.Context(), whole, b.id, a, nil))
+	v, err := a.Verdict(readPartial(t.Context(), whole, b.id, a, nil))
 	if err != nil || !v.Verified() || v.Start.Index != 0 {
 		t.Errorf("a state that is called a history hides the history: %+v, %v", v, err)
 	}
@@ -354,7 +354,7 @@ func TestFork(t *testing.T) {
 }
 
 // Files that are called like parts, and are none, do not keep an archive from growing, or from
-// being read with ReadPartial.
+// being read with readPartial.
 func TestPoison(t *testing.T) {
 	b, to := openBooks(t), storeOf(t, vfs.NewMem())
 	b.pay(5)

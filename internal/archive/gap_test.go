@@ -21,7 +21,7 @@ func (b *books) parts(in objects.Store) []Part {
 	return chain(all)
 }
 
-// A missing part is named, ReadPartial reads up to it, and the next round fills it.
+// A missing part is named, readPartial reads up to it, and the next round fills it.
 func TestGap(t *testing.T) {
 	b, disk := openBooks(t), vfs.NewMem()
 	for range 3 {
@@ -42,7 +42,7 @@ func TestGap(t *testing.T) {
 			t.Fatalf("without %s: %v, want %q", p.Name, err, want)
 		}
 		a := files.NewExportAudit(files.Options{})
-		v, err := a.Verdict(ReadPartial(t.Context(), to, b.id, a, nil))
+		v, err := a.Verdict(readPartial(t.Context(), to, b.id, a, nil))
 		if i == 0 && !errors.Is(err, ErrGap) ||
 			i > 0 && (err != nil || !v.Verified() || v.Head().Index != p.From-1) {
 			t.Errorf("the entries before %s: %+v, %v", p.Name, v, err)

@@ -1,6 +1,7 @@
 package archive
 
 import (
+	"context"
 	"errors"
 	"math/rand/v2"
 	"os"
@@ -14,6 +15,7 @@ import (
 	"juno/internal/sys/vfs"
 	"juno/internal/test/testenv"
 	"juno/snapshot"
+	"juno/snapshot/relay"
 	"juno/verify/files"
 )
 
@@ -181,7 +183,7 @@ func TestHeldIsRead(t *testing.T) {
 // restorable returns the last entry that an archive gives back and proves.
 func (b *books) restorable(from objects.Store) (juno.Index, error) {
 	a := files.NewExportAudit(files.Options{Pinned: b.id})
-	if err := ReadPartial(b.t.Context(), from, b.id, a, nil); err != nil {
+	if err := readPartial(b.t.Context(), from, b.id, a, nil); err != nil {
 		return 0, err
 	}
 	v, err := a.Verdict(nil)
@@ -252,4 +254,13 @@ func TestHeldAfterState(t *testing.T) {
 	if got := again.held(again.options(to)); got != last || again.Dropped() == 0 {
 		t.Errorf("held up to %d, want %d; entries up to %d are dropped", got, last, again.Dropped())
 	}
+}
+
+// readPartial is like Read, but ends at the first gap instead of failing, unless nothing comes
+// before that gap. A damaged part is left out if other parts have its entries.
+func readPartial(
+	ctx context.Context, from objects.Store, ledger juno.ClusterID, to snapshot.Receiver,
+	progress func(n uint64),
+) error {
+	return explainCold(newReader(ctx, from, ledger).show(relay.Of(to), true, progress))
 }

@@ -22,7 +22,7 @@ func (b *books) wantRefusal(from objects.Store, words ...string) {
 	}
 }
 
-// Junk is named wherever it lies, and ReadPartial reads past it.
+// Junk is named wherever it lies, and readPartial reads past it.
 func TestJunkIsNamed(t *testing.T) {
 	b, disk := openBooks(t), vfs.NewMem()
 	b.pay(3)
@@ -71,7 +71,7 @@ func TestConflictingHistories(t *testing.T) {
 			default:
 				b.wantRefusal(to, "conflicting histories", p.Name)
 				if _, err := b.restorable(to); err == nil {
-					t.Errorf("ReadPartial chose a history beside %s", p.Name)
+					t.Errorf("readPartial chose a history beside %s", p.Name)
 				}
 			}
 		}

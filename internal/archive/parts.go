@@ -1,14 +1,12 @@
 package archive
 
 import (
-	"context"
 	"errors"
 	"slices"
 	"strings"
 
 	"juno"
 	"juno/internal/archive/archivefile"
-	"juno/internal/archive/objects"
 )
 
 // Part is one file of an archive, with the entries [From, To). If State is set, From is 1, and the
@@ -26,11 +24,6 @@ func (o *Options) newPart(from, to juno.Index, state bool) Part {
 		return Part(t.NewPart(from, to, state))
 	}
 	return Part(archivefile.New(o.ID, from, to, state))
-}
-
-// Ledgers returns the ledgers of which a store has parts.
-func Ledgers(ctx context.Context, at objects.Store) ([]juno.ClusterID, error) {
-	return archivefile.Ledgers(ctx, at)
 }
 
 // ErrNone means that an archive has no part of the ledger.

@@ -36,17 +36,9 @@ func Read(
 	return explainCold(newReader(ctx, from, ledger).show(relay.Of(to), false, progress))
 }
 
-// ReadPartial is like Read, but ends at the first gap instead of failing, unless nothing comes
-// before that gap. A damaged part is left out if other parts have its entries.
-func ReadPartial(
-	ctx context.Context, from objects.Store, ledger juno.ClusterID, to snapshot.Receiver,
-	progress func(n uint64),
-) error {
-	return explainCold(newReader(ctx, from, ledger).show(relay.Of(to), true, progress))
-}
-
-// show implements Read, and ReadPartial if partial is set. It chooses a chain, checks the parts
-// outside it, and then passes the chain's parts to the receiver.
+// show implements Read. It chooses a chain, checks the parts outside it, and then passes the
+// chain's parts to the receiver. If partial is set, it ends at the first gap instead of failing,
+// which lets tests see how much of a damaged archive is usable.
 func (r *reader) show(to relay.Receiver, partial bool, progress func(n uint64)) error {
 	ledger := r.ledger
 	r.after, r.skipsAcceptedGap = to.After(), !partial

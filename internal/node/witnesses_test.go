@@ -24,7 +24,8 @@ import (
 func notary(t *testing.T, path string) (key *verify.NoteKey, setting string) {
 	t.Helper()
 	disk := vfs.NewMem()
-	key, err := witness.Create(disk, "notary", "notary.example", [juno.SeedBytes]byte{77})
+	key, err := witness.Create(disk, "notary", "notary.example", verify.NoteByWitness,
+		[juno.SeedBytes]byte{77})
 	if err != nil {
 		t.Fatal(err)
 	}

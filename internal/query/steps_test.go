@@ -112,7 +112,7 @@ func TestBadSteps(t *testing.T) {
 
 // FuzzWrites: what is decoded has exactly one encoding.
 func FuzzWrites(f *testing.F) {
-	f.Add(blobOf(Attach(juno.Query{}, "al", "x")))
+	f.Add(blobOf(attach(juno.Query{}, "al", "x")))
 	f.Add(blobOf(someSteps.Attach(juno.Query{})))
 	f.Add(blobOf(someSteps.Try(1, 0)))
 	f.Add(blobOf(someSteps.Ask(&Report{Keys: true, Sums: true, Keep: true}, 0)))

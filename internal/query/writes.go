@@ -73,15 +73,10 @@ func (w *Writes) All() []Step {
 	return []Step{{Command: w.Command}}
 }
 
-// Attach returns a copy of q that reads the state at q.At plus the effects of command, as if
-// client had signed it. It replaces any writes that were attached before; an empty command
-// attaches nothing. The writes must remain the last argument, so q.Args must be complete. Its
-// array is not changed.
-func Attach(q juno.Query, client, command string) juno.Query {
-	return Writes{Client: client, Command: command}.Attach(q)
-}
-
-// Attach is like the function Attach, but can also attach a time or steps.
+// Attach returns a copy of q that reads the state at q.At plus the effects of the writes, as if
+// w.Client had signed them. It replaces any writes that were attached before; empty writes attach
+// nothing. The writes must remain the last argument, so q.Args must be complete. Its array is not
+// changed.
 func (w Writes) Attach(q juno.Query) juno.Query {
 	q.Args, _, _ = cutArg(q.Args, WritesArg)
 	return Request{Query: q, Writes: &w}.Encode()

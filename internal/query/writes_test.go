@@ -18,9 +18,9 @@ func TestWritesRoundTrip(t *testing.T) {
 		make([]juno.Arg, 1, 2),
 	} {
 		q := juno.Query{Text: "SELECT 1", Args: args, At: 3}
-		with := w.Attach(Attach(q, "bob", "replaced"))
-		Attach(q, "bob", "shares no memory")
-		Attach(with, "bob", "shares no memory")
+		with := w.Attach(attach(q, "bob", "replaced"))
+		attach(q, "bob", "shares no memory")
+		attach(with, "bob", "shares no memory")
 		r, err := Decode(with)
 		if err != nil || !reflect.DeepEqual(*r.Writes, w) || !reflect.DeepEqual(r.Query, q) {
 			t.Errorf("%v: %+v, %v", args, r, err)
@@ -28,7 +28,7 @@ func TestWritesRoundTrip(t *testing.T) {
 		if juno.CheckArgs(with.Args) == nil {
 			t.Errorf("%v: code that does not know the argument accepts it", args)
 		}
-		if r, _ := Decode(Attach(with, "alice", "")); r.Writes != nil {
+		if r, _ := Decode(attach(with, "alice", "")); r.Writes != nil {
 			t.Errorf("%v: an empty command leaves %v", args, r.Writes)
 		}
 	}
@@ -67,4 +67,9 @@ func TestRefused(t *testing.T) {
 	if _, _, ok := Refused(&juno.QueryError{Message: "E-AUTH: a"}); ok {
 		t.Error("another error passes for a refusal")
 	}
+}
+
+// attach returns a copy of q that also sees the effects of a client's uncommitted command.
+func attach(q juno.Query, client, command string) juno.Query {
+	return Writes{Client: client, Command: command}.Attach(q)
 }

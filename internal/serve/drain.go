@@ -47,21 +47,19 @@ func (d *drain) endWrite() {
 	d.writes.Add(-1)
 }
 
-// Shutdown is Close for a planned stop. The ports accept nothing new, and running writes have up to
-// backend.DrainWithin to get their responses. Within that time, reads may go on for
-// httpClosesWithin after the last write.
-func (s *Server) Shutdown() error { return s.shutdown(nil) }
-
 // ShutdownUntilInterrupt is Shutdown for a program. A further Ctrl-C ends the wait for the writes,
 // whose callers may then not learn the outcomes.
 func (s *Server) ShutdownUntilInterrupt() error {
 	interrupts := make(chan os.Signal, 1)
 	signal.Notify(interrupts, os.Interrupt)
 	defer signal.Stop(interrupts)
-	return s.shutdown(interrupts)
+	return s.Shutdown(interrupts)
 }
 
-func (s *Server) shutdown(interrupts <-chan os.Signal) error {
+// Shutdown is Close for a planned stop. The ports accept nothing new, and running writes have up to
+// backend.DrainWithin to get their responses. Within that time, reads may go on for
+// httpClosesWithin after the last write. A signal in interrupts, which may be nil, ends the wait.
+func (s *Server) Shutdown(interrupts <-chan os.Signal) error {
 	began := time.Now()
 	s.closing.Store(true)
 	all := append(s.books.freeze(), s.book)

@@ -86,7 +86,7 @@ func TestShutdownAnswersAcceptedWrites(t *testing.T) {
 				}
 			})
 			<-time.After(lull / 2) // both writes have arrived
-			calls.Go(func() { w.must(w.Shutdown()) })
+			calls.Go(func() { w.must(w.Shutdown(nil)) })
 			synctest.Wait()
 			if got := post("CreateAccount late"); got != http.StatusServiceUnavailable {
 				t.Errorf("a new write: status %d", got)
@@ -105,7 +105,7 @@ func TestIdleServerStopsAtOnce(t *testing.T) {
 		w.wantSQL(w.session("app"), "BEGIN", "")
 		post("CreateAccount a")
 		began := time.Now()
-		w.must(w.Shutdown())
+		w.must(w.Shutdown(nil))
 		if took := time.Since(began); took > 2*lull {
 			t.Errorf("it took %s of virtual time", took)
 		}

@@ -40,7 +40,7 @@ func TestMonitorWorksWithoutAQuorum(t *testing.T) {
 		w.must(err)
 		w.want(w.exec(local, "SELECT name FROM accounts"), "[shop]")
 		w.want(w.exec(local, "SELECT count(*) > 0 FROM pg_class"), "[[t]]")
-		w.must(w.Shutdown())
+		w.must(w.Shutdown(nil))
 		w.want(<-answer, "57P01")
 	})
 }

@@ -165,7 +165,8 @@ var editedQueries = []queryCase{
 var signedQueries = []queryCase{
 	{"a local read", "query-at", resigned(func(r *juno.QueryReceipt) { r.At = 0 })},
 	{"uncommitted writes", "query-argument", resigned(func(r *juno.QueryReceipt) {
-		r.Args = query.Attach(juno.Query{Args: r.Args}, alice, "AdjustAccount alice 9%1").Args
+		writes := query.Writes{Client: alice, Command: "AdjustAccount alice 9%1"}
+		r.Args = writes.Attach(juno.Query{Args: r.Args}).Args
 	})},
 	{"settings in other case", "", resigned(func(r *juno.QueryReceipt) {
 		r.Settings, r.SQL = nil, "\r\n sEt statement timezone='Asia/Tokyo' for SELECT 1"

@@ -11,7 +11,6 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/sys/vfs"
-	"juno/verify"
 )
 
 // WritePublic writes a file that is meant for other parties, so that every user may read it
@@ -140,15 +139,6 @@ func readDirectory(path string) (*Ledger, error) {
 		return nil, err
 	}
 	return &Ledger{Genesis: dir.Genesis, Epochs: epochs, Transport: settings.Transport}, nil
-}
-
-// Memberships returns the memberships that the genesis and the epochs prove.
-func (l *Ledger) Memberships() (*verify.Memberships, error) {
-	all, err := verify.FromGenesis(l.Genesis, juno.ClusterID{})
-	if err != nil {
-		return nil, err
-	}
-	return all, all.ExtendAll(l.Epochs)
 }
 
 // Publish writes the ledger's description to a directory that every user may read. The directory

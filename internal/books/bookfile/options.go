@@ -55,9 +55,6 @@ type Options struct {
 	subaccounts map[string]string // accounts by the value of a cell, in lower case
 }
 
-// Account returns the account that a statement is of.
-func (o *Options) Account() string { return o.account }
-
 // Set sets the option that a flag or a line of a rules file names. The options match, when, skip,
 // subaccount, symbol, post-status and skip-status add to their earlier values. The others replace
 // them, except that a new value of columns cannot drop the role reverses by leaving it out.

@@ -68,7 +68,7 @@ func TestOpenSSHAgent(t *testing.T) {
 	run(t, "ssh-add", mine)
 	key := must(must(ForAgent(vfs.OS{}, "k", fingerprint(mine))).Key())
 	message := make([]byte, 2*juno.CommandTextBytesMax)
-	want := must(Read(vfs.OS{}, mine)).Sign(message)
+	want := must(readKey(vfs.OS{}, mine)).Sign(message)
 	signs := func(problem string) {
 		t.Helper()
 		var got juno.Signature

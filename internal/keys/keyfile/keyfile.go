@@ -200,15 +200,6 @@ func generateKey() juno.PrivateKey {
 	return juno.NewPrivateKey(seed)
 }
 
-// Read returns the private key of a key file; see [File.Key].
-func Read(fsys vfs.FS, path string) (juno.PrivateKey, error) {
-	f, err := Load(fsys, path)
-	if err != nil {
-		return juno.PrivateKey{}, err
-	}
-	return f.Key()
-}
-
 // Public returns the public key of a key file. It needs no passphrase and no agent.
 func Public(fsys vfs.FS, path string) (juno.PublicKey, error) {
 	f, err := Load(fsys, path)

@@ -144,7 +144,7 @@ func TestPassphraseSources(t *testing.T) {
 				t.Errorf("public key %s, %v, after %d prompts", public, err, *asked)
 			}
 			for range 2 {
-				key, err := Read(vfs.OS{}, path)
+				key, err := readKey(vfs.OS{}, path)
 				if c.want != "" {
 					wantError(t, err, ErrPassphrase, c.want)
 				} else if err != nil || key.External() || key.Public().String() != goldenPublic {
@@ -261,7 +261,7 @@ func TestSystemdCredential(t *testing.T) {
 	run(t, "systemd-creds", "decrypt", "--name="+credentialName, sealed,
 		filepath.Join(credentials, credentialName))
 	t.Setenv(credentialsVariable, credentials)
-	if _, err := Read(vfs.OS{}, write(t, dir, "node.key", goldenEncrypted)); err != nil {
+	if _, err := readKey(vfs.OS{}, write(t, dir, "node.key", goldenEncrypted)); err != nil {
 		t.Error(err)
 	}
 }
@@ -282,4 +282,13 @@ func FuzzParse(f *testing.F) {
 			t.Error("the halves differ")
 		}
 	})
+}
+
+// readKey returns the private key of a key file; see [File.Key].
+func readKey(fsys vfs.FS, path string) (juno.PrivateKey, error) {
+	f, err := Load(fsys, path)
+	if err != nil {
+		return juno.PrivateKey{}, err
+	}
+	return f.Key()
 }

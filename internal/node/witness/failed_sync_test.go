@@ -4,13 +4,14 @@ import (
 	"testing"
 
 	"juno/internal/sys/vfs"
+	"juno/verify"
 )
 
 // TestOpenMakesHeadsDurable: a restarted witness answers from the heads that it finds, so a power
 // failure must not take one back, although its write had failed.
 func TestOpenMakesHeadsDurable(t *testing.T) {
 	mem := vfs.NewMem()
-	if _, err := Create(mem, "/w", "w", seedOf("w")); err != nil {
+	if _, err := Create(mem, "/w", "w", verify.NoteByWitness, seedOf("w")); err != nil {
 		t.Fatal(err)
 	}
 	fault := vfs.NewFault(mem)

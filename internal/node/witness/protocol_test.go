@@ -110,7 +110,7 @@ func TestAnswersHideSecrets(t *testing.T) {
 // addMLDSA adds a witness with an ML-DSA-44 key.
 func (w *town) addMLDSA(name string) {
 	disk := vfs.NewMem()
-	key, err := CreateOfKind(disk, "w", name, verify.NoteByWitnessMLDSA, seedOf(name))
+	key, err := Create(disk, "w", name, verify.NoteByWitnessMLDSA, seedOf(name))
 	if err == nil {
 		key, err = verify.ParseNoteKey(key.String())
 	}

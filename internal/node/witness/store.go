@@ -51,14 +51,9 @@ type Witness struct {
 	done chan struct{}
 }
 
-// Create makes the directory of a witness with an Ed25519 key derived from seed, and returns the
-// public key.
-func Create(fsys vfs.FS, dir, name string, seed [juno.SeedBytes]byte) (*verify.NoteKey, error) {
-	return CreateOfKind(fsys, dir, name, verify.NoteByWitness, seed)
-}
-
-// CreateOfKind is Create for a key of the kind verify.NoteByWitness or verify.NoteByWitnessMLDSA.
-func CreateOfKind(
+// Create makes the directory of a witness with a key derived from seed, and returns the public key.
+// kind is verify.NoteByWitness for an Ed25519 key, or verify.NoteByWitnessMLDSA.
+func Create(
 	fsys vfs.FS, dir, name string, kind verify.NoteKind, seed [juno.SeedBytes]byte,
 ) (*verify.NoteKey, error) {
 	_, key, err := newSigner(name, kind, seed)
@@ -247,11 +242,9 @@ func (w *Witness) headPath(log juno.Hash) string {
 	return filepath.Join(w.dir, headsName, hex.EncodeToString(log[:]))
 }
 
-// Head returns the checkpoint of a log that was cosigned last, with its signatures, or "" if there
-// is none. A damaged checkpoint remains an error until its file is restored, because starting
+// signedHead returns the checkpoint of a log that was cosigned last, with its signatures, or "" if
+// there is none. A damaged checkpoint remains an error until its file is restored, because starting
 // afresh would let the witness cosign another history.
-func (w *Witness) Head(origin string) (string, error) { return w.signedHead(originHash(origin)) }
-
 func (w *Witness) signedHead(log juno.Hash) (string, error) {
 	w.mu.Lock() // so that no head is shown while it is being stored
 	defer w.mu.Unlock()

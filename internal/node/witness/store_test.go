@@ -23,7 +23,7 @@ func logKeyNamed(t *testing.T, name string) *verify.NoteKey {
 func newWitnessDisk(t *testing.T) *vfs.Mem {
 	t.Helper()
 	disk := vfs.NewMem()
-	if _, err := Create(disk, "w", "w.example", seedOf("w")); err != nil {
+	if _, err := Create(disk, "w", "w.example", verify.NoteByWitness, seedOf("w")); err != nil {
 		t.Fatal(err)
 	}
 	return disk

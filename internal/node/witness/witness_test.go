@@ -36,7 +36,8 @@ func newTown(t *testing.T, witnesses int) *town {
 	w := &town{t: t, id: juno.ClusterID{9}}
 	for i := range witnesses {
 		disk := vfs.NewMem()
-		key, err := Create(disk, "w", fmt.Sprintf("w%d.example", i+1), seedOf(fmt.Sprint("w", i)))
+		key, err := Create(disk, "w", fmt.Sprintf("w%d.example", i+1), verify.NoteByWitness,
+			seedOf(fmt.Sprint("w", i)))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -226,7 +227,7 @@ func TestWitnessKeepsBeforeItAnswers(t *testing.T) {
 	}
 	for n := 1; ; n++ {
 		disk := vfs.NewMem()
-		if _, err := Create(disk, "w", "w.example", seedOf("w")); err != nil {
+		if _, err := Create(disk, "w", "w.example", verify.NoteByWitness, seedOf("w")); err != nil {
 			t.Fatal(err)
 		}
 		if err := AddLog(disk, "w", w.logKey("node")); err != nil {
@@ -335,7 +336,7 @@ func TestHandler(t *testing.T) {
 			t.Errorf("%s: type %q", x.name, answer.Header.Get("Content-Type"))
 		}
 	}
-	signed, err := w.opened[0].Head(origin)
+	signed, err := w.opened[0].signedHead(originHash(origin))
 	if err != nil || !strings.HasPrefix(signed, origin+"\n12\n") {
 		t.Errorf("the head is %q, %v", signed, err)
 	}
@@ -352,7 +353,8 @@ func TestDamagedHead(t *testing.T) {
 	if a := w.ask(l, 9); a[0].Err == nil {
 		t.Error("a witness with a damaged head begins anew")
 	}
-	if _, err := w.opened[0].Head(verify.OriginOf(w.id)); !errors.Is(err, ErrHead) {
+	_, err := w.opened[0].signedHead(originHash(verify.OriginOf(w.id)))
+	if !errors.Is(err, ErrHead) {
 		t.Errorf("a damaged head: %v", err)
 	}
 }

@@ -26,7 +26,7 @@ func TestDraftHasTheCanonicalPrefix(t *testing.T) {
 	if got.Offset != len(text)-1 {
 		t.Errorf("the offset of x is %d, want %d", got.Offset, len(text)-1)
 	}
-	_, err = NewDraft(query.Attach(juno.Query{}, "a", "b"), scope.Scope{})
+	_, err = NewDraft(query.Writes{Client: "a", Command: "b"}.Attach(juno.Query{}), scope.Scope{})
 	if !errors.Is(err, ErrPending) {
 		t.Errorf("with uncommitted writes: %v", err)
 	}

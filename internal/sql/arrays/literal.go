@@ -21,13 +21,6 @@ func errDimensions() error {
 	return err
 }
 
-// Elements parses the text form of an array, such as {a,b}, and returns its elements as texts,
-// without converting them to an element type.
-func Elements(text string) ([]types.Item, error) {
-	l, err := parseArray(&types.Env{}, text)
-	return l.Items, err
-}
-
 // parseArray reads the text form of an array. Its elements are still texts.
 func parseArray(e *types.Env, text string) (l types.List, err error) {
 	// length is the number of elements that a prefix such as [0:2]= demands, or -1 without one.

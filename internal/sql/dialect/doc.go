@@ -9,7 +9,7 @@
 // names and infer its types. A contract is a program that a client has deployed in the ledger, and
 // may have tables of its own. The catalog is pg_catalog and information_schema.
 //
-// [Split] cuts a text into statements, and [Read] parses one. Queries are parsed and resolved by
+// [Read] parses one statement of those that parse.Split finds. Queries are parsed and resolved by
 // the front end that juno/db/sql uses too; this package adds the statements of a session, such as
 // SET, COPY and DECLARE. A query may begin with a prefix, SET STATEMENT … FOR, whose settings
 // select its dialect, postgres or juno.

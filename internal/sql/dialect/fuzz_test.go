@@ -14,6 +14,7 @@ import (
 	"juno"
 	"juno/internal/sql/builtin"
 	"juno/internal/sql/parse"
+	"juno/internal/sql/types"
 	"juno/internal/test/testenv"
 )
 
@@ -46,7 +47,7 @@ func statements(t testing.TB) []string {
 // check reads a text, and wants an answer soon: a statement whose places are places of the text, or
 // an error that says where.
 func check(t testing.TB, text string) {
-	for _, one := range Split(text) {
+	for _, one := range parse.Split(text, types.Postgres) {
 		if text[one.Offset:one.Offset+len(one.Text)] != one.Text {
 			t.Fatalf("%q: statement %q is not at %d", text, one.Text, one.Offset)
 		}

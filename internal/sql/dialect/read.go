@@ -10,7 +10,6 @@ import (
 	"juno/internal/sql/parse"
 	"juno/internal/sql/resolve"
 	"juno/internal/sql/schema"
-	"juno/internal/sql/types"
 )
 
 // writeHint says how a ledger changes.
@@ -24,10 +23,6 @@ type Dialect struct{ contracts schema.Contracts }
 // New returns a Dialect that knows the tables of contracts in a schema, and so the types of results
 // and parameters of the queries that read them.
 func New(s juno.Schema) *Dialect { return &Dialect{schema.ContractsOf(s.Tables)} }
-
-// Split cuts a text at its semicolons. Statements that hold nothing but space and comments are left
-// out.
-func Split(text string) []juno.Statement { return parse.Split(text, types.Postgres) }
 
 // Read reads one statement without knowing the tables of contracts; see Dialect.Read.
 func Read(text string) (*Statement, error) { return New(juno.Schema{}).Read(text) }

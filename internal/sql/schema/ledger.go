@@ -7,7 +7,8 @@ import (
 	"sync"
 )
 
-// ledgerText has one table per line, as Format writes it.
+// ledgerText has one table per line: its name, a space, and the Table in JSON. A test of package
+// db/sql generates it.
 //
 //go:embed ledger.txt
 var ledgerText string
@@ -41,10 +42,4 @@ func Ledger(name string) *Table {
 func LedgerNames() []string {
 	_, names := ledger()
 	return names
-}
-
-// Format returns the line of ledger.txt that describes a table.
-func Format(t *Table) (string, error) {
-	encoded, err := json.Marshal(t)
-	return t.Name + " " + string(encoded) + "\n", err
 }

@@ -53,7 +53,7 @@ func (w *world) leaveOpen() *pgconn.PgConn {
 
 func (w *world) drainGateway() {
 	defer w.leaveOpen().Close(w.ctx)
-	check(w.gateway(operator).Shutdown())
+	check(w.gateway(operator).Shutdown(nil))
 	delete(w.gateways, operator)
 }
 

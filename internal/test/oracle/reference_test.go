@@ -49,8 +49,8 @@ func TestReference(t *testing.T) {
 				case 0:
 					ctx = scope.With(ctx, assets)
 				case 1:
-					q = query.Attach(q, "operator", `Post ref "own" date 2021-04-01 `+
-						`debit "assets:cash" 5 EUR, credit "idle" 5 EUR`)
+					q = query.Writes{Client: "operator", Command: `Post ref "own" ` +
+						`date 2021-04-01 debit "assets:cash" 5 EUR, credit "idle" 5 EUR`}.Attach(q)
 				case 2: // a transaction that grows, and now and then goes back to a savepoint
 					w := query.Writes{Client: "operator", Time: 1}
 					for i := range 1 + seed%perWrite/16 {
