@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"io"
 	"strconv"
 	"strings"
 	"sync"
@@ -823,6 +824,16 @@ func (n *fakeNode) Admin(_ context.Context, _ juno.Kind, payload []byte) error {
 	}
 	return nil
 }
+
+func (*fakeNode) AsReader(ctx context.Context, _ juno.PublicKey) (context.Context, error) {
+	return ctx, nil
+}
+
+func (*fakeNode) ExportAfter(context.Context, io.Writer, juno.Index, juno.Index) error {
+	return rpc.ErrUnsupported
+}
+
+func (*fakeNode) StartScrub(context.Context) (uint64, error) { return 0, rpc.ErrUnsupported }
 
 // Snapshots implements rpc.Ledger.
 func (n *fakeNode) Snapshots(context.Context) ([]juno.SnapshotInfo, error) {

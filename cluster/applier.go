@@ -10,7 +10,6 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/access/optional"
 )
 
 // applier is the goroutine that executes committed entries, takes checkpoints, and ends tickets
@@ -42,9 +41,8 @@ type applier struct {
 	stepping      *atomic.Int64
 	batchDeadline *atomic.Pointer[time.Time] // points to Node.batchDeadline
 
-	// replays, if not nil, is the queue of a separate goroutine that answers replays. That
-	// goroutine holds reading while it reads results, so that install cannot replace the state
-	// meanwhile.
+	// replays is the queue of a separate goroutine that answers replays. That goroutine holds
+	// reading while it reads results, so that install cannot replace the state meanwhile.
 	replays *queue[job]
 	reading sync.Mutex
 }
@@ -76,14 +74,11 @@ type job struct {
 // run processes jobs until the queue is closed and empty. After the machine has failed, it only
 // ends the tickets of the remaining jobs.
 func (a *applier) run() {
-	// A BoundedMachine can read results while it executes, so replays need not delay execution.
-	if _, concurrent := a.machine.(optional.BoundedMachine); concurrent {
-		a.replays = newQueue[job]()
-		var reader sync.WaitGroup
-		reader.Go(a.answerReplays)
-		defer reader.Wait()
-		defer a.replays.close()
-	}
+	a.replays = newQueue[job]()
+	var reader sync.WaitGroup
+	reader.Go(a.answerReplays)
+	defer reader.Wait()
+	defer a.replays.close()
 	for {
 		jobs, ok := a.in.take()
 		if !ok {
@@ -175,7 +170,7 @@ func (a *applier) execute(entries []juno.Entry, end juno.Pos) ([]juno.Result, ju
 	began := time.Now()
 	together := entries[:a.untilCheckpoint(entries[:sameKind(entries)])]
 	a.expectBatch(began)
-	results, err := applySome(a.machine, together)
+	results, err := a.machine.ApplySome(together)
 	if entries[0].Type == juno.EntryNoop {
 		a.stepping.Add(int64(time.Since(began)))
 	}
@@ -244,19 +239,10 @@ func (a *applier) checkpoint(run []juno.Entry, at juno.Pos) error {
 	if a.states == nil || !a.due {
 		return nil
 	}
-	if s, ok := a.states.(optional.BackgroundStates); ok {
-		begun, err := s.BeginCheckpoint(at, func(root juno.Hash) { a.executed(at.Index, root) },
-			func(err error) { a.fail(fmt.Errorf("checkpoint at %s: %w", at, err)) })
-		a.due = !begun
-		return err
-	}
-	root, ok, err := a.states.Checkpoint(at)
-	if err != nil || !ok {
-		return err // inside a client batch the checkpoint stays due
-	}
-	a.due = false
-	a.executed(e.Index, root)
-	return nil
+	begun, err := a.states.BeginCheckpoint(at, func(root juno.Hash) { a.executed(at.Index, root) },
+		func(err error) { a.fail(fmt.Errorf("checkpoint at %s: %w", at, err)) })
+	a.due = !begun // inside a client batch the checkpoint stays due
+	return err
 }
 
 // complete takes the proposals of a job, sorted by log index, and the newest executed entries with

@@ -1,27 +1,15 @@
 package cluster
 
-import (
-	"juno"
-	"juno/internal/access/optional"
-)
+import "juno"
 
-// incompleteBytes returns how many bytes have arrived so far of a frame with entries or commands
-// that a peer is still sending. It returns 0 if the transport does not report that.
-func incompleteBytes(t Transport, peer juno.NodeID) uint64 {
-	if t, ok := t.(optional.ProgressTransport); ok {
-		return t.Incomplete(peer)
-	}
-	return 0
-}
-
-// arrivals holds the result of incompleteBytes for each peer at the previous check.
+// arrivals holds the result of Transport.Incomplete for each peer at the previous check.
 type arrivals map[juno.NodeID]uint64
 
 // grows reports whether a frame of the peer was incomplete at the previous check and has more bytes
 // now. Frames that arrive entirely between two checks do not count, because they delay no other
 // frame.
 func (a *arrivals) grows(t Transport, peer juno.NodeID) bool {
-	before, now := (*a)[peer], incompleteBytes(t, peer)
+	before, now := (*a)[peer], t.Incomplete(peer)
 	if now == 0 {
 		delete(*a, peer)
 		return false

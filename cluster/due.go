@@ -6,7 +6,6 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/access/optional"
 	"juno/internal/command/cost"
 )
 
@@ -21,8 +20,6 @@ import (
 // deadlines is the node's state for proposing steps, and for noticing that the leader fails to. The
 // loop owns all fields but the atomic ones.
 type deadlines struct {
-	machine optional.DueMachine // nil if the machine has no deadlines
-
 	awaited atomic.Bool  // a round is in progress, so the applier must wake the loop
 	took    atomic.Int64 // the execution time of the newest round, in nanoseconds
 
@@ -42,8 +39,7 @@ type deadlines struct {
 
 // beginDeadlines initializes n.due at the start. It must run after catchUp, which sets n.delivered.
 func (n *Node) beginDeadlines() error {
-	n.due.machine, _ = n.cfg.Machine.(optional.DueMachine)
-	if n.due.machine == nil || n.delivered < n.cfg.Log.First() {
+	if n.delivered < n.cfg.Log.First() {
 		return nil
 	}
 	e, err := n.cfg.Log.Entry(n.delivered)
@@ -75,14 +71,11 @@ func (n *Node) noteSteps(rd *consensus.Ready) {
 // so.
 func (n *Node) serveDeadlines() bool {
 	d := &n.due
-	if d.machine == nil {
-		return false
-	}
 	// Read the index first. The deadline must come from a state that is at least as new as the
 	// index, or it could be one that the entries up to the index have already handled.
 	applied := n.applied.Load().Index
 	// No deadline is earlier than at. pending is false if there is no deadline at all.
-	at, pending := d.machine.Due()
+	at, pending := n.cfg.Machine.Due()
 	s := n.status.Load()
 	serves := pending && !s.Halted && !s.Superseded
 	if !serves || s.Role != consensus.Leader {
@@ -122,11 +115,7 @@ func (n *Node) serveDeadlines() bool {
 // storesSteps reports whether the writes of the previous round are not stored yet, and so many
 // bytes wait for the disk that another round would delay the commands of clients.
 func (n *Node) storesSteps() bool {
-	m, ok := n.cfg.Machine.(optional.BoundedMachine)
-	if !ok {
-		return false
-	}
-	stored, bytes := m.Lag()
+	stored, bytes := n.cfg.Machine.Lag()
 	return bytes >= lagBytesMin && stored < n.due.step
 }
 

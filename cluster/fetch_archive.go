@@ -7,7 +7,6 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/access/optional"
 )
 
 // errLogContinued ends a fetch before it begins, because the archive has continued the log. The
@@ -20,17 +19,13 @@ var errLogContinued = errors.New("the archive has continued the log")
 func (n *Node) fetchEntriesOrState(
 	ctx context.Context, f *fetcher, committed juno.Pos,
 ) (Validator, error) {
-	log, ok := n.cfg.Log.(optional.ContinuableLog)
-	if !ok {
-		return f.run(ctx)
-	}
 	continued := false
 	adopt := func(entries []juno.Entry, proof *juno.QuorumCertificate) error {
 		err := n.adoptArchived(ctx, entries, proof)
 		continued = continued || err == nil
 		return err
 	}
-	err := log.ReadArchive(ctx, committed, adopt)
+	err := n.cfg.Log.ReadArchive(ctx, committed, adopt)
 	if continued {
 		return nil, errLogContinued
 	}

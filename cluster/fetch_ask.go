@@ -115,7 +115,7 @@ func (a *asker) ask(
 // request sends the request for a piece, unless the same piece is already arriving. It returns
 // false if the transport has dropped the request.
 func (a *asker) request(peer juno.NodeID, after []byte) bool {
-	incomplete := incompleteBytes(a.transport, peer) > 0
+	incomplete := a.transport.Incomplete(peer) > 0
 	a.mu.Lock()
 	d := a.owed[peer]
 	arriving := incomplete && d.pieces > 0 && bytes.Equal(d.after, after)

@@ -146,8 +146,9 @@ func (l *fetchLink) Incomplete(from juno.NodeID) uint64 {
 	return uint64(l.peers[from-1].passed)
 }
 
-func (*fetchLink) SetMembers(*juno.EpochConfig) {}
-func (*fetchLink) Close() error                 { return nil }
+func (*fetchLink) Connection(juno.NodeID) uint64 { return 0 }
+func (*fetchLink) SetMembers(*juno.EpochConfig)  {}
+func (*fetchLink) Close() error                  { return nil }
 
 // Send takes a piece from the server.
 func (s *fetchSource) Send(_ juno.NodeID, _ Lane, frame []byte) bool {

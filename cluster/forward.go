@@ -6,7 +6,6 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/access/optional"
 	"juno/internal/sys/transit"
 )
 
@@ -36,7 +35,7 @@ func (n *Node) Receive(from juno.NodeID, frame []byte) { n.inbox.put(from, frame
 type route struct {
 	term        juno.Term
 	leader, via juno.NodeID // via is the leader, or another voter if the leader is unreachable
-	connection  uint64      // identifies the connection to via; see optional.ReconnectingTransport
+	connection  uint64      // identifies the connection to via; see Transport.Connection
 }
 
 // findRoute returns the current route to the leader. It returns the zero route if this node leads,
@@ -47,8 +46,8 @@ func (n *Node) findRoute() route {
 		return route{}
 	}
 	direct := route{term: s.Term, leader: s.Leader, via: s.Leader}
-	t, ok := n.transport.(optional.ReconnectingTransport)
-	if !ok {
+	t := n.transport
+	if t == nil {
 		return direct
 	}
 	if direct.connection = t.Connection(s.Leader); direct.connection != 0 {

@@ -5,7 +5,6 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/access/optional"
 	"juno/internal/command/cost"
 )
 
@@ -158,8 +157,8 @@ func (n *Node) settleRefunds() {
 			r.lane.cost -= r.cost
 		}
 	}
-	if m, ok := n.cfg.Machine.(optional.BoundedMachine); ok && len(p.storing) > 0 {
-		if stored, bytes := m.Lag(); bytes >= lagBytesMin {
+	if len(p.storing) > 0 {
+		if stored, bytes := n.cfg.Machine.Lag(); bytes >= lagBytesMin {
 			done = stored
 		}
 	}
@@ -188,7 +187,7 @@ func (n *Node) release(q *Proposal, now *consensus.Status) bool {
 		}
 		l.rotationPause = n.ticks + uint64(len(n.validator.Keyring().Records())/rotationKeysPerTick)
 	// The client has used up its storage quota; see overQuotaBytesPerTick.
-	case q.isCommand() && n.overQuota(l.client):
+	case q.isCommand() && n.cfg.Machine.OverQuota(l.client):
 		if n.ticks < l.quotaPause {
 			return false
 		}
@@ -216,11 +215,6 @@ func (l *lane) hasSpaceFor(q *Proposal, leads bool) bool {
 	// proposal runs alone.
 	runsAlone := max(l.cost, q.cost) >= cost.Budget
 	return q.isCommand() && !q.variable && !runsAlone && total <= cost.Budget+overdraftMax
-}
-
-func (n *Node) overQuota(client string) bool {
-	m, ok := n.cfg.Machine.(optional.BoundedMachine)
-	return ok && m.OverQuota(client)
 }
 
 // aging reports whether the oldest request has waited for Limits.ForwardTicks, so that its age may
@@ -264,7 +258,7 @@ func (n *Node) restartAgesOverQuota() {
 		return
 	}
 	for _, l := range n.pool.byClient {
-		if l.cost > 0 && n.overQuota(l.client) {
+		if l.cost > 0 && n.cfg.Machine.OverQuota(l.client) {
 			l.ageFrom = n.ticks
 		}
 	}

@@ -122,6 +122,17 @@ func (l *memLog) Certificate(index juno.Index) (*juno.QuorumCertificate, bool) {
 	return nil, false
 }
 
+func (*memLog) KeepHalt(*juno.ModeChange)                    {}
+func (*memLog) Gaps() []consensus.Gap                        { return nil }
+func (*memLog) Offer(consensus.Patch) ([]juno.NodeID, error) { return nil, nil }
+func (*memLog) Repair([]juno.Record) error                   { return nil }
+
+func (*memLog) ReadArchive(
+	context.Context, juno.Pos, func([]juno.Entry, *juno.QuorumCertificate) error,
+) error {
+	return nil
+}
+
 func (l *memLog) Stored() (*consensus.Stored, error) { return l.stored(), nil }
 
 func (l *memLog) stored() *consensus.Stored {
@@ -158,6 +169,14 @@ func (m *memMachine) Apply(entries []juno.Entry) ([]juno.Result, error) {
 	m.results = append(m.results, out...)
 	return out, nil
 }
+
+func (m *memMachine) ApplySome(entries []juno.Entry) ([]juno.Result, error) {
+	return m.Apply(entries)
+}
+
+func (*memMachine) OverQuota(string) bool    { return false }
+func (*memMachine) Lag() (juno.Index, int)   { return 0, 0 }
+func (*memMachine) Due() (juno.Millis, bool) { return 0, false }
 
 func (m *memMachine) Result(i juno.Index) (juno.Result, error) {
 	m.mu.Lock()
@@ -204,6 +223,7 @@ func (v *memValidator) TruncateTo(index juno.Index) {
 	}
 	v.at = v.at[:index]
 }
+func (v *memValidator) Halted() (bool, uint64)        { return false, 0 }
 func (v *memValidator) Committed(juno.Index)          {}
 func (v *memValidator) Keyring() *juno.Keyring        { return v.ring }
 func (v *memValidator) Highest(string) juno.RequestID { return 0 }

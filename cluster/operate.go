@@ -7,7 +7,6 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/access/optional"
 )
 
 // This file has the means to run a function in the loop, and the operators' actions that use them.
@@ -84,8 +83,6 @@ func (n *Node) Revolution(r *consensus.Revolution) error {
 	})
 }
 
-var _ optional.ResigningNode = (*Node)(nil)
-
 // Resign ends the term of a node that leads, as a shutdown does (E5), and returns once another node
 // leads. The node goes on as a follower. If it does not lead, nothing changes.
 func (n *Node) Resign(ctx context.Context) error {
@@ -135,10 +132,8 @@ func (n *Node) stepCore(m consensus.Checked) error {
 	// for the archive. The permanent halt (juno.FinalNonce) is left out: the core stores that order
 	// in its own hard state. Verify gets 0 as the previous nonce, because the core has already
 	// compared the nonces.
-	log, keeps := n.cfg.Log.(optional.HaltLog)
-	if keeps && h.Change.Nonce != juno.FinalNonce &&
-		h.Change.Verify(n.config, n.cfg.Cluster, 0) == nil {
-		log.KeepHalt(h.Change)
+	if h.Change.Nonce != juno.FinalNonce && h.Change.Verify(n.config, n.cfg.Cluster, 0) == nil {
+		n.cfg.Log.KeepHalt(h.Change)
 	}
 	return err
 }

@@ -1,11 +1,11 @@
 package cluster
 
 import (
+	"context"
 	"iter"
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/access/optional"
 )
 
 // Log is the durable log. The node writes it from one goroutine, while others read. After the first
@@ -33,6 +33,27 @@ type Log interface {
 	Certified(index juno.Index) error
 	// Stored returns the contents of the log as of the newest write, for starting a new core.
 	Stored() (*consensus.Stored, error)
+	// KeepHalt stores the order to halt, which is not a log entry. The node's loop calls it with
+	// the verified order in force, perhaps repeatedly.
+	KeepHalt(order *juno.ModeChange)
+	// ReadArchive lets a node that has fallen behind catch up without replacing its state by a
+	// snapshot. It passes runs of the archived entries after a position to adopt, each with the
+	// commit certificate of its last entry, until adopt fails. adopt owns and verifies them. Any
+	// goroutine may call it.
+	ReadArchive(
+		ctx context.Context, after juno.Pos,
+		adopt func([]juno.Entry, *juno.QuorumCertificate) error,
+	) error
+
+	// Gaps returns the damage that is known. It is cheap while there is none. Any goroutine may
+	// call Gaps, Offer and Repair.
+	Gaps() []consensus.Gap
+	// Offer takes a patch. Entries can be read as soon as they are proven. It returns the senders
+	// of Committed patches, this one or earlier ones, that are now known to be wrong.
+	Offer(p consensus.Patch) (wrong []juno.NodeID, err error)
+	// Repair durably rewrites the damaged files that lack no entry. It gives up their lost records,
+	// except for the ones that were offered or are in keep.
+	Repair(keep []juno.Record) error
 }
 
 // ArchivingLog is a Log that may have to store entries elsewhere before it may have them.
@@ -55,27 +76,29 @@ type Group struct {
 	TruncateHash juno.Hash
 }
 
-// Machine is the state machine, which executes committed entries. The node calls Apply from one
-// goroutine.
+// Machine is the state machine, which executes committed entries. One goroutine calls Apply and
+// ApplySome. Any goroutine may call the other methods, also during an execution.
 type Machine interface {
 	// Apply executes entries, which continue where the last call ended, and returns one result for
 	// each. It may block while the writes of earlier entries wait to be stored. An error stops the
 	// node.
 	Apply(entries []juno.Entry) ([]juno.Result, error)
+	// ApplySome is Apply, but may stop early, after one entry at least, to bound the memory of the
+	// results.
+	ApplySome(entries []juno.Entry) ([]juno.Result, error)
 	// Result returns the result of an entry that was executed, also before the last restart.
 	Result(index juno.Index) (juno.Result, error)
 	// Find returns the index of a client's request among the executed entries, for requests whose
 	// index the Validator no longer knows.
 	Find(client string, request juno.RequestID) (juno.Index, bool, error)
-}
-
-// applySome executes a prefix of entries, and returns one result for each entry of that prefix. An
-// optional.BoundedMachine chooses the length of the prefix. Any other machine executes all entries.
-func applySome(m Machine, entries []juno.Entry) ([]juno.Result, error) {
-	if b, ok := m.(optional.BoundedMachine); ok {
-		return b.ApplySome(entries)
-	}
-	return m.Apply(entries)
+	// OverQuota reports whether a client's storage quota is exhausted.
+	OverQuota(client string) bool
+	// Lag returns the newest entry whose writes are stored, and the bytes of the writes after it.
+	Lag() (stored juno.Index, bytes int)
+	// Due returns a time before which no deadline is due after the newest executed entry; false if
+	// nothing has a deadline. It is cheap. Deadlines are processed by noop entries, and before
+	// juno.RulesHold by term-start entries too.
+	Due() (juno.Millis, bool)
 }
 
 // Validator decides whether an entry may follow the log before it, and knows which requests are in
@@ -104,6 +127,10 @@ type States interface {
 	// one is certified. If pos is inside a client batch, it returns false, as it does on every
 	// node.
 	Checkpoint(pos juno.Pos) (root juno.Hash, ok bool, err error)
+	// BeginCheckpoint is Checkpoint, but waits only for the previous checkpoint. Another goroutine
+	// calls done with the hash once the state at pos is durable, or fail if it cannot be made
+	// durable. It calls neither if ok is false, or if that state has been replaced by a later one.
+	BeginCheckpoint(pos juno.Pos, done func(root juno.Hash), fail func(error)) (ok bool, err error)
 	// Certified notes that a quorum has signed the state of a checkpoint. The log may be dropped up
 	// to the checkpoint before it.
 	Certified(k *juno.CheckpointCertificate)
@@ -115,6 +142,9 @@ type States interface {
 	// Install makes Machine continue from a received state. The log has already been reset to begin
 	// after that state. Install is called by the goroutine that calls Machine.Apply.
 	Install(at juno.Pos) error
+	// RebuildState is called when the voters have agreed on another state hash at a checkpoint than
+	// this node's own. It returns at once, with false if a rebuild would not help.
+	RebuildState(at juno.Pos, own, agreed juno.Hash) bool
 }
 
 // Element is one key-value pair of a state.

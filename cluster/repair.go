@@ -8,23 +8,20 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/access/optional"
 )
 
 // repairsMax bounds the repair jobs that wait for the log. It can be small, because the core has
 // only one request outstanding with each peer.
 const repairsMax = 64
 
-// repairer wraps a repairable log for the core. It passes reads through, and queues the core's
-// repair requests for a goroutine of its own. They must not run in the loop, because they hash
-// entries and rewrite files.
+// repairer queues the core's repair requests for a goroutine of its own. They must not run in the
+// loop, because they hash entries and rewrite files.
 //
 // A repair has three steps. The log reports its gaps, the entries and records that it has lost. The
 // core fetches copies from peers, and offers each to the log as a patch. Finally the log rewrites
 // the damaged files.
 type repairer struct {
-	consensus.Log
-	log   optional.RepairableLog
+	log   Log
 	jobs  chan repairJob
 	alarm func(text string)
 }
@@ -32,28 +29,21 @@ type repairer struct {
 // repairJob is one queued call of the log. It returns the peers that have sent wrong entries.
 type repairJob func() (wrong []juno.NodeID, err error)
 
-var _ optional.RepairPort = (*repairer)(nil)
-
-// newRepairer returns a repairer for the log, or nil if the log cannot be repaired.
 func newRepairer(log Log, alarm func(string)) *repairer {
-	repairable, ok := log.(optional.RepairableLog)
-	if !ok {
-		return nil
-	}
-	return &repairer{log, repairable, make(chan repairJob, repairsMax), alarm}
+	return &repairer{log, make(chan repairJob, repairsMax), alarm}
 }
 
-// Gaps implements optional.RepairPort.
-func (r *repairer) Gaps() []optional.Gap { return r.log.Gaps() }
+// Gaps implements consensus.RepairPort.
+func (r *repairer) Gaps() []consensus.Gap { return r.log.Gaps() }
 
-// RequestOffer implements optional.RepairPort.
-func (r *repairer) RequestOffer(p optional.Patch) {
+// RequestOffer implements consensus.RepairPort.
+func (r *repairer) RequestOffer(p consensus.Patch) {
 	r.put(func() ([]juno.NodeID, error) { return r.log.Offer(p) })
 }
 
-// RequestRepair implements optional.RepairPort. A repair gives up the lost records that the log has
-// not been offered and that are not in keep, so it must run after all earlier offers or not at all.
-// It is therefore skipped while the queue is so full that an offer may have been dropped.
+// RequestRepair implements consensus.RepairPort. A repair gives up the lost records that the log
+// has not been offered and that are not in keep, so it must run after all earlier offers or not at
+// all. It is therefore skipped while the queue is so full that an offer may have been dropped.
 func (r *repairer) RequestRepair(keep []juno.Record) {
 	if len(r.jobs) < repairsMax/2 {
 		r.put(func() ([]juno.NodeID, error) { return nil, r.log.Repair(keep) })
@@ -100,13 +90,12 @@ func (n *Node) raise(text string) {
 // Repair is called instead of Start if the start needs entries or records that the log has lost
 // (X3). It connects to the other members, serves them the intact entries, and fetches the damaged
 // ones. It makes no promise, such as a vote. It returns nil when the start is worth another
-// attempt. cfg needs no Machine, Validator or States, and its Log must be the implementation of
-// package node.
+// attempt. cfg needs no Machine, Validator or States.
 func Repair(ctx context.Context, cfg Config, alarm func(text string)) (err error) {
 	n := newNode(cfg)
 	n.repairOnly, n.repairer = true, newRepairer(cfg.Log, alarm)
-	if n.repairer == nil || cfg.Connect == nil {
-		return errors.New("repair: it needs a transport, and a log that survives damage")
+	if cfg.Connect == nil {
+		return errors.New("repair: it needs a transport")
 	}
 	if err := n.begin(cfg.Stored); err != nil {
 		return err

@@ -33,16 +33,13 @@ func (a *applier) outcome(index juno.Index) (juno.Outcome, error) {
 
 // replay answers a retry of a request that is in the log with its first result, or postpones it
 // until the entry is executed. Reading results back is slow and may wait for the store, so a
-// separate goroutine does it if the machine allows that.
+// separate goroutine does it.
 func (a *applier) replay(j job) {
-	switch {
-	case j.needs > a.index:
+	if j.needs > a.index {
 		a.later = append(a.later, j)
-	case a.replays != nil:
-		a.replays.put(j)
-	default:
-		j.replay.ticket.finish(a.firstOutcomes(j))
+		return
 	}
+	a.replays.put(j)
 }
 
 // giveUpReplays ends the replays that wait for entries after last, which the log has lost.

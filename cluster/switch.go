@@ -84,6 +84,13 @@ func (p *port) Send(to juno.NodeID, _ Lane, frame []byte) bool {
 // SetMembers implements Transport. Every connected node is a member.
 func (p *port) SetMembers(*juno.EpochConfig) {}
 
+// Incomplete implements Transport. A switch delivers each frame at once.
+func (p *port) Incomplete(juno.NodeID) uint64 { return 0 }
+
+// Connection implements Transport. A switch has no connections, so a node sends its proposals
+// directly to the leader.
+func (p *port) Connection(juno.NodeID) uint64 { return 0 }
+
 // Close implements Transport.
 func (p *port) Close() error {
 	s := p.of

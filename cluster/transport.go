@@ -24,6 +24,13 @@ type Transport interface {
 	Send(to juno.NodeID, lane Lane, frame []byte) bool
 	// SetMembers sets the members, at the start and whenever an epoch begins.
 	SetMembers(config *juno.EpochConfig)
+	// Incomplete returns how many bytes of a peer's next frame have arrived on the lanes for
+	// entries and commands. It is cheap, and any goroutine may call it.
+	Incomplete(from juno.NodeID) uint64
+	// Connection identifies the present connection for entries and commands to a peer, so that a
+	// change reveals that frames may have been lost; 0: there is none. It is cheap, and any
+	// goroutine may call it.
+	Connection(to juno.NodeID) uint64
 	// Close closes the transport. Nothing is delivered afterwards.
 	Close() error
 }

@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/internal/access/optional"
 )
 
 // signatureValidator wraps the Validator for the core, and additionally refuses an entry whose
@@ -37,26 +36,6 @@ func (j *signatureValidator) Append(e *juno.Entry) error {
 		return err
 	}
 	return j.Validator.Append(e)
-}
-
-var _ optional.ModeValidator = (*signatureValidator)(nil)
-
-// Halted returns the mode that the wrapped Validator reports, if it implements
-// optional.ModeValidator.
-func (j *signatureValidator) Halted() (halted bool, nonce uint64) {
-	if v, ok := j.Validator.(optional.ModeValidator); ok {
-		return v.Halted()
-	}
-	return false, 0
-}
-
-var _ optional.StateRebuilder = (*signatureValidator)(nil)
-
-// RebuildState asks Config.States to rebuild the state, because other voters agree on a different
-// hash at a position. It returns false if Config.States cannot rebuild.
-func (j *signatureValidator) RebuildState(at juno.Pos, own, agreed juno.Hash) bool {
-	states, ok := j.node.cfg.States.(optional.StateRebuilder)
-	return ok && states.RebuildState(at, own, agreed)
 }
 
 // verifyClient returns an error if the entry is a single command or a batch head, and its client's

@@ -10,7 +10,6 @@ import (
 	"juno/db/internal/compare"
 	"juno/db/internal/store"
 	"juno/internal/access/budget"
-	"juno/internal/access/optional"
 )
 
 // CheckTables is the name of the finding of CompareWithReplay.
@@ -19,6 +18,18 @@ const CheckTables = "tables"
 // compareCacheBytes is the cache size of the stored ledgers in a comparison, which execute few
 // entries. The replay gets the default cache size of a node, unless memory is scarce.
 const compareCacheBytes = 32 << 20
+
+// ReplayObserver gets state hashes from the replay of CompareWithReplay, so that it need not
+// execute the log a second time. Reached is not called for an index of Stops that the replay does
+// not get to, or has passed already, such as one before its first state.
+type ReplayObserver interface {
+	// Stops returns the entries after which the observer wants state hashes, in ascending order.
+	Stops() []juno.Index
+	// Reached is called with the state hash at a position.
+	Reached(pos juno.Pos, state juno.Hash)
+	// Executed is called often, with the index that the replay has reached.
+	Executed(index juno.Index)
+}
 
 // CompareWithReplay compares the store in a directory with one that it rebuilds from the log: every
 // version of every element, the results, the times, the indexes, the sync points and the column
@@ -65,9 +76,7 @@ func CompareWithReplay(
 			return comparedLedger{l}, nil
 		},
 	}
-	// A caller that passes a WatchedLog wants the state hashes of the replay at some entries, so
-	// that it need not execute the log a second time.
-	if w, ok := o.Log.(optional.WatchedLog); ok {
+	if w := o.Observer; w != nil {
 		c.Stops, c.Reached = w.Stops(), func(p store.Point) { w.Reached(p.Pos, p.StateHash) }
 		c.Executed = w.Executed
 	}

@@ -90,6 +90,8 @@ func (m *memoryLog) Entries(from, to juno.Index) iter.Seq2[juno.Entry, error] {
 	}
 }
 
+func (m *memoryLog) Archived() bool { return false }
+
 func (m *memoryLog) Epochs() ([]juno.EpochChange, error) { return nil, nil }
 
 func (m *memoryLog) Certificates(from, to juno.Index) iter.Seq2[*juno.QuorumCertificate, error] {

@@ -55,6 +55,9 @@ func (f *fakeLedger) Identity() Identity {
 	return id
 }
 
+func (*fakeLedger) AdvanceDeadlines()  {}
+func (*fakeLedger) ReleaseLock() error { return nil }
+
 func (f *fakeLedger) Head() juno.Head {
 	f.mutex.Lock()
 	defer f.mutex.Unlock()

@@ -1,10 +1,6 @@
 package shell
 
-import (
-	"time"
-
-	"juno/internal/access/optional"
-)
+import "time"
 
 // idleAfter is how long a shell waits for input before it releases the lock of its directory, which
 // stops the node that runs in this process. A program that sends commands one by one is usually
@@ -27,11 +23,7 @@ func (s *session) awaitInput(read func() (string, error)) (string, error) {
 
 // release lets other processes write to the ledger's directory.
 func (s *session) release() error {
-	ledger, ok := s.ledger.(optional.LockHolder)
-	if !ok {
-		return nil
-	}
 	s.waiting.Lock()
 	defer s.waiting.Unlock()
-	return ledger.ReleaseLock()
+	return s.ledger.ReleaseLock()
 }

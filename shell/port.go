@@ -52,6 +52,15 @@ type Ledger interface {
 
 	// Status returns the main facts for an operator, in the order in which they are shown.
 	Status(ctx context.Context) ([]juno.Fact, error)
+
+	// AdvanceDeadlines lets queries see the deadlines up to now, even if no entry has recorded them
+	// yet. It is called between transactions, so that the queries of one transaction see the same
+	// deadlines.
+	AdvanceDeadlines()
+
+	// ReleaseLock lets other processes open the ledger's directory for writing, until the next
+	// write. It does nothing if this process has not locked one. No result may be open.
+	ReleaseLock() error
 }
 
 // Cluster is a Ledger that is kept by several nodes. A query can go to one node, or to a quorum

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/access/optional"
 	"juno/internal/command/journal"
 	"juno/internal/query"
 	"juno/internal/sql/dialect"
@@ -51,6 +50,9 @@ func (l signing) Head(ctx context.Context) (juno.Head, error) {
 	}
 	return rows.Head(), rows.Err()
 }
+
+// CheckKey implements transaction.Ledger. The shell does not check its key.
+func (signing) CheckKey(context.Context) error { return nil }
 
 // Query implements transaction.Ledger. On a cluster it is a quorum read, whatever \quorum says.
 func (l signing) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
@@ -383,7 +385,7 @@ func resendHint(err error, what string) error {
 // reached their deadlines, even if no log entry has recorded that yet. It does nothing inside a
 // transaction, whose queries must all see the same deadlines.
 func (s *session) advanceDeadlines() {
-	if ledger, ok := s.ledger.(optional.DeadlineReader); ok && s.txn.State() == transaction.Idle {
-		ledger.AdvanceDeadlines()
+	if s.txn.State() == transaction.Idle {
+		s.ledger.AdvanceDeadlines()
 	}
 }

@@ -49,6 +49,7 @@ func (a *anything) Append(e *juno.Entry) error {
 	a.last++
 	return nil
 }
+func (*anything) Halted() (bool, uint64)    { return false, 0 }
 func (a *anything) TruncateTo(i juno.Index) { a.last = min(a.last, i) }
 
 // counter is entropy that repeats itself.

@@ -6,7 +6,6 @@ import (
 
 	"juno"
 	"juno/cluster/statecheck"
-	"juno/internal/access/optional"
 )
 
 // Checkpoint is a voter's signature of its state hash at a checkpoint (Y4).
@@ -259,8 +258,7 @@ func (c *Core) countStates(p *Checkpoint) int {
 // Otherwise it is quarantined.
 func (c *Core) quarantineForState(mine *Checkpoint, theirs juno.Hash) {
 	pos := juno.Pos{Index: mine.Index, Hash: mine.Hash}
-	host, ok := c.validator.(optional.StateRebuilder)
-	if ok && host.RebuildState(pos, mine.StateRoot, theirs) {
+	if c.rebuild != nil && c.rebuild(pos, mine.StateRoot, theirs) {
 		c.checkpoints.mine = nil
 		return
 	}

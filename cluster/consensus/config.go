@@ -155,6 +155,9 @@ type Validator interface {
 	Append(e *juno.Entry) error
 	// TruncateTo undoes every entry above index, which is never below the commit index.
 	TruncateTo(index juno.Index)
+	// Halted reports whether the ledger is halted after the last entry, and the nonce of the newest
+	// juno.ModeChange that halted, resumed or upgraded it.
+	Halted() (halted bool, nonce uint64)
 }
 
 // Pool holds the entries that wait for a place in the log. The core removes entries while it leads.

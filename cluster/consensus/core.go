@@ -5,7 +5,6 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/internal/access/optional"
 )
 
 // The core follows these conventions:
@@ -33,6 +32,12 @@ type Ports struct {
 	Pool      Pool
 	Log       Log
 	Rand      Rand
+	// Repair is nil if the log cannot be repaired.
+	Repair RepairPort
+	// RebuildState is called when the voters have agreed on another state hash at a checkpoint than
+	// this node's own. It returns at once, with false if a rebuild would not help. It is nil if the
+	// host cannot replace a wrong state.
+	RebuildState func(at juno.Pos, own, agreed juno.Hash) bool
 }
 
 // Core is the consensus state machine of one node. Its behaviour is a deterministic function of the
@@ -43,6 +48,7 @@ type Core struct {
 	limits    Limits
 	observe   bool // never vote, whatever the membership says
 	validator Validator
+	rebuild   func(at juno.Pos, own, agreed juno.Hash) bool // see Ports.RebuildState
 	pool      Pool
 	rand      Rand
 
@@ -128,11 +134,11 @@ func New(cfg Config, st *Stored, ports Ports, now juno.Millis) (*Core, error) {
 		id: cfg.ID, cluster: cfg.Cluster, limits: cfg.Limits,
 		observe: cfg.Observe || st.TailLost || cfg.RepairOnly, tailLost: st.TailLost,
 		validator: ports.Validator, pool: ports.Pool, rand: ports.Rand, now: now,
-		heritage: newHeritage(st.Ledger), known: cfg.Known,
-		repair: repairing{only: cfg.RepairOnly, genesis: st.Genesis, answered: make(throttle)},
+		heritage: newHeritage(st.Ledger), known: cfg.Known, rebuild: ports.RebuildState,
+		repair: repairing{
+			port: ports.Repair, only: cfg.RepairOnly, genesis: st.Genesis, answered: make(throttle),
+		},
 	}
-	// The log can be repaired only if the host implements this optional interface.
-	c.repair.port, _ = ports.Log.(optional.RepairPort)
 	if err := c.restore(st, ports.Log); err != nil {
 		return nil, fmt.Errorf("start %s: %w", cfg.ID, err)
 	}

@@ -7,24 +7,22 @@ import (
 	"github.com/cockroachdb/datadriven"
 
 	"juno"
-	"juno/internal/access/optional"
+	"juno/cluster/consensus"
 )
 
 // rot is what a disk cannot read. It outlasts crashes. The disk proves an entry by the one that it
 // hides; package wal has to do with chain hashes, and the simulator tests that.
 type rot struct {
 	entries  map[juno.Index]bool
-	proofs   *optional.Gap
+	proofs   *consensus.Gap
 	tailLost bool
 	node     *node
 }
 
-var _ optional.RepairPort = (*disk)(nil)
-
-func (d *disk) Gaps() (all []optional.Gap) {
+func (d *disk) Gaps() (all []consensus.Gap) {
 	for _, i := range slices.Sorted(maps.Keys(d.rot.entries)) {
 		if n := len(all); n == 0 || all[n-1].Last+1 != i {
-			all = append(all, optional.Gap{First: i})
+			all = append(all, consensus.Gap{First: i})
 		}
 		g := &all[len(all)-1]
 		g.Last, g.Proof = i, juno.Pos{Index: i, Hash: d.hashes[i-d.start.Index-1]}
@@ -35,7 +33,7 @@ func (d *disk) Gaps() (all []optional.Gap) {
 	return all
 }
 
-func (d *disk) RequestOffer(p optional.Patch) {
+func (d *disk) RequestOffer(p consensus.Patch) {
 	n := d.rot.node
 	for _, e := range p.Entries {
 		switch {
@@ -87,7 +85,7 @@ func (s *script) damage(d *datadriven.TestData) error {
 			r.entries = make(map[juno.Index]bool)
 		}
 		if d.HasArg("proofs") {
-			r.proofs = &optional.Gap{
+			r.proofs = &consensus.Gap{
 				Kind: juno.RecordProof, First: juno.Index(first), Last: juno.Index(last),
 			}
 			continue

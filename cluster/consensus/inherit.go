@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/access/optional"
 )
 
 // After a disaster recovery, the new ledger (the successor) inherits the epochs of the old one (its
@@ -311,11 +310,7 @@ func (h *heritage) checkEnd(cert *juno.QuorumCertificate) error {
 // case. The caller sets it when the node was in an inherited epoch: the node has obeyed no halt
 // from outside the log there, and a recovery ends its predecessor's permanent halt.
 func (c *Core) adoptMode(overrule bool) {
-	v, ok := c.validator.(optional.ModeValidator)
-	if !ok {
-		return
-	}
-	if halted, nonce := v.Halted(); nonce > c.hard.ModeNonce || overrule {
+	if halted, nonce := c.validator.Halted(); nonce > c.hard.ModeNonce || overrule {
 		c.setMode(halted, nonce)
 	}
 	if c.superseded() {

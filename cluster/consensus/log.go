@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/access/optional"
 	"juno/internal/command/headers"
 )
 
@@ -70,7 +69,7 @@ func readChain(store Log, from juno.Pos, last juno.Index) (*chain, error) {
 			l.append(e, e.Header().PayloadHash)
 		}
 		if l.tip().Index < next {
-			return nil, fmt.Errorf("%w: entry %d cannot be read", optional.ErrDamaged, next)
+			return nil, fmt.Errorf("%w: entry %d cannot be read", ErrDamaged, next)
 		}
 	}
 	return l, nil
@@ -324,7 +323,7 @@ func (c *Core) replace(from juno.Index, entries []juno.Entry, hashes []juno.Hash
 	}
 	// If the entries end inside the damage, no known hash shows that they are the log's own.
 	if n > 0 && n == len(entries) && c.log.unreadable(entries[n-1].Index) {
-		return fmt.Errorf("chain to entry %d: %w there", entries[n-1].Index, optional.ErrDamaged)
+		return fmt.Errorf("chain to entry %d: %w there", entries[n-1].Index, ErrDamaged)
 	}
 	// fork is the last index that the old and the new chain share.
 	fork, tip := from+juno.Index(n), c.log.tip().Index

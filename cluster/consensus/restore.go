@@ -5,7 +5,6 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/internal/access/optional"
 )
 
 // restore rebuilds the durable state from the log. A restart makes a node merely slow, and never
@@ -57,7 +56,7 @@ func (c *Core) restore(st *Stored, store Log) error {
 	// If the node had entered a later epoch than its epoch records show, one of them is lost and
 	// must be repaired first.
 	if c.lacksEpoch() {
-		return fmt.Errorf("%w: term %s in epoch %d, whose end is missing", optional.ErrDamaged,
+		return fmt.Errorf("%w: term %s in epoch %d, whose end is missing", ErrDamaged,
 			c.hard.Term, c.epoch.config.Epoch)
 	}
 	// reenterEpoch, forgetKey and muteIfCut act only if the tail of the log was lost; see tail.go.
@@ -133,7 +132,7 @@ func (c *Core) restoreLog(store Log, start, last juno.Pos, unread juno.Index) (e
 		// The start must wait for a repair if the entry is committed, or if the node is a quorum by
 		// itself (X3).
 		if unread <= c.commit.Index || c.epoch.alone() {
-			return fmt.Errorf("%w: entry %d cannot be read", optional.ErrDamaged, unread)
+			return fmt.Errorf("%w: entry %d cannot be read", ErrDamaged, unread)
 		}
 		end, c.tail = unread-1, damagedTail{end: last, term: c.hard.Term}
 		if c.everAccepted {
@@ -141,7 +140,7 @@ func (c *Core) restoreLog(store Log, start, last juno.Pos, unread juno.Index) (e
 		}
 	}
 	c.log, err = c.readWindow(store, start, end, c.cached())
-	if errors.Is(err, optional.ErrDamaged) {
+	if errors.Is(err, ErrDamaged) {
 		// The older committed entries are only a cache. The newest one is enough (X3).
 		c.log, err = c.readWindow(store, start, end, 1)
 	}
@@ -157,7 +156,7 @@ func (c *Core) readWindow(store Log, from juno.Pos, end, keep juno.Index) (*chai
 	if c.commit.Index > from.Index+keep {
 		h, ok := store.HashAt(c.commit.Index - keep)
 		if !ok {
-			return nil, fmt.Errorf("%w: no hash at %d", optional.ErrDamaged, c.commit.Index-keep)
+			return nil, fmt.Errorf("%w: no hash at %d", ErrDamaged, c.commit.Index-keep)
 		}
 		from = juno.Pos{Index: c.commit.Index - keep, Hash: h}
 	}

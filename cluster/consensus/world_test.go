@@ -9,7 +9,6 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/access/optional"
 )
 
 // world runs several cores in memory, step by step: it delivers, loses, holds back and forges
@@ -255,9 +254,11 @@ func (n *node) start() error {
 		ID: juno.NodeID(n.id), Cluster: n.world.cluster, Limits: n.world.limits,
 		Recall: n.recalls,
 	}
-	ports := consensus.Ports{Validator: n.rules, Pool: n.pool, Log: n.disk, Rand: n}
+	ports := consensus.Ports{
+		Validator: n.rules, Pool: n.pool, Log: n.disk, Repair: n.disk, Rand: n,
+	}
 	n.core, err = newCore(n.world.mutant, cfg, stored, ports, n.now)
-	if errors.Is(err, optional.ErrDamaged) {
+	if errors.Is(err, consensus.ErrDamaged) {
 		n.world.log("node %d waits: %v", n.id, err)
 		cfg.RepairOnly = true
 		n.core, err = newCore(n.world.mutant, cfg, stored, ports, n.now)

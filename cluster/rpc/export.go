@@ -1,11 +1,6 @@
 package rpc
 
-import (
-	"fmt"
-
-	"juno"
-	"juno/internal/access/optional"
-)
+import "juno"
 
 // Export asks for the entries after After, up to the first commit certificate at or beyond Upto.
 // The node waits until it has executed that far. The response is a stream of Chunks that form an
@@ -29,14 +24,10 @@ func decodeExport(d *juno.Decoder) *Export {
 	return e
 }
 
-// export answers an Export, if the Ledger can write one.
+// export answers an Export.
 func (h *requestHandler) export(e *Export) error {
-	l, ok := h.server.cfg.Ledger.(optional.ExportedLedger)
-	if !ok {
-		return fmt.Errorf("%w: exports", ErrUnsupported)
-	}
 	w := &chunkWriter{handler: h}
-	if err := l.ExportAfter(h.ctx, w, e.After, e.Upto); err != nil {
+	if err := h.server.cfg.Ledger.ExportAfter(h.ctx, w, e.After, e.Upto); err != nil {
 		return err
 	}
 	return w.Close()

@@ -2,6 +2,7 @@ package rpc
 
 import (
 	"context"
+	"io"
 
 	"juno"
 )
@@ -9,9 +10,6 @@ import (
 // Ledger is the node as the server sees it. Its methods are called from several goroutines at a
 // time. An error that wraps an *Error keeps its code, unless it reports an unknown outcome. ErrorOf
 // assigns the codes of other errors.
-//
-// To serve clients whose reads are limited to a scope, it also needs the method
-// AsReader(context.Context, juno.PublicKey) (context.Context, error); see node.Ledger.AsReader.
 type Ledger interface {
 	// Genesis returns the ledger's genesis, which never changes.
 	Genesis() *juno.Genesis
@@ -24,6 +22,10 @@ type Ledger interface {
 	// Client returns the name of the client that owns a key at the end of the node's log, or "" if
 	// none does. next is above every request id of that client in the log, committed or not.
 	Client(key juno.KeyID) (name string, next juno.RequestID)
+	// AsReader returns a context with the current scope of the client of a key, which may be
+	// limited to some accounts (docs/operate/PRIVACY.md). The reads take the scope from their
+	// context. AsReader waits only for a key whose registration the node has not executed yet.
+	AsReader(ctx context.Context, key juno.PublicKey) (context.Context, error)
 
 	// Submit hands a submission to the node and returns at once. The node receives submissions in
 	// the order of the calls. done is called exactly once, from any goroutine. It gets one outcome
@@ -59,6 +61,12 @@ type Ledger interface {
 	Admin(ctx context.Context, kind juno.Kind, payload []byte) error
 	// Snapshots returns the snapshots that the node holds, oldest first.
 	Snapshots(ctx context.Context) ([]juno.SnapshotInfo, error)
+	// ExportAfter writes an export file to w, with the entries that follow after, at least through
+	// upto.
+	ExportAfter(ctx context.Context, w io.Writer, after, upto juno.Index) error
+	// StartScrub starts a scrub, in which the node rereads its files to find damage. It returns the
+	// number of scrubs that the node's report will show once this one is complete.
+	StartScrub(ctx context.Context) (uint64, error)
 }
 
 // State is the progress of a node.

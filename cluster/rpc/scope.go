@@ -5,18 +5,13 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/internal/access/optional"
 	"juno/internal/access/scope"
 )
 
 // asReader returns a context that carries the current scope of a session. A scope is the set of
-// accounts that a limited client may read. If the Ledger cannot resolve scopes, the context makes
-// the database refuse the reads of any client that has one.
+// accounts that a limited client may read.
 func (s *Server) asReader(ctx context.Context, c *session) (context.Context, error) {
-	if l, ok := s.cfg.Ledger.(optional.ScopedLedger); ok {
-		return l.AsReader(ctx, c.name.client)
-	}
-	return scope.Unresolved(ctx, c.key), nil
+	return s.cfg.Ledger.AsReader(ctx, c.name.client)
 }
 
 // limit puts the scope of the session into the context of a request. It keeps the context without

@@ -41,26 +41,3 @@ func TestAStreamEndsWhenItsScopeChanges(t *testing.T) {
 		}
 	})
 }
-
-// wrapping is a Ledger without AsReader over a database that limits every client.
-type wrapping struct{ ledger }
-
-func (l *wrapping) Query(ctx context.Context, _ juno.Query, _ juno.Index) (juno.Rows, error) {
-	return l.rows, scope.CheckResolved(ctx,
-		func(ctx context.Context, _ juno.KeyID) (context.Context, bool) {
-			return scope.With(ctx, scope.Nothing()), true
-		})
-}
-
-func TestALedgerWithoutAsReaderServesNoLimitedClient(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		s := NewServer(ServerConfig{Ledger: &wrapping{ledger{rows: &endless{}}}})
-		defer s.Close()
-		k := newTalk(t, s, 9, 1)
-		k.send(&Query{Text: "SELECT"}, 0)
-		got := k.take()
-		if _, refused := got[0].(*Error); len(got) != 1 || !refused {
-			t.Errorf("%d responses, the first a %T", len(got), got[0])
-		}
-	})
-}

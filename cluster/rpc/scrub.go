@@ -1,11 +1,6 @@
 package rpc
 
-import (
-	"fmt"
-
-	"juno"
-	"juno/internal/access/optional"
-)
+import "juno"
 
 // Scrub asks the node to read all its files now and check them for damage, which is called a scrub.
 // It has no body. The response comes at once, and is Facts with the single fact "scrubs". The scrub
@@ -17,11 +12,7 @@ func (*Scrub) requestKind() RequestKind { return KindScrub }
 func (*Scrub) appendTo(b []byte) []byte { return b }
 
 func (h *requestHandler) scrub() error {
-	l, ok := h.server.cfg.Ledger.(optional.ScrubbedLedger)
-	if !ok {
-		return fmt.Errorf("%w: scrubbing", ErrUnsupported)
-	}
-	scrubs, err := l.StartScrub(h.ctx)
+	scrubs, err := h.server.cfg.Ledger.StartScrub(h.ctx)
 	if err != nil {
 		return err
 	}

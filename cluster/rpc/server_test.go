@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -74,6 +75,16 @@ func (*ledger) Receipt(context.Context, juno.Index) ([]byte, error) {
 func (*ledger) Status(context.Context) ([]juno.Fact, error) { return nil, errors.New("no status") }
 
 func (*ledger) Admin(context.Context, juno.Kind, []byte) error { return nil }
+
+func (*ledger) AsReader(ctx context.Context, _ juno.PublicKey) (context.Context, error) {
+	return ctx, nil
+}
+
+func (*ledger) ExportAfter(context.Context, io.Writer, juno.Index, juno.Index) error {
+	return ErrUnsupported
+}
+
+func (*ledger) StartScrub(context.Context) (uint64, error) { return 0, ErrUnsupported }
 
 func (*ledger) Snapshots(context.Context) ([]juno.SnapshotInfo, error) { return nil, nil }
 

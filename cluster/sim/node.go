@@ -9,7 +9,6 @@ import (
 	"juno/cluster/consensus"
 	"juno/cluster/statecheck"
 	"juno/db/state"
-	"juno/internal/access/optional"
 	"juno/internal/directory/recovery"
 )
 
@@ -190,8 +189,11 @@ func (n *node) makeCore(st *consensus.Stored) {
 		Observe: n.observe && !st.TailLost, Recall: n.w.plan.Recall,
 	}
 	ports := consensus.Ports{Validator: n, Pool: n.pool, Log: n.disk, Rand: n.rng}
+	if d, ok := n.disk.(*walDisk); ok {
+		ports.Repair = d
+	}
 	n.core, err = newCore(n.mutant, cfg, st, ports, n.clock())
-	n.repairing = errors.Is(err, optional.ErrDamaged) && n.w.plan.rots()
+	n.repairing = errors.Is(err, consensus.ErrDamaged) && n.w.plan.rots()
 	if n.repairing {
 		n.w.count(waits)
 		n.w.note(n, "wait", "%v", err)

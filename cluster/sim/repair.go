@@ -5,22 +5,19 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/access/optional"
 	"juno/internal/directory/walport"
 )
 
 // This file connects a core that repairs its log to the simulated disk, as package cluster does for
 // a real one (X2). It also has the adversary's answers to repair requests.
 
-var _ optional.RepairPort = (*walDisk)(nil)
+// Gaps implements consensus.RepairPort.
+func (d *walDisk) Gaps() []consensus.Gap { return walport.Gaps(d.log) }
 
-// Gaps implements optional.RepairPort.
-func (d *walDisk) Gaps() []optional.Gap { return walport.Gaps(d.log) }
-
-// RequestOffer implements optional.RepairPort. It gives the log a patch, which is one node's copy
+// RequestOffer implements consensus.RepairPort. It gives the log a patch, which is one node's copy
 // of lost entries or records. It checks I20: a repair stores only certificates of the committed
 // history, and blames only nodes of the adversary for wrong entries.
-func (d *walDisk) RequestOffer(p optional.Patch) {
+func (d *walDisk) RequestOffer(p consensus.Patch) {
 	w := d.w
 	for _, r := range p.Records {
 		if r.Kind != juno.RecordProof || w.isByzantine(d.id) {
@@ -46,7 +43,7 @@ func (d *walDisk) RequestOffer(p optional.Patch) {
 	}
 }
 
-// RequestRepair implements optional.RepairPort.
+// RequestRepair implements consensus.RepairPort.
 func (d *walDisk) RequestRepair(keep []juno.Record) {
 	repaired, err := d.log.Repair(keep...)
 	must(err)

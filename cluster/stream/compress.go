@@ -8,7 +8,6 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 
-	"juno/internal/access/optional"
 	"juno/internal/sys/network"
 )
 
@@ -46,7 +45,7 @@ type compressed struct {
 
 // compress returns a channel that compresses, if its handshake has negotiated that.
 func (t *transport) compress(c Channel) Channel {
-	if negotiated, ok := c.(optional.CompressingChannel); ok && negotiated.Compresses() {
+	if c.Compresses() {
 		return compressed{c, &t.compressed}
 	}
 	return c

@@ -4,7 +4,6 @@ import (
 	"sync"
 
 	"juno/cluster/wire"
-	"juno/internal/access/optional"
 )
 
 // answersMax is how many answers to hellos may wait to be sent. A connection sends only one hello,
@@ -32,9 +31,7 @@ func (l *line) Answer(frame []byte) {
 	l.Schedule()
 }
 
-var _ optional.ProgressLine = (*line)(nil)
-
-// Incomplete implements optional.ProgressLine.
+// Incomplete implements wire.Line.
 func (l *line) Incomplete() uint64 { return l.socket.incomplete.Load() }
 
 // Schedule implements wire.Line.

@@ -57,6 +57,8 @@ type Channel interface {
 	Beat() error
 	// Flush sends the buffered data.
 	Flush() error
+	// Compresses reports whether both ends have offered compression in the handshake.
+	Compresses() bool
 }
 
 // ErrRefused means that the remote end does not admit the local key.

@@ -13,7 +13,6 @@ import (
 	"juno"
 	"juno/cluster/stream"
 	"juno/cluster/wire"
-	"juno/internal/access/optional"
 )
 
 const (
@@ -91,9 +90,7 @@ func newChannel(c *tls.Conn) *channel {
 // compressedProtocol is the name by which ALPN negotiates compressed frames.
 const compressedProtocol = "juno-zstd"
 
-var _ optional.CompressingChannel = (*channel)(nil)
-
-// Compresses implements optional.CompressingChannel.
+// Compresses implements stream.Channel.
 func (c *channel) Compresses() bool {
 	return c.conn.ConnectionState().NegotiatedProtocol == compressedProtocol
 }

@@ -9,7 +9,6 @@ import (
 	"sync/atomic"
 
 	"juno"
-	"juno/internal/access/optional"
 )
 
 // Transport is the interface through which an Endpoint or a Conn uses a transport.
@@ -73,9 +72,7 @@ func (n *Endpoint) Incomplete(from juno.NodeID) uint64 {
 		return 0
 	}
 	if s := p.bulk.Load(); s != nil {
-		if line, ok := s.line.(optional.ProgressLine); ok {
-			return line.Incomplete()
-		}
+		return s.line.Incomplete()
 	}
 	return 0
 }

@@ -15,6 +15,8 @@ type Line interface {
 	// Schedule asks the transport to send the queued replies, which it takes with Session.First and
 	// Session.Pop. Any goroutine may call it.
 	Schedule()
+	// Incomplete returns how many bytes of the next frame have arrived. Any goroutine may call it.
+	Incomplete() uint64
 }
 
 // Session is a connection to the listener whose hello was accepted. The executor of the endpoint

@@ -282,6 +282,9 @@ func (r *relay) Write(frame []byte) error {
 // Beat implements stream.Channel. libzmq sends the heartbeats.
 func (r *relay) Beat() error { return nil }
 
+// Compresses implements stream.Channel. This handshake does not offer compression.
+func (r *relay) Compresses() bool { return false }
+
 // Flush implements stream.Channel. libzmq sends at once.
 func (r *relay) Flush() error { return nil }
 

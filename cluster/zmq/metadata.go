@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"juno/cluster/stream"
-	"juno/internal/access/optional"
 )
 
 // These are the socket types of the connecting end and of the listening end.
@@ -26,9 +25,7 @@ var peerTypes = map[string][]string{
 // frames.
 var compression = [2]string{"X-Compression", "zstd"}
 
-var _ optional.CompressingChannel = (*channel)(nil)
-
-// Compresses implements optional.CompressingChannel.
+// Compresses implements stream.Channel.
 func (c *channel) Compresses() bool { return c.compresses }
 
 // metadata encodes the properties that an end sends in the handshake: its socket type, an empty

@@ -362,7 +362,7 @@ func (e *Engine) begin(
 		overdue: b.overdue,
 	}
 	r.low, _ = e.source.Held()
-	r.rebuilding, r.awaited = rebuildingError(e.source), isAwaited(e.source)
+	r.rebuilding, r.awaited = e.source.Rebuilding(), e.source.Awaited()
 	for _, text := range p.warnings {
 		r.warnings.Warn(text)
 	}
@@ -404,7 +404,7 @@ func (e *Engine) headOf(q *juno.Query) (juno.Head, error) {
 	// This run exists only to check q.At in the way that an index after AS OF is checked.
 	r := run{source: e.source, head: head}
 	r.low, _ = e.source.Held()
-	r.rebuilding = rebuildingError(e.source)
+	r.rebuilding = e.source.Rebuilding()
 	if _, err := r.heldIndex(int64(q.At)); err != nil {
 		return head, err
 	}

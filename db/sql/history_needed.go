@@ -3,8 +3,6 @@ package sql
 import (
 	"slices"
 	"strings"
-
-	"juno/internal/access/optional"
 )
 
 // A source that begins with a snapshot shows some rows otherwise than one with the whole history,
@@ -19,12 +17,6 @@ var exactWithoutHistory = strings.Fields(`
 	entry_references nodes snapshots denied evidence tables columns functions generate_series trial
 	log commands operations events transfers postings journal journal_tags callers accounts_history
 	pending_changes`)
-
-// isAwaited reports whether the statements of a source wait for the history that it lacks.
-func isAwaited(source Source) bool {
-	s, ok := source.(optional.RebuildingSource)
-	return ok && s.Awaited()
-}
 
 // mayDiffer reports whether a scan of some columns of a table may give other rows than it would
 // with the whole history. The tables of contracts are only in the state.

@@ -177,6 +177,11 @@ func (l *ledger) HeadAt(at juno.Index) (juno.Head, error) {
 	return juno.Head{Pos: juno.Pos{Index: at, Hash: row.Hash}, Time: row.CommittedAt}, nil
 }
 
+func (l *ledger) BatchEnd(at juno.Index) (juno.Index, error) { return at, nil }
+func (l *ledger) ForeignKeysHold() bool                      { return false }
+func (l *ledger) Rebuilding() error                          { return nil }
+func (l *ledger) Awaited() bool                              { return false }
+
 // Held implements Source.
 func (l *ledger) Held() (lo, hi juno.Index) { return l.low, juno.Index(len(l.log) + 1) }
 

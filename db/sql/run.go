@@ -8,7 +8,6 @@ import (
 
 	"juno"
 	"juno/db/internal/vector"
-	"juno/internal/access/optional"
 	"juno/internal/query"
 	"juno/internal/sql/pgcatalog"
 	"juno/internal/sql/types"
@@ -99,14 +98,6 @@ func (r *run) held() string {
 	return fmt.Sprintf("indexes %d to %d can be read", r.low, r.head.Index)
 }
 
-// rebuildingError returns why a source lacks its early entries for now, or nil.
-func rebuildingError(source Source) error {
-	if s, ok := source.(optional.RebuildingSource); ok {
-		return s.Rebuilding()
-	}
-	return nil
-}
-
 // lacks is the error of a statement that needs entries that are not held.
 func (r *run) lacks() error {
 	if r.rebuilding != nil {
@@ -168,11 +159,7 @@ func (r *run) findIndex(n int64) (juno.Index, error) {
 	if n == int64(r.head.Index) {
 		return r.head.Index, nil
 	}
-	if s, ok := r.source.(optional.BatchSource); ok {
-		return s.BatchEnd(juno.Index(n))
-	}
-	head, err := r.source.HeadAt(juno.Index(n))
-	return head.Index, err
+	return r.source.BatchEnd(juno.Index(n))
 }
 
 // view opens the state at an index, or finds it open. The caller releases it.

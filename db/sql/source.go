@@ -21,6 +21,13 @@ type Source interface {
 	// not above Head. For an entry inside an atomic batch, it returns the end of that batch.
 	HeadAt(at juno.Index) (juno.Head, error)
 
+	// BatchEnd returns the index of the head that HeadAt returns for at. It needs no entry of the
+	// log, which may have dropped it.
+	BatchEnd(at juno.Index) (juno.Index, error)
+
+	// ForeignKeysHold reports whether the planner may rely on the foreign keys of the tables.
+	ForeignKeysHold() bool
+
 	// Held returns the indexes [lo, hi) whose state can still be read: lo is 1, or the index of
 	// the snapshot that an imported or pruned ledger begins with; hi is at least Head().Index+1.
 	// An empty ledger returns [1, 1).
@@ -30,6 +37,14 @@ type Source interface {
 	// still be read, from the log or its archive, and whose result is known. If the state began
 	// with a snapshot, it is after that snapshot.
 	FirstEntry() juno.Index
+
+	// Rebuilding returns the error of a statement that needs the history before FirstEntry, while
+	// the source is yet to get that history. Otherwise it returns nil.
+	Rebuilding() error
+
+	// Awaited reports whether the source's user waits for that history after such an error. A
+	// statement then gets the error whenever its answer might differ from the one with the history.
+	Awaited() bool
 
 	// IndexAt returns the last entry committed at or before t, 0 if the log that is held begins
 	// after t. Commit times never decrease along the log, so a binary search finds it.

@@ -54,6 +54,12 @@ func (m spyMachine) Apply(entries []juno.Entry) ([]juno.Result, error) {
 	return m.Machine.Apply(entries)
 }
 
+func (m spyMachine) ApplySome(entries []juno.Entry) ([]juno.Result, error) {
+	return m.Apply(entries)
+}
+
+func (spyMachine) Due() (juno.Millis, bool) { return 0, false }
+
 // stepsOfBlock is how often a spy is called during a block with entries.
 const stepsOfBlock = 7
 

@@ -15,7 +15,7 @@ import (
 	"github.com/cometbft/cometbft/p2p"
 
 	"juno"
-	"juno/internal/access/optional"
+	"juno/internal/node"
 )
 
 // silentConnectionMax is how long a CometBFT connection may be idle, while its member sends no
@@ -124,9 +124,9 @@ func (n *Node) noteLink(m juno.Member, known member, linked bool) {
 	n.unlinked.LoadOrStore(m.ID, missingLink{n.validatorAddress(m, known.heartbeat), time.Now()})
 }
 
-var _ optional.LinkedNode = (*Node)(nil)
+var _ node.LinkedNode = (*Node)(nil)
 
-// LinkProblem implements optional.LinkedNode.
+// LinkProblem implements node.LinkedNode.
 func (n *Node) LinkProblem(peer juno.NodeID) string {
 	found, _ := n.unlinked.Load(peer)
 	link, missing := found.(missingLink)

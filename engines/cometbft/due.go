@@ -11,7 +11,6 @@ import (
 	"github.com/cometbft/cometbft/types"
 
 	"juno"
-	"juno/internal/access/optional"
 	"juno/internal/command/cost"
 )
 
@@ -53,11 +52,10 @@ type deadlines struct {
 
 // dueBy reports whether a step at a time may find something to do.
 func (a *application) dueBy(t time.Time) bool {
-	m, ok := a.options.Machine.(optional.DueMachine)
-	if !ok || a.prefix.Mode().Halted {
+	if a.prefix.Mode().Halted {
 		return false
 	}
-	at, pending := m.Due()
+	at, pending := a.options.Machine.Due()
 	return pending && at <= max(juno.Millis(t.UnixMilli()), a.time)
 }
 

@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/access/optional"
 	"juno/internal/sys/transit"
 )
 
@@ -94,8 +93,7 @@ func (e *exports) receive(d *juno.Decoder) {
 // upload, and cancels the member's previous one. A repeated request releases the next chunk.
 func (e *exports) serve(to juno.NodeID, d *juno.Decoder) {
 	stream, after, upto := d.U64(), juno.Index(d.U64()), juno.Index(d.U64())
-	ledger, ok := e.node.options.Machine.(optional.ExportedLedger)
-	if d.Done() != nil || !ok || upto < max(after, 1) {
+	if d.Done() != nil || upto < max(after, 1) {
 		return
 	}
 	e.mu.Lock()
@@ -114,7 +112,8 @@ func (e *exports) serve(to juno.NodeID, d *juno.Decoder) {
 	e.node.running.Go(func() {
 		defer u.cancel()
 		w := bufio.NewWriterSize(u, exportChunkBytes)
-		if err := errors.Join(ledger.ExportAfter(u.ctx, w, after, upto), w.Flush()); err != nil {
+		err := errors.Join(e.node.options.ExportAfter(u.ctx, w, after, upto), w.Flush())
+		if err != nil {
 			u.send(chunkFailed, []byte(err.Error()))
 			return
 		}

@@ -6,7 +6,6 @@ import (
 
 	"juno"
 	"juno/cluster"
-	"juno/internal/access/optional"
 )
 
 // A node confirms a read with heartbeats, as package cluster does with its probes
@@ -31,9 +30,7 @@ type readProgress struct {
 	news       <-chan struct{} // closed when one of the other fields may have changed
 }
 
-var _ optional.QuorumNode = (*Node)(nil)
-
-// ReadIndex implements optional.QuorumNode.
+// ReadIndex implements node.Node.
 func (n *Node) ReadIndex(ctx context.Context) (juno.Index, error) {
 	r := n.notary.beginRead()
 	for {

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/access/optional"
+	"juno/internal/node"
 	"juno/internal/node/health"
 )
 
@@ -68,9 +68,9 @@ func (n *notary) stored() juno.Index {
 	return min(own, reachedBy(n.config.Quorum(), claims))
 }
 
-var _ optional.CertifyingNode = (*Node)(nil)
+var _ node.CertifyingNode = (*Node)(nil)
 
-// AwaitCertified implements optional.CertifyingNode.
+// AwaitCertified implements node.CertifyingNode.
 func (n *Node) AwaitCertified(ctx context.Context, index juno.Index) error {
 	stored := make(chan error, 1)
 	n.notary.whenStored(index, func(err error) { stored <- err })

@@ -23,7 +23,7 @@ import (
 
 	"juno"
 	"juno/cluster"
-	"juno/internal/access/optional"
+	"juno/cluster/consensus"
 	"juno/internal/directory/rejection"
 	"juno/internal/node"
 	"juno/internal/sys/vfs"
@@ -91,7 +91,7 @@ func newNode(o *node.EngineOptions, g *juno.Genesis, home string) (*Node, error)
 	if last := o.Prefix.Last(); last > 0 {
 		hash, ok := o.Log.HashAt(last)
 		if !ok {
-			return nil, fmt.Errorf("read the last entry, %d: %w", last, optional.ErrDamaged)
+			return nil, fmt.Errorf("read the last entry, %d: %w", last, consensus.ErrDamaged)
 		}
 		tip = juno.Pos{Index: last, Hash: hash}
 		// If the log does not hold its last entry, it begins after an installed state, and the next
@@ -171,16 +171,12 @@ const (
 
 // execute executes the entries after an index. Every entry in the log is committed.
 func execute(o *node.EngineOptions, after juno.Index) error {
-	apply := o.Machine.Apply
-	if bounded, ok := o.Machine.(optional.BoundedMachine); ok {
-		apply = bounded.ApplySome // which stops before the results take much memory
-	}
 	for at, last := after, o.Prefix.Last(); at < last; {
 		entries := o.Log.Entries(at+1, min(at+1+executeEntries, last+1), executeBytes)
 		if len(entries) == 0 {
-			return fmt.Errorf("execute entry %d again: %w", at+1, optional.ErrDamaged)
+			return fmt.Errorf("execute entry %d again: %w", at+1, consensus.ErrDamaged)
 		}
-		results, err := apply(entries)
+		results, err := o.Machine.ApplySome(entries)
 		if err != nil {
 			return fmt.Errorf("execute entry %d again: %w", at+1, err)
 		}

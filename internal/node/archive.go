@@ -7,7 +7,6 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/access/optional"
 	"juno/internal/archive/tier"
 	"juno/internal/directory/lineage"
 	"juno/internal/recovery/salvage"
@@ -102,9 +101,7 @@ func (l *clusterLog) anchor(last juno.Index) {
 	}
 }
 
-var _ optional.ContinuableLog = (*clusterLog)(nil)
-
-// ReadArchive implements optional.ContinuableLog. A node that is far behind its peers calls it to
+// ReadArchive implements cluster.Log. A node that is far behind its peers calls it to
 // continue its log from the archive, instead of fetching a state and beginning a new log.
 //
 // It does nothing if there is no archive, or if log_kept allows the whole log to be deleted. In the

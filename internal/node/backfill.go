@@ -13,7 +13,6 @@ import (
 	"juno/datadir"
 	"juno/db"
 	"juno/db/executor"
-	"juno/internal/access/optional"
 	"juno/internal/archive/coverage"
 	"juno/internal/archive/tier"
 	"juno/internal/directory/interim"
@@ -129,9 +128,7 @@ type interimSource struct {
 	backfill *backfill
 }
 
-var _ optional.RebuildingSource = interimSource{}
-
-// Rebuilding implements optional.RebuildingSource.
+// Rebuilding implements sql.Source.
 func (s interimSource) Rebuilding() error {
 	b := s.backfill
 	if !b.awaitsHistory(s.Ledger) {
@@ -145,7 +142,7 @@ func (s interimSource) Rebuilding() error {
 	return err
 }
 
-// Awaited implements optional.RebuildingSource.
+// Awaited implements sql.Source.
 func (s interimSource) Awaited() bool { return s.backfill.isRestored(s.Ledger) }
 
 // origin names where the backfill reads the history.

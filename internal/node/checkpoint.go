@@ -7,14 +7,11 @@ import (
 
 	"juno"
 	"juno/db"
-	"juno/internal/access/optional"
 )
 
 // A checkpoint has two phases. beginCheckpoint runs between two entries, and asks the state for a
 // sync point there. completeCheckpoint waits until that sync point is durable, and only then gives
 // out the hash to sign. Juno's own engine executes further entries during the second phase.
-
-var _ optional.BackgroundStates = (*states)(nil)
 
 // checkpointer runs the second phase of one checkpoint at a time in the background.
 type checkpointer struct {
@@ -59,7 +56,7 @@ func (s *states) Checkpoint(pos juno.Pos) (hash juno.Hash, made bool, err error)
 	return l.completeCheckpoint(k)
 }
 
-// BeginCheckpoint implements optional.BackgroundStates.
+// BeginCheckpoint implements cluster.States.
 func (s *states) BeginCheckpoint(
 	pos juno.Pos, done func(juno.Hash), fail func(error),
 ) (bool, error) {

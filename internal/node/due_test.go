@@ -142,6 +142,8 @@ func TestReceiptOfAScheduledPayment(t *testing.T) {
 // forgetful is a machine that tells its node of no deadline.
 type forgetful struct{ cluster.Machine }
 
+func (forgetful) Due() (juno.Millis, bool) { return 0, false }
+
 // trio opens three voters, so that one term change deposes a leader. Node 1 leads.
 func trio(t *testing.T, change func(id juno.NodeID, o *Options)) *town {
 	w := &town{t: t, limits: consensus.DefaultLimits(), tune: change}

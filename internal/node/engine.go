@@ -35,6 +35,9 @@ type Node interface {
 	Stamp() (juno.Index, error)
 	// Flush waits until the certificates of the committed entries are as durable as the entries.
 	Flush(ctx context.Context) error
+	// ReadIndex asks the other voters how far the log is committed. It returns a committed index at
+	// or after every entry that any node had committed before the call.
+	ReadIndex(ctx context.Context) (juno.Index, error)
 
 	// Halt stops all writes to the ledger, on a signed order of the administrators.
 	Halt(change *juno.ModeChange) error
@@ -49,6 +52,29 @@ type Node interface {
 	Err() error
 	// Stop stops the node, and returns why it had stopped by itself, if it had.
 	Stop() error
+}
+
+// The consensus engines differ in the three interfaces below, which a caller finds by a type
+// assertion. A wrapper of a Node would hide them, so each engine has a compile-time check.
+
+// ResigningNode is a Node that can end its term as leader.
+type ResigningNode interface {
+	// Resign returns once another node leads.
+	Resign(ctx context.Context) error
+}
+
+var _ ResigningNode = (*cluster.Node)(nil)
+
+// LinkedNode is a Node that has connections of its own beside Juno's transport.
+type LinkedNode interface {
+	// LinkProblem returns why a running member is not connected, or "".
+	LinkProblem(peer juno.NodeID) string
+}
+
+// CertifyingNode is a Node that executes an entry before any voter has its certificate.
+type CertifyingNode interface {
+	// AwaitCertified waits until a quorum has stored a certificate for an executed entry.
+	AwaitCertified(ctx context.Context, index juno.Index) error
 }
 
 // Engine is the consensus engine by which the nodes of a ledger agree on the order of commands. The
@@ -78,6 +104,9 @@ type EngineOptions struct {
 	ProofFrom func(index juno.Index) (*juno.QuorumCertificate, error)
 	// Snapshots returns the snapshots in the directory, oldest first.
 	Snapshots func() ([]snapshot.Listed, error)
+	// ExportAfter writes an export file to w, with the entries that follow after, at least through
+	// upto. An engine sends the history to a new member with it.
+	ExportAfter func(ctx context.Context, w io.Writer, after, upto juno.Index) error
 }
 
 // start starts the node.
@@ -108,12 +137,12 @@ func (l *Ledger) checkEngine(e *Engine) error {
 		l.dir.Path, l.settings.Engine, name)
 }
 
-// ExportAfter implements optional.ExportedLedger, with which an engine sends the history to a new
-// member. The engine may call it before its own start has returned, so it waits for that.
-func (m machine) ExportAfter(ctx context.Context, w io.Writer, after, upto juno.Index) error {
+// exportOnceStarted is EngineOptions.ExportAfter. The engine may call it before its own start has
+// returned, so it waits for that.
+func (l *Ledger) exportOnceStarted(ctx context.Context, w io.Writer, after, upto juno.Index) error {
 	select {
-	case <-m.started:
-		return m.Ledger.ExportAfter(ctx, w, after, upto)
+	case <-l.started:
+		return l.ExportAfter(ctx, w, after, upto)
 	case <-ctx.Done():
 		return ctx.Err()
 	}

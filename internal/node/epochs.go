@@ -9,7 +9,6 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/cluster/consensus"
-	"juno/internal/access/optional"
 	"juno/internal/recovery/salvage"
 )
 
@@ -33,7 +32,7 @@ func (l *Ledger) Epochs(from uint32) ([]juno.EpochChange, error) {
 }
 
 // epochs returns the changes that ended all epochs. If one was lost to damage in the log and is not
-// in the file of epochs either, it returns the changes before that one, and optional.ErrDamaged.
+// in the file of epochs either, it returns the changes before that one, and consensus.ErrDamaged.
 func (l *clusterLog) epochs() ([]juno.EpochChange, error) {
 	// The hard state shows which epoch the node has entered, and so how many changes there must be.
 	entered := uint32(0)
@@ -58,7 +57,7 @@ func (l *clusterLog) epochs() ([]juno.EpochChange, error) {
 		n++
 	}
 	if int(n) < len(all) || n < entered {
-		return all[:n], fmt.Errorf("the end of epoch %d: %w", n, optional.ErrDamaged)
+		return all[:n], fmt.Errorf("the end of epoch %d: %w", n, consensus.ErrDamaged)
 	}
 	return all, nil
 }

@@ -6,7 +6,6 @@ import (
 
 	"juno"
 	"juno/db/state"
-	"juno/internal/access/optional"
 	"juno/internal/archive/halt"
 )
 
@@ -37,9 +36,7 @@ func (l *Ledger) inheritHalt(prefix *state.Prefix) error {
 	return l.guard.InheritHalt(l.derived.ctx, l.log.wal(), members, prefix.Mode().Nonce, l.warn)
 }
 
-var _ optional.HaltLog = (*clusterLog)(nil)
-
-// KeepHalt implements optional.HaltLog. It stores the signed order of a halt in a file, from which
+// KeepHalt implements cluster.Log. It stores the signed order of a halt in a file, from which
 // the archiver copies it to the archive. A failure is only a warning: the hard state still has the
 // halt, and the archiver then records it without the signatures.
 func (l *clusterLog) KeepHalt(order *juno.ModeChange) {

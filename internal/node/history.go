@@ -10,7 +10,6 @@ import (
 
 	"juno"
 	"juno/db"
-	"juno/internal/access/optional"
 	"juno/internal/archive/tier"
 	sqlquery "juno/internal/query"
 	"juno/wal"
@@ -37,10 +36,7 @@ type history struct {
 	serving *atomic.Bool
 }
 
-var (
-	_ db.Log               = history{}
-	_ optional.ArchivedLog = history{}
-)
+var _ db.Log = history{}
 
 // history returns a history for one operation, which waits for the archive as long as ctx lasts.
 func (l *Ledger) history(ctx context.Context) history {
@@ -61,7 +57,7 @@ func (h history) local() history {
 	return h
 }
 
-// Archived implements optional.ArchivedLog.
+// Archived implements db.Log.
 func (h history) Archived() bool { return h.archive != nil }
 
 // Start returns the position before the first entry of the log. For a reader, that is later than

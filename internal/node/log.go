@@ -10,7 +10,6 @@ import (
 	"juno/cluster"
 	"juno/cluster/consensus"
 	"juno/datadir"
-	"juno/internal/access/optional"
 	"juno/internal/archive/tier"
 	"juno/internal/directory/walport"
 	"juno/wal"
@@ -196,7 +195,7 @@ func (l *clusterLog) Stored() (_ *consensus.Stored, err error) {
 	}
 	epochs, err := l.epochs()
 	// Damage is no error here, because the core sees which epochs are missing.
-	if err != nil && !errors.Is(err, optional.ErrDamaged) {
+	if err != nil && !errors.Is(err, consensus.ErrDamaged) {
 		return nil, err
 	}
 	st.Records = append(st.Records, epochRecords(epochs)...)

@@ -11,8 +11,8 @@ import (
 
 	"juno"
 	"juno/cluster"
+	"juno/cluster/consensus"
 	"juno/datadir"
-	"juno/internal/access/optional"
 	"juno/internal/directory/walport"
 	"juno/internal/recovery/repair"
 	"juno/internal/recovery/salvage"
@@ -23,19 +23,17 @@ import (
 // to X5 in docs/internals/SPECIFICATION.md. On other engines the log is repaired only from sources,
 // which are the archive and the copies in Options.RepairFrom (package repair).
 
-var _ optional.RepairableLog = (*clusterLog)(nil)
+// Gaps implements cluster.Log.
+func (l *clusterLog) Gaps() []consensus.Gap { return walport.Gaps(l.wal()) }
 
-// Gaps implements optional.RepairableLog.
-func (l *clusterLog) Gaps() []optional.Gap { return walport.Gaps(l.wal()) }
-
-// Offer implements optional.RepairableLog.
-func (l *clusterLog) Offer(p optional.Patch) ([]juno.NodeID, error) {
+// Offer implements cluster.Log.
+func (l *clusterLog) Offer(p consensus.Patch) ([]juno.NodeID, error) {
 	l.mu.RLock()
 	defer l.mu.RUnlock()
 	return walport.Offer(l.log, p)
 }
 
-// Repair implements optional.RepairableLog. Unlike wal.Log.Repair alone, it never gives up an epoch
+// Repair implements cluster.Log. Unlike wal.Log.Repair alone, it never gives up an epoch
 // record.
 func (l *clusterLog) Repair(keep []juno.Record) error {
 	ends, err := l.epochs()
@@ -52,7 +50,7 @@ func (l *clusterLog) Repair(keep []juno.Record) error {
 }
 
 // hidesEpochs reports whether a gap in the log may have contained epoch records.
-func hidesEpochs(g optional.Gap) bool { return g.Kind == juno.RecordEpoch }
+func hidesEpochs(g consensus.Gap) bool { return g.Kind == juno.RecordEpoch }
 
 // offerEpochs offers the changes in the file of epochs to the log, as replacements for damaged
 // records.
@@ -61,7 +59,7 @@ func (l *clusterLog) offerEpochs() error {
 	if err != nil || len(noted) == 0 {
 		return err
 	}
-	_, err = walport.Offer(l.wal(), optional.Patch{Records: epochRecords(noted)})
+	_, err = walport.Offer(l.wal(), consensus.Patch{Records: epochRecords(noted)})
 	return err
 }
 
@@ -148,7 +146,7 @@ func (l *Ledger) startRepaired(o *Options) error {
 	for {
 		err := l.start(o)
 		damage := l.log.wal().Damage()
-		metDamage := errors.Is(err, wal.ErrCorrupt) || errors.Is(err, optional.ErrDamaged)
+		metDamage := errors.Is(err, wal.ErrCorrupt) || errors.Is(err, consensus.ErrDamaged)
 		if len(damage) == 0 || !metDamage {
 			return err
 		}

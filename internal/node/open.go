@@ -443,6 +443,7 @@ func (l *Ledger) startNode(o *Options) error {
 	}
 	l.node, err = o.Engine.start(EngineOptions{
 		config, prefix, l.StateHash, l.membershipAt, l.prover.proofFrom, l.listSnapshots,
+		l.exportOnceStarted,
 	})
 	if err != nil {
 		l.check.recordEngineRejection(err)

@@ -50,10 +50,7 @@ func (p *prover) receipt(ctx context.Context, index juno.Index) (*juno.Receipt, 
 		return nil, err
 	}
 	// A receipt shows the whole entry, so a limited reader gets one only for an entry that it may
-	// see entirely. These two checks refuse the others.
-	if err := scope.CheckResolved(ctx, p.db().AsReader); err != nil {
-		return nil, err
-	}
+	// see entirely.
 	if err := reading.CheckEntry(ctx, p.query, index); err != nil {
 		return nil, err
 	}

@@ -79,31 +79,3 @@ func TestEveryReadHonoursAScope(t *testing.T) {
 		}
 	}
 }
-
-func TestAnUnresolvedReaderIsRefusedIfItHasAScope(t *testing.T) {
-	path := filepath.Join(t.TempDir(), "ledger")
-	o := datadir.Options{Clients: []string{"bank", "bob"}}
-	if _, err := datadir.Create(path, o); err != nil {
-		t.Fatal(err)
-	}
-	l, err := Open(path, Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	must(t, l, "bank", `Group { Open "ann"; Open "bob"; SetScope "bob" "bob" }`)
-	bank, _ := l.Client("bank")
-	for name, want := range map[string]error{"bank": nil, "bob": scope.ErrForbidden} {
-		c, _ := l.Client(name)
-		ctx := scope.Unresolved(t.Context(), c.KeyID())
-		_, _, _, request := l.Request(ctx, bank.KeyID(), 1)
-		for read, err := range map[string]error{
-			"Accounts": errorOf(l.Accounts(ctx, "", 9)), "Request": request,
-			"Receipt": errorOf(l.Receipt(ctx, l.Head().Index)),
-		} {
-			if !errors.Is(err, want) {
-				t.Errorf("%s of %s: %v, want %v", read, name, err, want)
-			}
-		}
-	}
-}

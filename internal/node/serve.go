@@ -105,9 +105,6 @@ func (l *Ledger) Request(ctx context.Context, key juno.KeyID, request juno.Reque
 	if err := l.refusal(); err != nil {
 		return e, r, false, err
 	}
-	if err := scope.CheckResolved(ctx, l.db().AsReader); err != nil {
-		return e, r, false, err
-	}
 	record, known, err := l.db().Key(ctx, key)
 	if err != nil || !known {
 		return e, r, false, err

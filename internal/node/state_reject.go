@@ -7,16 +7,13 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/cluster/statecheck"
-	"juno/internal/access/optional"
 	"juno/internal/node/health"
 )
 
 // A node whose state the voters contradict refuses requests. On Juno's own engine it replaces the
 // state as if it were damaged. The quarantine ends when the new state has the voters' hash.
 
-var _ optional.StateRebuilder = (*states)(nil)
-
-// RebuildState implements optional.StateRebuilder. The node calls it if the voters have signed
+// RebuildState implements cluster.States. The node calls it if the voters have signed
 // another hash at a checkpoint. It leaves the verdict for watchStates, and returns false if a
 // rebuild has already failed to help.
 func (s *states) RebuildState(at juno.Pos, own, agreed juno.Hash) bool {
@@ -63,7 +60,7 @@ func (c *stateCheck) obeyVerdict(ctx context.Context, v *statecheck.Verdict) {
 // that the voters have agreed on.
 func (c *stateCheck) rebuildRejected(ctx context.Context, v *statecheck.Verdict, cause error) {
 	c.setQuarantine(new(fmt.Errorf("%w; it is being rebuilt", cause)))
-	if node, ok := c.node().(optional.ResigningNode); ok {
+	if node, ok := c.node().(ResigningNode); ok {
 		c.watching.Go(func() { _ = node.Resign(ctx) }) // it fails unless the node leads
 	}
 	c.storeOutcomes(c.writeDown(cause.Error()))

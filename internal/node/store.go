@@ -15,9 +15,7 @@ import (
 	"juno/datadir"
 	"juno/db"
 	"juno/db/sql"
-	"juno/db/state"
 	"juno/internal/access/budget"
-	"juno/internal/access/optional"
 )
 
 // view pairs a state with the SQL engine that queries it. Ledger.view is replaced whenever the
@@ -197,19 +195,14 @@ func (l *Ledger) newView(opened *db.Ledger) (v *view, err error) {
 // machine implements cluster.Machine, with which the node executes committed entries.
 type machine struct{ *Ledger }
 
-var (
-	_ cluster.Machine         = machine{}
-	_ optional.BoundedMachine = machine{}
-	_ optional.DueMachine     = machine{}
-	_ optional.ModeValidator  = (*state.Prefix)(nil)
-)
+var _ cluster.Machine = machine{}
 
 // Apply implements cluster.Machine.
 func (m machine) Apply(entries []juno.Entry) ([]juno.Result, error) {
 	return m.execute(entries, (*db.Ledger).Apply)
 }
 
-// ApplySome implements optional.BoundedMachine, together with OverQuota and Lag. They let the node
+// ApplySome implements cluster.Machine, together with OverQuota and Lag. They let the node
 // limit the resources that one client can use.
 func (m machine) ApplySome(entries []juno.Entry) ([]juno.Result, error) {
 	return m.execute(entries, m.check.applySampling)
@@ -219,7 +212,7 @@ func (m machine) OverQuota(client string) bool { return m.db().OverQuota(client)
 
 func (m machine) Lag() (juno.Index, int) { return m.db().Lag() }
 
-// Due implements optional.DueMachine. It returns the next deadline of a pending entry, and whether
+// Due implements cluster.Machine. It returns the next deadline of a pending entry, and whether
 // there is one. It hides all deadlines with Options.DeferDeadlines, and until Options.Resume is in
 // the log. It also hides them while the guard defers them, because the archive may have later
 // entries that have ended those pending entries.

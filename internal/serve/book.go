@@ -140,6 +140,9 @@ func (b *book) newGateway(tokens *tokenFile) *gateway.Gateway {
 		return gateway.NewBook(b.name, nil, o)
 	}
 	o.Sign, o.ParseWrite, o.NumbersSpread = b.httpSigner(), sql.ParseWrite, client.NumbersSpread
+	if b.signer != nil {
+		o.CheckKey = b.checkSigner
+	}
 	o.Parquet, o.QueryReceipt = b.parquet, backend.Guard(b.backend).QueryReceipt
 	if b.options.Postgres != "" {
 		o.Postgres = b.traffic.Report
@@ -158,12 +161,13 @@ func (b *book) newSessions(config *tls.Config) *postgres.Server {
 		ledger = backend.Postgres(b.backend)
 	}
 	sessions := postgres.New(ledger, postgres.Options{
-		Version: b.options.Version,
-		Sign:    b.postgresSigner(),
-		TLS:     config,
-		Idle:    noteIdle,
-		Traffic: &b.traffic,
-		Warn:    b.warn,
+		Version:  b.options.Version,
+		Sign:     b.postgresSigner(),
+		CheckKey: b.keyCheck.CheckKey,
+		TLS:      config,
+		Idle:     noteIdle,
+		Traffic:  &b.traffic,
+		Warn:     b.warn,
 
 		RequireTLS:   b.options.Cert != "" && !b.options.Plaintext,
 		Transactions: string(b.options.Transactions),

@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"juno"
-	"juno/internal/access/optional"
 	"juno/internal/serve/postgres"
 	"juno/internal/write/transaction"
 )
@@ -18,7 +17,6 @@ import (
 // coordinatedSigner gives the PostgreSQL port the coordinator of the book.
 type coordinatedSigner struct {
 	postgres.Signer
-	optional.KeyChecker
 	coordinator *transaction.Coordinator
 }
 
@@ -30,7 +28,7 @@ func (b *book) postgresSigner() postgres.Signer {
 	if b.signer == nil {
 		return nil
 	}
-	return coordinatedSigner{b.signer, b.keyCheck, &b.coordinator}
+	return coordinatedSigner{b.signer, &b.coordinator}
 }
 
 // httpSigner returns the signer of the HTTP port, nil if there is none.
@@ -38,17 +36,14 @@ func (b *book) httpSigner() postgres.Signer {
 	if b.signer == nil {
 		return nil
 	}
-	return admittedSigner{b.signer, signerCheck{b}, &b.coordinator}
+	return admittedSigner{b.signer, &b.coordinator}
 }
 
 // admittedSigner waits for serializable commits before it writes.
 type admittedSigner struct {
 	postgres.Signer
-	optional.KeyChecker
 	coordinator *transaction.Coordinator
 }
-
-var _ optional.KeyChecker = admittedSigner{}
 
 // SubmitEach implements postgres.Signer.
 func (s admittedSigner) SubmitEach(

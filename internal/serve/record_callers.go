@@ -33,16 +33,14 @@ func (b *book) checkRecords(ctx context.Context) error {
 	return err
 }
 
-// signerCheck is the check of a book's signer that /readyz makes.
-type signerCheck struct{ *book }
-
-// CheckKey implements optional.KeyChecker. It also fails if every write is refused because its
-// caller cannot be recorded. Other checks report a ledger that cannot be read.
-func (c signerCheck) CheckKey(ctx context.Context) error {
-	if c.options.RecordCallers && errors.Is(c.checkRecords(ctx), errRulesLackCallers) {
+// checkSigner is the check of a book's signer that /readyz makes. It fails if the key cannot be
+// used, or if every write is refused because its caller cannot be recorded. Other checks report a
+// ledger that cannot be read.
+func (b *book) checkSigner(ctx context.Context) error {
+	if b.options.RecordCallers && errors.Is(b.checkRecords(ctx), errRulesLackCallers) {
 		return errRulesLackCallers
 	}
-	return c.keyCheck.CheckKey(ctx)
+	return b.keyCheck.CheckKey(ctx)
 }
 
 // nameCaller returns the texts to sign for the caller of a context. With --record-callers each of

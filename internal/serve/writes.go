@@ -9,7 +9,6 @@ import (
 
 	"juno"
 	"juno/internal/access/caller"
-	"juno/internal/access/optional"
 	"juno/internal/access/scope"
 	"juno/internal/command/outcome"
 	"juno/internal/node/health"
@@ -98,19 +97,10 @@ func (s loggedSigner) write(
 // book.write.
 func (b *book) logged(ledger gateway.Ledger) gateway.Ledger {
 	l := loggedLedger{ledger, b}
-	if cluster, ok := ledger.(backend.GatewayCluster); ok {
+	if cluster, ok := ledger.(gateway.Cluster); ok {
 		return loggedCluster{l, cluster}
 	}
-	if replica, ok := ledger.(optional.Replica); ok {
-		return loggedReplica{l, replica}
-	}
 	return l
-}
-
-// loggedReplica is a loggedLedger that keeps the methods of optional.Replica.
-type loggedReplica struct {
-	loggedLedger
-	optional.Replica
 }
 
 // loggedLedger is the ledger of the HTTP port. It passes each signed payload through book.write.
@@ -126,8 +116,8 @@ func (loggedLedger) Guards(scope.Scope) {}
 // Verdict implements health.Source.
 func (l loggedLedger) Verdict() health.Verdict { return l.book.backend.Verdict() }
 
-// Submit implements gateway.Ledger.
-func (l loggedLedger) Submit(ctx context.Context, payload []byte) (o juno.Outcome, err error) {
+// Carry implements gateway.Ledger.
+func (l loggedLedger) Carry(ctx context.Context, payload []byte) (o juno.Outcome, err error) {
 	key, request, err := submit.SignerOf(payload)
 	if err != nil {
 		return o, err
@@ -143,22 +133,22 @@ func (l loggedLedger) Submit(ctx context.Context, payload []byte) (o juno.Outcom
 	defer release()
 	sent := submission{client: client, first: request, payload: payload}
 	_, err = l.book.write(ctx, sent, func(ctx context.Context) (_ []juno.Outcome, err error) {
-		o, err = l.Ledger.Submit(ctx, payload)
+		o, err = l.Ledger.Carry(ctx, payload)
 		o.Request = request
 		return []juno.Outcome{o}, err
 	})
 	return o, err
 }
 
-// loggedCluster is a loggedLedger that keeps the methods of backend.GatewayCluster.
+// loggedCluster is a loggedLedger that keeps the methods of gateway.Cluster.
 type loggedCluster struct {
 	loggedLedger
-	cluster backend.GatewayCluster
+	cluster gateway.Cluster
 }
 
-var _ backend.GatewayCluster = loggedCluster{}
+var _ gateway.Cluster = loggedCluster{}
 
-// KnownHead implements backend.GatewayCluster.
+// KnownHead implements gateway.Cluster.
 func (l loggedCluster) KnownHead() juno.Head { return l.cluster.KnownHead() }
 
 // Reading implements gateway.Cluster.

@@ -7,13 +7,12 @@ import (
 
 	"juno"
 	"juno/db/audit"
-	"juno/internal/access/optional"
 )
 
 // execution avoids executing the log twice. The audit would execute it to check the state hashes,
 // and Options.CompareState executes it to compare the result with state/. So the audit skips its
-// replay, and an execution observes the other one (see directory.compare) as an
-// optional.WatchedLog.
+// replay, and an execution observes the other one (see directory.compare) as a
+// db.ReplayObserver.
 //
 // It records the state hashes at the snapshots, at the checkpoint certificates and at the last
 // entry. concludeExecution then makes the finding audit.CheckState from them.
@@ -32,8 +31,6 @@ type reachedState struct {
 	state juno.Hash
 }
 
-var _ optional.WatchedLog = (*execution)(nil)
-
 // newExecution takes the options of the audit. It keeps them for the second audit that
 // concludeExecution may need, which repeats neither the signatures nor the proofs.
 func newExecution(d *directory, o audit.Options) *execution {
@@ -50,7 +47,7 @@ func (x *execution) read(done, total int64) {
 	}
 }
 
-// Executed implements optional.WatchedLog. It reports the replay's progress as the second half of
+// Executed implements db.ReplayObserver. It reports the replay's progress as the second half of
 // the total.
 func (x *execution) Executed(index juno.Index) {
 	v := x.directory.verdict
@@ -70,7 +67,7 @@ func (x *execution) covers(index juno.Index) bool {
 	return x.options.StateAt.Index <= index && index <= x.directory.verdict.Held.Index
 }
 
-// Stops implements optional.WatchedLog. It returns the indexes at which the replay must call
+// Stops implements db.ReplayObserver. It returns the indexes at which the replay must call
 // Reached, in ascending order.
 func (x *execution) Stops() []juno.Index {
 	d := x.directory
@@ -82,7 +79,7 @@ func (x *execution) Stops() []juno.Index {
 	return slices.DeleteFunc(slices.Compact(stops), func(i juno.Index) bool { return !x.covers(i) })
 }
 
-// Reached implements optional.WatchedLog.
+// Reached implements db.ReplayObserver.
 func (x *execution) Reached(pos juno.Pos, state juno.Hash) {
 	x.reached[pos.Index] = reachedState{pos, state}
 	x.directory.checkpoints.Reached(pos, state)

@@ -133,7 +133,7 @@ func (d *directory) compare(folder string) (_ juno.Finding, err error) {
 			Base: func() (*db.Base, error) { return d.replayBase(), nil },
 		}
 		if d.execution != nil {
-			o.Log = watchedLog{entryLog{log}, d.execution}
+			o.Observer = d.execution
 		}
 		return o, nil
 	}
@@ -166,11 +166,8 @@ func (d *directory) replayBase() *db.Base {
 // certificates or the ends of epochs.
 type entryLog struct{ *wal.Log }
 
-// watchedLog is a log whose replay reports to an execution. It is an optional.WatchedLog.
-type watchedLog struct {
-	entryLog
-	*execution
-}
+// Archived implements db.Log.
+func (entryLog) Archived() bool { return false }
 
 // Epochs implements db.Log.
 func (entryLog) Epochs() ([]juno.EpochChange, error) { return nil, nil }

@@ -228,6 +228,15 @@ func (p *pendingSource) HeadAt(at juno.Index) (juno.Head, error) {
 	return p.Source.HeadAt(at)
 }
 
+// BatchEnd implements sql.Source.
+func (p *pendingSource) BatchEnd(at juno.Index) (juno.Index, error) {
+	head, err := p.HeadAt(at)
+	return head.Index, err
+}
+
+// ForeignKeysHold implements sql.Source. They are promised only for committed entries.
+func (p *pendingSource) ForeignKeysHold() bool { return false }
+
 // View implements sql.Source. A view of the last entry counts the memory of all writes until its
 // statement ends.
 func (p *pendingSource) View(ctx context.Context, at juno.Index) (sql.View, error) {

@@ -1,10 +1,6 @@
 package scope
 
-import (
-	"context"
-
-	"juno"
-)
+import "context"
 
 type key struct{}
 
@@ -44,25 +40,4 @@ func Lift(ctx context.Context) context.Context {
 type Reader interface {
 	// Scope returns the scope of whoever reads the view.
 	Scope() Scope
-}
-
-type unresolvedKey struct{}
-
-// Unresolved returns a context for the reads of a client, which is identified by its key. A server
-// uses it if it cannot look up that client's scope. The ledger that serves the read must then check
-// the client itself, with [CheckResolved].
-func Unresolved(ctx context.Context, client juno.KeyID) context.Context {
-	return context.WithValue(ctx, unresolvedKey{}, client)
-}
-
-// CheckResolved refuses the reader of an [Unresolved] context if the ledger limits that client.
-// asReader returns a context with the scope that the ledger gives a client.
-func CheckResolved(
-	ctx context.Context, asReader func(context.Context, juno.KeyID) (context.Context, bool),
-) error {
-	if client, ok := ctx.Value(unresolvedKey{}).(juno.KeyID); ok {
-		reader, _ := asReader(ctx, client)
-		return Refuse(reader, "a server whose rpc.Ledger has no method AsReader")
-	}
-	return nil
 }

@@ -65,6 +65,9 @@ func Check(ctx context.Context, path string, g *juno.Genesis, log *wal.Log) (*Co
 // entryLog is the db.Log of a state that answers no query, and so needs no certificates.
 type entryLog struct{ *wal.Log }
 
+// Archived implements db.Log.
+func (entryLog) Archived() bool { return false }
+
 // Epochs implements db.Log.
 func (entryLog) Epochs() ([]juno.EpochChange, error) { return nil, nil }
 

@@ -221,7 +221,7 @@ func (p *Port) Snapshots(ctx context.Context) ([]juno.SnapshotInfo, error) {
 	return slices.DeleteFunc(all, func(s juno.SnapshotInfo) bool { return s.Err != nil }), err
 }
 
-// ExportAfter implements optional.ExportedLedger.
+// ExportAfter implements rpc.Ledger.
 func (p *Port) ExportAfter(ctx context.Context, w io.Writer, after, upto juno.Index) error {
 	return codeOf(p.ledger.ExportAfter(ctx, w, after, upto))
 }

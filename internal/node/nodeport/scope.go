@@ -5,13 +5,10 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/access/optional"
 	"juno/internal/access/scope"
 	"juno/internal/query"
 	"juno/internal/query/reading"
 )
-
-var _ optional.ScopedLedger = (*Port)(nil)
 
 // AsReader returns a context with the scope of the session's key. If any client is limited, a key
 // that belongs to no client may read no account, unless it is a member's or an administrator's.

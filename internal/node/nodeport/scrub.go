@@ -1,12 +1,6 @@
 package nodeport
 
-import (
-	"context"
+import "context"
 
-	"juno/internal/access/optional"
-)
-
-var _ optional.ScrubbedLedger = (*Port)(nil)
-
-// StartScrub implements optional.ScrubbedLedger.
+// StartScrub implements rpc.Ledger.
 func (p *Port) StartScrub(ctx context.Context) (uint64, error) { return p.ledger.StartScrub(ctx) }

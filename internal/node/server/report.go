@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"juno"
-	"juno/internal/access/optional"
+	"juno/internal/node"
 )
 
 // Report returns the ledger's status report, completed with the node's version, address,
@@ -23,7 +23,7 @@ func (s *Server) Report(ctx context.Context) (*juno.NodeReport, error) {
 	r.Inbound = e.Inbound()
 	r.Work.Signed += s.serving().Signed()
 	links := linksOf(e)
-	engine, _ := s.Ledger.Internal().Node().(optional.LinkedNode)
+	engine, _ := s.Ledger.Internal().Node().(node.LinkedNode)
 	for i := range r.Peers {
 		p := &r.Peers[i]
 		link := links[p.Node]

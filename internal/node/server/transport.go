@@ -18,7 +18,6 @@ import (
 	"juno/cluster/tls"
 	"juno/cluster/wire"
 	"juno/cluster/zmq"
-	"juno/internal/access/optional"
 	"juno/internal/sys/network"
 )
 
@@ -368,9 +367,7 @@ func (t outgoing) Send(to juno.NodeID, lane cluster.Lane, frame []byte) bool {
 	return endpoint != nil && endpoint.Send(to, wire.Lane(lane), frame)
 }
 
-var _ optional.ProgressTransport = outgoing{}
-
-// Incomplete implements optional.ProgressTransport.
+// Incomplete implements cluster.Transport.
 func (t outgoing) Incomplete(from juno.NodeID) uint64 {
 	if endpoint := t.w.Endpoint(); endpoint != nil {
 		return endpoint.Incomplete(from)
@@ -378,9 +375,7 @@ func (t outgoing) Incomplete(from juno.NodeID) uint64 {
 	return 0
 }
 
-var _ optional.ReconnectingTransport = outgoing{}
-
-// Connection implements optional.ReconnectingTransport.
+// Connection implements cluster.Transport.
 func (t outgoing) Connection(to juno.NodeID) uint64 {
 	stored, _ := t.w.connections.Load(to)
 	connection, _ := stored.(uint64)

@@ -36,6 +36,18 @@ type Backend interface {
 	// Accounts returns at most limit account names that begin with prefix.
 	Accounts(ctx context.Context, prefix string, limit int) ([]string, error)
 
+	// ConfirmsByDefault reports whether the ports call Confirm before a read that does not ask to
+	// be local; see gateway.Ledger.
+	ConfirmsByDefault() bool
+	// Confirm waits until queries see every write that any node had acknowledged before the call.
+	// Reads under the returned context are not stale. A Remote returns an error instead.
+	Confirm(ctx context.Context) (context.Context, error)
+	// Stale returns the warning for a read of a single node that may lack acknowledged writes, or
+	// "". It is cheap.
+	Stale(ctx context.Context) string
+	// Writers returns the history of takeovers, in the format of package lineage, or "".
+	Writers() string
+
 	// Signer returns a signer for the named client, whose key must be available here.
 	Signer(name string) (Signer, error)
 	// Carry submits a command or a batch that its client has signed elsewhere, and waits for

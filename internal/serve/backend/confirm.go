@@ -12,7 +12,6 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/cluster/consensus"
-	"juno/internal/access/optional"
 	"juno/internal/node/health"
 )
 
@@ -88,8 +87,8 @@ func (c *confirmations) run(next *confirmation, previous <-chan struct{}, ask fu
 // askQuorum waits until the node has executed every write that any node had acknowledged before the
 // call.
 func (l *Local) askQuorum() error {
-	node, running := l.Internal().Node().(optional.QuorumNode)
-	if !running {
+	node := l.Internal().Node()
+	if node == nil {
 		return fmt.Errorf("%w: this process runs no node of the cluster", juno.ErrNoQuorum)
 	}
 	if err := l.quorumRefusal(); err != nil {

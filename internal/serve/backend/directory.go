@@ -7,7 +7,6 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/access/optional"
 	"juno/internal/node"
 	"juno/internal/query"
 )
@@ -234,9 +233,7 @@ func (s *Session) signer() (Signer, error) {
 	return s.heldSigner(err, d.writer != nil)
 }
 
-var _ optional.LockHolder = (*Session)(nil)
-
-// ReleaseLock implements optional.LockHolder. It stops the node that the session has started.
+// ReleaseLock implements shell.Ledger. It stops the node that the session has started.
 func (s *Session) ReleaseLock() error {
 	d := s.dir
 	if d == nil {

@@ -3,10 +3,10 @@
 // [Remote] (a cluster) or [Standby] (a backup that is served). The rules that they share are
 // written here once. Read backend.go first, and then session.go.
 //
-// The released interfaces of the front ends differ in their signatures, so each has an adapter,
-// called a view: [Gateway], [Postgres] and [Session.Shell]. A view lets the optional methods of a
-// query's rows (see query.Rows) reach the front end. The views of the ports forward through
-// [Guard], which decides what a token with a scope may call.
+// [Guard] decides what a token with a scope may call, and is the ledger of both ports. [Gateway],
+// [Postgres] and [Session.Shell] return the view of each front end, which adds the choice of a read
+// consistency for a Remote. A view lets the optional methods of a query's rows (see query.Rows)
+// reach the front end.
 //
 // # Terms
 //

@@ -56,6 +56,20 @@ func (g guard) Certified(ctx context.Context) (juno.Index, error) {
 	return g.backend.Certified(scope.Lift(ctx))
 }
 
+// ConfirmsByDefault implements Backend.
+func (g guard) ConfirmsByDefault() bool { return g.backend.ConfirmsByDefault() }
+
+// Confirm implements Backend. Positions in the log are not private.
+func (g guard) Confirm(ctx context.Context) (context.Context, error) {
+	return g.backend.Confirm(ctx)
+}
+
+// Stale implements Backend. The health of a node is not private.
+func (g guard) Stale(ctx context.Context) string { return g.backend.Stale(ctx) }
+
+// Writers implements Backend. Positions in the log are not private.
+func (g guard) Writers() string { return g.backend.Writers() }
+
 // Alive implements Backend. It is refused to limited callers, like Status.
 func (g guard) Alive(ctx context.Context) error {
 	if err := scope.Refuse(ctx, "the status of a node"); err != nil {

@@ -26,7 +26,8 @@ func (bankSigner) Name() string { return "bank" }
 func TestGuardRefusesAllButDeclaredMethods(t *testing.T) {
 	safe := make(map[string]bool)
 	for name := range strings.FieldsSeq(`Genesis Epochs Head AwaitExecuted Certified Failed Err
-		Signer Name Query QueryReceipt Receipt Schema Describe Accounts Verdict`) {
+		Signer Name Query QueryReceipt Receipt Schema Describe Accounts Verdict
+		ConfirmsByDefault Confirm Stale Writers`) {
 		safe[name] = true
 	}
 	shop, err := scope.New([]string{"shop"})

@@ -5,7 +5,6 @@ import (
 	"sync/atomic"
 
 	"juno"
-	"juno/internal/access/optional"
 	"juno/internal/keys/keyfile"
 	"juno/internal/write/submit"
 )
@@ -13,8 +12,6 @@ import (
 // KeyCheck returns the current key of a Signer, and an error if that key is no longer valid. For
 // example, keys/bank.key may be rotated or revoked while a gateway runs.
 type KeyCheck func() (juno.PrivateKey, error)
-
-var _ optional.KeyChecker = KeyCheck(nil)
 
 // NewKeyCheck returns the check of the key with which b signs as a client. It returns nil if b
 // is not a Local, a Standby or a Remote.
@@ -58,7 +55,7 @@ func (s *Standby) clientKey(
 	return *known.Load(), err
 }
 
-// CheckKey implements optional.KeyChecker. If an SSH agent holds the key, it also asks that
+// CheckKey returns why the key cannot be used now. If an SSH agent holds the key, it also asks that
 // agent. A nil KeyCheck always passes.
 func (c KeyCheck) CheckKey(context.Context) error {
 	if c == nil {

@@ -51,7 +51,7 @@ func NewNode(
 	return l
 }
 
-// Writers implements optional.Replica.
+// Writers implements Backend.
 func (l *Local) Writers() string { return l.writers }
 
 // Signer implements Backend.

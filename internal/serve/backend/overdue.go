@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/access/optional"
 	"juno/internal/directory/copymark"
 	"juno/internal/node"
 	"juno/internal/query"
@@ -63,9 +62,7 @@ func (d *directory) noteOverdue() error {
 	return err
 }
 
-var _ optional.DeadlineReader = (*Session)(nil)
-
-// AdvanceDeadlines implements optional.DeadlineReader.
+// AdvanceDeadlines implements shell.Ledger.
 func (s *Session) AdvanceDeadlines() {
 	if s.dir != nil {
 		s.dir.began = juno.Millis(time.Now().UnixMilli())

@@ -2,6 +2,7 @@ package backend
 
 import (
 	"context"
+	"fmt"
 
 	"juno"
 	"juno/client"
@@ -194,3 +195,17 @@ func (k *Remote) value(ctx context.Context, text string, args ...juno.Value) (ju
 	}
 	return juno.Value{}, rows.Err()
 }
+
+// ConfirmsByDefault implements Backend. The queries of a Remote ask a quorum themselves.
+func (k *Remote) ConfirmsByDefault() bool { return false }
+
+// Confirm implements Backend. A Remote has no node of its own that could catch up.
+func (k *Remote) Confirm(ctx context.Context) (context.Context, error) {
+	return ctx, fmt.Errorf("%w: this server cannot ask other nodes", juno.ErrNoQuorum)
+}
+
+// Stale implements Backend. Verdict reports whether a Remote is stale.
+func (k *Remote) Stale(context.Context) string { return "" }
+
+// Writers implements Backend. A Remote knows of no takeovers.
+func (k *Remote) Writers() string { return "" }

@@ -6,17 +6,13 @@ import (
 	"sync"
 
 	"juno"
-	"juno/internal/access/optional"
 	"juno/internal/node/health"
 	"juno/internal/node/nodeport"
 	"juno/internal/query"
 	"juno/internal/query/nearby"
 )
 
-var (
-	_ Backend          = (*Standby)(nil)
-	_ optional.Replica = (*Standby)(nil)
-)
+var _ Backend = (*Standby)(nil)
 
 // Query implements Backend.
 func (s *Standby) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
@@ -188,10 +184,10 @@ func (s *Standby) Status(ctx context.Context) ([]juno.Fact, error) {
 	return o.Status(ctx)
 }
 
-// ConfirmsByDefault implements optional.Replica.
+// ConfirmsByDefault implements Backend.
 func (s *Standby) ConfirmsByDefault() bool { return s.current.Load().ConfirmsByDefault() }
 
-// Confirm implements optional.Replica.
+// Confirm implements Backend.
 func (s *Standby) Confirm(ctx context.Context) (context.Context, error) {
 	if s.follows {
 		// The primary may have acknowledged entries since the last poll.
@@ -202,7 +198,7 @@ func (s *Standby) Confirm(ctx context.Context) (context.Context, error) {
 	return o.Confirm(ctx)
 }
 
-// Stale implements optional.Replica.
+// Stale implements Backend.
 func (s *Standby) Stale(ctx context.Context) string {
 	o, done := s.use()
 	defer done()
@@ -212,7 +208,7 @@ func (s *Standby) Stale(ctx context.Context) string {
 	return o.Stale(ctx)
 }
 
-// Writers implements optional.Replica.
+// Writers implements Backend.
 func (s *Standby) Writers() string {
 	o, done := s.use()
 	defer done()

@@ -1,12 +1,9 @@
 package backend
 
 import (
-	"context"
-
 	"juno"
 	"juno/client"
 	"juno/db/sql"
-	"juno/internal/access/optional"
 	"juno/internal/command"
 	"juno/internal/serve/gateway"
 	"juno/internal/serve/postgres"
@@ -16,36 +13,20 @@ import (
 // Gateway returns the view for the HTTP gateway. For a Remote, Track must have been called.
 func Gateway(b Backend) gateway.Ledger {
 	if k, remote := b.(*Remote); remote {
-		return gatewayCluster{gatewayView{guard{k}}, k}
+		return gatewayCluster{guard{k}, k}
 	}
-	return gatewayView{guard{b}}
-}
-
-// gatewayView adapts a guarded backend to gateway.Ledger.
-type gatewayView struct{ guard }
-
-// Submit implements gateway.Ledger.
-func (v gatewayView) Submit(ctx context.Context, payload []byte) (juno.Outcome, error) {
-	return v.Carry(ctx, payload)
+	return guard{b}
 }
 
 // gatewayCluster is the gateway's view of a Remote, whose read consistency a caller can choose.
 type gatewayCluster struct {
-	gatewayView
+	guard
 	remote *Remote
 }
 
-// GatewayCluster is the interface of the view that Gateway returns for a Remote. A wrapper must
-// keep all of its methods. Without KnownHead, each write would wait until the head includes the
-// previous write.
-type GatewayCluster interface {
-	gateway.Cluster
-	optional.HeadCache
-}
+var _ gateway.Cluster = gatewayCluster{}
 
-var _ GatewayCluster = gatewayCluster{}
-
-// KnownHead implements GatewayCluster.
+// KnownHead implements gateway.Cluster.
 func (v gatewayCluster) KnownHead() juno.Head { return v.remote.KnownHead() }
 
 // Reading implements gateway.Cluster.
@@ -62,7 +43,7 @@ func Postgres(b Backend) postgres.Ledger {
 	return postgresView{guard{b}}
 }
 
-// postgresView adapts a guarded backend to postgres.Ledger.
+// postgresView is a guarded backend with the parser of writes that the PostgreSQL port needs.
 type postgresView struct{ guard }
 
 // ParseWrite implements postgres.Ledger. It refuses a CALL in whose command misread finds a syntax

@@ -43,7 +43,12 @@ func (b books) NextRequest(_ context.Context, key juno.KeyID) (juno.RequestID, e
 	return next, nil
 }
 
-func (b books) Submit(ctx context.Context, payload []byte) (juno.Outcome, error) {
+func (books) ConfirmsByDefault() bool                              { return false }
+func (books) Confirm(ctx context.Context) (context.Context, error) { return ctx, nil }
+func (books) Stale(context.Context) string                         { return "" }
+func (books) Writers() string                                      { return "" }
+
+func (b books) Carry(ctx context.Context, payload []byte) (juno.Outcome, error) {
 	return b.SubmitSigned(ctx, juno.EntryCommand, payload)
 }
 
@@ -118,7 +123,7 @@ func (s *site) submit(t testing.TB, client, text string) {
 	s.sent++
 	c := juno.Command{Request: s.sent, Language: juno.CommandLanguage(text), Text: text}
 	c.Sign(key, s.ledger.Genesis().ID())
-	outcome, err := s.ledger.Submit(t.Context(), c.Payload())
+	outcome, err := s.ledger.Carry(t.Context(), c.Payload())
 	if err != nil || outcome.Err != nil {
 		t.Fatalf("%s: %v, %v", text, err, outcome.Err)
 	}

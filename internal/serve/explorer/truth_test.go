@@ -39,7 +39,7 @@ func (s *site) cosign(t *testing.T, client, cosigner, text string) {
 		err = c.Cosign(other, s.ledger.Genesis().ID())
 	}
 	c.Sign(key, s.ledger.Genesis().ID())
-	outcome, errSubmit := s.ledger.Submit(t.Context(), c.Payload())
+	outcome, errSubmit := s.ledger.Carry(t.Context(), c.Payload())
 	if err != nil || errSubmit != nil || outcome.Err != nil {
 		t.Fatal(err, errSubmit, outcome.Err)
 	}

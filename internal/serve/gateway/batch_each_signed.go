@@ -40,7 +40,7 @@ func (g *Gateway) relayEach(w http.ResponseWriter, r *http.Request, payload []by
 	return g.answerEach(w, r, client, outcomes)
 }
 
-// loggedOutcomes reads the outcomes of a batch from the log, because Ledger.Submit returns only the
+// loggedOutcomes reads the outcomes of a batch from the log, because Ledger.Carry returns only the
 // first. In a cluster a quorum has signed the first outcome, so the others are read by quorum too.
 func (g *Gateway) loggedOutcomes(
 	r *http.Request, client string, batch *submit.Unit, first *juno.Outcome,

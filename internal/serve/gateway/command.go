@@ -210,7 +210,7 @@ func (g *Gateway) relay(r *http.Request, payload []byte, key juno.KeyID, request
 			Title:  fmt.Sprintf("Key %s belongs to no client", key),
 		}
 	}
-	o, err = g.ledger.Submit(r.Context(), payload)
+	o, err = g.ledger.Carry(r.Context(), payload)
 	if err == nil {
 		err = o.Err
 	}

@@ -11,7 +11,6 @@ import (
 	"juno"
 	"juno/internal/access/budget"
 	"juno/internal/access/caller"
-	methods "juno/internal/access/optional"
 	"juno/internal/access/scope"
 	"juno/internal/directory/lineage"
 	"juno/internal/node/health"
@@ -83,7 +82,7 @@ func (g *Gateway) entries(w http.ResponseWriter, r *http.Request) error {
 	}
 	// A promoted standby may write other entries at indexes that were used before. The header lets
 	// the caller tell them apart.
-	if f.writers = writersOf(f.ledger); f.writers != "" {
+	if f.writers = f.ledger.Writers(); f.writers != "" {
 		w.Header().Set(lineage.Header, f.writers)
 	}
 	w.Header().Set("Content-Type", form)
@@ -104,15 +103,6 @@ func (f *feed) admit() error {
 		return nil
 	}
 	return f.verdict().Unfit
-}
-
-// writersOf returns which copies of a ledger have written which entries, in the form of
-// lineage.Header. It returns "" for a ledger that does not report this.
-func writersOf(l Ledger) string {
-	if replica, ok := l.(methods.Replica); ok {
-		return replica.Writers()
-	}
-	return ""
 }
 
 // entry is GET /v1/entries/{index}.
@@ -254,7 +244,7 @@ func (f *feed) run() error {
 		began, from := time.Now(), f.next
 		to := f.ledger.Head().Index + 1
 		// A standby has taken over since the header was sent.
-		if f.follow && writersOf(f.ledger) != f.writers {
+		if f.follow && f.ledger.Writers() != f.writers {
 			return nil // the follower connects again, and learns of the takeover
 		}
 		if f.end > 0 {

@@ -16,7 +16,6 @@ import (
 	"juno/internal/access/activity"
 	"juno/internal/access/budget"
 	"juno/internal/access/caller"
-	methods "juno/internal/access/optional"
 	"juno/internal/access/proxy"
 	"juno/internal/write/transaction"
 	"juno/internal/write/typed"
@@ -32,6 +31,9 @@ type Options struct {
 	// Sign, if not nil, signs the commands that callers send as text. Every caller who may submit
 	// them acts as this client.
 	Sign Signer
+	// CheckKey, if not nil, returns why the key of Sign cannot be used now. It signs nothing,
+	// because a person may have to confirm each signature.
+	CheckKey func(ctx context.Context) error
 	// ParseWrite parses an INSERT or a CALL. If it is nil, writes in SQL are refused.
 	ParseWrite func(text string, args []juno.Arg) (*juno.Write, error)
 	// Parquet writes a query result as a Parquet file. If it is nil, that format is not offered.
@@ -304,8 +306,8 @@ func logRead(r *http.Request, q juno.Query) {
 // cluster takes a request to its nodes. Writes and probes do not wait for that, and take the last
 // known head. So do queries, whose rows name their own head.
 func (g *Gateway) headFor(r *route) juno.Head {
-	cluster, ok := g.ledger.(methods.HeadCache)
-	if ok && (r.role != RoleRead || strings.Contains(r.pattern, " /v1/query")) {
+	cluster, several := g.ledger.(Cluster)
+	if several && (r.role != RoleRead || strings.Contains(r.pattern, " /v1/query")) {
 		return cluster.KnownHead()
 	}
 	return g.ledger.Head()

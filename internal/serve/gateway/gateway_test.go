@@ -44,7 +44,12 @@ func (b books) NextRequest(_ context.Context, key juno.KeyID) (juno.RequestID, e
 	return next, nil
 }
 
-func (b books) Submit(ctx context.Context, payload []byte) (juno.Outcome, error) {
+func (books) ConfirmsByDefault() bool                              { return false }
+func (books) Confirm(ctx context.Context) (context.Context, error) { return ctx, nil }
+func (books) Stale(context.Context) string                         { return "" }
+func (books) Writers() string                                      { return "" }
+
+func (b books) Carry(ctx context.Context, payload []byte) (juno.Outcome, error) {
 	return b.SubmitSigned(ctx, juno.EntryCommand, payload)
 }
 

@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"juno"
-	methods "juno/internal/access/optional"
 	"juno/internal/node/health"
 )
 
@@ -175,11 +174,10 @@ func (g *Gateway) report(ctx context.Context) (*juno.NodeReport, error) {
 // checkSigner returns why the gateway's key cannot be used, if it has one. It waits at most
 // reportWithin.
 func (g *Gateway) checkSigner(ctx context.Context) error {
-	signer, ok := g.options.Sign.(methods.KeyChecker)
-	if !ok {
+	if g.options.CheckKey == nil {
 		return nil
 	}
-	return g.inTime(ctx, signer.CheckKey)
+	return g.inTime(ctx, g.options.CheckKey)
 }
 
 // inTime calls ask, and stops waiting for it after reportWithin, even if ask ignores its context.

@@ -7,7 +7,7 @@ import (
 )
 
 // laggingHead is a cluster right after a write: entry 2 is known only to whoever waits for it.
-type laggingHead struct{ Ledger }
+type laggingHead struct{ Cluster }
 
 func (laggingHead) Head() juno.Head      { return juno.Head{Pos: juno.Pos{Index: 2}} }
 func (laggingHead) KnownHead() juno.Head { return juno.Head{Pos: juno.Pos{Index: 1}} }

@@ -21,10 +21,10 @@ type Ledger interface {
 	// Query starts one SQL statement. A refused one is a *juno.QueryError, here or from Rows.Err.
 	Query(ctx context.Context, query juno.Query) (juno.Rows, error)
 
-	// Submit relays the payload of a command that its client has signed, and waits for the outcome.
+	// Carry relays the payload of a command that its client has signed, and waits for the outcome.
 	// It returns the errors of package juno (ErrBusy, ErrUnknown, …). A ledger that takes a signed
 	// batch here (docs/internals/FORMATS.md) returns its first command's outcome.
-	Submit(ctx context.Context, payload []byte) (juno.Outcome, error)
+	Carry(ctx context.Context, payload []byte) (juno.Outcome, error)
 
 	// ClientOf returns the client that owns a key, or "" if none does.
 	ClientOf(ctx context.Context, key juno.KeyID) (string, error)
@@ -41,6 +41,24 @@ type Ledger interface {
 
 	// Report returns the node's own report of its status.
 	Report(ctx context.Context) (*juno.NodeReport, error)
+
+	// ConfirmsByDefault reports whether a read of a single node calls Confirm unless it asks to be
+	// local. That is not so for a copy, whose readers have chosen the state that it has. Nor is it
+	// for a primary that commits in its archive. Its queries check a lease, and go on while the
+	// archive is down.
+	ConfirmsByDefault() bool
+
+	// Confirm waits until queries see every write that any node had acknowledged before the call.
+	// Reads under the returned context are not stale. It is not called for a Cluster.
+	Confirm(ctx context.Context) (context.Context, error)
+
+	// Stale returns the warning for a read of a single node that may lack acknowledged writes, or
+	// "". It is cheap.
+	Stale(ctx context.Context) string
+
+	// Writers returns the history of takeovers, in which a copy of a single-node ledger became the
+	// one that writes, or "". Package lineage defines the format.
+	Writers() string
 }
 
 // Reading is a level of read consistency.
@@ -63,6 +81,9 @@ type Cluster interface {
 	Ledger
 	// Reading returns a view of the ledger whose queries use the given level.
 	Reading(how Reading) Ledger
+	// KnownHead returns the newest entry that is known without waiting. Head may wait until it
+	// includes the previous write.
+	KnownHead() juno.Head
 }
 
 // Vouched is a query result that names the nodes which have confirmed it.

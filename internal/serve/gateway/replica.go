@@ -4,7 +4,6 @@ import (
 	"net/http"
 
 	"juno"
-	methods "juno/internal/access/optional"
 	"juno/internal/node/health"
 )
 
@@ -12,14 +11,13 @@ import (
 // another one. The header Juno-Warning cannot serve for that, because read replicas send it too.
 const unfitHeader = "Juno-Unfit"
 
-// replica returns the ledger as a Replica if the gateway reads the rows of a single node, which may
-// be behind the other nodes. Otherwise it returns nil.
-func (g *Gateway) replica() methods.Replica {
+// replica returns the ledger if the gateway reads the rows of a single node, which may be behind
+// the other nodes. Otherwise it returns nil.
+func (g *Gateway) replica() Ledger {
 	if _, several := g.ledger.(Cluster); several {
 		return nil
 	}
-	replica, _ := g.ledger.(methods.Replica)
-	return replica
+	return g.ledger
 }
 
 // prepareReplica prepares a request to a gateway that serves a single node. A read waits until the

@@ -5,6 +5,8 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
+
+	"juno"
 )
 
 // TestOtherSites asks as browsers do for pages of other sites: these must not learn anything, not
@@ -52,6 +54,8 @@ type several struct {
 	books
 	ordered *int
 }
+
+func (s several) KnownHead() juno.Head { return s.Head() }
 
 func (s several) Reading(how Reading) Ledger {
 	if how == ReadOrdered {

@@ -60,6 +60,10 @@ func (paper) Query(_ context.Context, q juno.Query) (juno.Rows, error) {
 	return &paperAnswer{}, nil
 }
 
+func (paper) ConfirmsByDefault() bool { return false }
+
+func (paper) Confirm(ctx context.Context) (context.Context, error) { return ctx, nil }
+
 func (paper) DescribeWrite(string) (*juno.Write, error) { return &juno.Write{}, nil }
 
 type paperAnswer struct{ seen int }

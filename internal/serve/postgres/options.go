@@ -1,6 +1,7 @@
 package postgres
 
 import (
+	"context"
 	"crypto/tls"
 	"net"
 	"time"
@@ -16,6 +17,9 @@ type Options struct {
 	Logins map[string]Login
 	// Sign, if not nil, signs the writes of all users who may write. They all act as this client.
 	Sign Signer
+	// CheckKey, if not nil, returns why the key of Sign cannot be used now. It signs nothing,
+	// because a person may have to confirm each signature.
+	CheckKey func(ctx context.Context) error
 	// Transactions is the setting juno.transactions that sessions begin with: "strict" (default)
 	// or "immediate". With any other value every connection is refused.
 	Transactions string

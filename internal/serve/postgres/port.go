@@ -27,6 +27,13 @@ type Ledger interface {
 	// Query starts one SQL statement. A refused one is a *juno.QueryError, here or from Rows.Err.
 	Query(ctx context.Context, query juno.Query) (juno.Rows, error)
 
+	// ConfirmsByDefault reports whether juno.read is quorum in a new session on a single node.
+	ConfirmsByDefault() bool
+
+	// Confirm waits until queries see every write that any node had acknowledged before the call.
+	// Reads under the returned context are not stale. It is not called for a Cluster.
+	Confirm(ctx context.Context) (context.Context, error)
+
 	// ParseWrite reads an INSERT or a CALL, and executes nothing.
 	ParseWrite(text string, args []juno.Arg) (*juno.Write, error)
 

@@ -4,15 +4,13 @@ import (
 	"context"
 
 	"juno"
-	"juno/internal/access/optional"
 )
 
 // defaultReading returns the value of juno.read in a new session. It is local only for some single
 // nodes, such as a passive backup.
 func (s *session) defaultReading() Reading {
 	_, several := s.server.ledger.(Cluster)
-	replica, ok := s.server.ledger.(optional.Replica)
-	if several || ok && replica.ConfirmsByDefault() {
+	if several || s.server.ledger.ConfirmsByDefault() {
 		return ReadQuorum
 	}
 	return ReadLocal
@@ -25,16 +23,13 @@ func (s *session) checkReading(how Reading) error {
 		return fail("42501", "juno.read = ordered adds entries to the log, and user %q "+
 			"may only read", s.parameters["user"]).advise("For most questions quorum does.")
 	}
-	// Every server offers local reads, and a Cluster offers all levels.
-	if _, several := s.server.ledger.(Cluster); several || how == ReadLocal {
+	// A Cluster offers all levels. A single node offers local reads, and quorum reads through the
+	// type confirmed.
+	if _, several := s.server.ledger.(Cluster); several || how != ReadOrdered {
 		return nil
 	}
-	// A Replica offers quorum reads through the type confirmed.
-	if _, asks := s.server.ledger.(optional.Replica); asks && how == ReadQuorum {
-		return nil
-	}
-	// Any other ledger can provide the stronger levels only if it has a single node, which is a
-	// quorum by itself.
+	// It can provide ordered reads only if the ledger has no other node, so that it is a quorum by
+	// itself.
 	rows, err := s.server.ledger.Query(s.context(), juno.Query{Text: "SELECT count(*) FROM nodes"})
 	if err != nil {
 		return err
@@ -50,22 +45,19 @@ func (s *session) checkReading(how Reading) error {
 // confirm waits until a single node has every acknowledged write, unless juno.read is local.
 func (s *session) confirm(ctx context.Context) (err error) {
 	if node, ok := s.ledger().(confirmed); ok {
-		_, err = node.replica.Confirm(ctx)
+		_, err = node.Confirm(ctx)
 	}
 	return err
 }
 
 // confirmed is a single node that confirms with a quorum that it is up to date before it reads.
-type confirmed struct {
-	Ledger
-	replica optional.Replica
-}
+type confirmed struct{ Ledger }
 
 // Query implements Ledger. A query at an earlier entry that the node already has needs no
 // confirmation, because that entry cannot change.
 func (l confirmed) Query(ctx context.Context, q juno.Query) (_ juno.Rows, err error) {
 	if q.At == 0 || q.At > l.Head().Index {
-		if ctx, err = l.replica.Confirm(ctx); err != nil {
+		if ctx, err = l.Confirm(ctx); err != nil {
 			return nil, err
 		}
 	}
@@ -81,7 +73,7 @@ func (l confirmed) Describe(ctx context.Context, text string, given []juno.Value
 	if err == nil {
 		return args, columns, nil
 	}
-	if ctx, err = l.replica.Confirm(ctx); err != nil {
+	if ctx, err = l.Confirm(ctx); err != nil {
 		return nil, nil, err
 	}
 	return l.Ledger.Describe(ctx, text, given)

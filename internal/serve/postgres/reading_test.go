@@ -19,8 +19,8 @@ func (m member) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 func TestOneNodeIsNoQuorum(t *testing.T) {
 	ledger := open(t)
 	conn := connect(t, listen(t, member{ledger}, Options{}))
-	if got := simple(t, conn, "SET juno.read = quorum"); !strings.Contains(got, "0A000") {
-		t.Errorf("a node of four accepts quorum reads: %q", got)
+	if got := simple(t, conn, "SET juno.read = ordered"); !strings.Contains(got, "0A000") {
+		t.Errorf("a node of four accepts ordered reads: %q", got)
 	}
 	wantAnswer(t, conn, "SET juno.read = local; RESET juno.read; SHOW juno.read",
 		"SET\nRESET\nlocal\nSHOW\n")

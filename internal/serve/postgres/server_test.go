@@ -32,6 +32,10 @@ func (b books) Describe(ctx context.Context, text string, given []juno.ValueKind
 	return b.Engine().Describe(ctx, text, given)
 }
 
+func (books) ConfirmsByDefault() bool { return false }
+
+func (books) Confirm(ctx context.Context) (context.Context, error) { return ctx, nil }
+
 func (b books) ParseWrite(text string, args []juno.Arg) (*juno.Write, error) {
 	return sql.ParseWrite(text, args)
 }

@@ -12,7 +12,6 @@ import (
 	"juno"
 	"juno/internal/access/activity"
 	"juno/internal/access/caller"
-	"juno/internal/access/optional"
 	"juno/internal/access/scope"
 	"juno/internal/node/health"
 	"juno/internal/write/transaction"
@@ -356,9 +355,8 @@ func (s *session) ledger() Ledger {
 	if cluster, several := s.server.ledger.(Cluster); several {
 		return cluster.Reading(Reading(s.settings.get(settingRead)))
 	}
-	replica, ok := s.server.ledger.(optional.Replica)
-	if ok && Reading(s.settings.get(settingRead)) == ReadQuorum {
-		return confirmed{s.server.ledger, replica}
+	if Reading(s.settings.get(settingRead)) == ReadQuorum {
+		return confirmed{s.server.ledger}
 	}
 	return s.server.ledger
 }

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/access/optional"
 	"juno/internal/sql/dialect"
 	"juno/internal/write/transaction"
 )
@@ -219,10 +218,10 @@ type signing struct{ *session }
 // Client implements transaction.Ledger.
 func (l signing) Client() string { return l.server.options.Sign.Name() }
 
-// CheckKey implements optional.KeyChecker.
+// CheckKey implements transaction.Ledger.
 func (l signing) CheckKey(ctx context.Context) error {
-	if signer, ok := l.server.options.Sign.(optional.KeyChecker); ok {
-		return signer.CheckKey(ctx)
+	if check := l.server.options.CheckKey; check != nil {
+		return check(ctx)
 	}
 	return nil
 }

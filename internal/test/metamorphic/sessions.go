@@ -43,6 +43,9 @@ func (s *session) Head(context.Context) (juno.Head, error) {
 	return s.w.running()[0].Head(), nil
 }
 
+// CheckKey implements transaction.Ledger.
+func (*session) CheckKey(context.Context) error { return nil }
+
 // Tables implements txn.Ledger.
 func (s *session) Tables(ctx context.Context) []juno.TableInfo { return must(s.Schema(ctx)).Tables }
 

@@ -22,7 +22,7 @@ var crossings = map[string]string{
 
 // pureImports are the other folders that one of purePackages may import.
 var pureImports = strings.Fields(`
-	internal/access/optional internal/sys/cpuid internal/access/scope internal/query
+	internal/sys/cpuid internal/access/scope internal/query
 	internal/command/conversion internal/command/imports internal/sql`)
 
 // quorums lists the packages that may ask a membership for its quorum or its f, with the reason.

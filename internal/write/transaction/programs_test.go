@@ -46,6 +46,9 @@ func newBank(t testing.TB) *bank {
 
 func (*bank) Client() string { return "bank" }
 
+// CheckKey implements Ledger.
+func (*bank) CheckKey(context.Context) error { return nil }
+
 func (*bank) Tables(context.Context) []juno.TableInfo { return nil }
 
 func (b *bank) Head(context.Context) (juno.Head, error) { return b.Ledger.Head(), nil }

@@ -26,6 +26,9 @@ type Ledger interface {
 	// returns an outcome for each. An error means that nothing was sent.
 	Submit(ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode) (
 		[]juno.Outcome, error)
+	// CheckKey returns why the signer's key cannot be used now, or nil if no reason is known. It
+	// signs nothing, because a person may have to confirm each signature.
+	CheckKey(ctx context.Context) error
 }
 
 // State says whether a session is in a block.

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/access/optional"
 	"juno/internal/command/journal"
 	"juno/internal/command/replay"
 	"juno/internal/command/statekey"
@@ -300,8 +299,5 @@ func (s *Session) ask(ctx context.Context, q juno.Query) ([][]juno.Value, juno.H
 
 // explainByKey names the signer's key as the cause of a failed trial, if the key has ended.
 func (s *Session) explainByKey(ctx context.Context, err error) error {
-	if signer, ok := s.ledger.(optional.KeyChecker); ok {
-		return submit.ExplainByKey(ctx, err, signer.CheckKey)
-	}
-	return err
+	return submit.ExplainByKey(ctx, err, s.ledger.CheckKey)
 }

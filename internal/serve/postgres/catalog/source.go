@@ -22,6 +22,18 @@ func (noLedger) Head() juno.Head { return juno.Head{} }
 // HeadAt implements sql.Source.
 func (noLedger) HeadAt(juno.Index) (juno.Head, error) { return juno.Head{}, errLedger }
 
+// BatchEnd implements sql.Source.
+func (noLedger) BatchEnd(juno.Index) (juno.Index, error) { return 0, errLedger }
+
+// ForeignKeysHold implements sql.Source.
+func (noLedger) ForeignKeysHold() bool { return false }
+
+// Rebuilding implements sql.Source.
+func (noLedger) Rebuilding() error { return nil }
+
+// Awaited implements sql.Source.
+func (noLedger) Awaited() bool { return false }
+
 // Held implements sql.Source.
 func (noLedger) Held() (lo, hi juno.Index) { return 1, 1 }
 

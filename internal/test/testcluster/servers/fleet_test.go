@@ -173,12 +173,18 @@ func (f *fleet) quarantine(id juno.NodeID) {
 func (f *fleet) contradict(connect cluster.Connector) cluster.Connector {
 	return func(c cluster.TransportConfig) (cluster.Transport, error) {
 		transport, err := connect(c)
-		return contradicting{transport, c, &f.contradicted}, err
+		return contradicting{opaque{transport}, c, &f.contradicted}, err
 	}
 }
 
+// opaque is a transport that tells its node nothing about its connections.
+type opaque struct{ cluster.Transport }
+
+func (opaque) Incomplete(juno.NodeID) uint64 { return 0 }
+func (opaque) Connection(juno.NodeID) uint64 { return 0 }
+
 type contradicting struct {
-	cluster.Transport
+	opaque
 	config cluster.TransportConfig
 	victim *atomic.Uint32
 }

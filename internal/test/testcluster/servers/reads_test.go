@@ -277,11 +277,11 @@ func (h *history) overSQL(address string, texts ...string) func(context.Context)
 func confirmAllReads(connect cluster.Connector) cluster.Connector {
 	return func(c cluster.TransportConfig) (cluster.Transport, error) {
 		transport, err := connect(c)
-		return zeroBounds{transport}, err
+		return zeroBounds{opaque{transport}}, err
 	}
 }
 
-type zeroBounds struct{ cluster.Transport }
+type zeroBounds struct{ opaque }
 
 func (z zeroBounds) Send(to juno.NodeID, lane cluster.Lane, frame []byte) bool {
 	const echo, boundAt = 6, 17 // see cluster/probe.go

@@ -85,6 +85,7 @@ type log struct {
 func (l *log) Start() juno.Pos                        { return juno.Pos{Hash: l.hashes[0]} }
 func (l *log) LastIndex() juno.Index                  { return juno.Index(len(l.entries)) }
 func (l *log) Entry(i juno.Index) (juno.Entry, error) { return l.entries[i-1], nil }
+func (l *log) Archived() bool                         { return false }
 func (l *log) Epochs() ([]juno.EpochChange, error)    { return nil, nil }
 
 func (l *log) Pos(i juno.Index) (juno.Pos, error) {

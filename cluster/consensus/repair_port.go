@@ -1,4 +1,4 @@
-package optional
+package consensus
 
 import (
 	"errors"
@@ -37,25 +37,14 @@ type Patch struct {
 	Known []juno.Pos
 }
 
-// RepairableLog is a cluster.Log that survives damage. Any goroutine may call its methods.
-type RepairableLog interface {
+// RepairPort is how the core has a damaged log repaired. The host passes the requests to its log,
+// in order. The requests return at once, and the host may drop them, since the core repeats them.
+type RepairPort interface {
 	// Gaps returns the damage that is known. It is cheap while there is none.
 	Gaps() []Gap
-	// Offer takes a patch. Entries can be read as soon as they are proven. It returns the senders
-	// of Committed patches, this one or earlier ones, that are now known to be wrong.
-	Offer(p Patch) (wrong []juno.NodeID, err error)
-	// Repair durably rewrites the damaged files that lack no entry. It gives up their lost records,
-	// except for the ones that were offered or are in keep.
-	Repair(keep []juno.Record) error
-}
-
-// RepairPort is a consensus.Log whose host forwards requests to a RepairableLog, in order. The
-// requests return at once, and the host may drop them, since the core repeats them.
-type RepairPort interface {
-	// Gaps returns the result of RepairableLog.Gaps.
-	Gaps() []Gap
-	// RequestOffer asks for a call of RepairableLog.Offer.
+	// RequestOffer asks that the log take a patch.
 	RequestOffer(p Patch)
-	// RequestRepair asks for a call of RepairableLog.Repair.
+	// RequestRepair asks that the log rewrite the damaged files that lack no entry. The log gives
+	// up their lost records, except for the ones that were offered or are in keep.
 	RequestRepair(keep []juno.Record)
 }
