@@ -25,6 +25,18 @@ type Damage struct {
 	Proof juno.Pos
 	// History says which history records may have been lost.
 	History []HistoryGap
+
+	markerMissing bool // as in CorruptError
+}
+
+// Remedy is CorruptError.Remedy for the damage.
+func (d *Damage) Remedy() string { return d.errorAt(d.First).Remedy() }
+
+// errorAt returns the error for meeting the damage at the entry i, which is 0 if it is unknown.
+func (d *Damage) errorAt(i juno.Index) *CorruptError {
+	return &CorruptError{
+		File: d.File, Offset: d.Offset, Index: i, Reason: d.Reason, markerMissing: d.markerMissing,
+	}
 }
 
 // HistoryGap says that records of a kind with indexes from First to Last, both included, may be

@@ -53,6 +53,8 @@ type CorruptError struct {
 	Offset int64      // the offset of the first byte that could not be parsed
 	Index  juno.Index // the entry that was expected there or next; 0 if unknown
 	Reason string     // what was expected and what was found
+
+	markerMissing bool // the damage is errMarkerMissing
 }
 
 // Error names file, offset, index and reason.
@@ -71,7 +73,7 @@ func (e *CorruptError) Unwrap() error { return ErrCorrupt }
 // the last copy of the log, and nobody relies on its end in the way that other nodes rely on the
 // end of a voter's log.
 func (e *CorruptError) Remedy() string {
-	if e.Reason != errMarkerMissing.Error() {
+	if !e.markerMissing {
 		return ""
 	}
 	return fmt.Sprintf("put it back from where the segments are from, or if it is lost put %d "+

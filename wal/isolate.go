@@ -65,7 +65,10 @@ func damageIn(err error) (Damage, bool) {
 	// The damage is known already.
 	case errors.As(err, new(knownError)):
 	case errors.As(err, &corrupt):
-		return Damage{File: corrupt.File, Offset: corrupt.Offset, Reason: corrupt.Reason}, true
+		return Damage{
+			File: corrupt.File, Offset: corrupt.Offset, Reason: corrupt.Reason,
+			markerMissing: corrupt.markerMissing,
+		}, true
 	case errors.Is(err, syscall.EIO) && errors.As(err, &path):
 		return Damage{File: path.Path, Reason: path.Err.Error()}, true
 	}

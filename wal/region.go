@@ -129,8 +129,7 @@ func (r *region) slot(i juno.Index) *slot { return &r.slots[i-r.lo] }
 // corrupt returns the error for reading entry i, which r.causes[cause] has made unreadable. i is 0
 // for a history record.
 func (r *region) corrupt(cause int32, i juno.Index) error {
-	d := &r.causes[cause]
-	return knownError{&CorruptError{File: d.File, Offset: d.Offset, Index: i, Reason: d.Reason}}
+	return knownError{r.causes[cause].errorAt(i)}
 }
 
 // entry returns an entry of the region. If hash is set, it fails unless the chain hash is known

@@ -76,7 +76,7 @@ func (r *Reader) Verify(o VerifyOptions) (Report, error) {
 func (l *Log) Check(progress func(done, total int64)) error {
 	v := l.view.Load()
 	if all := v.damage(); len(all) > 0 {
-		return &CorruptError{all[0].File, all[0].Offset, all[0].First, all[0].Reason}
+		return all[0].errorAt(all[0].First)
 	}
 	w := verifier{files: l.files, view: v, progress: progress}
 	return w.run(v.segments)

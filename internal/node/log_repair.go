@@ -232,8 +232,7 @@ func (l *Ledger) checkTail(o *Options) error {
 	// alone is the remedy for a node that is not one voter among several.
 	alone := l.tailRemedy() + "put the log back from a copy"
 	if damage := l.log.wal().Damage(); len(damage) > 0 {
-		alone = cmp.Or((&wal.CorruptError{Reason: damage[0].Reason}).Remedy(),
-			"put the log back from a copy")
+		alone = cmp.Or(damage[0].Remedy(), "put the log back from a copy")
 		// Sources can settle the end of a log only for the only voter.
 		if l.isOnlyVoter() {
 			err, alone = l.explainDamage(err, damage), "or "+alone
