@@ -105,7 +105,13 @@ type QueryError struct {
 	Offset  int    // byte offset into Query.Text; -1 if the error has no single position
 	Hint    string // what the user can write instead; may be empty
 	Code    string // the SQLSTATE, such as "22012"; may be empty
+	// Cause identifies some errors more exactly than Code, for the packages of Juno. It may be nil.
+	// A node does not send it.
+	Cause error `json:"-"`
 }
+
+// Unwrap returns Cause.
+func (e *QueryError) Unwrap() error { return e.Cause }
 
 // Error returns the message, and the hint after it.
 func (e *QueryError) Error() string {
@@ -182,39 +188,39 @@ func CheckArgName(s string) error {
 // error is a *QueryError.
 func CheckArgs(args []Arg) error {
 	if len(args) > ArgsMax {
-		return argError("%d arguments, at most %d", len(args), ArgsMax)
+		return argError(errArgCount, "%d arguments, at most %d", len(args), ArgsMax)
 	}
 	left := ArgsBytesMax
 	for i := range args {
 		if left -= args[i].bytes(); left < 0 {
-			return argError("arguments of more than %d bytes", ArgsBytesMax)
+			return argError(errArgBytes, "arguments of more than %d bytes", ArgsBytesMax)
 		}
 	}
 	seen := map[string]bool{}
 	for i := range args {
 		a := &args[i]
 		if (a.Name == "") != (args[0].Name == "") {
-			return argError("argument %d %s: arguments go by name or by position, not by both",
-				i+1, a.called())
+			return argError(nil,
+				"argument %d %s: arguments go by name or by position, not by both", i+1, a.called())
 		}
 		if a.Name != "" {
 			if err := CheckArgName(a.Name); err != nil {
-				return argError("%v", err)
+				return argError(nil, "%v", err)
 			}
 			if seen[a.Name] {
-				return argError("argument %s is given twice", a.Name)
+				return argError(nil, "argument %s is given twice", a.Name)
 			}
 			seen[a.Name] = true
 		}
 		if err := a.Value.checkArg(); err != nil {
-			return argError("argument %s: %v", a.label(i), err)
+			return argError(valueCause(err), "argument %s: %v", a.label(i), err)
 		}
 	}
 	return nil
 }
 
-func argError(format string, args ...any) error {
-	return &QueryError{Message: fmt.Sprintf(format, args...), Offset: -1}
+func argError(cause error, format string, args ...any) error {
+	return &QueryError{Message: fmt.Sprintf(format, args...), Offset: -1, Cause: cause}
 }
 
 // bytes returns the size at which the argument counts against ArgsBytesMax.

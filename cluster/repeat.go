@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/command/outcome"
 )
 
 // A client that has no answer for a command may send it again, and may group it differently: a
@@ -101,9 +102,7 @@ func (n *Node) follow(p, same *Proposal) {
 			continue
 		}
 		if !repeats(&q.commands()[request-q.request], &commands[i]) {
-			// Clients distinguish this case from a number that is used in the log by the last words
-			// of the message.
-			p.ticket.finish(nil, fmt.Errorf("%w: it is on its way", juno.ErrReused))
+			p.ticket.finish(nil, fmt.Errorf("%w: %s", juno.ErrReused, outcome.Queued))
 			return
 		}
 	}

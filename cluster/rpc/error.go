@@ -11,6 +11,7 @@ import (
 	"juno"
 	"juno/internal/access/scope"
 	"juno/internal/command/outcome"
+	"juno/internal/query"
 )
 
 // Code says why a request failed.
@@ -151,16 +152,20 @@ func (e *Error) Unwrap() error {
 	return nil
 }
 
-// AsQuery converts an error with CodeQuery to a *juno.QueryError. It returns any other error
-// unchanged.
+// SQLState returns the SQLSTATE that the error had on the node, or "". For an error with CodeQuery,
+// see AsQuery.
+func (e *Error) SQLState() string { return query.RecoverState(e.Error()) }
+
+// AsQuery converts an error with CodeQuery to a *juno.QueryError, with the cause that it had on the
+// node. It returns any other error unchanged.
 func (e *Error) AsQuery() error {
 	if e.Code != CodeQuery {
 		return e
 	}
 	hint, state := cutState(e.Hint)
-	q := &juno.QueryError{
+	q := query.RecoverCause(&juno.QueryError{
 		Message: juno.Clean(e.Text), Offset: e.Offset, Hint: juno.Clean(hint), Code: state,
-	}
+	})
 	if state == scope.StateForbidden {
 		return scope.Forbidden(q)
 	}
@@ -194,7 +199,7 @@ func cutState(hint string) (rest, state string) {
 // ErrorOf converts an error of a Ledger to the Error that is sent to the client.
 func ErrorOf(err error) *Error {
 	var own *Error
-	var query *juno.QueryError
+	var q *juno.QueryError
 	switch {
 	// An unknown outcome must be reported as CodeUnknown, whichever other errors it wraps. The loop
 	// below does that.
@@ -203,8 +208,8 @@ func ErrorOf(err error) *Error {
 		e := *own
 		e.Text = err.Error()
 		return &e
-	case errors.As(err, &query):
-		return &Error{CodeQuery, query.Message, query.Offset, withState(query.Hint, query.Code)}
+	case errors.As(err, &q):
+		return &Error{CodeQuery, q.Message, q.Offset, withState(q.Hint, q.Code)}
 	}
 	code := CodeFailed
 	for _, k := range slices.Concat(vocabulary, reasons) {

@@ -2,19 +2,24 @@ package query
 
 import (
 	"cmp"
-	"errors"
 	"regexp"
 	"strconv"
 	"strings"
 	"sync"
 
 	"juno"
+	"juno/internal/command/outcome"
 )
 
-// The Go type of an error does not cross the network, and nodes of release 0.9.0 send some errors
-// without a SQLSTATE that identifies them. This file is the one place that recognizes such errors
-// by their texts. Programs of that release do so too, so the texts are part of the protocol, and
-// tests pin them.
+// This file recognizes errors by their texts, which is right only for texts that come without a
+// cause. There are two kinds, and tests pin both.
+//
+// A node sends an error as a text and a coarse code. Its frames have no field for a cause, and a
+// client rejects a code that it does not know, so nodes and clients of release 0.9.0 depend on
+// these texts. The receiver recovers the cause once, and other code looks only at the cause.
+//
+// A refusal by the rules of the ledger is a code and a message. Logs, receipts and audit packages
+// hold it, so its message is frozen, and it cannot be given a more exact code.
 
 // pattern compiles an expression on first use, because most runs of a program need none.
 func pattern(expression string) func() *regexp.Regexp {
@@ -34,27 +39,12 @@ var missingHistory = []struct {
 	{pattern(`^there is no state at ()`), MissingStateAtTime},
 }
 
-// AsMissingHistory recognizes the errors of history.go, from this process or from a node.
-func AsMissingHistory(err error) (MissingHistory, bool) {
-	q, ok := errors.AsType[*juno.QueryError](err)
-	if !ok {
-		return MissingHistory{}, false
-	}
-	for _, m := range missingHistory {
-		if found := m.message().FindStringSubmatch(q.Message); found != nil {
-			last, _ := strconv.ParseUint(found[1], 10, 63) // 0 if the message has no entry
-			return MissingHistory{m.kind, juno.Index(last)}, true
-		}
-	}
-	return MissingHistory{}, false
-}
-
 // states maps the messages of errors that come without a SQLSTATE to their SQLSTATEs. Those are the
-// errors of juno.CheckArgs, and the refusals of a contract or a command that a query has run. The
-// list is tried in order.
+// errors of juno.CheckArgs and NotThereYet, and the refusals of a contract that a query has called.
+// The list is tried in order.
 var states = []struct {
 	message func() *regexp.Regexp
-	state   string
+	state   state
 }{
 	{pattern(`^\d+ arguments, at most`), "54023"},
 	{pattern(`^arguments of more than`), "54000"},
@@ -63,33 +53,47 @@ var states = []struct {
 	{pattern(`(overflow|out of range)`), "22003"},
 	{pattern(`division by zero`), "22012"},
 	{pattern(`memory`), "53200"},
-	{pattern(`^entry \d+ is not there`), "22023"},
+	{pattern(`^entry \d+ is not there`), stateArgument},
 	{pattern(` (wants|takes) `), "42804"},
 }
 
-// StateOf returns the SQLSTATE of a query's error, or "" if none is known.
-func StateOf(err error) string {
-	q, ok := errors.AsType[*juno.QueryError](err)
-	switch {
-	case !ok:
-		return ""
-	case q.Code != "":
-		return q.Code
-	case IsMissing(q, MissingEntries, MissingForReport):
-		return StateNotHeld
-	}
-	for _, s := range states {
-		if s.message().MatchString(q.Message) {
-			return s.state
+// RecoverCause sets the Cause of an error that was made from a bare text, and returns the error.
+func RecoverCause(q *juno.QueryError) *juno.QueryError {
+	for _, m := range missingHistory {
+		if found := m.message().FindStringSubmatch(q.Message); found != nil {
+			last, _ := strconv.ParseUint(found[1], 10, 63) // 0 if the message has no entry
+			q.Cause = MissingHistory{m.kind, juno.Index(last)}
+			return q
 		}
 	}
-	return ""
+	if rest, ok := strings.CutPrefix(q.Message, refusalPrefix); ok {
+		code, message, _ := strings.Cut(rest, ": ")
+		q.Cause = refusal{juno.Code(code), message}
+		return q
+	}
+	for _, s := range states {
+		if q.Code == "" && s.message().MatchString(q.Message) {
+			q.Cause = s.state
+			break
+		}
+	}
+	return q
 }
 
 var commandTooLong = pattern(`text of \d+ bytes, at most`)
 
-// IsCommandTooLong recognizes the error of a signer for a text beyond juno.CommandTextBytesMax.
-func IsCommandTooLong(err error) bool { return commandTooLong().MatchString(err.Error()) }
+// RecoverState returns the SQLSTATE of a node's error that is no error of a query, or "". Only the
+// error of juno.Command.Check for a text beyond juno.CommandTextBytesMax has one.
+func RecoverState(text string) string {
+	if commandTooLong().MatchString(text) {
+		return "54000"
+	}
+	return ""
+}
+
+// IsQueued reports whether a node's refusal of a reused request number is about a command that is
+// only in the node's queue.
+func IsQueued(text string) bool { return strings.HasSuffix(text, outcome.Queued) }
 
 // Caution returns a warning about the advice in a refusal's message, or "". Front ends add it. The
 // message itself cannot be changed, because receipts and audit packages hold the messages as they
@@ -187,27 +191,4 @@ func WithCaution(code juno.Code, message string) string {
 		return message + " (" + caution + ")"
 	}
 	return message
-}
-
-// refusalPrefix begins the message of Refusal. It marks the error in its text, because the type
-// of an error does not cross the network.
-const refusalPrefix = subject + "are refused: "
-
-// Refusal returns the error of a query whose writes the ledger refuses, a *juno.QueryError.
-func Refusal(code juno.Code, message string) error {
-	return &juno.QueryError{Message: refusalPrefix + string(code) + ": " + message, Offset: -1}
-}
-
-// Refused is the inverse of Refusal. It reports false for any other error.
-func Refused(err error) (code juno.Code, message string, ok bool) {
-	q, ok := errors.AsType[*juno.QueryError](err)
-	if !ok {
-		return "", "", false
-	}
-	rest, ok := strings.CutPrefix(q.Message, refusalPrefix)
-	if !ok {
-		return "", "", false
-	}
-	text, message, _ := strings.Cut(rest, ": ")
-	return juno.Code(text), message, true
 }

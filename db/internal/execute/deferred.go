@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"juno"
+	sqlquery "juno/internal/query"
 	"juno/internal/sql/tree"
 )
 
@@ -72,8 +73,9 @@ func raising(slot *value) eval {
 		if slot.isError() {
 			var code, message, hint, offset value
 			decode(slot.text(), []*value{&code, &message, &hint, &offset})
-			failAt(int(offset.n),
-				&juno.QueryError{Code: code.text(), Message: message.text(), Hint: hint.text()})
+			// A value may have been spilled to a file, so it holds only the texts of its error.
+			failAt(int(offset.n), sqlquery.RecoverCause(
+				&juno.QueryError{Code: code.text(), Message: message.text(), Hint: hint.text()}))
 		}
 		return *slot
 	}

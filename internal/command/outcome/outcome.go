@@ -15,6 +15,10 @@ import (
 var ErrUnknown = errors.New(
 	"outcome unknown: resend it only with the same reference or request number")
 
+// Queued ends the message of a juno.ErrReused if the other command with that request number is only
+// in a node's queue. Both cases have one code on the network, so clients look for these words.
+const Queued = "it is on its way"
+
 // Kind is what became of a write, as the column status names it. For example, a payment that
 // overdraws its account is Refused, and one that every node of a halted ledger rejects is NotSent.
 type Kind string

@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/internal/access/scope"
+	"juno/internal/query"
 	"juno/internal/query/reading"
 )
 
@@ -33,7 +34,7 @@ func (l *Local) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryRece
 			"client is limited to some accounts", juno.ErrLocal, peers.Name())
 	}
 	if head := l.Head().Index; q.At > head {
-		return nil, notThereYet(q.At, head)
+		return nil, query.NotThereYet(q.At, head)
 	}
 	return peers.QueryReceipt(ctx, q)
 }
@@ -47,17 +48,10 @@ func (k *Remote) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryRec
 			return nil, err
 		}
 		if q.At > head.Index {
-			return nil, notThereYet(q.At, head.Index)
+			return nil, query.NotThereYet(q.At, head.Index)
 		}
 	}
 	return k.Client.QueryReceipt(ctx, q)
-}
-
-// notThereYet returns the error for a query at an entry after the newest one.
-func notThereYet(at, newest juno.Index) error {
-	return &juno.QueryError{
-		Message: fmt.Sprintf("entry %d is not there yet; the newest is %d", at, newest), Offset: -1,
-	}
 }
 
 // QueryReceipt returns the proof of a statement's result.

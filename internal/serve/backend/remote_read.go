@@ -49,7 +49,7 @@ func (k *Remote) query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 		// The entry may not exist yet. That is refused here, because the nodes would wait for it.
 		head = t.reach(ctx, q.At)
 		if _, exists := t.known(); q.At > exists {
-			return nil, notThereYet(q.At, exists)
+			return nil, query.NotThereYet(q.At, exists)
 		}
 	case pinned: // read at the newest entry that the tracker knows to exist
 		_, exists := t.known()

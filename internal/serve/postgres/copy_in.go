@@ -122,7 +122,9 @@ func (s *session) copied(c *dialect.Statement) (*juno.Write, error) {
 			return err
 		})
 	if q := new(juno.QueryError); errors.As(err, &q) {
-		return nil, &juno.QueryError{Message: q.Message, Offset: -1, Hint: q.Hint, Code: q.Code}
+		unplaced := *q
+		unplaced.Offset = -1
+		return nil, &unplaced
 	}
 	return w, err
 }

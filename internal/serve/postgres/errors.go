@@ -134,10 +134,7 @@ func responseTo(err error) *pgproto3.ErrorResponse {
 			r.Position = positionOf(m.text, m.offset(q.Offset))
 		}
 	default:
-		r.Message = err.Error()
-		if query.IsCommandTooLong(err) {
-			r.Code = "54000"
-		}
+		r.Code, r.Message = cmp.Or(query.StateOf(err), r.Code), err.Error()
 		for _, s := range states {
 			if errors.Is(err, s.err) {
 				r.Code, r.Hint = s.state, s.hint

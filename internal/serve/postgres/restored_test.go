@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/query"
 )
 
 // restored is a cluster that refuses queries of commands and transfers, unless they begin after its
@@ -20,7 +21,7 @@ func (r restored) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 		needs := strings.Contains(q.Text, "FROM commands") && a.Value.Integer < int64(r.base) ||
 			strings.Contains(q.Text, "FROM transfers") && a.Value.Integer <= int64(r.base)
 		if a.Value.Kind == juno.LogIndex && needs {
-			return nil, &juno.QueryError{Message: "entries 1 to 10 are not held here", Offset: -1}
+			return nil, query.NoEntries(10, "")
 		}
 	}
 	return r.Ledger.Query(ctx, q)

@@ -1,6 +1,7 @@
 package resolve
 
 import (
+	"errors"
 	"regexp"
 	"slices"
 	"strings"
@@ -14,6 +15,9 @@ import (
 // This file reads a time that is given where a day is wanted, as in balances($1). The day of a time
 // depends on a zone: midnight in Berlin is still the day before in UTC. A text with an offset names
 // its own zone, and so means the day that is written. Any other time must be a midnight.
+
+// errNoMidnight is the cause of the error for a valid time that stands for no day.
+var errNoMidnight = errors.New("the time is no midnight")
 
 const dayHint = "send the day as a date, such as '2026-03-31', set the session's time zone to " +
 	"that of the time, or append ::date for its day in the session's zone"
@@ -89,7 +93,7 @@ func dayOf(c *types.Call, args []types.Value) (types.Value, error) {
 		refusal := types.Errorf("22007",
 			"'%.40s' is a time and not a day, because it is no midnight in the time zone %s", text,
 			c.Zone)
-		refusal.Hint = dayHint
+		refusal.Hint, refusal.Cause = dayHint, errNoMidnight
 		return day, refusal
 	}
 	return day, err

@@ -39,7 +39,8 @@ func hasType(values []value, list ...types.Type) bool {
 // looseLiteralError returns the error for a text that is not a valid amount, time or date.
 func looseLiteralError(text string, t types.Type, err error) error {
 	q, ok := errors.AsType[*juno.QueryError](err)
-	if !ok || q.Code == types.FeatureNotSupported && t != types.Numeric || q.Hint == dayHint {
+	if !ok || q.Code == types.FeatureNotSupported && t != types.Numeric ||
+		errors.Is(q, errNoMidnight) {
 		return err
 	}
 	what, hint := "an amount", ""

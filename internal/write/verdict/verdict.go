@@ -14,13 +14,14 @@ import (
 
 	"juno"
 	"juno/cluster/rpc"
+	"juno/internal/query"
 )
 
 // Code returns what a verdict means. A node reports a request number as reused even while the other
 // command with that number is only in its queue, and only its text says so. The leader may still
 // commit the caller's command, so Code returns rpc.CodeBusy then.
 func Code(v *rpc.Verdict) rpc.Code {
-	if v.Code == rpc.CodeReused && strings.HasSuffix(v.Text, "it is on its way") {
+	if v.Code == rpc.CodeReused && query.IsQueued(v.Text) {
 		return rpc.CodeBusy
 	}
 	return v.Code
