@@ -12,7 +12,7 @@ import (
 
 	dbm "github.com/cometbft/cometbft-db"
 	"github.com/cometbft/cometbft/config"
-	"github.com/cometbft/cometbft/consensus"
+	cmtconsensus "github.com/cometbft/cometbft/consensus"
 	"github.com/cometbft/cometbft/mempool"
 	comet "github.com/cometbft/cometbft/node"
 	"github.com/cometbft/cometbft/p2p"
@@ -268,7 +268,7 @@ func (n *Node) run(c *config.Config) error {
 	comet.CustomReactors(map[string]p2p.Reactor{
 		"FOLLOWER":  follower,
 		"MEMPOOL":   n.forwarder,
-		"CONSENSUS": blockReactor{plain, compressedChannelOf(plain, consensus.DataChannel)},
+		"CONSENSUS": blockReactor{plain, compressedChannelOf(plain, cmtconsensus.DataChannel)},
 	})(n.comet)
 	if err := n.comet.Start(); err != nil {
 		return err
