@@ -68,10 +68,10 @@ func (l *byzantineTransport) SetMembers(config *juno.EpochConfig) {
 	l.honest.SetMembers(config)
 }
 
-// Incomplete implements cluster.Transport. The liar's node is told of no frame that is arriving.
+// Incomplete implements cluster.Transport. The node is told of no frame that is arriving.
 func (*byzantineTransport) Incomplete(juno.NodeID) uint64 { return 0 }
 
-// Connection implements cluster.Transport. The liar's node is told of no connection, so it sends
+// Connection implements cluster.Transport. The node is told of no connection, so it sends
 // its proposals directly to the leader.
 func (*byzantineTransport) Connection(juno.NodeID) uint64 { return 0 }
 
