@@ -15,6 +15,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
+	"juno/cluster/loss"
 )
 
 // memLog is a Log in memory that checks its caller: nothing is read before it is written, nothing
@@ -122,10 +123,10 @@ func (l *memLog) Certificate(index juno.Index) (*juno.QuorumCertificate, bool) {
 	return nil, false
 }
 
-func (*memLog) KeepHalt(*juno.ModeChange)                    {}
-func (*memLog) Gaps() []consensus.Gap                        { return nil }
-func (*memLog) Offer(consensus.Patch) ([]juno.NodeID, error) { return nil, nil }
-func (*memLog) Repair([]juno.Record) error                   { return nil }
+func (*memLog) KeepHalt(*juno.ModeChange)               {}
+func (*memLog) Gaps() []loss.Gap                        { return nil }
+func (*memLog) Offer(loss.Patch) ([]juno.NodeID, error) { return nil, nil }
+func (*memLog) Repair([]juno.Record) error              { return nil }
 
 func (*memLog) ReadArchive(
 	context.Context, juno.Pos, func([]juno.Entry, *juno.QuorumCertificate) error,

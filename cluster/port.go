@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
+	"juno/cluster/loss"
 )
 
 // Log is the durable log. The node writes it from one goroutine, while others read. After the first
@@ -47,10 +48,10 @@ type Log interface {
 
 	// Gaps returns the damage that is known. It is cheap while there is none. Any goroutine may
 	// call Gaps, Offer and Repair.
-	Gaps() []consensus.Gap
+	Gaps() []loss.Gap
 	// Offer takes a patch. Entries can be read as soon as they are proven. It returns the senders
 	// of Committed patches, this one or earlier ones, that are now known to be wrong.
-	Offer(p consensus.Patch) (wrong []juno.NodeID, err error)
+	Offer(p loss.Patch) (wrong []juno.NodeID, err error)
 	// Repair durably rewrites the damaged files that lack no entry. It gives up their lost records,
 	// except for the ones that were offered or are in keep.
 	Repair(keep []juno.Record) error

@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
+	"juno/cluster/loss"
 )
 
 // repairsMax bounds the repair jobs that wait for the log. It can be small, because the core has
@@ -34,10 +35,10 @@ func newRepairer(log Log, alarm func(string)) *repairer {
 }
 
 // Gaps implements consensus.RepairPort.
-func (r *repairer) Gaps() []consensus.Gap { return r.log.Gaps() }
+func (r *repairer) Gaps() []loss.Gap { return r.log.Gaps() }
 
 // RequestOffer implements consensus.RepairPort.
-func (r *repairer) RequestOffer(p consensus.Patch) {
+func (r *repairer) RequestOffer(p loss.Patch) {
 	r.put(func() ([]juno.NodeID, error) { return r.log.Offer(p) })
 }
 

@@ -7,22 +7,22 @@ import (
 	"github.com/cockroachdb/datadriven"
 
 	"juno"
-	"juno/cluster/consensus"
+	"juno/cluster/loss"
 )
 
 // rot is what a disk cannot read. It outlasts crashes. The disk proves an entry by the one that it
 // hides; package wal has to do with chain hashes, and the simulator tests that.
 type rot struct {
 	entries  map[juno.Index]bool
-	proofs   *consensus.Gap
+	proofs   *loss.Gap
 	tailLost bool
 	node     *node
 }
 
-func (d *disk) Gaps() (all []consensus.Gap) {
+func (d *disk) Gaps() (all []loss.Gap) {
 	for _, i := range slices.Sorted(maps.Keys(d.rot.entries)) {
 		if n := len(all); n == 0 || all[n-1].Last+1 != i {
-			all = append(all, consensus.Gap{First: i})
+			all = append(all, loss.Gap{First: i})
 		}
 		g := &all[len(all)-1]
 		g.Last, g.Proof = i, juno.Pos{Index: i, Hash: d.hashes[i-d.start.Index-1]}
@@ -33,7 +33,7 @@ func (d *disk) Gaps() (all []consensus.Gap) {
 	return all
 }
 
-func (d *disk) RequestOffer(p consensus.Patch) {
+func (d *disk) RequestOffer(p loss.Patch) {
 	n := d.rot.node
 	for _, e := range p.Entries {
 		switch {
@@ -85,7 +85,7 @@ func (s *script) damage(d *datadriven.TestData) error {
 			r.entries = make(map[juno.Index]bool)
 		}
 		if d.HasArg("proofs") {
-			r.proofs = &consensus.Gap{
+			r.proofs = &loss.Gap{
 				Kind: juno.RecordProof, First: juno.Index(first), Last: juno.Index(last),
 			}
 			continue

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/cluster/loss"
 )
 
 // A node fetches the entries and records that its log has lost from the other members (X2). The log
@@ -32,7 +33,7 @@ type repairing struct {
 	genesis *juno.EpochConfig
 	entered uint32 // the newest epoch that the log had entered; see enteredEpoch
 
-	gaps    []Gap        // sorted by kind, then by index
+	gaps    []loss.Gap   // sorted by kind, then by index
 	changed uint64       // the tick at which gaps last changed
 	passes  []repairPass // one element for each of epoch.peers
 	// renew is the tick at which offerMemory runs next. rewrite is the tick from which the log may
@@ -52,7 +53,7 @@ type repairPass struct {
 	// nonce identifies the outstanding request, which is for the gap asked, and is 0 once that is
 	// answered. A repetition keeps the nonce, so that a reply counts however late it comes.
 	nonce uint64
-	asked Gap
+	asked loss.Gap
 	due   uint64 // the tick before which no request is sent
 	late  int    // how often the timeout was doubled, and the requested size halved
 	ended int    // the number of passes completed since the gaps changed
@@ -134,14 +135,14 @@ func (c *Core) tickRepair() {
 func (c *Core) noteGaps() {
 	r := &c.repair
 	gaps := c.splitGaps(r.port.Gaps())
-	slices.SortStableFunc(gaps, func(a, b Gap) int {
+	slices.SortStableFunc(gaps, func(a, b loss.Gap) int {
 		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.First, b.First))
 	})
 	if slices.Equal(gaps, r.gaps) {
 		return
 	}
 	// A gap that has vanished or changed counts as progress.
-	r.gained = r.gained || slices.ContainsFunc(r.gaps, func(g Gap) bool {
+	r.gained = r.gained || slices.ContainsFunc(r.gaps, func(g loss.Gap) bool {
 		return !slices.Contains(gaps, g)
 	})
 	// If there were no gaps before, tickRepair must begin new passes.
@@ -173,7 +174,7 @@ func (c *Core) knownPositions() []juno.Pos {
 // splitGaps returns a copy of gaps that is split at the known positions. The Proof of a gap is a
 // position at or after its end, against whose hash the log verifies the fetched entries. The part
 // up to a known position gets that position as its Proof.
-func (c *Core) splitGaps(gaps []Gap) []Gap {
+func (c *Core) splitGaps(gaps []loss.Gap) []loss.Gap {
 	gaps = slices.Clone(gaps)
 	for i := 0; i < len(gaps); i++ {
 		for _, p := range c.knownPositions() {
@@ -203,7 +204,7 @@ func (c *Core) beginPasses() {
 
 // offerMemory offers the log the lost entries and the records that the core still has in memory.
 func (c *Core) offerMemory() {
-	own := Patch{From: c.id, Known: c.knownPositions(), Records: c.recordsInMemory()}
+	own := loss.Patch{From: c.id, Known: c.knownPositions(), Records: c.recordsInMemory()}
 	for _, g := range c.repair.gaps {
 		lo, hi := max(g.First, c.log.first), min(g.Last, c.out.durable)+1
 		if g.HasEntries() && lo < hi {
@@ -237,7 +238,7 @@ func (c *Core) lacksEpoch() bool { return c.repair.entered > c.epoch.config.Epoc
 // hard state, but there the genesis says at which index each inherited epoch ends.
 func (c *Core) enteredEpoch(last juno.Index) uint32 {
 	entered := max(c.hard.Term.Epoch(), c.accepted.Term.Epoch())
-	lost := func(g Gap) bool { return g.Kind == juno.RecordEpoch }
+	lost := func(g loss.Gap) bool { return g.Kind == juno.RecordEpoch }
 	if c.repair.port != nil && slices.ContainsFunc(c.repair.port.Gaps(), lost) {
 		for end := c.heritage.end(entered); end != nil && end.Entry.Index <= last; {
 			entered++
@@ -249,7 +250,7 @@ func (c *Core) enteredEpoch(last juno.Index) uint32 {
 
 // fetches reports whether peers are asked for the contents of a gap. Checkpoints and evidence are
 // not fetched: the next checkpoint replaces a lost one, and the node can continue without evidence.
-func (c *Core) fetches(g Gap) bool {
+func (c *Core) fetches(g loss.Gap) bool {
 	return g.HasEntries() || g.Kind == juno.RecordProof ||
 		(g.Kind == juno.RecordEpoch && c.lacksEpoch())
 }
@@ -257,7 +258,7 @@ func (c *Core) fetches(g Gap) bool {
 // askRepair asks a peer for the next part of the gaps, or ends its pass.
 func (c *Core) askRepair(peer juno.NodeID, p *repairPass) {
 	// Find the first gap that lies at or after the pass's position, p.kind and p.next.
-	at := slices.IndexFunc(c.repair.gaps, func(g Gap) bool {
+	at := slices.IndexFunc(c.repair.gaps, func(g loss.Gap) bool {
 		remains := g.Kind > p.kind || (g.Kind == p.kind && g.Last >= p.next)
 		return c.fetches(g) && remains
 	})
@@ -338,7 +339,7 @@ func (c *Core) stepRepairReply(m *SyncReply, p *repairPass) error {
 	if err := c.checkOwnProof(m.Proof); err != nil {
 		return fmt.Errorf("repair by %s: %w", m.Node, err)
 	}
-	c.repair.port.RequestOffer(Patch{
+	c.repair.port.RequestOffer(loss.Patch{
 		From: m.Node, Records: []juno.Record{m.Proof.Record()},
 	})
 	return nil
@@ -361,7 +362,7 @@ func (c *Core) offerEntries(m *SyncReply, lo, hi juno.Index) juno.Index {
 	for committed < n && m.Entries[committed].Index <= min(c.commit.Index, m.Commit.Index) {
 		committed++
 	}
-	for _, p := range []Patch{
+	for _, p := range []loss.Patch{
 		{From: m.Node, Entries: m.Entries[:committed], Committed: true},
 		{From: m.Node, Entries: m.Entries[committed:n]},
 	} {
@@ -400,7 +401,7 @@ func (c *Core) offerEpoch(m *SyncReply) error {
 	if err := cmp.Or(err, c.checkCommit(m.Proof)); err != nil {
 		return fmt.Errorf("repair by %s: %w", m.Node, err)
 	}
-	c.repair.port.RequestOffer(Patch{From: m.Node, Records: []juno.Record{record}})
+	c.repair.port.RequestOffer(loss.Patch{From: m.Node, Records: []juno.Record{record}})
 	c.repair.gained = true
 	return nil
 }
@@ -422,7 +423,7 @@ func (c *Core) peersTried(passes int) (n int) {
 // all peers if there are fewer. The record that ended an epoch is not given up while the node lacks
 // that epoch.
 func (c *Core) recordsTried() bool {
-	proofs := slices.ContainsFunc(c.repair.gaps, func(g Gap) bool {
+	proofs := slices.ContainsFunc(c.repair.gaps, func(g loss.Gap) bool {
 		return g.Kind == juno.RecordProof
 	})
 	return !c.lacksEpoch() &&
@@ -451,5 +452,5 @@ func (c *Core) reportLoss() {
 func (c *Core) repaired() bool {
 	r := &c.repair
 	return r.only && r.gained && (c.ticks-r.changed >= c.limits.ElectionTicks ||
-		!slices.ContainsFunc(r.gaps, Gap.HasEntries))
+		!slices.ContainsFunc(r.gaps, loss.Gap.HasEntries))
 }

@@ -41,7 +41,7 @@ func (c *Core) serveRepair(m *SyncRequest) error {
 // this log contradicts that position. Uncommitted entries are included, even from a damaged tail,
 // because they may be the only intact copy.
 func (c *Core) intactRun(from juno.Index, to juno.Pos, budget int) []juno.Entry {
-	// The hash is zero if the requester does not know it yet; see Gap.
+	// The hash is zero if the requester does not know it yet; see loss.Gap.
 	if to.Hash != (juno.Hash{}) && c.log.differs(to) {
 		return nil
 	}

@@ -5,6 +5,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
+	"juno/cluster/loss"
 	"juno/internal/directory/walport"
 )
 
@@ -12,12 +13,12 @@ import (
 // a real one (X2). It also has the adversary's answers to repair requests.
 
 // Gaps implements consensus.RepairPort.
-func (d *walDisk) Gaps() []consensus.Gap { return walport.Gaps(d.log) }
+func (d *walDisk) Gaps() []loss.Gap { return walport.Gaps(d.log) }
 
 // RequestOffer implements consensus.RepairPort. It gives the log a patch, which is one node's copy
 // of lost entries or records. It checks I20: a repair stores only certificates of the committed
 // history, and blames only nodes of the adversary for wrong entries.
-func (d *walDisk) RequestOffer(p consensus.Patch) {
+func (d *walDisk) RequestOffer(p loss.Patch) {
 	w := d.w
 	for _, r := range p.Records {
 		if r.Kind != juno.RecordProof || w.isByzantine(d.id) {

@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/cluster/consensus"
+	"juno/cluster/loss"
 	"juno/internal/directory/walport"
 	"juno/internal/sys/vfs"
 	"juno/wal"
@@ -168,7 +168,7 @@ func (d *walDisk) contents(name string) []byte {
 
 // survey returns all damage in a copy of the disk. A log that does not open counts as one whose end
 // is lost.
-func (d *walDisk) survey(copied *vfs.Mem) (gaps []consensus.Gap, tailLost bool) {
+func (d *walDisk) survey(copied *vfs.Mem) (gaps []loss.Gap, tailLost bool) {
 	o := d.options(d.number)
 	o.FS = copied
 	log, err := wal.OpenUnmended(o) // it verifies every segment
@@ -185,7 +185,7 @@ func (d *walDisk) survey(copied *vfs.Mem) (gaps []consensus.Gap, tailLost bool) 
 type holder struct {
 	disk         *walDisk
 	tip, durable *block
-	gaps         []consensus.Gap
+	gaps         []loss.Gap
 }
 
 // holders returns the correct nodes other than except. It leaves out a node that will lose the end
@@ -210,14 +210,14 @@ func (w *World) holders(except *node) (all []holder) {
 func (h holder) hasIntact(b *block) bool {
 	i := b.pos.Index
 	return h.tip.holds(b) && h.durable.holds(b) && i >= h.disk.First() &&
-		!slices.ContainsFunc(h.gaps, func(g consensus.Gap) bool {
+		!slices.ContainsFunc(h.gaps, func(g loss.Gap) bool {
 			return g.HasEntries() && g.First <= i && i <= g.Last
 		})
 }
 
 // bearableGaps reports whether other correct nodes have an intact copy of the entries and the epoch
 // records that a node would lose in gaps. Some uncommitted entries need no copy.
-func (w *World) bearableGaps(n *node, gaps []consensus.Gap) bool {
+func (w *World) bearableGaps(n *node, gaps []loss.Gap) bool {
 	holders, d := w.holders(n), n.disk.(*walDisk)
 	// Lost epoch records need a holder that has lost none, and has reached the node's epoch.
 	if slices.ContainsFunc(gaps, hidesEpochs) && !slices.ContainsFunc(holders, func(h holder) bool {
@@ -240,10 +240,10 @@ func (w *World) bearableGaps(n *node, gaps []consensus.Gap) bool {
 }
 
 // hidesEpochs reports whether a gap has lost epoch records.
-func hidesEpochs(g consensus.Gap) bool { return g.Kind == juno.RecordEpoch }
+func hidesEpochs(g loss.Gap) bool { return g.Kind == juno.RecordEpoch }
 
 // lostEntries returns the entries of a disk that lie in gaps.
-func (w *World) lostEntries(d *walDisk, gaps []consensus.Gap) (all []*block) {
+func (w *World) lostEntries(d *walDisk, gaps []loss.Gap) (all []*block) {
 	for _, g := range gaps {
 		b := w.oracle.tree.at(d.tip())
 		for ; g.HasEntries() && b.pos.Index >= g.First; b = b.parent {

@@ -12,6 +12,7 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/cluster/consensus"
+	"juno/cluster/loss"
 	"juno/datadir"
 	"juno/internal/directory/walport"
 	"juno/internal/recovery/repair"
@@ -24,10 +25,10 @@ import (
 // which are the archive and the copies in Options.RepairFrom (package repair).
 
 // Gaps implements cluster.Log.
-func (l *clusterLog) Gaps() []consensus.Gap { return walport.Gaps(l.wal()) }
+func (l *clusterLog) Gaps() []loss.Gap { return walport.Gaps(l.wal()) }
 
 // Offer implements cluster.Log.
-func (l *clusterLog) Offer(p consensus.Patch) ([]juno.NodeID, error) {
+func (l *clusterLog) Offer(p loss.Patch) ([]juno.NodeID, error) {
 	l.mu.RLock()
 	defer l.mu.RUnlock()
 	return walport.Offer(l.log, p)
@@ -50,7 +51,7 @@ func (l *clusterLog) Repair(keep []juno.Record) error {
 }
 
 // hidesEpochs reports whether a gap in the log may have contained epoch records.
-func hidesEpochs(g consensus.Gap) bool { return g.Kind == juno.RecordEpoch }
+func hidesEpochs(g loss.Gap) bool { return g.Kind == juno.RecordEpoch }
 
 // offerEpochs offers the changes in the file of epochs to the log, as replacements for damaged
 // records.
@@ -59,7 +60,7 @@ func (l *clusterLog) offerEpochs() error {
 	if err != nil || len(noted) == 0 {
 		return err
 	}
-	_, err = walport.Offer(l.wal(), consensus.Patch{Records: epochRecords(noted)})
+	_, err = walport.Offer(l.wal(), loss.Patch{Records: epochRecords(noted)})
 	return err
 }
 

@@ -24,7 +24,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/cluster/consensus"
+	"juno/cluster/loss"
 	"juno/internal/sys/vfs"
 	"juno/wal"
 )
@@ -94,15 +94,15 @@ func Collect(
 
 // Gaps implements cluster.Log. Each damaged part of the log gives one Gap for its
 // entries, which is zero if no entry is lost, and one Gap for each range of lost records.
-func Gaps(log *wal.Log) (all []consensus.Gap) {
+func Gaps(log *wal.Log) (all []loss.Gap) {
 	for _, d := range log.Damage() {
-		all = append(all, consensus.Gap{})
+		all = append(all, loss.Gap{})
 		if d.First != 0 {
 			d.Proof.Index = max(d.Proof.Index, d.Last)
-			all[len(all)-1] = consensus.Gap{First: d.First, Last: d.Last, Proof: d.Proof}
+			all[len(all)-1] = loss.Gap{First: d.First, Last: d.Last, Proof: d.Proof}
 		}
 		for _, h := range d.History {
-			all = append(all, consensus.Gap{Kind: h.Kind, First: h.First, Last: h.Last})
+			all = append(all, loss.Gap{Kind: h.Kind, First: h.First, Last: h.Last})
 		}
 	}
 	return all
@@ -111,7 +111,7 @@ func Gaps(log *wal.Log) (all []consensus.Gap) {
 // Offer implements cluster.Log. A patch that is not marked Committed is offered under a
 // separate source name, so that its sender is not reported as wrong: a correct node may have
 // different entries at indexes that are not committed.
-func Offer(log *wal.Log, p consensus.Patch) (wrong []juno.NodeID, _ error) {
+func Offer(log *wal.Log, p loss.Patch) (wrong []juno.NodeID, _ error) {
 	source := fmt.Sprintf("%s%d", sourcePrefix, p.From)
 	if !p.Committed {
 		source += ", uncommitted"

@@ -174,7 +174,7 @@ var purePackages = strings.Fields(`
 	db/effects internal/command/iso4217 internal/command/journal
 	internal/command/lookalike internal/command/payment internal/command/replay
 	internal/command/statekey db/internal/sethash internal/sys/shabatch internal/command/headers
-	db/internal/keysort internal/sys/transit cluster/statecheck
+	db/internal/keysort internal/sys/transit cluster/statecheck cluster/loss
 	internal/command/syntax internal/command/written internal/directory/recovery internal/sql/arrays
 	internal/sql/jsons internal/sql/parse internal/sql/reach internal/sql/regex
 	internal/sql/resolve internal/sql/schema internal/sys/sha internal/query/csvrow
