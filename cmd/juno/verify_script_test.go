@@ -24,6 +24,17 @@ func scriptUnlink(ts *testscript.TestScript, _ bool, args []string) {
 	ts.Check(os.Remove(found[0]))
 }
 
+// forgedLog is the db.Log of scriptForgeState.
+type forgedLog struct {
+	*wal.Log
+	unusedLog
+}
+
+// unusedLog has the methods that a wal.Log lacks.
+type unusedLog struct{ db.Log }
+
+func (unusedLog) Archived() bool { return false }
+
 // scriptForgeState writes a consistent state/ that has executed another text than the log has, into
 // a ledger that has none: forgestate DIR TEXT OTHER.
 func scriptForgeState(ts *testscript.TestScript, _ bool, args []string) {
@@ -33,11 +44,9 @@ func scriptForgeState(ts *testscript.TestScript, _ bool, args []string) {
 		FS: vfs.OS{}, Dir: dir.LogPath(), Cluster: dir.Genesis.ID(),
 	})
 	ts.Check(err)
-	type unused struct{ db.Log } // has the methods that a wal.Log lacks
-	state, err := db.Open(db.Options{Dir: dir.StatePath(), Genesis: dir.Genesis, Log: struct {
-		*wal.Log
-		unused
-	}{Log: log}})
+	state, err := db.Open(db.Options{
+		Dir: dir.StatePath(), Genesis: dir.Genesis, Log: forgedLog{Log: log},
+	})
 	ts.Check(err)
 	for e, err := range log.Entries(1, log.LastIndex()+1) {
 		ts.Check(err)
