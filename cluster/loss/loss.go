@@ -1,6 +1,8 @@
 // Package loss describes what a damaged log has lost, and the copies that replace it. The consensus
 // core and the log's port both need these types. They have a package of their own so that a program
 // that only opens a client's directory does not contain the core.
+//
+// This package is not for applications.
 package loss
 
 import "juno"
