@@ -2,7 +2,7 @@ package cluster
 
 import (
 	"juno"
-	"juno/internal/node/health"
+	"juno/cluster/unfit"
 )
 
 // removal tracks whether the node has been removed from the cluster. It belongs to the loop.
@@ -30,9 +30,9 @@ func (n *Node) noteMembers(config *juno.EpochConfig) {
 func (n *Node) endRemoved() {
 	for _, p := range n.dropUnfinished() {
 		if p.shared {
-			p.ticket.finish(nil, health.ErrRemovedOutcomeUnknown)
+			p.ticket.finish(nil, unfit.ErrRemovedOutcomeUnknown)
 		} else {
-			p.ticket.finish(nil, health.ErrRemoved)
+			p.ticket.finish(nil, unfit.ErrRemoved)
 		}
 	}
 }

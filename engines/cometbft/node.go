@@ -19,8 +19,8 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/cluster/consensus"
+	"juno/cluster/unfit"
 	"juno/internal/node"
-	"juno/internal/node/health"
 )
 
 // The *prefix* is a state.Prefix: the keys, membership and request numbers at the end of the log,
@@ -171,7 +171,7 @@ func (n *Node) enter(k transactionKey, tx []byte, p *cluster.Proposal) bool {
 		return false
 	}
 	if n.removed() {
-		p.Finish(nil, health.ErrRemoved)
+		p.Finish(nil, unfit.ErrRemoved)
 		return false
 	}
 	all, errs := n.read([][]byte{tx})

@@ -2,7 +2,7 @@ package cometbft
 
 import (
 	"juno"
-	"juno/internal/node/health"
+	"juno/cluster/unfit"
 )
 
 // noteMembers reports whether a membership has removed this node. If so, it ends the replies that
@@ -47,11 +47,11 @@ func (n *notary) wasMember() bool {
 }
 
 // removed reports whether the node knows that it is no member any more.
-func (n *Node) removed() bool { return n.status.Load().Stalled == health.Removed }
+func (n *Node) removed() bool { return n.status.Load().Stalled == unfit.Removed }
 
 // endRemoved ends the proposals that are in no block yet. The caller holds mu.
 func (n *Node) endRemoved() {
 	for k := range n.waiting {
-		n.waiting.end(k, health.ErrRemovedOutcomeUnknown)
+		n.waiting.end(k, unfit.ErrRemovedOutcomeUnknown)
 	}
 }

@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/cluster"
-	"juno/internal/node/health"
+	"juno/cluster/unfit"
 )
 
 // TestRemovedNodeEndsItsWrites: no outcome reaches a removed node, so the writes that it has handed
@@ -37,10 +37,10 @@ func TestRemovedNodeEndsItsWrites(t *testing.T) {
 	d.decide(1000, tx)
 	removal := a.change(juno.RemoveMember(d.NodeID()))
 	d.decide(2000, removal)
-	want("without a certificate", executed, health.ErrRemovedOutcomeUnknown)
-	want("in no block", waiting, health.ErrRemovedOutcomeUnknown)
-	want("new", submit(a.command("CreateAccount c")), health.ErrRemoved)
-	if got := d.Status().Stalled; got != health.Removed {
+	want("without a certificate", executed, unfit.ErrRemovedOutcomeUnknown)
+	want("in no block", waiting, unfit.ErrRemovedOutcomeUnknown)
+	want("new", submit(a.command("CreateAccount c")), unfit.ErrRemoved)
+	if got := d.Status().Stalled; got != unfit.Removed {
 		t.Errorf("the removed node is stalled by %q", got)
 	}
 	a.nodes[0].decide(1000, tx)

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"juno"
+	"juno/cluster/unfit"
 	"juno/internal/node"
-	"juno/internal/node/health"
 )
 
 // After a disaster, juno recover continues a ledger from the directories of its nodes, and takes
@@ -45,7 +45,7 @@ func (n *notary) release() {
 		case r.index <= stored:
 			r.send(nil)
 		case n.removed:
-			r.send(health.ErrRemovedOutcomeUnknown)
+			r.send(unfit.ErrRemovedOutcomeUnknown)
 		case n.closed || r.index+repliesEntriesMax < n.self.executed:
 			r.send(juno.ErrUnknown)
 		default:

@@ -13,7 +13,7 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/cluster/consensus"
-	"juno/internal/node/health"
+	"juno/cluster/unfit"
 )
 
 // blockWithin is how long a block may take, including rounds that fail because their proposer is
@@ -35,7 +35,7 @@ func (n *Node) setStatus(height int64) {
 		s.Role = consensus.Follower // nobody leads for longer than a block
 	}
 	if n.notary.noteMembers(config) {
-		s.Stalled = health.Removed
+		s.Stalled = unfit.Removed
 		n.endRemoved()
 	}
 	n.status.Store(s)

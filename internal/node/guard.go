@@ -5,8 +5,8 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/cluster/unfit"
 	"juno/internal/archive/coverage"
-	"juno/internal/node/health"
 	"juno/internal/node/scrub"
 	"juno/internal/recovery/takeover"
 	"juno/internal/sys/vfs"
@@ -83,7 +83,7 @@ func (l *Ledger) warnIfStillOutdated(ctx context.Context) {
 // checkNotAbandoned refuses to sign or hand out evidence of an entry that a takeover has replaced.
 func (l *Ledger) checkNotAbandoned(ctx context.Context, index juno.Index) error {
 	if l.guard.IsAbandoned(ctx, index) {
-		return health.ErrAbandoned
+		return unfit.ErrAbandoned
 	}
 	return nil
 }

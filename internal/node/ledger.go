@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/cluster"
+	"juno/cluster/unfit"
 	"juno/datadir"
 	"juno/db"
 	"juno/db/sql"
@@ -17,7 +18,6 @@ import (
 	"juno/internal/access/budget"
 	"juno/internal/archive/coverage"
 	"juno/internal/archive/tier"
-	"juno/internal/node/health"
 	"juno/internal/node/scrub"
 	"juno/internal/node/witness"
 	"juno/internal/recovery/repair"
@@ -190,7 +190,7 @@ func (l *Ledger) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	v := l.view.Load()
 	// Without this check, the query would fail with the damage, although a rebuild is under way.
 	if v.damaged() && l.repairs && l.Err() == nil {
-		return nil, fmt.Errorf("%w: %w", health.ErrRebuilding, damageOf(v.state.Err()))
+		return nil, fmt.Errorf("%w: %w", unfit.ErrRebuilding, damageOf(v.state.Err()))
 	}
 	return v.engine.Query(ctx, q)
 }

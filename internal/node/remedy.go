@@ -35,8 +35,8 @@ func (l *Ledger) votes() bool {
 // any other directory, it is the parameter otherwise.
 func (l *Ledger) advise(err error, otherwise string) error {
 	if l.settings.Engine != datadir.OwnEngine && len(l.dir.Genesis.Config.Voters) > 1 {
-		return fmt.Errorf("%w; the other nodes have everything: see embedded.Reset, or juno-comet "+
-			"reset %s", err, l.dir.Path)
+		return fmt.Errorf("%w; the other nodes have everything: run juno-comet reset %s",
+			err, l.dir.Path)
 	}
 	if !l.votes() {
 		return fmt.Errorf("%w; %s", err, otherwise)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/cluster/unfit"
 	"juno/db"
 	"juno/internal/access/scope"
 	"juno/internal/archive/archivefile"
@@ -47,7 +48,7 @@ func (l *Ledger) Report(ctx context.Context) (*juno.NodeReport, error) {
 	r.CommitLatencyMicros = status.CommitLatency.Microseconds()
 	// The rebuild may have ended since the hash was asked for, but this report has no hash.
 	if err != nil && r.Stalled == "" {
-		r.Stalled = health.Rebuilding
+		r.Stalled = unfit.Rebuilding
 	}
 	l.reportRounds(r)
 	r.Storage, r.History = l.storageReport(), l.historyReport()

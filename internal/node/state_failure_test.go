@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"juno"
+	"juno/cluster/unfit"
 	"juno/db"
-	"juno/internal/node/health"
 	"juno/internal/sys/vfs"
 	"juno/internal/test/testcluster"
 )
@@ -29,7 +29,7 @@ func TestBackgroundFailureOfTheStateStopsTheNode(t *testing.T) {
 		// The outcome does not matter: the entry is in the log either way.
 		_, _ = c.SubmitEach(t.Context(), []string{"CreateAccount b"}, juno.Single, nil)
 		testcluster.Await(t, "the failure of the state", func() bool { return l.db().Err() != nil })
-		if err := l.Internal().Verdict().Reads; !errors.Is(err, health.ErrStopped) {
+		if err := l.Internal().Verdict().Reads; !errors.Is(err, unfit.ErrStopped) {
 			t.Errorf("reads are refused with %v", err)
 		}
 		select {

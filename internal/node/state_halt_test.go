@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/cluster"
+	"juno/cluster/unfit"
 	"juno/datadir"
 	"juno/internal/node/health"
 	"juno/internal/test/testcluster"
@@ -38,7 +39,7 @@ func TestHaltForDifferentStatesNamesItsCause(t *testing.T) {
 			}
 			got := health.Obstacles(r)
 			blames := strings.Contains(strings.Join(got, " "), "administrators")
-			if blames || !slices.Contains(got, health.HaltedItself) {
+			if blames || !slices.Contains(got, unfit.HaltedItself) {
 				t.Errorf("the node is not ready because of %q", got)
 			}
 			w.Stop(1)

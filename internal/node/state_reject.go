@@ -7,7 +7,7 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/cluster/statecheck"
-	"juno/internal/node/health"
+	"juno/cluster/unfit"
 )
 
 // A node whose state the voters contradict refuses requests. On Juno's own engine it replaces the
@@ -92,7 +92,7 @@ func (c *stateCheck) setQuarantine(cause *error) {
 // refusal returns the error for the requests that need the state during a quarantine, or nil.
 func (c *stateCheck) refusal() error {
 	if c.quarantine.Load() != nil {
-		return health.ErrQuarantined
+		return unfit.ErrQuarantined
 	}
 	return nil
 }

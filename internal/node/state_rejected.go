@@ -7,8 +7,8 @@ import (
 
 	"juno"
 	"juno/cluster/statecheck"
+	"juno/cluster/unfit"
 	"juno/internal/directory/rejection"
-	"juno/internal/node/health"
 )
 
 // A quarantine for a wrong state outlasts the process, because package rejection records it in the
@@ -31,7 +31,7 @@ func (l *Ledger) refusal() error {
 		return nil
 	}
 	return fmt.Errorf("%s: %w, or open the directory again when its node has left the quarantine",
-		l.dir.Path, health.ErrQuarantined)
+		l.dir.Path, unfit.ErrQuarantined)
 }
 
 // loadRejection begins a quarantine if the directory has the record of one.

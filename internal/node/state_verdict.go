@@ -5,6 +5,7 @@ import (
 
 	"juno"
 	"juno/cluster"
+	"juno/cluster/unfit"
 	"juno/internal/directory/copymark"
 	"juno/internal/node/health"
 )
@@ -19,7 +20,7 @@ import (
 type readiness struct {
 	outage health.Outage
 	// keyRefused is true if the newest check has found that the other voters refuse this node's key
-	// (health.KeyRefused).
+	// (unfit.KeyRefused).
 	keyRefused atomic.Bool
 }
 
@@ -35,8 +36,8 @@ func (i internals) Verdict() health.Verdict {
 	l.reportConsensus(&r, &status)
 	// The finding of the newest check still counts, unless the node hears a quorum now, and so has
 	// been admitted since. A known removal from the membership is the more precise cause.
-	if l.readiness.keyRefused.Load() && !r.Reachable && r.Stalled != health.Removed {
-		r.Stalled = health.KeyRefused
+	if l.readiness.keyRefused.Load() && !r.Reachable && r.Stalled != unfit.Removed {
+		r.Stalled = unfit.KeyRefused
 	}
 	return health.OfNode(&r, health.Conditions{
 		Behind: status.Behind, Stopped: l.Err() != nil, Fenced: l.guard.CheckWrite(),
@@ -57,7 +58,7 @@ func (i internals) ReadinessReport() *juno.NodeReport {
 
 // ObserveReadiness records a report to which the caller has added the faults of the network.
 func (i internals) ObserveReadiness(r *juno.NodeReport) {
-	i.l.readiness.keyRefused.Store(r.Stalled == health.KeyRefused)
+	i.l.readiness.keyRefused.Store(r.Stalled == unfit.KeyRefused)
 	// A node that is not ready has no outage of its own if no other node can commit entries either.
 	// Its clients would gain nothing by leaving it.
 	i.l.readiness.outage.Observe(health.Ready(r) || health.SharesOutage(r, i.l.Membership()))
@@ -81,9 +82,9 @@ func (l *Ledger) reportConsensus(r *juno.NodeReport, s *cluster.Status) {
 		// The field Storage.Damage has the entries and the remedies.
 		r.Stalled = l.guard.Last().Summary()
 	case l.checkArchive() != nil:
-		r.Stalled = health.ArchiveDown
+		r.Stalled = unfit.ArchiveDown
 	case l.repairs && l.view.Load().damaged():
-		r.Stalled = health.Rebuilding
+		r.Stalled = unfit.Rebuilding
 	}
 }
 

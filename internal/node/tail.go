@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"juno"
+	"juno/cluster/unfit"
 	"juno/internal/archive/objects"
 	"juno/internal/archive/tail"
-	"juno/internal/node/health"
 	"juno/internal/recovery/takeover"
 )
 
@@ -115,10 +115,10 @@ func (t *archiveTail) report(h *juno.HistoryReport) {
 	}
 }
 
-// checkArchive returns health.ErrArchive while a write could not be committed in the archive.
+// checkArchive returns unfit.ErrArchive while a write could not be committed in the archive.
 func (l *Ledger) checkArchive() error {
 	if w := l.tail.session(); w != nil && w.Problem() != nil || l.Internal().LacksTail() {
-		return health.ErrArchive
+		return unfit.ErrArchive
 	}
 	return nil
 }
@@ -218,9 +218,9 @@ func (i internals) ConfirmPrimary(ctx context.Context) error {
 		return nil
 	case errors.Is(err, tail.ErrTaken):
 		i.l.fatal(i.l.unavailable(err))
-		return health.ErrReplaced
+		return unfit.ErrReplaced
 	}
-	return health.ErrArchive
+	return unfit.ErrArchive
 }
 
 // checkLease refuses a read of a primary that a standby has replaced.
@@ -232,7 +232,7 @@ func (l *Ledger) checkLease(ctx context.Context) error {
 	err := w.CheckLease(ctx)
 	if errors.Is(err, tail.ErrTaken) {
 		l.fatal(l.unavailable(err))
-		return health.ErrReplaced
+		return unfit.ErrReplaced
 	}
 	return err
 }

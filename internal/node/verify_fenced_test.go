@@ -6,8 +6,8 @@ import (
 	"path/filepath"
 	"testing"
 
+	"juno/cluster/unfit"
 	"juno/internal/directory/lineage"
-	"juno/internal/node/health"
 	"juno/internal/recovery/takeover"
 	"juno/verify/files"
 )
@@ -38,7 +38,7 @@ func TestFencedLedgerIsNotVerified(t *testing.T) {
 	if findings, err := l.Verify(ctx, 0, 0, nil); err == nil {
 		t.Errorf("Verify: got %v, want an error", findings)
 	}
-	if _, err := l.Receipt(ctx, 2); !errors.Is(err, health.ErrAbandoned) {
-		t.Errorf("Receipt: got %v, want %v", err, health.ErrAbandoned)
+	if _, err := l.Receipt(ctx, 2); !errors.Is(err, unfit.ErrAbandoned) {
+		t.Errorf("Receipt: got %v, want %v", err, unfit.ErrAbandoned)
 	}
 }

@@ -23,6 +23,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/cluster/unfit"
 	"juno/datadir"
 )
 
@@ -41,7 +42,7 @@ func Obstacles(r *juno.NodeReport) []string {
 }
 
 // HaltedByOrder reports whether a node obeys a halt that the administrators have signed.
-func HaltedByOrder(r *juno.NodeReport) bool { return r.Halted && r.Stalled != HaltedItself }
+func HaltedByOrder(r *juno.NodeReport) bool { return r.Halted && r.Stalled != unfit.HaltedItself }
 
 // Works reports whether a node completes writes, or would but for a halt by the administrators.
 // A node that has halted itself does not work.
@@ -49,7 +50,7 @@ func Works(r *juno.NodeReport) bool { return len(faults(r)) == 0 }
 
 // faults returns the obstacles other than a halt by the administrators, which is deliberate.
 func faults(r *juno.NodeReport) []string {
-	if r.Stalled == Removed || r.Stalled == KeyRefused {
+	if r.Stalled == unfit.Removed || r.Stalled == unfit.KeyRefused {
 		return []string{r.Stalled}
 	}
 	all := []string{}

@@ -5,11 +5,8 @@ import (
 	"time"
 
 	"juno"
+	"juno/cluster/unfit"
 )
-
-// GracePeriod is how long a node may fail its readiness check before it sends waiting clients to
-// other nodes. It is longer than an election, and than the start of a node.
-const GracePeriod = 10 * time.Second
 
 // Verdict says which requests the ports of a node or a gateway refuse. The zero Verdict refuses
 // nothing.
@@ -73,21 +70,21 @@ type Conditions struct {
 func OfNode(r *juno.NodeReport, c Conditions) Verdict {
 	v := Verdict{Reads: readRefusal(r), Stale: staleness(r, c.Behind), Generation: c.Generation}
 	if c.StateFailed {
-		v.Reads = ErrStopped
+		v.Reads = unfit.ErrStopped
 	}
 	switch {
-	case r.Stalled == Removed:
-		v.Writes = ErrRemoved
-	case r.Stalled == KeyRefused:
-		v.Writes = ErrKeyRefused
+	case r.Stalled == unfit.Removed:
+		v.Writes = unfit.ErrRemoved
+	case r.Stalled == unfit.KeyRefused:
+		v.Writes = unfit.ErrKeyRefused
 	case c.Fenced != nil:
-		v.Writes = unfit(c.Fenced.Error(), c.Fenced)
+		v.Writes = unfit.New(c.Fenced.Error(), c.Fenced)
 	case r.Quarantine != "":
-		v.Writes = ErrQuarantined
+		v.Writes = unfit.ErrQuarantined
 	case c.Stopped, c.StateFailed:
-		v.Writes = ErrStopped
-	case r.Stalled == ArchiveDown:
-		v.Writes = ErrArchive
+		v.Writes = unfit.ErrStopped
+	case r.Stalled == unfit.ArchiveDown:
+		v.Writes = unfit.ErrArchive
 	case !votesAlone(r):
 		// During a rebuild, another node completes the write sooner. The only voter has no such
 		// node, so its writes wait for the end of the rebuild.
@@ -95,8 +92,8 @@ func OfNode(r *juno.NodeReport, c Conditions) Verdict {
 	}
 	v.Unfit = cmp.Or(v.Writes, v.Reads)
 	// No other node can have an entry that the only voter lacks, so its clients stay.
-	if v.Unfit == nil && c.Outage > GracePeriod && !votesAlone(r) {
-		v.Unfit = ErrNotReady
+	if v.Unfit == nil && c.Outage > unfit.GracePeriod && !votesAlone(r) {
+		v.Unfit = unfit.ErrNotReady
 	}
 	return v
 }
@@ -104,8 +101,8 @@ func OfNode(r *juno.NodeReport, c Conditions) Verdict {
 // OfGateway returns the verdict on a gateway, given the result of its Outage.Duration. It refuses
 // no request in advance, because it asks the nodes for each one.
 func OfGateway(outage time.Duration) Verdict {
-	if outage > GracePeriod {
-		return Verdict{Unfit: ErrNotReady}
+	if outage > unfit.GracePeriod {
+		return Verdict{Unfit: unfit.ErrNotReady}
 	}
 	return Verdict{}
 }
@@ -128,7 +125,7 @@ func Votes(r *juno.NodeReport) bool {
 }
 
 // Answers reports whether a node has a state from which it can sign the results of new commands.
-func Answers(r *juno.NodeReport) bool { return r.Quarantine == "" && r.Stalled != Rebuilding }
+func Answers(r *juno.NodeReport) bool { return r.Quarantine == "" && r.Stalled != unfit.Rebuilding }
 
 // roleQuarantined is the role of a node that has left the consensus, because other voters
 // contradict its log or its state at a checkpoint (docs/internals/SPECIFICATION.md, H2).
@@ -142,9 +139,9 @@ func readRefusal(r *juno.NodeReport) error {
 		// to find out which side is wrong.
 		return nil
 	case r.Quarantine != "":
-		return ErrQuarantined
-	case r.Stalled == Rebuilding:
-		return ErrRebuilding
+		return unfit.ErrQuarantined
+	case r.Stalled == unfit.Rebuilding:
+		return unfit.ErrRebuilding
 	}
 	return nil
 }
@@ -152,10 +149,10 @@ func readRefusal(r *juno.NodeReport) error {
 // staleness returns Verdict.Stale.
 func staleness(r *juno.NodeReport, behind bool) string {
 	switch {
-	case r.Stalled == Removed:
+	case r.Stalled == unfit.Removed:
 		return "was removed from the cluster"
-	case r.Stalled == ArchiveDown:
-		return MayBeReplaced
+	case r.Stalled == unfit.ArchiveDown:
+		return unfit.MayBeReplaced
 	case votesAlone(r):
 		// The only voter has acknowledged every write itself.
 		return ""

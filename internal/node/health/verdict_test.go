@@ -5,12 +5,13 @@ import (
 	"testing"
 
 	"juno"
+	"juno/cluster/unfit"
 )
 
 func TestOfNode(t *testing.T) {
 	type change = func(*juno.NodeReport, *Conditions)
-	long := func(_ *juno.NodeReport, c *Conditions) { c.Outage = GracePeriod + 1 }
-	short := func(_ *juno.NodeReport, c *Conditions) { c.Outage = GracePeriod }
+	long := func(_ *juno.NodeReport, c *Conditions) { c.Outage = unfit.GracePeriod + 1 }
+	short := func(_ *juno.NodeReport, c *Conditions) { c.Outage = unfit.GracePeriod }
 	alone := func(r *juno.NodeReport, _ *Conditions) { r.Voters = 1 }
 	cutOff := func(r *juno.NodeReport, _ *Conditions) { r.Reachable = false }
 	stalled := func(text string) change {
@@ -21,7 +22,7 @@ func TestOfNode(t *testing.T) {
 	fence := errors.New("fenced")
 	fenced := func(_ *juno.NodeReport, c *Conditions) { c.Fenced = fence }
 	failed := func(_ *juno.NodeReport, c *Conditions) { c.StateFailed = true }
-	rebuilding := stalled(Rebuilding)
+	rebuilding := stalled(unfit.Rebuilding)
 	stopped := func(_ *juno.NodeReport, c *Conditions) { c.Stopped = true }
 	for name, c := range map[string]struct {
 		changes              []change
@@ -29,17 +30,17 @@ func TestOfNode(t *testing.T) {
 	}{
 		"healthy":          {},
 		"briefly cut off":  {changes: []change{cutOff, short}},
-		"cut off":          {[]change{cutOff, long}, nil, nil, ErrNotReady},
+		"cut off":          {[]change{cutOff, long}, nil, nil, unfit.ErrNotReady},
 		"stalled alone":    {changes: []change{stalled("disk"), alone, long}},
-		"removed":          {[]change{stalled(Removed)}, nil, ErrRemoved, ErrRemoved},
-		"key refused":      {[]change{stalled(KeyRefused)}, nil, ErrKeyRefused, ErrRemoved},
-		"wrong state":      {[]change{wrongState}, ErrQuarantined, ErrQuarantined, ErrQuarantined},
-		"wrong log":        {[]change{wrongState, left}, nil, ErrQuarantined, ErrQuarantined},
-		"rebuilding":       {[]change{rebuilding}, ErrRebuilding, ErrRebuilding, ErrRebuilding},
-		"rebuilding alone": {[]change{rebuilding, alone}, ErrRebuilding, nil, ErrRebuilding},
+		"removed":          {[]change{stalled(unfit.Removed)}, nil, unfit.ErrRemoved, unfit.ErrRemoved},
+		"key refused":      {[]change{stalled(unfit.KeyRefused)}, nil, unfit.ErrKeyRefused, unfit.ErrRemoved},
+		"wrong state":      {[]change{wrongState}, unfit.ErrQuarantined, unfit.ErrQuarantined, unfit.ErrQuarantined},
+		"wrong log":        {[]change{wrongState, left}, nil, unfit.ErrQuarantined, unfit.ErrQuarantined},
+		"rebuilding":       {[]change{rebuilding}, unfit.ErrRebuilding, unfit.ErrRebuilding, unfit.ErrRebuilding},
+		"rebuilding alone": {[]change{rebuilding, alone}, unfit.ErrRebuilding, nil, unfit.ErrRebuilding},
 		"fenced":           {[]change{fenced, alone}, nil, fence, fence},
-		"state failed":     {[]change{failed, alone}, ErrStopped, ErrStopped, ErrStopped},
-		"stopped":          {[]change{stopped, alone}, nil, ErrStopped, ErrStopped},
+		"state failed":     {[]change{failed, alone}, unfit.ErrStopped, unfit.ErrStopped, unfit.ErrStopped},
+		"stopped":          {[]change{stopped, alone}, nil, unfit.ErrStopped, unfit.ErrStopped},
 	} {
 		r := &juno.NodeReport{Role: "follower", Voter: true, Voters: 4, Reachable: true}
 		var conditions Conditions
@@ -49,8 +50,8 @@ func TestOfNode(t *testing.T) {
 		v := OfNode(r, conditions)
 		for _, e := range [][2]error{{v.Reads, c.reads}, {v.Writes, c.writes}, {v.Unfit, c.unfit}} {
 			got, want := e[0], e[1]
-			if !errors.Is(got, want) || errors.Is(got, ErrUnfit) != (want != nil) {
-				t.Errorf("%s: got %v, want %v as an ErrUnfit, in %+v", name, got, want, v)
+			if !errors.Is(got, want) || errors.Is(got, unfit.ErrUnfit) != (want != nil) {
+				t.Errorf("%s: got %v, want %v as an unfit.ErrUnfit, in %+v", name, got, want, v)
 			}
 		}
 	}
@@ -62,7 +63,7 @@ func TestOfClusterCountsVotesAndAnswersApart(t *testing.T) {
 	healthy := &juno.NodeReport{Role: "follower", Reachable: true}
 	for name, silent := range map[string]*juno.NodeReport{
 		"quarantined": {Role: "follower", Reachable: true, Quarantine: "differs"},
-		"rebuilding":  {Role: "follower", Reachable: true, Stalled: Rebuilding},
+		"rebuilding":  {Role: "follower", Reachable: true, Stalled: unfit.Rebuilding},
 	} {
 		for _, c := range []struct {
 			voters []*juno.NodeReport

@@ -24,9 +24,9 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/cluster/rpc"
+	"juno/cluster/unfit"
 	"juno/internal/access/scope"
 	"juno/internal/node"
-	"juno/internal/node/health"
 )
 
 // proofTime limits how long a response waits for its certificate. After that it is sent without
@@ -92,7 +92,7 @@ func (p *Port) Submit(s rpc.Submission, done func([]juno.Outcome, error)) {
 	}
 	// The consensus engine learns that its node was removed only from the log. If the other members
 	// already refuse the node's key, that entry never arrives. So ask the health check as well.
-	if err := p.ledger.Internal().Verdict().Writes; errors.Is(err, health.ErrRemoved) {
+	if err := p.ledger.Internal().Verdict().Writes; errors.Is(err, unfit.ErrRemoved) {
 		done(nil, codeOf(err))
 		return
 	}
@@ -122,7 +122,7 @@ func proposalOf(s *rpc.Submission) (*cluster.Proposal, error) {
 // codeOf wraps the error of a node that is stopping or removed in rpc.ErrNoLeader, which makes a
 // client try another node. It returns other errors unchanged.
 func codeOf(err error) error {
-	if errors.Is(err, cluster.ErrStopped) || errors.Is(err, health.ErrRemoved) {
+	if errors.Is(err, cluster.ErrStopped) || errors.Is(err, unfit.ErrRemoved) {
 		return fmt.Errorf("%w: %w", rpc.ErrNoLeader, err)
 	}
 	return err

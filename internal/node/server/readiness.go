@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"juno"
+	"juno/cluster/unfit"
 	"juno/cluster/wire"
-	"juno/internal/node/health"
 )
 
 // readinessEvery is how often a node checks its own readiness.
@@ -36,10 +36,10 @@ func (s *Server) observeReadiness(r *juno.NodeReport, links map[juno.NodeID]wire
 	switch waits := s.awaitsHistory(r.Last); {
 	case waits != "":
 		r.Stalled = waits
-	case r.Stalled == health.Removed:
+	case r.Stalled == unfit.Removed:
 		// The others refuse the key of a removed node too, but the removal is the cause.
 	case !r.Reachable && s.net.keyRefused.Load():
-		r.Stalled = health.KeyRefused
+		r.Stalled = unfit.KeyRefused
 	case r.Reachable && r.Stalled == "":
 		r.Stalled = unheard(r, s.Ledger.Membership(), links)
 	}

@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/cluster/consensus"
+	"juno/cluster/unfit"
 	"juno/internal/node/health"
 	"juno/internal/sys/inodes"
 )
@@ -70,7 +71,7 @@ type news struct {
 	leader     juno.NodeID
 	reachable  bool
 	halted     bool
-	selfHalted bool // see health.HaltedItself
+	selfHalted bool // see unfit.HaltedItself
 	observing  bool
 	forgotten  bool
 	removed    bool
@@ -84,8 +85,8 @@ func newsOf(s *cluster.Status) news {
 	n := news{
 		role: s.Role, term: s.Term, reachable: s.Reachable, halted: s.Halted,
 		observing: s.Observing, forgotten: s.Forgotten, quarantine: s.Quarantine,
-		evidence: s.Evidence, fetching: s.Fetching, removed: s.Stalled == health.Removed,
-		selfHalted: s.Stalled == health.HaltedItself,
+		evidence: s.Evidence, fetching: s.Fetching, removed: s.Stalled == unfit.Removed,
+		selfHalted: s.Stalled == unfit.HaltedItself,
 	}
 	if s.TermKnown {
 		n.leader = s.Leader
@@ -135,7 +136,7 @@ func (w *watcher) changed(at time.Time, s *cluster.Status) {
 		w.alone = at
 	}
 	if now.selfHalted && !before.selfHalted {
-		w.error(EventHalted, health.HaltedItself)
+		w.error(EventHalted, unfit.HaltedItself)
 	} else if now.halted && !before.halted {
 		w.warn(EventHalted, "administrators have halted the ledger; it can still be read")
 	} else if before.halted && !now.halted {
@@ -150,7 +151,7 @@ func (w *watcher) changed(at time.Time, s *cluster.Status) {
 			"does not vote")
 	}
 	if now.removed && !before.removed {
-		w.warn(EventNotVoting, health.Removed+": it refuses writes, and can be stopped")
+		w.warn(EventNotVoting, unfit.Removed+": it refuses writes, and can be stopped")
 	}
 	if now.evidence > before.evidence {
 		w.error(EventEvidence, "a member contradicts itself: see the table evidence", "count",
@@ -256,7 +257,7 @@ func (w *watcher) lookAtQuorum(now time.Time, s *cluster.Status) {
 	catchesUp := s.Committed.Index > w.committed || s.Fetched > w.fetched
 	w.committed, w.fetched = s.Committed.Index, s.Fetched
 	switch {
-	case w.lost || w.alone.IsZero() || s.Stalled == health.Removed:
+	case w.lost || w.alone.IsZero() || s.Stalled == unfit.Removed:
 	case catchesUp:
 		w.alone = now
 	case now.Sub(w.alone) >= quorumLostAfter:

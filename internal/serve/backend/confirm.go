@@ -12,7 +12,7 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/cluster/consensus"
-	"juno/internal/node/health"
+	"juno/cluster/unfit"
 )
 
 const (
@@ -121,7 +121,7 @@ func (l *Local) askQuorum() error {
 // node has no usable state, or has left the consensus, or another ledger continues this one.
 func (l *Local) quorumRefusal() error {
 	v := l.Verdict()
-	for _, left := range []error{health.ErrRemoved, health.ErrQuarantined, health.ErrStopped} {
+	for _, left := range []error{unfit.ErrRemoved, unfit.ErrQuarantined, unfit.ErrStopped} {
 		if errors.Is(v.Writes, left) {
 			return v.Writes
 		}

@@ -5,7 +5,7 @@ import (
 	"context"
 
 	"juno"
-	"juno/internal/node/health"
+	"juno/cluster/unfit"
 	"juno/internal/query/nearby"
 	"juno/internal/recovery/takeover"
 	"juno/internal/sys/vfs"
@@ -47,5 +47,5 @@ func (s *Session) refuseCopy() error {
 		return err
 	}
 	guard := s.dir.ledger.Internal().Guard()
-	return cmp.Or(guard.CheckVoter(), guard.CheckCopy(), health.ErrCopy)
+	return cmp.Or(guard.CheckVoter(), guard.CheckCopy(), unfit.ErrCopy)
 }

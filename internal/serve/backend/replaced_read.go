@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"time"
 
+	"juno/cluster/unfit"
 	"juno/internal/archive/tail"
-	"juno/internal/node/health"
 	"juno/internal/node/nodeport"
 )
 
@@ -35,9 +35,9 @@ func (d *directory) checkPrimary(ctx context.Context) (warning string, _ error) 
 		return "", context.Cause(ctx)
 	case errors.Is(err, tail.ErrTaken):
 		return "", fmt.Errorf("%w; --read local accepts a result that may be stale",
-			health.ErrReplaced)
+			unfit.ErrReplaced)
 	case err != nil:
-		warning = nodeport.StaleBecause(d.ledger.NodeID(), health.MayBeReplaced)
+		warning = nodeport.StaleBecause(d.ledger.NodeID(), unfit.MayBeReplaced)
 		d.primary = primaryCheck{time.Now().Add(archiveAgain), warning}
 	default:
 		d.primary = primaryCheck{until: began.Add(tail.LeaseFor)}

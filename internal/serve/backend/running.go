@@ -7,9 +7,9 @@ import (
 
 	"juno"
 	"juno/cluster/rpc"
+	"juno/cluster/unfit"
 	"juno/datadir"
 	"juno/internal/archive/archivefile"
-	"juno/internal/node/health"
 )
 
 // RunsNode reports whether another process runs the node of a directory.
@@ -27,7 +27,7 @@ func RunsNode(dir *datadir.Directory) bool {
 func CheckCommitting(ctx context.Context, dir *datadir.Directory) error {
 	// A gateway that has started during an outage waits for the archive as a standby does.
 	if HasStandby(dir.Path) {
-		return errors.New(health.ArchiveDown)
+		return errors.New(unfit.ArchiveDown)
 	}
 	conn, err := dialOwnNode(dir)
 	if err != nil {

@@ -6,7 +6,7 @@ import (
 	"sync"
 
 	"juno"
-	"juno/internal/node/health"
+	"juno/cluster/unfit"
 	"juno/internal/node/nodeport"
 	"juno/internal/query"
 	"juno/internal/query/nearby"
@@ -78,7 +78,7 @@ func (s *Standby) Report(ctx context.Context) (*juno.NodeReport, error) {
 	}
 	// A primary that has started without its archive follows until it can claim the tail.
 	if err == nil && s.follows && !IsCopy(s.dir.Path) {
-		r.Stalled = health.ArchiveDown
+		r.Stalled = unfit.ArchiveDown
 	}
 	return r, err
 }
@@ -191,7 +191,7 @@ func (s *Standby) ConfirmsByDefault() bool { return s.current.Load().ConfirmsByD
 func (s *Standby) Confirm(ctx context.Context) (context.Context, error) {
 	if s.follows {
 		// The primary may have acknowledged entries since the last poll.
-		return ctx, health.ErrStandby
+		return ctx, unfit.ErrStandby
 	}
 	o, done := s.use()
 	defer done()

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/cluster/unfit"
 	"juno/db/sql"
 	"juno/internal/node"
 	"juno/internal/node/health"
@@ -60,7 +61,7 @@ func TestStandbyIsPassiveUntilItIsResumed(t *testing.T) {
 	}
 	key, err := s.dir.ClientKey("ann")
 	mustSucceed(t, err)
-	if _, err := ann.Reserve(ctx, 1); !errors.Is(err, health.ErrCopy) {
+	if _, err := ann.Reserve(ctx, 1); !errors.Is(err, unfit.ErrCopy) {
 		t.Errorf("a reservation: %v", err)
 	}
 	c := juno.Command{Text: "CreateAccount c", Request: 1000}
@@ -69,7 +70,7 @@ func TestStandbyIsPassiveUntilItIsResumed(t *testing.T) {
 		t.Errorf("a command for another ledger: %v", err)
 	}
 	c.Sign(key, s.Genesis().ID())
-	if _, err := s.Carry(ctx, c.Payload()); !errors.Is(err, health.ErrCopy) || !s.Verdict().Copy {
+	if _, err := s.Carry(ctx, c.Payload()); !errors.Is(err, unfit.ErrCopy) || !s.Verdict().Copy {
 		t.Errorf("a signed write: %v, with the verdict %+v", err, s.Verdict())
 	}
 	wantPending(t, s, 2)

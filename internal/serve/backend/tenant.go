@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/node/health"
+	"juno/cluster/unfit"
 	"juno/internal/query"
 	"juno/internal/recovery/takeover"
 )
@@ -40,7 +40,7 @@ const withheld = "ask whoever runs the gateway for the reason"
 
 // fixedStalls are the values of NodeReport.Stalled that quote nothing.
 var fixedStalls = []string{
-	health.ArchiveDown, health.Rebuilding, health.Removed, health.KeyRefused, health.HaltedItself,
+	unfit.ArchiveDown, unfit.Rebuilding, unfit.Removed, unfit.KeyRefused, unfit.HaltedItself,
 	takeover.Replaced, takeover.Differs,
 }
 

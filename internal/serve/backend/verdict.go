@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/cluster/unfit"
 	"juno/db"
 	"juno/internal/archive/tail"
 	"juno/internal/command/outcome"
@@ -37,7 +38,7 @@ func (s *Standby) Verdict() health.Verdict {
 	// A client that connects right after a promotion must not be told that this is a copy.
 	if node, err := s.node(); err == nil {
 		return node.Verdict()
-	} else if errors.Is(err, health.ErrArchive) {
+	} else if errors.Is(err, unfit.ErrArchive) {
 		return health.Verdict{Writes: err, Unfit: err}
 	}
 	return health.Verdict{Copy: true}
@@ -53,19 +54,19 @@ func (g guard) Verdict() health.Verdict { return g.backend.Verdict() }
 func PublicError(err error) error {
 	failed := errors.Is(err, db.ErrFailed) || errors.Is(err, wal.ErrFailed) ||
 		errors.Is(err, tail.ErrUnavailable)
-	stopped := health.ErrStopped
+	stopped := unfit.ErrStopped
 	if errors.Is(err, tail.ErrTaken) {
-		stopped = health.ErrReplaced
+		stopped = unfit.ErrReplaced
 	}
 	switch {
-	case errors.Is(err, health.ErrRebuilding):
-		return health.ErrRebuilding
+	case errors.Is(err, unfit.ErrRebuilding):
+		return unfit.ErrRebuilding
 	case !failed:
 		return err
 	case outcome.IsUnknown(err):
 		return fmt.Errorf("%w: %s", juno.ErrUnknown, stopped)
 	case errors.Is(err, db.ErrDamaged):
-		return health.ErrRebuilding
+		return unfit.ErrRebuilding
 	}
 	return stopped
 }
@@ -77,14 +78,14 @@ func PublicError(err error) error {
 func WhileAdmitted(ctx context.Context, b Backend) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	timer := time.AfterFunc(refusedKeyPoll, func() {
-		for !errors.Is(b.Verdict().Writes, health.ErrKeyRefused) {
+		for !errors.Is(b.Verdict().Writes, unfit.ErrKeyRefused) {
 			select {
 			case <-time.After(refusedKeyPoll):
 			case <-ctx.Done():
 				return
 			}
 		}
-		cancel(health.ErrKeyRefused)
+		cancel(unfit.ErrKeyRefused)
 	})
 	return ctx, func() {
 		timer.Stop()

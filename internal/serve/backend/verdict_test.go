@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"juno"
+	"juno/cluster/unfit"
 	"juno/db"
 	"juno/internal/command/outcome"
-	"juno/internal/node/health"
 	"juno/wal"
 )
 
@@ -20,11 +20,11 @@ func TestPublicError(t *testing.T) {
 	for _, c := range []struct{ err, want error }{
 		{nil, nil},
 		{juno.ErrHalted, juno.ErrHalted},
-		{full, health.ErrStopped},
+		{full, unfit.ErrStopped},
 		{outcome.InDoubt(full), juno.ErrUnknown},
-		{fmt.Errorf("%w: write %s", wal.ErrFailed, path), health.ErrStopped},
-		{fmt.Errorf("%w: %w: %s", db.ErrFailed, db.ErrDamaged, path), health.ErrRebuilding},
-		{fmt.Errorf("%w: %s", health.ErrRebuilding, path), health.ErrRebuilding},
+		{fmt.Errorf("%w: write %s", wal.ErrFailed, path), unfit.ErrStopped},
+		{fmt.Errorf("%w: %w: %s", db.ErrFailed, db.ErrDamaged, path), unfit.ErrRebuilding},
+		{fmt.Errorf("%w: %s", unfit.ErrRebuilding, path), unfit.ErrRebuilding},
 	} {
 		got := PublicError(c.err)
 		if !errors.Is(got, c.want) || strings.Contains(fmt.Sprint(got), path) {

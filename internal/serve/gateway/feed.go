@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/cluster/unfit"
 	"juno/internal/access/budget"
 	"juno/internal/access/caller"
 	"juno/internal/access/scope"
@@ -87,7 +88,7 @@ func (g *Gateway) entries(w http.ResponseWriter, r *http.Request) error {
 	}
 	w.Header().Set("Content-Type", form)
 	err = f.run()
-	if f.events && errors.Is(err, health.ErrUnfit) {
+	if f.events && errors.Is(err, unfit.ErrUnfit) {
 		// A browser connects again after the regular end of a stream.
 		return nil
 	}

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/cluster/unfit"
 	"juno/internal/node/health"
 )
 
@@ -101,9 +102,9 @@ func (g *Gateway) ready(w http.ResponseWriter, r *http.Request) error {
 	suspended := g.options.Tokens.checkSuspended()
 	switch verdict := health.Of(g.ledger); {
 	case want.writes && verdict.Copy:
-		reasons = append(reasons, health.ErrCopy.Error())
+		reasons = append(reasons, unfit.ErrCopy.Error())
 	case want.writes && g.isReplacedBook(r.Context()):
-		reasons = append(reasons, health.ErrReplaced.Error())
+		reasons = append(reasons, unfit.ErrReplaced.Error())
 	case want.reads && suspended != nil:
 		reasons = append(reasons, suspended.Error())
 	case want.reads && verdict.Reads != nil:
@@ -135,7 +136,7 @@ func (g *Gateway) isReplacedBook(ctx context.Context) bool {
 	return errors.Is(g.inTime(ctx, func(ctx context.Context) error {
 		_, err := replica.Confirm(ctx)
 		return err
-	}), health.ErrReplaced)
+	}), unfit.ErrReplaced)
 }
 
 func answerReadiness(w http.ResponseWriter, reasons []string) error {

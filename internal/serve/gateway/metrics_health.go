@@ -4,6 +4,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"juno"
+	"juno/cluster/unfit"
 	"juno/internal/node/health"
 )
 
@@ -84,7 +85,7 @@ var primaryGauges = []gauge{
 	},
 	{
 		"juno_archive_down", "1 while writes stop because an upload fails or hangs.",
-		func(r *juno.NodeReport) float64 { return yes(r.Stalled == health.ArchiveDown) }, false,
+		func(r *juno.NodeReport) float64 { return yes(r.Stalled == unfit.ArchiveDown) }, false,
 	},
 }
 

@@ -10,11 +10,11 @@ import (
 	"time"
 
 	"juno"
+	"juno/cluster/unfit"
 	"juno/internal/access/budget"
 	"juno/internal/access/caller"
 	"juno/internal/access/scope"
 	writeoutcome "juno/internal/command/outcome"
-	"juno/internal/node/health"
 	"juno/internal/query"
 	"juno/internal/write/transaction"
 )
@@ -98,7 +98,7 @@ var problems = []struct {
 	hint   string
 	after  time.Duration
 }{
-	{health.ErrUnconfirmed, http.StatusServiceUnavailable, localHint, time.Second},
+	{unfit.ErrUnconfirmed, http.StatusServiceUnavailable, localHint, time.Second},
 	{caller.ErrRevoked, http.StatusUnauthorized, "Nothing was executed.", 0},
 	{juno.ErrSigner, http.StatusServiceUnavailable, "Nothing was sent.", time.Second},
 	{
@@ -108,7 +108,7 @@ var problems = []struct {
 	{scope.ErrForbidden, http.StatusForbidden, "", 0},
 	// An error may match both ErrUnfit and ErrBusy. ErrUnfit comes first, because clients try
 	// another server after 503, but stay with this one after 429.
-	{health.ErrUnfit, http.StatusServiceUnavailable, "GET /readyz says more.", time.Second},
+	{unfit.ErrUnfit, http.StatusServiceUnavailable, "GET /readyz says more.", time.Second},
 	{juno.ErrBusy, http.StatusTooManyRequests, "", time.Second},
 	// ErrTooOld also matches ErrReused.
 	{juno.ErrTooOld, http.StatusConflict, hintTooOld, 0},

@@ -11,11 +11,11 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 
 	"juno"
+	"juno/cluster/unfit"
 	"juno/internal/access/budget"
 	"juno/internal/access/caller"
 	"juno/internal/access/scope"
 	"juno/internal/command/outcome"
-	"juno/internal/node/health"
 	"juno/internal/query"
 	"juno/internal/sql/dialect"
 	"juno/internal/write/transaction"
@@ -68,7 +68,7 @@ var states = []struct {
 	hint  string
 }{
 	{
-		health.ErrUnconfirmed, "57P03",
+		unfit.ErrUnconfirmed, "57P03",
 		"Connect to another node, or SET juno.read = 'local' to accept a result that may be stale.",
 	},
 	{caller.ErrRevoked, "28000", ""},
@@ -78,8 +78,8 @@ var states = []struct {
 		"Nothing was executed. Send it again to the ledger's new primary.",
 	},
 	{scope.ErrForbidden, scope.StateForbidden, ""},
-	{health.ErrCopy, "25006", "Send it to the ledger's primary."},
-	{health.ErrUnfit, "57P03", ""}, // before ErrBusy and ErrNoQuorum, which it may also match
+	{unfit.ErrCopy, "25006", "Send it to the ledger's primary."},
+	{unfit.ErrUnfit, "57P03", ""}, // before ErrBusy and ErrNoQuorum, which it may also match
 	{juno.ErrBusy, "53400", "Try again in a moment."},
 	// This also matches ErrReused, whose SQLSTATE would suggest that the payment was made.
 	{juno.ErrTooOld, "40001", "Nothing was paid under this number. Take a new one."},

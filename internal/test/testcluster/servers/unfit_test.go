@@ -14,7 +14,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"juno"
-	"juno/internal/node/health"
+	"juno/cluster/unfit"
 	"juno/internal/sys/vfs"
 	"juno/internal/test/testcluster"
 )
@@ -136,7 +136,7 @@ func TestObserverServesStaleReads(t *testing.T) {
 		for _, step := range []struct {
 			wait  time.Duration
 			unfit string
-		}{{health.GracePeriod / 2, ""}, {failoverWithin, "1"}} {
+		}{{unfit.GracePeriod / 2, ""}, {failoverWithin, "1"}} {
 			<-time.After(step.wait)
 			path := "/v1/query?read=local&sql=" + url.QueryEscape(count)
 			response := f.request(observerID, path, "")

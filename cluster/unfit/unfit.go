@@ -1,14 +1,24 @@
-package health
+// Package unfit has the reasons for which a node refuses a request that another node may serve,
+// such as its removal from the cluster or a state that is being rebuilt. Both consensus engines
+// report them, and package internal/node/health decides which of them applies to a request.
+//
+// This package is not for applications (docs/develop/GO.md#go-packages).
+package unfit
 
 import (
 	"errors"
 	"fmt"
+	"time"
 
 	"juno"
 	"juno/cluster/statecheck"
 )
 
-// These values of juno.NodeReport.Stalled have a meaning for programs, such as for a Verdict.
+// GracePeriod is how long a node may fail its readiness check before it sends waiting clients to
+// other nodes. It is longer than an election, and than the start of a node.
+const GracePeriod = 10 * time.Second
+
+// These values of juno.NodeReport.Stalled have a meaning for programs.
 // Reports carry them between releases, so the texts must not change.
 const (
 	// Removed is reported by a node that knows that it is no member any more. The others do not
@@ -36,40 +46,40 @@ const (
 // SQLSTATE 57P03, on which libpq tries its next host if it is still connecting.
 var ErrUnfit = errors.New("this node cannot serve the request")
 
-// The errors of a Verdict. Each is an ErrUnfit. All but ErrStopped also wrap the error of package
+// These errors refuse requests. Each is an ErrUnfit. All but ErrStopped also wrap the error of package
 // juno by which Go programs and the client protocol recognize it.
 var (
 	// ErrRemoved refuses the requests, such as writes, for which a removed node would need the
 	// other nodes.
-	ErrRemoved = unfit(Removed+": use another node", juno.ErrNoQuorum)
+	ErrRemoved = New(Removed+": use another node", juno.ErrNoQuorum)
 	// ErrKeyRefused is the ErrRemoved of a node that reports KeyRefused.
-	ErrKeyRefused = unfit(KeyRefused+": use another node", ErrRemoved)
+	ErrKeyRefused = New(KeyRefused+": use another node", ErrRemoved)
 	// ErrQuarantined refuses requests to a node that the other voters contradict; readRefusal has
 	// the exception.
-	ErrQuarantined = unfit(statecheck.ErrDiffers.Error()+"; use another node", juno.ErrBusy,
+	ErrQuarantined = New(statecheck.ErrDiffers.Error()+"; use another node", juno.ErrBusy,
 		statecheck.ErrDiffers)
 	// ErrRebuilding refuses requests to a node that reports Rebuilding, except for the writes of a
 	// ledger's only voter.
-	ErrRebuilding = unfit("the state is being rebuilt", juno.ErrBusy)
+	ErrRebuilding = New("the state is being rebuilt", juno.ErrBusy)
 	// ErrCopy refuses a write to a copy that has not taken over. The PostgreSQL port reports it as
 	// SQLSTATE 25006, as a standby of PostgreSQL does.
-	ErrCopy = unfit("this is a copy of the ledger, which accepts no writes until juno promote or "+
+	ErrCopy = New("this is a copy of the ledger, which accepts no writes until juno promote or "+
 		"juno resume makes it the primary", juno.ErrReadOnly)
 	// ErrReplaced refuses a request to a replaced primary that has not become a standby yet.
-	ErrReplaced = unfit("a standby has replaced this primary")
+	ErrReplaced = New("a standby has replaced this primary")
 	// ErrAbandoned refuses evidence of entries that a takeover has replaced.
-	ErrAbandoned = unfit("another copy has taken over, and this one signs nothing about the " +
+	ErrAbandoned = New("another copy has taken over, and this one signs nothing about the " +
 		"entries that it has written since: ask the new primary")
 	// ErrStandby refuses a quorum read of a standby.
-	ErrStandby = unfit("this is a standby, which may lack the newest entries: ask the primary",
+	ErrStandby = New("this is a standby, which may lack the newest entries: ask the primary",
 		juno.ErrReadOnly)
 	// ErrArchive refuses a write to a node that reports ArchiveDown.
-	ErrArchive = unfit(ArchiveDown, juno.ErrBusy)
+	ErrArchive = New(ArchiveDown, juno.ErrBusy)
 	// ErrStopped refuses requests to a node that has failed.
-	ErrStopped = unfit("the node has stopped after a failure; its log has the reason")
+	ErrStopped = New("the node has stopped after a failure; its log has the reason")
 	// ErrNotReady ends a client's wait for new entries at a server that has not been ready for
 	// longer than GracePeriod.
-	ErrNotReady = unfit(fmt.Sprintf("this server has not been ready for more than %s, and may "+
+	ErrNotReady = New(fmt.Sprintf("this server has not been ready for more than %s, and may "+
 		"lack new entries: use another one", GracePeriod), juno.ErrNoQuorum)
 )
 
@@ -83,7 +93,7 @@ var ErrUnconfirmed = errors.New("the node cannot confirm that it has every ackno
 
 // Unconfirmed returns an ErrUnconfirmed with its cause. It is an ErrUnfit too.
 func Unconfirmed(cause error) error {
-	return unfit(ErrUnconfirmed.Error()+": "+cause.Error(), ErrUnconfirmed, cause)
+	return New(ErrUnconfirmed.Error()+": "+cause.Error(), ErrUnconfirmed, cause)
 }
 
 // unfitError wraps errors without repeating their texts.
@@ -92,7 +102,8 @@ type unfitError struct {
 	kinds []error
 }
 
-func unfit(text string, kinds ...error) error {
+// New returns an ErrUnfit with a text, which also wraps the errors kinds.
+func New(text string, kinds ...error) error {
 	return &unfitError{text, append(kinds, ErrUnfit)}
 }
 
