@@ -46,8 +46,8 @@ const (
 // SQLSTATE 57P03, on which libpq tries its next host if it is still connecting.
 var ErrUnfit = errors.New("this node cannot serve the request")
 
-// These errors refuse requests. Each is an ErrUnfit. All but ErrStopped also wrap the error of package
-// juno by which Go programs and the client protocol recognize it.
+// These errors refuse requests. Each is an ErrUnfit. All but ErrStopped also wrap the error of
+// package juno by which Go programs and the client protocol recognize it.
 var (
 	// ErrRemoved refuses the requests, such as writes, for which a removed node would need the
 	// other nodes.

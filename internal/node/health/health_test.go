@@ -44,7 +44,9 @@ func TestOfCluster(t *testing.T) {
 // still knows the four of before is told so.
 func TestOfClusterAfterARemoval(t *testing.T) {
 	running := &juno.NodeReport{Role: "follower", Engine: "cometbft", Epoch: 1}
-	removed := &juno.NodeReport{Role: "observer", Engine: "cometbft", Epoch: 1, Stalled: unfit.Removed}
+	removed := &juno.NodeReport{
+		Role: "observer", Engine: "cometbft", Epoch: 1, Stalled: unfit.Removed,
+	}
 	after := &juno.EpochConfig{Epoch: 1, Voters: make([]juno.Member, 3)}
 	got := OfCluster(after, []*juno.NodeReport{running, running})
 	if want := "2 of 3 voters answer, 3 are needed"; got.Stalled != want || got.Quorum {

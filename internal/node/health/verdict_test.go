@@ -28,19 +28,40 @@ func TestOfNode(t *testing.T) {
 		changes              []change
 		reads, writes, unfit error
 	}{
-		"healthy":          {},
-		"briefly cut off":  {changes: []change{cutOff, short}},
-		"cut off":          {[]change{cutOff, long}, nil, nil, unfit.ErrNotReady},
-		"stalled alone":    {changes: []change{stalled("disk"), alone, long}},
-		"removed":          {[]change{stalled(unfit.Removed)}, nil, unfit.ErrRemoved, unfit.ErrRemoved},
-		"key refused":      {[]change{stalled(unfit.KeyRefused)}, nil, unfit.ErrKeyRefused, unfit.ErrRemoved},
-		"wrong state":      {[]change{wrongState}, unfit.ErrQuarantined, unfit.ErrQuarantined, unfit.ErrQuarantined},
-		"wrong log":        {[]change{wrongState, left}, nil, unfit.ErrQuarantined, unfit.ErrQuarantined},
-		"rebuilding":       {[]change{rebuilding}, unfit.ErrRebuilding, unfit.ErrRebuilding, unfit.ErrRebuilding},
-		"rebuilding alone": {[]change{rebuilding, alone}, unfit.ErrRebuilding, nil, unfit.ErrRebuilding},
-		"fenced":           {[]change{fenced, alone}, nil, fence, fence},
-		"state failed":     {[]change{failed, alone}, unfit.ErrStopped, unfit.ErrStopped, unfit.ErrStopped},
-		"stopped":          {[]change{stopped, alone}, nil, unfit.ErrStopped, unfit.ErrStopped},
+		"healthy":         {},
+		"briefly cut off": {changes: []change{cutOff, short}},
+		"cut off":         {[]change{cutOff, long}, nil, nil, unfit.ErrNotReady},
+		"stalled alone":   {changes: []change{stalled("disk"), alone, long}},
+		"removed": {
+			[]change{stalled(unfit.Removed)},
+			nil, unfit.ErrRemoved, unfit.ErrRemoved,
+		},
+		"key refused": {
+			[]change{stalled(unfit.KeyRefused)},
+			nil, unfit.ErrKeyRefused, unfit.ErrRemoved,
+		},
+		"wrong state": {
+			[]change{wrongState},
+			unfit.ErrQuarantined, unfit.ErrQuarantined, unfit.ErrQuarantined,
+		},
+		"wrong log": {
+			[]change{wrongState, left},
+			nil, unfit.ErrQuarantined, unfit.ErrQuarantined,
+		},
+		"rebuilding": {
+			[]change{rebuilding},
+			unfit.ErrRebuilding, unfit.ErrRebuilding, unfit.ErrRebuilding,
+		},
+		"rebuilding alone": {
+			[]change{rebuilding, alone},
+			unfit.ErrRebuilding, nil, unfit.ErrRebuilding,
+		},
+		"fenced": {[]change{fenced, alone}, nil, fence, fence},
+		"state failed": {
+			[]change{failed, alone},
+			unfit.ErrStopped, unfit.ErrStopped, unfit.ErrStopped,
+		},
+		"stopped": {[]change{stopped, alone}, nil, unfit.ErrStopped, unfit.ErrStopped},
 	} {
 		r := &juno.NodeReport{Role: "follower", Voter: true, Voters: 4, Reachable: true}
 		var conditions Conditions
