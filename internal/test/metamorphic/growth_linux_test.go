@@ -43,7 +43,9 @@ func TestGrowth(t *testing.T) {
 		}
 		middle := w.writeAged(agedDays)
 		run(wholeHistory, 12, w.writeAged(agedDays/10), middle)
-		run(recentHistory, 2, middle, w.writeAged(10*agedDays))
+		old := w.writeAged(10 * agedDays)
+		run(withSnapshot, 12, middle, old)
+		run(recentHistory, 2, middle, old)
 	})
 	if failed != nil {
 		t.Fatal(failed)

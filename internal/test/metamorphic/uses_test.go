@@ -40,9 +40,7 @@ var wholeHistory = []use{
 	{"verify, an archive", "archive DIR --to NEW; verify NEW --unpinned"},
 	{"verify, in the shell", `shell DIR -c \verify`},
 	{"restore", "restore DIR NEW"},
-	{"backup", "backup DIR NEW"},
 	{"scrub", "scrub DIR"},
-	{"archive, at first", "archive DIR --to NEW"},
 	{"dataset", "dataset DIR --to NEW"},
 	{"dataset, many files", "dataset DIR --to NEW --tables log --entries 200"},
 	{"dataset, one more day", "dataset YESTERDAY --to NEW; dataset DIR --to NEW"},
@@ -57,6 +55,13 @@ var wholeHistory = []use{
 	{"snapshot import", "snapshot export DIR NEW; snapshot import NEW NEW2"},
 	{"snapshot verify", "snapshot export DIR NEW; snapshot verify NEW --unpinned"},
 	{"recover inspect", "recover inspect DIR DIR"},
+}
+
+// withSnapshot are like wholeHistory, and also write a snapshot from 10,000 entries on. So both
+// ledgers that are compared must be larger than that.
+var withSnapshot = []use{
+	{"backup", "backup DIR NEW"},
+	{"archive, at first", "archive DIR --to NEW"},
 }
 
 // recentHistory are all other uses.
@@ -123,7 +128,7 @@ var costsLike = map[string][]string{
 func TestEverySubcommandHasOneOrderOfGrowth(t *testing.T) {
 	testenv.Slow(t)
 	lists := map[string]int{}
-	for _, u := range slices.Concat(wholeHistory, recentHistory) {
+	for _, u := range slices.Concat(wholeHistory, withSnapshot, recentHistory) {
 		lists[u.name]++
 		for _, name := range costsLike[u.name] {
 			lists[name]++
@@ -136,7 +141,7 @@ func TestEverySubcommandHasOneOrderOfGrowth(t *testing.T) {
 		}
 		for _, name := range names {
 			if lists[name] != 1 {
-				t.Errorf("juno %s is %d times in wholeHistory and recentHistory", name, lists[name])
+				t.Errorf("juno %s is %d times in the lists of uses", name, lists[name])
 			}
 		}
 	}
