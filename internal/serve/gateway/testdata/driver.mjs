@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { createInterface } from "node:readline";
-import * as juno from "../../clients/typescript/juno.js";
+import * as juno from "../../../../clients/typescript/juno.js";
 
 const camel = (name) => name.replace(/_(.)/g, (_, c) => c.toUpperCase());
 const ledgers = [];
