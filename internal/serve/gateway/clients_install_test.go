@@ -128,7 +128,7 @@ func TestClientsInstallTypeScript(t *testing.T) {
 		checkBundledNotices(t, tools, app+"/node_modules/juno-ledger/THIRD_PARTY_NOTICES")
 		runReadme(t, app, 1, clients[1].run...)
 	}
-	checkBundledNotices(t, tools, "explorer/static/LICENSES")
+	checkBundledNotices(t, tools, "../explorer/static/LICENSES")
 	program := readme(t, "typescript", clients[1].inREADME) +
 		"// @ts-expect-error: a number is no amount\ndebit(\"alice\", 0.1, \"USD\");\n"
 	must(t, os.WriteFile(filepath.Join(app, "app.ts"), []byte(program), 0o600))
