@@ -198,8 +198,8 @@ func (c *campaign) save(p *Plan, failure error, trace []string) {
 
 // checkCounts shows that nothing of what a plan can hold is forgotten by the generator.
 func (c *campaign) checkCounts() {
-	for count := range allCounts {
-		if *c.total.at(count) == 0 {
+	for count := range counts {
+		if c.total.Counts[count] == 0 {
 			c.t.Errorf("%d seeds went through no %s", c.done, count)
 		}
 	}

@@ -105,8 +105,8 @@ func TestRegressionsOfPlannedDamage(t *testing.T) {
 func TestLogCutAtEndOfEpoch(t *testing.T) {
 	testenv.Slow(t)
 	r := Run(PlanOf(7051), false)
-	if err := r.check(); err != nil || *r.Stats.at(tailsLost) == 0 {
-		t.Errorf("%d logs were cut: %v", *r.Stats.at(tailsLost), err)
+	if err := r.check(); err != nil || r.Stats.Counts[tailsLost] == 0 {
+		t.Errorf("%d logs were cut: %v", r.Stats.Counts[tailsLost], err)
 	}
 }
 

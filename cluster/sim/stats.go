@@ -56,37 +56,31 @@ const (
 	TwinRuns       // runs with two processes that share a key
 	WALRuns        // runs on package wal
 	RealRuns       // runs with ed25519
+	recoveries     // recoveries after the loss of a quorum
+	entriesLost    // committed entries that recoveries have lost
+	seededStates   // nodes of a successor that began with an inherited state
+	joiners        // nodes of a successor that began with an empty log
+	misleads       // answers of the adversary to nodes in an inherited epoch
+	retries        // requests that were sent to a ledger and to its successor
+	atomicApplied  // applied atomic batches, at each execution on a correct node
+	atomicRefused  // refused atomic batches, at each execution on a correct node
+	rotRuns        // runs in which logs are damaged
+	rotFlipped     // flipped bits
+	rotZeroed      // zeroed runs of sectors
+	rotCut         // truncated files
+	rotMisdirected // misdirected runs of sectors
+	stoppedDamaged // damage to a node that was not running
+	tailsLost      // logs that lost their end and the promises
+	waits          // starts that waited for a repair
+	tailsDamaged   // starts with damage above the commit index
+	patches        // repair data that peers sent
+	byzantineNamed // Byzantine nodes that a repair has named
+	repairs        // damaged places in files that were repaired
+	statesFound    // wrong states that the comparison has found
 	counts
 )
 
-// These count disasters, atomic batches and damage. The length of Stats.Counts is part of the
-// released API, so they are stored in a separate array.
-const (
-	recoveries     = counts + iota // recoveries after the loss of a quorum
-	entriesLost                    // committed entries that recoveries have lost
-	seededStates                   // nodes of a successor that began with an inherited state
-	joiners                        // nodes of a successor that began with an empty log
-	misleads                       // answers of the adversary to nodes in an inherited epoch
-	retries                        // requests that were sent to a ledger and to its successor
-	atomicApplied                  // applied atomic batches, at each execution on a correct node
-	atomicRefused                  // refused atomic batches, at each execution on a correct node
-	rotRuns                        // runs in which logs are damaged
-	rotFlipped                     // flipped bits
-	rotZeroed                      // zeroed runs of sectors
-	rotCut                         // truncated files
-	rotMisdirected                 // misdirected runs of sectors
-	stoppedDamaged                 // damage to a node that was not running
-	tailsLost                      // logs that lost their end and the promises
-	waits                          // starts that waited for a repair
-	tailsDamaged                   // starts with damage above the commit index
-	patches                        // repair data that peers sent
-	byzantineNamed                 // Byzantine nodes that a repair has named
-	repairs                        // damaged places in files that were repaired
-	statesFound                    // wrong states that the comparison has found
-	allCounts
-)
-
-var countNames = [allCounts]string{
+var countNames = [counts]string{
 	Events: "events", Messages: "messages", Commits: "commits", Terms: "terms",
 	Epochs: "epochs", MembersChanged: "epochs with other voters",
 	KeysChanged: "epochs with another node key", Kills: "processes killed",
@@ -118,15 +112,6 @@ var countNames = [allCounts]string{
 	statesFound: "wrong states found",
 }
 
-// Counts returns the kinds of events that Stats.Counts holds.
-func Counts() []Count {
-	all := make([]Count, counts)
-	for i := range all {
-		all[i] = Count(i)
-	}
-	return all
-}
-
 // String says what is counted.
 func (c Count) String() string { return countNames[c] }
 
@@ -135,29 +120,18 @@ type Stats struct {
 	Counts [counts]int
 	Healed Micros // how long it took to make progress after healing
 	End    Micros // how long the run was
-
-	// disasters holds the unexported counts, from recoveries on.
-	disasters [allCounts - counts]int
-}
-
-// at returns the counter of a count.
-func (s *Stats) at(c Count) *int {
-	if c < counts {
-		return &s.Counts[c]
-	}
-	return &s.disasters[c-counts]
 }
 
 // Add adds the counts of o to s, and keeps the longer of each duration.
 func (s *Stats) Add(o *Stats) {
-	for c := range allCounts {
-		*s.at(c) += *o.at(c)
+	for c := range counts {
+		s.Counts[c] += o.Counts[c]
 	}
 	s.Healed, s.End = max(s.Healed, o.Healed), max(s.End, o.End)
 }
 
 // count notes that something happened.
-func (w *World) count(c Count) { *w.Stats.at(c)++ }
+func (w *World) count(c Count) { w.Stats.Counts[c]++ }
 
 // sum fills in the statistics that are known only at the end of a run. It leaves out the entries
 // and epochs that the ledger has inherited.

@@ -27,8 +27,8 @@ func (c *campaign) summary() string {
 	}
 	c.row(&b, "all", all)
 	b.WriteString("\n")
-	for count := range allCounts {
-		fmt.Fprintf(&b, "%12d %s\n", *c.total.at(count), count)
+	for count := range counts {
+		fmt.Fprintf(&b, "%12d %s\n", c.total.Counts[count], count)
 	}
 	fmt.Fprintf(&b, "%12s the longest run, %s the longest wait for progress after healing\n",
 		c.total.End, c.total.Healed)
