@@ -191,3 +191,6 @@ func (*attachmentReceiver) ManifestEnd() error            { return nil }
 func (*attachmentReceiver) Entries([]juno.Entry) error    { return errNoSnapshot }
 func (*attachmentReceiver) Record(juno.Record) error      { return errNoSnapshot }
 func (*attachmentReceiver) End() error                    { return nil }
+func (*attachmentReceiver) After() juno.Pos               { return juno.Pos{} }
+
+func (*attachmentReceiver) Checkpoint(*juno.CheckpointCertificate) {}

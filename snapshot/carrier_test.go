@@ -50,6 +50,9 @@ func (r *received) Entries(all []juno.Entry) error {
 func (r *received) Record(rec juno.Record) error { r.records = append(r.records, rec); return nil }
 func (r *received) End() error                   { r.steps = append(r.steps, "end"); return nil }
 
+func (*received) Checkpoint(*juno.CheckpointCertificate) {}
+func (*received) After() juno.Pos                        { return juno.Pos{} }
+
 func entries(from, n int) iter.Seq2[juno.Entry, error] {
 	return func(yield func(juno.Entry, error) bool) {
 		for i := range n {
@@ -553,6 +556,9 @@ func (r *stopping) ManifestEnd() error            { return r.step() }
 func (r *stopping) Entries([]juno.Entry) error    { return r.step() }
 func (r *stopping) Record(juno.Record) error      { return r.step() }
 func (r *stopping) End() error                    { return r.step() }
+
+func (*stopping) Checkpoint(*juno.CheckpointCertificate) {}
+func (*stopping) After() juno.Pos                        { return juno.Pos{} }
 
 // TestReceiverMayStop wants the error of any call to end the import.
 func TestReceiverMayStop(t *testing.T) {

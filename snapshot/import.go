@@ -10,9 +10,10 @@ import (
 	"juno"
 )
 
-// Receiver receives the contents of an export file, in the order of its methods, except that calls
-// of Entries and Record can alternate. Import checks only their form. The receiver must check that
-// manifest, elements, chain and certificates belong together. Any error ends the import.
+// Receiver receives the contents of an export file, in the order of its methods from Genesis to
+// End, except that calls of Entries and Record can alternate. Import checks only their form. The
+// receiver must check that manifest, elements, chain and certificates belong together. Any error
+// ends the import.
 type Receiver interface {
 	// Genesis comes first.
 	Genesis(g *juno.Genesis) error
@@ -34,11 +35,13 @@ type Receiver interface {
 	Record(r juno.Record) error
 	// End is called if the file was complete and its hash is right.
 	End() error
-}
 
-// checkpointReceiver is a Receiver that gets the checkpoint certificates first, unverified.
-type checkpointReceiver interface {
+	// Checkpoint passes an unverified checkpoint certificate. It may come at any time before the
+	// certificate's entry. Import passes all of them first.
 	Checkpoint(k *juno.CheckpointCertificate)
+	// After returns the last entry that the receiver has already, or zero. A source may leave out
+	// earlier entries, but shows its newest commit certificate in any case. Import does not ask.
+	After() juno.Pos
 }
 
 // Import reads an export file, and passes its contents to a Receiver. progress, unless nil,
@@ -59,10 +62,8 @@ func Continue(
 		return fmt.Errorf("import: %w", err)
 	}
 	defer frames.close()
-	if r, wants := to.(checkpointReceiver); wants {
-		for _, k := range frames.checkpoints {
-			r.Checkpoint(k)
-		}
+	for _, k := range frames.checkpoints {
+		to.Checkpoint(k)
 	}
 	i := &importer{frames: frames, to: to, progress: progress, next: after + 1}
 	for !i.done {

@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/internal/recovery/salvage"
+	"juno/snapshot"
 	"juno/snapshot/relay"
 )
 
@@ -20,7 +21,7 @@ func refuseLaterPart(ctx context.Context, path string) error {
 		return nil
 	}
 	// Read the beginning of the file, to confirm that its content starts where its name says.
-	_, start, err := relay.Peek(func(to relay.Receiver) error {
+	_, start, err := relay.Peek(func(to snapshot.Receiver) error {
 		return salvage.ReadExport(ctx, path, from-1, to)
 	})
 	if err != nil || start != from-1 {

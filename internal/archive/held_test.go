@@ -15,7 +15,6 @@ import (
 	"juno/internal/sys/vfs"
 	"juno/internal/test/testenv"
 	"juno/snapshot"
-	"juno/snapshot/relay"
 	"juno/verify/files"
 )
 
@@ -262,5 +261,5 @@ func readPartial(
 	ctx context.Context, from objects.Store, ledger juno.ClusterID, to snapshot.Receiver,
 	progress func(n uint64),
 ) error {
-	return explainCold(newReader(ctx, from, ledger).show(relay.Of(to), true, progress))
+	return explainCold(newReader(ctx, from, ledger).show(to, true, progress))
 }

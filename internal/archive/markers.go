@@ -121,7 +121,7 @@ type newestOrder struct {
 	order *juno.ModeChange
 }
 
-// Entries implements relay.Receiver.
+// Entries implements snapshot.Receiver.
 func (n *newestOrder) Entries(all []juno.Entry) error {
 	for i := range all {
 		if all[i].Type != juno.EntryMode {

@@ -33,13 +33,13 @@ func Read(
 	ctx context.Context, from objects.Store, ledger juno.ClusterID, to snapshot.Receiver,
 	progress func(n uint64),
 ) error {
-	return explainCold(newReader(ctx, from, ledger).show(relay.Of(to), false, progress))
+	return explainCold(newReader(ctx, from, ledger).show(to, false, progress))
 }
 
 // show implements Read. It chooses a chain, checks the parts outside it, and then passes the
 // chain's parts to the receiver. If partial is set, it ends at the first gap instead of failing,
 // which lets tests see how much of a damaged archive is usable.
-func (r *reader) show(to relay.Receiver, partial bool, progress func(n uint64)) error {
+func (r *reader) show(to snapshot.Receiver, partial bool, progress func(n uint64)) error {
 	ledger := r.ledger
 	r.after, r.skipsAcceptedGap = to.After(), !partial
 	// List only from near the receiver's last entry. For an empty receiver that is everything. If
@@ -82,7 +82,7 @@ func (r *reader) show(to relay.Receiver, partial bool, progress func(n uint64)) 
 		return fmt.Errorf("%s: ledger %s: %w", r.from, ledger, ErrNone)
 	}
 	// An export begins with the genesis and the ends of epochs. The newest part has all of them.
-	_, _, err = relay.Prologue(func(to relay.Receiver) error {
+	_, _, err = relay.Prologue(func(to snapshot.Receiver) error {
 		return r.part(&parts[len(parts)-1], &prologue{Receiver: to, ledger: ledger}, nil)
 	}, to)
 	if err != nil {
@@ -112,7 +112,7 @@ func (r *reader) show(to relay.Receiver, partial bool, progress func(n uint64)) 
 
 // showTail ends a read with the entries that the archive's tail has after the entry last. A partial
 // read ends at the tail's first gap or invalid object.
-func (r *reader) showTail(to relay.Receiver, last juno.Index, partial bool) error {
+func (r *reader) showTail(to snapshot.Receiver, last juno.Index, partial bool) error {
 	// The receiver's own last entry is shown again, so that it gets a certificate to compare.
 	after, t := max(last+1, r.after.Index)-1, &relay.Tracer{Receiver: to}
 	t.At.Index = after

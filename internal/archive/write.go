@@ -113,7 +113,7 @@ func (o *Options) end(
 // the export as soon as that is known.
 func (o *Options) stateIndex(ctx context.Context, certified juno.Index) (juno.Index, error) {
 	var errExport error
-	_, index, err := relay.Peek(func(to relay.Receiver) (errRead error) {
+	_, index, err := relay.Peek(func(to snapshot.Receiver) (errRead error) {
 		errExport, errRead = o.export(ctx, io.Discard, 0, certified, to)
 		return errRead
 	})

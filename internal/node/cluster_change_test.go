@@ -13,7 +13,6 @@ import (
 	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 	"juno/snapshot"
-	"juno/snapshot/relay"
 	"juno/verify/files"
 )
 
@@ -258,7 +257,7 @@ func (w *town) restoreDirectory(id juno.NodeID) string {
 		w.t.Fatal(err)
 	}
 	_, err = ImportFrom(ctx, path, ImportOptions{}, func(to snapshot.Receiver) error {
-		return (&salvage.History{Source: source}).ReadOwn(ctx, relay.Of(to))
+		return (&salvage.History{Source: source}).ReadOwn(ctx, to)
 	})
 	if err != nil {
 		w.t.Fatal(err)

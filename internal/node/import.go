@@ -199,6 +199,9 @@ type importer struct {
 	faults []juno.Finding
 }
 
+// After implements snapshot.Receiver. The new directory has no entry yet.
+func (*importer) After() juno.Pos { return juno.Pos{} }
+
 // Genesis implements snapshot.Receiver.
 func (i *importer) Genesis(g *juno.Genesis) (err error) {
 	if err := i.Audit.Genesis(g); err != nil {

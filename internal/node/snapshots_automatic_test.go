@@ -12,7 +12,6 @@ import (
 	"juno/internal/recovery/salvage"
 	"juno/internal/test/testenv"
 	"juno/snapshot"
-	"juno/snapshot/relay"
 )
 
 // shortRun submits one batch, closes the ledger at once, and returns its last entry and that of its
@@ -64,6 +63,8 @@ func TestShortRunsGetTheirSnapshots(t *testing.T) {
 // withoutCheckpoints hides them from an import, as if no run had lasted until it certified one.
 type withoutCheckpoints struct{ snapshot.Receiver }
 
+func (withoutCheckpoints) Checkpoint(*juno.CheckpointCertificate) {}
+
 func TestAStartMakesUpForACheckpoint(t *testing.T) {
 	testenv.Slow(t)
 	dir, err := datadir.Create(t.TempDir(), datadir.Options{Open: true, CheckpointEvery: 100})
@@ -79,7 +80,7 @@ func TestAStartMakesUpForACheckpoint(t *testing.T) {
 	_, err = ImportFrom(t.Context(), path, ImportOptions{Keys: dir.Path},
 		func(to snapshot.Receiver) error {
 			h := &salvage.History{Source: source}
-			return h.ReadOwn(t.Context(), relay.Of(withoutCheckpoints{to}))
+			return h.ReadOwn(t.Context(), withoutCheckpoints{to})
 		})
 	if err != nil {
 		t.Fatal(err)

@@ -121,7 +121,7 @@ func (l *Ledger) verifyUpdate(
 	}
 	x.Audit.Continue(c)
 	// The audit first gets the copy's own entries up to its head, and then the source.
-	own := &relay.Tracer{Receiver: relay.Of(x.Audit), Visit: func(at juno.Pos, _ *juno.Entry) {
+	own := &relay.Tracer{Receiver: x.Audit, Visit: func(at juno.Pos, _ *juno.Entry) {
 		if o.Progress != nil && (at.Index%1024 == 0 || at.Index == c.Head.Index) {
 			o.Progress(int(at.Index-c.Start.Index), int(c.Head.Index-c.Start.Index))
 		}

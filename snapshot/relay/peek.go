@@ -14,7 +14,7 @@ func Peek(read Reader) (_ *juno.Genesis, start juno.Index, _ error) {
 }
 
 // Prologue is like Peek, but also passes the genesis and the ends of epochs to a receiver.
-func Prologue(read Reader, to Receiver) (_ *juno.Genesis, start juno.Index, _ error) {
+func Prologue(read Reader, to snapshot.Receiver) (_ *juno.Genesis, start juno.Index, _ error) {
 	p := peeker{to: to}
 	err := read(&p)
 	if errors.Is(err, errPeeked) {
@@ -29,7 +29,7 @@ var errPeeked = errors.New("the beginning is enough")
 // first entries.
 type peeker struct {
 	Discard
-	to      Receiver
+	to      snapshot.Receiver
 	genesis *juno.Genesis
 	start   juno.Index
 }

@@ -1,4 +1,4 @@
-// Package relay has the complete interface of a receiver of a history, and the basic receivers.
+// Package relay has the basic receivers of a history (snapshot.Receiver).
 //
 // A receiver is shown a history by calls of its methods: the genesis, the ends of epochs, perhaps a
 // snapshot, and then entries and records. [Discard] ignores them all, [Tracer] notes their
@@ -11,10 +11,6 @@
 // entries up to it. The origin is the position before the first entry. A checkpoint certificate has
 // the voters' signatures on the hash of the state after an entry.
 //
-// snapshot.Receiver is part of the released API, and cannot get new methods. A wrapper that embeds
-// it therefore silently drops the checkpoints. Juno's own wrappers embed a [Receiver]. [Of] adapts
-// a snapshot.Receiver once, where it enters.
-//
 // This package is not for applications (docs/develop/GO.md#go-packages).
 package relay
 
@@ -23,72 +19,38 @@ import (
 	"juno/snapshot"
 )
 
-// Receiver is a snapshot.Receiver with the methods that were added after its release.
-type Receiver interface {
-	snapshot.Receiver
-	// Checkpoint passes an unverified checkpoint certificate. It may come at any time before the
-	// certificate's entry.
-	Checkpoint(k *juno.CheckpointCertificate)
-	// After returns the last entry that the receiver has already, or zero. A source may leave out
-	// earlier entries, but shows its newest commit certificate in any case.
-	After() juno.Pos
-}
-
 // Reader shows a history to a receiver.
-type Reader func(to Receiver) error
-
-// Show calls the Reader with a snapshot.Receiver.
-func (read Reader) Show(to snapshot.Receiver) error { return read(Of(to)) }
-
-// Of returns r as a Receiver, adding the methods that it lacks.
-func Of(r snapshot.Receiver) Receiver {
-	if complete, ok := r.(Receiver); ok {
-		return complete
-	}
-	return adapter{r}
-}
-
-type adapter struct{ snapshot.Receiver }
-
-func (adapter) After() juno.Pos { return juno.Pos{} }
-
-func (a adapter) Checkpoint(k *juno.CheckpointCertificate) {
-	if r, ok := a.Receiver.(interface {
-		Checkpoint(*juno.CheckpointCertificate)
-	}); ok {
-		r.Checkpoint(k)
-	}
-}
+type Reader func(to snapshot.Receiver) error
 
 // Discard ignores everything. A receiver embeds it for the methods that it does not need.
 type Discard struct{}
 
-// Genesis implements Receiver.
+// Genesis implements snapshot.Receiver.
 func (Discard) Genesis(*juno.Genesis) error { return nil }
 
-// Epoch implements Receiver.
+// Epoch implements snapshot.Receiver.
 func (Discard) Epoch(*juno.EpochChange) error { return nil }
 
-// Manifest implements Receiver.
+// Manifest implements snapshot.Receiver.
 func (Discard) Manifest(*snapshot.Manifest) error { return nil }
 
-// Element implements Receiver.
+// Element implements snapshot.Receiver.
 func (Discard) Element(snapshot.Element) error { return nil }
 
-// ManifestEnd implements Receiver.
+// ManifestEnd implements snapshot.Receiver.
 func (Discard) ManifestEnd() error { return nil }
 
-// Entries implements Receiver.
+// Entries implements snapshot.Receiver.
 func (Discard) Entries([]juno.Entry) error { return nil }
 
-// Record implements Receiver.
+// Record implements snapshot.Receiver.
 func (Discard) Record(juno.Record) error { return nil }
 
-// End implements Receiver.
+// End implements snapshot.Receiver.
 func (Discard) End() error { return nil }
 
-// Checkpoint implements Receiver.
+// Checkpoint implements snapshot.Receiver.
 func (Discard) Checkpoint(*juno.CheckpointCertificate) {}
 
-// After implements Receiver.
+// After implements snapshot.Receiver.
 func (Discard) After() juno.Pos { return juno.Pos{} }

@@ -11,7 +11,7 @@ import (
 // Tracer passes a history on to its Receiver, and notes how far the history has come. It verifies
 // nothing.
 type Tracer struct {
-	Receiver
+	snapshot.Receiver
 	// Given, unless zero, is a position that the caller knows. The chain hashes of later entries
 	// are computed from it, whatever came before.
 	Given juno.Pos
@@ -51,16 +51,16 @@ func (t *Tracer) note(err error) error {
 	return err
 }
 
-// After implements Receiver.
+// After implements snapshot.Receiver.
 func (t *Tracer) After() juno.Pos { return cmp.Or(t.Given, t.Receiver.After()) }
 
-// Genesis implements Receiver.
+// Genesis implements snapshot.Receiver.
 func (t *Tracer) Genesis(g *juno.Genesis) error {
 	t.Reach(juno.Pos{Hash: g.Origin()}, nil)
 	return t.Receiver.Genesis(g)
 }
 
-// Epoch implements Receiver.
+// Epoch implements snapshot.Receiver.
 func (t *Tracer) Epoch(e *juno.EpochChange) error {
 	if t.Ended != nil {
 		t.Ended(*e)
@@ -68,17 +68,17 @@ func (t *Tracer) Epoch(e *juno.EpochChange) error {
 	return t.Receiver.Epoch(e)
 }
 
-// Manifest implements Receiver.
+// Manifest implements snapshot.Receiver.
 func (t *Tracer) Manifest(m *snapshot.Manifest) error {
 	t.State = m.Pos
 	t.Reach(m.Pos, nil)
 	return t.note(t.Receiver.Manifest(m))
 }
 
-// ManifestEnd implements Receiver.
+// ManifestEnd implements snapshot.Receiver.
 func (t *Tracer) ManifestEnd() error { return t.note(t.Receiver.ManifestEnd()) }
 
-// Entries implements Receiver.
+// Entries implements snapshot.Receiver.
 func (t *Tracer) Entries(all []juno.Entry) error {
 	if t.Given.Index > 0 && all[0].Index == t.Given.Index+1 {
 		t.At = t.Given
@@ -93,7 +93,7 @@ func (t *Tracer) Entries(all []juno.Entry) error {
 	return t.note(t.Receiver.Entries(all))
 }
 
-// Record implements Receiver. A proof that cannot be parsed is a snapshot.ErrCorrupt.
+// Record implements snapshot.Receiver. A proof that cannot be parsed is a snapshot.ErrCorrupt.
 func (t *Tracer) Record(r juno.Record) error {
 	if r.Kind == juno.RecordProof {
 		c, err := juno.ParseProof(r.Bytes)

@@ -11,7 +11,6 @@ import (
 	"juno/internal/directory/walport"
 	"juno/internal/recovery/salvage"
 	"juno/snapshot"
-	"juno/snapshot/relay"
 	"juno/verify"
 )
 
@@ -25,7 +24,7 @@ const headersMax = 65536
 // its last entry. A vote for an entry also counts for the entries before it, so the next
 // certificate of the source can prove that entry too, together with the headers in between.
 type prefix struct {
-	relay.Receiver
+	snapshot.Receiver
 	point Point
 	// note receives the warning that the point is inside a batch.
 	note func(string)

@@ -366,9 +366,9 @@ func (r *run) importFrom(ctx context.Context, read relay.Reader) (err error) {
 	}
 	show := func(to snapshot.Receiver) error {
 		if r.To == (Point{}) {
-			return read.Show(to)
+			return read(to)
 		}
-		p := &prefix{Receiver: relay.Of(to), point: r.To, note: r.Warn, keys: r.keys}
+		p := &prefix{Receiver: to, point: r.To, note: r.Warn, keys: r.keys}
 		return p.finish(read(p))
 	}
 	r.result.ImportInfo, err = node.ImportFrom(ctx, r.path, o, show)

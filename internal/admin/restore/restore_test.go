@@ -11,7 +11,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/node"
-	"juno/snapshot/relay"
+	"juno/snapshot"
 	"juno/verify/files"
 )
 
@@ -89,7 +89,7 @@ func TestTheKeyCertifiesNoForgery(t *testing.T) {
 	r.keys, r.Import.Keys = l.Directory(), l.Directory().Path
 	var failure error
 	must(0, r.openSources(t.Context()))
-	err := r.importFrom(t.Context(), func(to relay.Receiver) error {
+	err := r.importFrom(t.Context(), func(to snapshot.Receiver) error {
 		failure = r.history.Read(t.Context(), forger{to.(*prefix)})
 		return failure
 	})

@@ -46,7 +46,7 @@ func (c *continuation) importInto(
 	err = from.history.Use(ctx, func(read relay.Reader) error {
 		info, err = node.ImportFrom(ctx, path, o, func(to snapshot.Receiver) error {
 			// With a Visit function the tracer hashes the entries, so that End can compare c.At.
-			c.Tracer = &relay.Tracer{Receiver: relay.Of(to), Visit: func(juno.Pos, *juno.Entry) {}}
+			c.Tracer = &relay.Tracer{Receiver: to, Visit: func(juno.Pos, *juno.Entry) {}}
 			return read(c)
 		})
 		return err
@@ -54,7 +54,7 @@ func (c *continuation) importInto(
 	return info, err
 }
 
-// Checkpoint implements relay.Receiver.
+// Checkpoint implements snapshot.Receiver.
 func (c *continuation) Checkpoint(k *juno.CheckpointCertificate) {
 	c.checkpoints.Add(k)
 	c.Tracer.Checkpoint(k)

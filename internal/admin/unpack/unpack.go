@@ -82,7 +82,7 @@ func restoreIn(
 	}
 	path := filepath.Join(scratch.Path, "ledger")
 	err = h.Use(ctx, func(read relay.Reader) error {
-		_, err := node.ImportFrom(ctx, path, o, read.Show)
+		_, err := node.ImportFrom(ctx, path, o, read)
 		return err
 	})
 	if err == nil {

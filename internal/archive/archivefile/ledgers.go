@@ -11,6 +11,7 @@ import (
 	"juno"
 	"juno/internal/archive/objects"
 	"juno/internal/directory/recovery"
+	"juno/snapshot"
 	"juno/snapshot/relay"
 	"juno/verify"
 )
@@ -49,7 +50,7 @@ const triesMax = 8
 func Genesis(ctx context.Context, at objects.Store, ledger juno.ClusterID) *juno.Genesis {
 	parts, _ := findNewest(ctx, at, ledger) // the files that were listed may suffice
 	for _, p := range slices.Backward(parts[max(0, len(parts)-triesMax):]) {
-		g, _, _ := relay.Peek(func(to relay.Receiver) error { return p.Read(ctx, at, to, nil) })
+		g, _, _ := relay.Peek(func(to snapshot.Receiver) error { return p.Read(ctx, at, to, nil) })
 		if g == nil {
 			continue
 		}

@@ -12,6 +12,7 @@ import (
 
 	"juno"
 	"juno/internal/archive/objects"
+	"juno/snapshot"
 	"juno/snapshot/relay"
 	"juno/verify"
 )
@@ -178,7 +179,7 @@ func (c *chooser) membersInNewest(
 		var epochs []juno.EpochChange
 		t := relay.Trace(nil)
 		t.Ended = func(e juno.EpochChange) { epochs = append(epochs, e) }
-		_, _, err := relay.Prologue(func(to relay.Receiver) error {
+		_, _, err := relay.Prologue(func(to snapshot.Receiver) error {
 			return p.Read(ctx, c.at, to, nil)
 		}, t)
 		// A file that is cold or forbidden stays so, and is skipped like a damaged one. Any other

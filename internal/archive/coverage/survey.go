@@ -180,7 +180,9 @@ func (s *survey) baseOf(ctx context.Context, p archivefile.Part) (juno.Index, er
 	if base, ok := s.last.Bases[p.Name]; ok {
 		return base, nil
 	}
-	_, base, err := relay.Peek(func(to relay.Receiver) error { return p.Read(ctx, s.at, to, nil) })
+	_, base, err := relay.Peek(func(to snapshot.Receiver) error {
+		return p.Read(ctx, s.at, to, nil)
+	})
 	if archivefile.IsCold(err) || errors.Is(err, snapshot.ErrCorrupt) {
 		return p.To - 1, nil
 	}

@@ -1,5 +1,5 @@
 // Package written keeps the fields of the rows of a juno.Write beside its Texts. A juno.Write is a
-// parsed INSERT or CALL, with the text of one command for each row. The released interfaces pass it
+// parsed INSERT or CALL, with the text of one command for each row. It passes
 // from the SQL parser to the front ends. It embeds [Rows], and so has the fields too, although
 // package juno exports no name for them. Package command reads them, to avoid parsing the texts.
 //

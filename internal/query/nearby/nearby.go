@@ -1,5 +1,5 @@
 // Package nearby lets a reader save round trips to a distant cluster. The reader and the client
-// of the cluster are separated by released interfaces, which cannot change, so they share a
+// of the cluster are separated by several interfaces that need not know of this, so they share a
 // Hint in a context. A node of a cluster that serves queries itself also follows Hint.OneNode.
 // The package further marks the contexts of queries on which a write depends; see Deciding and
 // Writing.

@@ -15,7 +15,6 @@ import (
 	"juno/internal/recovery/salvage"
 	"juno/internal/sys/vfs"
 	"juno/snapshot"
-	"juno/snapshot/relay"
 	"juno/verify"
 	"juno/verify/files"
 	"juno/wal"
@@ -47,7 +46,7 @@ type Extension struct {
 	SourceProof *juno.QuorumCertificate
 }
 
-var _ relay.Receiver = (*Extension)(nil)
+var _ snapshot.Receiver = (*Extension)(nil)
 
 // NewExtension returns a receiver for the entries that follow the position after in the log
 // own. The caller must make the audit continue from that position, with Audit.Continue,
@@ -71,7 +70,7 @@ func NewExtension(
 // Discard removes the staged entries.
 func (x *Extension) Discard() error { return errors.Join(x.Close(), os.RemoveAll(x.Options.Dir)) }
 
-// After implements relay.Receiver.
+// After implements snapshot.Receiver.
 func (x *Extension) After() juno.Pos { return x.Start }
 
 // HashAt returns the chain hash of one of the directory's own entries, which are the entries up

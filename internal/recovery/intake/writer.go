@@ -38,7 +38,7 @@ var ErrNotProven = errors.New("not proven")
 // synced as one batch.
 const importBatchBytes = 4 << 20
 
-// Writer is the part of a relay.Receiver that takes entries and records. It passes them to the
+// Writer is the part of a snapshot.Receiver that takes entries and records. It passes them to the
 // audit and writes them to a log. That log must not be used until the audit's verdict accepts it.
 type Writer struct {
 	Audit *files.ExportAudit
@@ -190,7 +190,7 @@ func (w *Writer) Close() error {
 	return w.Log.Close()
 }
 
-// Checkpoint implements relay.Receiver.
+// Checkpoint implements snapshot.Receiver.
 func (w *Writer) Checkpoint(k *juno.CheckpointCertificate) {
 	w.Audit.Checkpoint(k)
 	if w.checkpoints == nil {

@@ -232,7 +232,7 @@ func (r *reading) openArchive(ctx context.Context, after juno.Index) error {
 	if len(parts) > 0 && parts[0].State {
 		r.start = parts[0].To - 1
 	}
-	r.read = func(ctx context.Context, want wanted, to relay.Receiver) error {
+	r.read = func(ctx context.Context, want wanted, to snapshot.Receiver) error {
 		for p := range inOrder(parts, want) {
 			if !want(p.From, p.To-1) {
 				continue

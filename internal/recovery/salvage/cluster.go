@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/snapshot"
 	"juno/snapshot/relay"
 )
 
@@ -55,7 +56,7 @@ func (s *Source) download(ctx context.Context, consume func(relay.Reader) error)
 		d := &download{
 			cluster: s.cluster, nodes: nodes, upto: s.Head.Index, acceptState: acceptState,
 		}
-		err = consume(func(to relay.Receiver) error { return d.read(ctx, to) })
+		err = consume(func(to snapshot.Receiver) error { return d.read(ctx, to) })
 		switch {
 		// The warnings have waited for a success. Only now is it certain that the other nodes
 		// were at fault, and not the copy that receives the entries.

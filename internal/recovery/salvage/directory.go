@@ -16,7 +16,6 @@ import (
 	"juno/internal/directory/walport"
 	"juno/internal/sys/vfs"
 	"juno/snapshot"
-	"juno/snapshot/relay"
 	"juno/wal"
 )
 
@@ -121,7 +120,7 @@ func (r *reading) openDirectory(after juno.Pos) error {
 	if remembered.Index > d.last {
 		r.had = max(r.had, remembered.Index)
 	}
-	r.read = func(ctx context.Context, want wanted, to relay.Receiver) error {
+	r.read = func(ctx context.Context, want wanted, to snapshot.Receiver) error {
 		for _, k := range walport.Checkpoints(log, after.Index+1, d.last+1) {
 			to.Checkpoint(k)
 		}
@@ -152,7 +151,7 @@ func (d *directory) isEmpty() bool { return max(d.last, d.had) == 0 && len(d.Dam
 
 // show is reading.read for a directory. It shows a snapshot only if the span does not begin with
 // entry 1, and the receiver still wants that entry.
-func (d *directory) show(ctx context.Context, want wanted, to relay.Receiver) error {
+func (d *directory) show(ctx context.Context, want wanted, to snapshot.Receiver) error {
 	for _, damage := range d.Damage() {
 		d.warnf("%s", damage)
 	}
@@ -192,7 +191,7 @@ func errNoBase(after juno.Index) error {
 
 // showBase shows the snapshot that openBase finds, and the proof of its entry. Without a
 // snapshot it shows nothing, and returns no error.
-func (d *directory) showBase(ctx context.Context, to relay.Receiver) error {
+func (d *directory) showBase(ctx context.Context, to snapshot.Receiver) error {
 	// An unproven snapshot is shown too, because the receiver decides whether to trust it.
 	base, _ := d.openBase(ctx)
 	if base == nil {
@@ -240,7 +239,9 @@ const (
 )
 
 // ShowLog shows the entries (after, last] of a log, with their proofs and checkpoints.
-func ShowLog(ctx context.Context, log *wal.Log, after, last juno.Index, to relay.Receiver) error {
+func ShowLog(
+	ctx context.Context, log *wal.Log, after, last juno.Index, to snapshot.Receiver,
+) error {
 	for _, k := range walport.Checkpoints(log, after+1, last+1) {
 		to.Checkpoint(k)
 	}
@@ -249,7 +250,7 @@ func ShowLog(ctx context.Context, log *wal.Log, after, last juno.Index, to relay
 }
 
 // showLog shows the entries, each before its proof. tolerant leaves out the damaged ones.
-func (s span) showLog(ctx context.Context, want wanted, tolerant bool, to relay.Receiver) error {
+func (s span) showLog(ctx context.Context, want wanted, tolerant bool, to snapshot.Receiver) error {
 	for next, end := s.after+1, s.last+1; next < end; {
 		if err := ctx.Err(); err != nil {
 			return err
@@ -280,7 +281,7 @@ func (s span) showLog(ctx context.Context, want wanted, tolerant bool, to relay.
 }
 
 // showProofs shows the intact proofs of the entries [lo, hi).
-func (s span) showProofs(lo, hi juno.Index, to relay.Receiver) error {
+func (s span) showProofs(lo, hi juno.Index, to snapshot.Receiver) error {
 	for r, err := range walport.Records(s.Log, juno.RecordProof, lo, hi) {
 		if err == nil {
 			err = to.Record(r)

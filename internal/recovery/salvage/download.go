@@ -11,7 +11,6 @@ import (
 
 	"juno"
 	"juno/snapshot"
-	"juno/snapshot/relay"
 )
 
 // overshootMax limits how many entries a node may send after the last wanted one. An honest
@@ -27,7 +26,7 @@ var errOnlyState = errors.New("it has a state in the place of the first entries"
 // breaks, the next node continues it. The download is itself the receiver of each stream, and drops
 // the entries and records that it has passed on already.
 type download struct {
-	relay.Receiver
+	snapshot.Receiver
 	cluster Cluster
 	nodes   []juno.NodeID
 	// upto is the last entry that is wanted: the head that a quorum has confirmed.
@@ -58,7 +57,7 @@ type download struct {
 // read asks the nodes in rotation until one has sent the rest. It gives up when all of them
 // have failed in a row without a new entry. It stops at once if the receiver returns an error,
 // or a stream breaks inside a snapshot.
-func (d *download) read(ctx context.Context, to relay.Receiver) error {
+func (d *download) read(ctx context.Context, to snapshot.Receiver) error {
 	after := min(to.After().Index, d.upto)
 	d.Receiver, d.last = to, after
 	d.failed, d.records = map[juno.NodeID]error{}, map[juno.RecordKind]juno.Index{}

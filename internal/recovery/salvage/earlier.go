@@ -8,7 +8,6 @@ import (
 	"juno/internal/archive/archivefile"
 	"juno/internal/directory/recovery"
 	"juno/snapshot"
-	"juno/snapshot/relay"
 )
 
 // earlierWithin is the time limit for identifying each location in History.Earlier.
@@ -75,7 +74,7 @@ func (r *reading) endAt(last juno.Index, g *juno.Genesis) {
 	}
 	read := r.read
 	r.cut = true
-	r.read = func(ctx context.Context, want wanted, to relay.Receiver) error {
+	r.read = func(ctx context.Context, want wanted, to snapshot.Receiver) error {
 		early := func(lo, hi juno.Index) bool { return lo <= last && want(lo, min(hi, last)) }
 		return read(ctx, early, &ending{to, last, g})
 	}
@@ -84,7 +83,7 @@ func (r *reading) endAt(last juno.Index, g *juno.Genesis) {
 // ending is the receiver of endAt. It drops everything after the entry last, and replaces the
 // genesis.
 type ending struct {
-	relay.Receiver
+	snapshot.Receiver
 	last    juno.Index
 	genesis *juno.Genesis
 }

@@ -11,6 +11,7 @@ import (
 	"juno/cluster/consensus"
 	"juno/internal/directory/recovery"
 	"juno/internal/directory/walport"
+	"juno/snapshot"
 	"juno/snapshot/relay"
 	"juno/verify/files"
 	"juno/wal"
@@ -52,7 +53,7 @@ func (h *History) Prove(ctx context.Context, g *juno.Genesis, trustState bool) (
 // proveFiles is Prove for an export or an archive. If a strict read meets damage, it uses the
 // parts that are intact, because after a disaster there may be nothing else.
 func (h *History) proveFiles(ctx context.Context) (Extent, error) {
-	x, damage := h.audit(func(to relay.Receiver) error { return h.Read(ctx, to) })
+	x, damage := h.audit(func(to snapshot.Receiver) error { return h.Read(ctx, to) })
 	h.damaged = isDamage(damage)
 	if !h.damaged {
 		h.Others = nil
@@ -61,7 +62,7 @@ func (h *History) proveFiles(ctx context.Context) (Extent, error) {
 	all := openAll(ctx, append([]*Source{h.Source}, h.Others...), juno.Pos{})
 	defer closeAll(all...)
 	var gap *Gap
-	x, err := h.audit(func(to relay.Receiver) (err error) {
+	x, err := h.audit(func(to snapshot.Receiver) (err error) {
 		s := newSplicer(to)
 		// The history should reach the last entry that the main source has a certificate for.
 		// For an export that entry is not known, so proven is 0, and the history goes as far as
@@ -85,7 +86,7 @@ func (h *History) proveFiles(ctx context.Context) (Extent, error) {
 // it, and returns its extent.
 func (h *History) audit(read relay.Reader) (Extent, error) {
 	audit := files.NewExportAudit(files.Options{Pinned: h.Ledger, HashOnly: true})
-	claim, seen := &recovery.Source{Name: h.Name}, &relay.Tracer{Receiver: relay.Of(audit)}
+	claim, seen := &recovery.Source{Name: h.Name}, &relay.Tracer{Receiver: audit}
 	seen.Ended = func(e juno.EpochChange) { claim.Epochs = append(claim.Epochs, e) }
 	failed := read(seen)
 	verdict, err := audit.Verdict(failed)

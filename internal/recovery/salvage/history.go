@@ -58,7 +58,7 @@ func (h *History) Use(ctx context.Context, consume func(relay.Reader) error) err
 	// lost is the reason why the entries before the snapshot were given up, for the warning.
 	for lost := error(nil); ; {
 		var failure error
-		err := consume(func(to relay.Receiver) error {
+		err := consume(func(to snapshot.Receiver) error {
 			failure = h.read(ctx, a, to)
 			return failure
 		})
@@ -86,7 +86,7 @@ func (h *History) Use(ctx context.Context, consume func(relay.Reader) error) err
 
 // ReadOwn shows a receiver the history from the source's own beginning on. Unlike Use, it makes
 // one attempt, and does not look for the entries before the source's snapshot.
-func (h *History) ReadOwn(ctx context.Context, to relay.Receiver) error {
+func (h *History) ReadOwn(ctx context.Context, to snapshot.Receiver) error {
 	return h.read(ctx, &attempt{strict: h.isStrict()}, to)
 }
 
@@ -114,7 +114,7 @@ func (h *History) findConflict(ctx context.Context, a *attempt, after juno.Pos) 
 	if h.Kind != Archive || a.strict || h.goal != nil {
 		return nil
 	}
-	_, _, err := relay.Peek(func(to relay.Receiver) error {
+	_, _, err := relay.Peek(func(to snapshot.Receiver) error {
 		return h.Read(ctx, &relay.Tracer{Receiver: to, Given: after})
 	})
 	// A file that was not delivered may be the one that conflicts.
@@ -128,7 +128,7 @@ func (h *History) findConflict(ctx context.Context, a *attempt, after juno.Pos) 
 
 // read makes one attempt to show the history to a receiver. It sets a.extended if it has found a
 // source that begins before the main one.
-func (h *History) read(ctx context.Context, a *attempt, to relay.Receiver) (err error) {
+func (h *History) read(ctx context.Context, a *attempt, to snapshot.Receiver) (err error) {
 	if err := h.findConflict(ctx, a, to.After()); err != nil {
 		return err
 	}
@@ -214,7 +214,7 @@ func (h *History) openSources(ctx context.Context, after juno.Pos) ([]*reading, 
 
 // readStrictly is Source.Read in the form of reading.read. It adds the remedy to the error for
 // a gap or for a damaged file of an archive.
-func (h *History) readStrictly(ctx context.Context, _ wanted, to relay.Receiver) error {
+func (h *History) readStrictly(ctx context.Context, _ wanted, to snapshot.Receiver) error {
 	err := h.Read(ctx, to)
 	if errors.Is(err, archive.ErrGap) {
 		return fmt.Errorf("%w; --partial restores the entries before the gap", err)

@@ -15,7 +15,7 @@ import (
 // gap the history ends early: the receiver has then been shown End, and the gap is returned. An
 // archive that cannot be opened is an ErrUnread, because it may have the newest entries. Any
 // other source that cannot be opened causes only a warning.
-func Longest(ctx context.Context, sources []*Source, to relay.Receiver) (*Gap, error) {
+func Longest(ctx context.Context, sources []*Source, to snapshot.Receiver) (*Gap, error) {
 	all, s := openAll(ctx, sources, to.After()), newSplicer(to)
 	defer closeAll(all...)
 	for _, source := range sources {

@@ -30,7 +30,7 @@ type reading struct {
 	// read shows the wanted entries that are intact, and perhaps others, with the proofs and the
 	// ends of epochs. Nothing is verified. Unlike in an export, entries may be missing or come
 	// twice, Genesis and Epoch may come again, a snapshot may stop short, and End does not come.
-	read func(context.Context, wanted, relay.Receiver) error
+	read func(context.Context, wanted, snapshot.Receiver) error
 }
 
 // wanted reports whether any of the entries first to last, both included, is wanted.
@@ -72,7 +72,7 @@ func closeAll(all ...*reading) {
 }
 
 // salvageExport is reading.read for an export. It shows the file up to the first damage.
-func (s *Source) salvageExport(ctx context.Context, _ wanted, to relay.Receiver) error {
+func (s *Source) salvageExport(ctx context.Context, _ wanted, to snapshot.Receiver) error {
 	f := &fileReceiver{relay.Tracer{Receiver: to}, s.Ledger}
 	err := s.Read(ctx, f)
 	if f.isDamage(err) {

@@ -45,7 +45,7 @@ func (c *runCutter) Entries(all []juno.Entry) error {
 	return nil
 }
 
-// After implements relay.Receiver.
+// After implements snapshot.Receiver.
 func (c *runCutter) After() juno.Pos { return c.after }
 
 // Record implements snapshot.Receiver. It ends a run at the end of an epoch, or at a proof once the

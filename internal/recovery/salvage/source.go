@@ -14,7 +14,7 @@
 //
 // # Terms
 //
-// To show a history is to call the methods of a relay.Receiver with its genesis, its snapshot
+// To show a history is to call the methods of a snapshot.Receiver with its genesis, its snapshot
 // if it has one, and its entries and records. A snapshot is also called a state. A proof is a
 // record with the commit certificate of an entry. An epoch is a range of entries under one
 // membership, and its end is the certified entry that changes the membership. A directory keeps
@@ -148,7 +148,7 @@ func Identify(
 		err = s.identifyArchive(ctx, path, pinned, own)
 	case s.Kind != Snapshot && info != nil && !info.IsDir():
 		s.Kind = Export
-		s.genesis, s.start, err = relay.Peek(func(to relay.Receiver) error {
+		s.genesis, s.start, err = relay.Peek(func(to snapshot.Receiver) error {
 			return s.Read(ctx, to)
 		})
 		if s.genesis != nil {
@@ -274,7 +274,7 @@ func MarksOf(ctx context.Context, sources ...*Source) (m Marks, failed error) {
 }
 
 // Read shows a receiver an export or an archive as it is. Any damage is an error.
-func (s *Source) Read(ctx context.Context, to relay.Receiver) error {
+func (s *Source) Read(ctx context.Context, to snapshot.Receiver) error {
 	switch {
 	case s.Kind == Archive:
 		if _, err := s.list(ctx, to.After().Index); err != nil {

@@ -37,7 +37,7 @@ func Entries(first, last juno.Index) string {
 
 // newSplicer returns a splicer for a receiver. If the receiver has a history already, the
 // splice continues it, and shows neither a genesis nor a snapshot.
-func newSplicer(to relay.Receiver) *splicer {
+func newSplicer(to snapshot.Receiver) *splicer {
 	s := &splicer{to: to, epochs: map[juno.Index]juno.Record{}, barred: map[*reading]bool{}}
 	if after := to.After(); after != (juno.Pos{}) {
 		s.begun, s.proven, s.shown = true, true, after
@@ -114,7 +114,7 @@ var errEnough = errors.New("the source does not continue the history")
 type splicer struct {
 	// Discard ignores End, which only ends one source.
 	relay.Discard
-	to relay.Receiver
+	to snapshot.Receiver
 	// claims is the entry that the history should reach. If it is 0, the history goes as far as the
 	// sources do.
 	claims juno.Index
@@ -334,5 +334,5 @@ func (s *splicer) show(proven []juno.Chained, proof juno.Record) error {
 	return nil
 }
 
-// Checkpoint implements relay.Receiver.
+// Checkpoint implements snapshot.Receiver.
 func (s *splicer) Checkpoint(k *juno.CheckpointCertificate) { s.to.Checkpoint(k) }

@@ -12,7 +12,7 @@ import (
 )
 
 // Feed returns the view for package feed. For a Remote, Track must have been called. The
-// released type feed.Source takes an HTTP client, so Feed supplies a client that calls the
+// feed reads the gateway's HTTP format, so Feed supplies an HTTP client that calls the
 // gateway's handler as a function: there is no server and no connection.
 func Feed(b Backend) feed.Source {
 	transport := handlerTransport{gateway.New(Gateway(b), gateway.Options{})}
