@@ -29,8 +29,14 @@ func TestPartOfAnotherHistoryHasTheName(t *testing.T) {
 	former, primary := b.restored(to), b.restored(to)
 	former.submit("CreateAccount late")
 	primary.submit("CreateAccount new")
-	former.update(to)
-	_, err = Update(t.Context(), primary.options(listedEarlier{to, names}))
+	// A part ends at a certificate, and timing decides which entries have one. So the two histories
+	// are sure to use the same name only if each writes all its new entries as one part.
+	first, second := former.options(to), primary.options(listedEarlier{to, names})
+	first.PartEntries, second.PartEntries = PartEntriesDefault, PartEntriesDefault
+	if _, err := Update(t.Context(), first); err != nil {
+		t.Fatal(err)
+	}
+	_, err = Update(t.Context(), second)
 	if !errors.Is(err, ErrConflict) {
 		t.Errorf("got %v, want ErrConflict", err)
 	}
