@@ -52,7 +52,7 @@ func (o *otherLedger) compareReceipt(
 		verdict, err = o.compareRows(ctx, c, r.query)
 		what, same = "rows", verdict != ties.Different
 		hint = "; if an earlier release signed them, see \"Recheck receipts\" " +
-			"in docs/operate/UPGRADING.md"
+			"in docs/operate/EARLIER.md"
 		if verdict == ties.Equivalent {
 			what += ", apart from an order or a choice that the statement leaves open"
 		}
