@@ -41,9 +41,12 @@ const (
 	anyCookie     = 1<<64 - 1
 )
 
-// Check fails if User cannot work, as in a sandbox that forbids netlink sockets. It looks up a
-// socket of its own.
+// Check fails if User cannot tell other users from root and the user of this process, as in a
+// sandbox that forbids netlink sockets. It looks up a socket of its own.
 func Check() error {
+	if err := checkNamespace(os.DirFS("/proc"), os.Geteuid()); err != nil {
+		return err
+	}
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		return err
