@@ -286,7 +286,7 @@ func (c *Client) sendKeyOp(
 	if err := submit.SignKeyOp(ctx, &op, key, next, c.Cluster()); err != nil {
 		return juno.Outcome{}, err
 	}
-	return c.SubmitSigned(ctx, juno.EntryKeyOp, op.Payload())
+	return c.submitSigned(ctx, juno.EntryKeyOp, op.Payload())
 }
 
 // Adopted implements submit.Ledger. The next change connects with the new key.

@@ -61,7 +61,7 @@ type unit struct {
 	rounds   int            // how often it went to all voters, at least one hedge apart
 	asked    time.Time      // when the last of those rounds began
 	busy     int            // the number of busy verdicts, at most busyShiftMax
-	bytes    int            // at least the encoded size of item; 0 for SubmitSigned
+	bytes    int            // at least the encoded size of item; 0 for submitSigned
 	// inTransit is set while the newest copy is assumed to be still on its way. The timeout then
 	// includes the transfer time; see package transit.
 	inTransit   bool

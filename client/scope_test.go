@@ -204,11 +204,11 @@ func checkLimitedLookup(ctx context.Context, t *testing.T, bank, bob *client.Cli
 		entries int
 		err     error
 	}{"paid": {1, nil}, "held": {0, juno.ErrPending}, "hidden": {}, "unused": {}} {
-		byKey, err := bob.Lookup(ctx, reference, "")
+		byKey, err := bob.LookupAll(ctx, reference)
 		if len(byKey) != want.entries || !errors.Is(err, want.err) {
 			t.Errorf("%s with a key: %+v, %v, want %+v", reference, byKey, err, want)
 		}
-		byToken, err := bank.Lookup(scope.With(ctx, accounts), reference, "")
+		byToken, err := bank.LookupAll(scope.With(ctx, accounts), reference)
 		if !reflect.DeepEqual(byToken, byKey) || !errors.Is(err, want.err) {
 			t.Errorf("%s with a token: %+v, %v, want %+v", reference, byToken, err, byKey)
 		}

@@ -1,7 +1,6 @@
 package client_test
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"iter"
@@ -17,30 +16,14 @@ import (
 	"juno/internal/test/testenv"
 )
 
-// serviceClient is the client of a cluster, or an embedded one.
-type serviceClient interface {
-	Apply(context.Context, api.Command, ...juno.PrivateKey) (juno.Outcome, error)
-	ApplyAll(context.Context, []api.Command) ([]juno.Outcome, error)
-	ApplyEach(context.Context, []api.Command) ([]juno.Outcome, error)
-	Submit(context.Context, []string, juno.Mode, juno.Progress) ([]juno.Outcome, error)
-	SubmitAt(context.Context, juno.RequestID, []string, juno.Mode, juno.Progress) (
-		[]juno.Outcome, error)
-	DryRun(context.Context, api.Command, ...juno.PrivateKey) (api.Trial, error)
-	CapturePart(context.Context, string, juno.Amendment) (juno.Outcome, error)
-	RefundAll(context.Context, string, juno.Amendment) (juno.Outcome, error)
-	Balance(context.Context, string, string) (juno.Funds, error)
-	BalancesAfter(context.Context, juno.Index) ([]api.AccountFunds, error)
-	Postings(context.Context, string, juno.Index) iter.Seq2[api.AccountPosting, error]
-	OpenHolds(context.Context, string) iter.Seq2[api.OpenHold, error]
-}
-
-// eachServiceClient runs a test as bank, which owns the account card. alice owns the account shop.
-func eachServiceClient(t *testing.T, test func(*testing.T, serviceClient, juno.PrivateKey)) {
+// eachServiceClient runs a test with the client of a cluster, and with an embedded one. It is bank,
+// which owns the account card. alice owns the account shop.
+func eachServiceClient(t *testing.T, test func(*testing.T, api.Methods, juno.PrivateKey)) {
 	for _, kind := range []string{"cluster", "embedded"} {
 		testcluster.Subtest(t, kind, func(t *testing.T) {
 			names := datadir.Options{Clients: []string{"bank", "alice"}}
 			w := &town{servers.Start(t, 1, names), t}
-			var c serviceClient = w.client(t.Context(), "bank")
+			var c api.Methods = w.client(t.Context(), "bank")
 			wantRefusal(t, "")(c.ApplyAll(t.Context(), []api.Command{
 				api.Text("CreateCurrency USD 2"),
 				api.OpenAccount("card", juno.AccountSettings{}, "USD"),
@@ -71,19 +54,20 @@ func wantRefusal(t *testing.T, code juno.Code) func(any, error) {
 }
 
 func purchase(reference string) juno.JournalEntry {
-	return juno.JournalEntry{Reference: reference, Postings: []juno.Posting{
+	return juno.JournalEntry{Reference: reference, NoReference: true, Postings: []juno.Posting{
 		{Account: "card", Side: juno.Debit, Amount: juno.NewAmount(10), Currency: "USD"},
 		{Account: "shop", Side: juno.Credit, Amount: juno.NewAmount(10), Currency: "USD"},
 	}}
 }
 
 func TestServiceWrites(t *testing.T) {
-	eachServiceClient(t, func(t *testing.T, c serviceClient, alice juno.PrivateKey) {
+	eachServiceClient(t, func(t *testing.T, c api.Methods, alice juno.PrivateKey) {
 		ctx, succeeds, invalid := t.Context(), wantRefusal(t, ""), wantRefusal(t, juno.CodeSyntax)
-		four := juno.Amendment{Amount: juno.NewAmount(4), Currency: "USD"}
+		four := juno.Amendment{Amount: juno.NewAmount(4), Currency: "USD", NoReference: true}
 		refund := api.Refund("sale", four)
 		mixed := []api.Command{
-			api.Post(purchase("sale")), refund, api.PostPending(purchase("auth"), juno.Hold{}),
+			api.Post(purchase("sale")), refund,
+			api.PostPending(purchase("auth"), juno.Hold{NoDeadline: true}),
 		}
 		wantRefusal(t, juno.CodeAuth)(c.ApplyAll(ctx, mixed))
 		invalid(c.ApplyEach(ctx, append(mixed, api.Command{})))
@@ -131,7 +115,7 @@ func TestServiceWrites(t *testing.T) {
 // A caller that reads only the error must learn of a refusal, and must never conclude from it that
 // nothing was applied when something was.
 func TestSubmitReturnsRefusals(t *testing.T) {
-	eachServiceClient(t, func(t *testing.T, c serviceClient, _ juno.PrivateKey) {
+	eachServiceClient(t, func(t *testing.T, c api.Methods, _ juno.PrivateKey) {
 		const good, bad = "transfer(card->shop, 1 USD)", "transfer(card->nobody, 1 USD)"
 		ctx := t.Context()
 		for _, call := range []struct {
@@ -179,13 +163,13 @@ func collected[T any](items iter.Seq2[T, error]) (all []T, err error) {
 
 func TestServiceLists(t *testing.T) {
 	testenv.Slow(t)
-	eachServiceClient(t, func(t *testing.T, c serviceClient, _ juno.PrivateKey) {
+	eachServiceClient(t, func(t *testing.T, c api.Methods, _ juno.PrivateKey) {
 		const count = 1001 // more than a page
 		ctx, succeeds := t.Context(), wantRefusal(t, "")
 		var all []api.Command
 		for i := range count {
 			all = append(all, api.Post(purchase("")),
-				api.PostPending(purchase(fmt.Sprint(i)), juno.Hold{}))
+				api.PostPending(purchase(fmt.Sprint(i)), juno.Hold{NoDeadline: true}))
 		}
 		succeeds(c.ApplyAll(ctx, all))
 		holds := 0

@@ -145,10 +145,10 @@ func (c *Client) submitAll(
 	return w.outcomes
 }
 
-// SubmitSigned submits a payload that the caller has signed: a command (juno.Command), possibly
+// submitSigned submits a payload that the caller has signed: a command (juno.Command), possibly
 // with cosignatures, or a key change (juno.KeyOp). The payload must be signed with this client's
 // key, because the nodes send the answer to that key's owner.
-func (c *Client) SubmitSigned(
+func (c *Client) submitSigned(
 	ctx context.Context, kind juno.EntryType, payload []byte,
 ) (juno.Outcome, error) {
 	ctx, cancel := c.limit(ctx)

@@ -31,20 +31,23 @@ func (c *Command) UnmarshalText(text []byte) error {
 }
 
 // Post posts a journal entry.
-func Post(entry juno.JournalEntry) Command { return Command{typed.Post(entry)} }
+func Post(entry juno.JournalEntry) Command {
+	return Command{typed.Post(entry).RequireReference(entry.NoReference)}
+}
 
 // PostPending reserves the money of an entry.
 func PostPending(entry juno.JournalEntry, hold juno.Hold) Command {
-	return Command{typed.PostPending(entry, hold)}
+	return Command{typed.PostPending(entry, hold).RequireDeadline(hold.NoDeadline)}
 }
 
 // CapturePart posts the part of a pending entry that the amendment gives as an amount or as
 // postings. With neither, the command is invalid.
 func CapturePart(reference string, a juno.Amendment) Command {
 	if !hasPart(&a) {
-		return Command{invalid("amount: a part has an amount or postings")}
+		return Command{invalid("amount: a part has an amount or postings; " +
+			"CaptureAll takes the whole entry")}
 	}
-	return Command{typed.Capture(reference, a)}
+	return Command{typed.Capture(reference, a).RequireReference(a.NoReference)}
 }
 
 // CaptureAll posts all that is left of a pending entry. If the amendment has an amount or postings,
@@ -53,7 +56,7 @@ func CaptureAll(reference string, a juno.Amendment) Command {
 	if hasPart(&a) {
 		return Command{invalid("amount: CaptureAll takes no part: use CapturePart")}
 	}
-	return Command{typed.Capture(reference, a)}
+	return Command{typed.Capture(reference, a).RequireReference(a.NoReference)}
 }
 
 func invalid(message string) typed.Write {
@@ -75,7 +78,9 @@ func Adjust(reference string, a juno.Amendment) Command {
 func Void(reference string, a juno.Amendment) Command { return Command{typed.Void(reference, a)} }
 
 // Refund reverses a part of an entry.
-func Refund(entry string, a juno.Amendment) Command { return Command{typed.Refund(entry, a)} }
+func Refund(entry string, a juno.Amendment) Command {
+	return Command{typed.Refund(entry, a).RequireReference(a.NoReference)}
+}
 
 // RefundAll reverses all that is left of an entry.
 func RefundAll(entry string, a juno.Amendment) Command { return Command{typed.RefundAll(entry, a)} }

@@ -18,7 +18,14 @@ type Condition struct{ condition typed.Condition }
 // The refusal has juno.CodeConflict for a Version, and the code E-REQUIRE for the other conditions,
 // which are bounds. A retry with the same reference and the same bounds is replayed, whether or not
 // the conditions still hold. A retry that has only a payment id is refused with juno.CodeID.
+//
+// A nil list makes the command invalid, because it is probably an unset variable. To check nothing,
+// pass an empty list that is not nil.
 func (c Command) Expect(conditions ...Condition) Command {
+	if conditions == nil && c.write.Err() == nil {
+		return Command{invalid("expect: the list of conditions is nil, so nothing would be " +
+			"checked: give a condition, or leave out Expect")}
+	}
 	all := make([]typed.Condition, len(conditions))
 	for i := range conditions {
 		all[i] = conditions[i].condition

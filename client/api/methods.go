@@ -19,7 +19,8 @@ type Methods interface {
 	// It returns an error unless the command was applied. The error is a *juno.RefusalError if the
 	// command is invalid or the ledger refused it. After an error that wraps juno.ErrUnknown, the
 	// command may have been applied. An entry with a Reference can always be posted again: it is
-	// applied once, and later outcomes are marked Replayed.
+	// applied once, and later outcomes are marked Replayed. An entry without a Reference and an ID
+	// is invalid, unless it has NoReference.
 	Post(ctx context.Context, entry juno.JournalEntry) (juno.Outcome, error)
 
 	// PostAll posts up to juno.AtomicCommandsMax journal entries in order, all or none. Once they
@@ -49,20 +50,18 @@ type Methods interface {
 	Tag(ctx context.Context, reference, key, value string, a juno.Amendment) (juno.Outcome, error)
 
 	// PostPending creates a pending entry, which reserves money and changes no balance. The entry
-	// needs a Reference, and must have no ID or Date.
+	// needs a Reference, and must have no ID or Date. The hold needs a deadline, or NoDeadline.
 	//
-	// It has the same results and errors as Post. So do Capture, Adjust, Void, Refund, Tag and
-	// SetCurrencies.
+	// It has the same results and errors as Post. So do CaptureAll, CapturePart, Adjust, Void,
+	// Refund, Tag and SetCurrencies.
 	PostPending(ctx context.Context, entry juno.JournalEntry, hold juno.Hold) (juno.Outcome, error)
 
-	// Capture posts the whole pending entry with a reference. If the amendment a has an amount or
-	// postings, it posts only that part. Prefer CapturePart for a part: with Capture, a list of
-	// postings that is nil by mistake captures everything.
-	Capture(ctx context.Context, reference string, a juno.Amendment) (juno.Outcome, error)
+	// CaptureAll posts all that is left of the pending entry with a reference. It returns an error
+	// if the amendment has an amount or postings.
+	CaptureAll(ctx context.Context, reference string, a juno.Amendment) (juno.Outcome, error)
 
-	// CapturePart posts the part of a pending entry that the amendment gives. Unlike Capture, it
-	// returns an error if the amendment has neither an amount nor postings, so that an accidentally
-	// empty list does not capture everything.
+	// CapturePart posts the part of a pending entry that the amendment gives. It returns an error
+	// if the amendment has neither an amount nor postings.
 	CapturePart(ctx context.Context, reference string, a juno.Amendment) (juno.Outcome, error)
 
 	// Adjust changes the amount or the deadline of the pending entry with a reference.
@@ -158,8 +157,11 @@ type Methods interface {
 	// An account or a currency that does not exist is a *juno.RefusalError.
 	Balance(ctx context.Context, account, currency string) (juno.Funds, error)
 
-	// Balances returns a page of balances.
+	// Balances returns the balances of the account q.Account, which must not be empty.
 	Balances(ctx context.Context, q juno.BalanceQuery) (juno.BalancePage, error)
+
+	// AllBalances returns a page of the balances of all accounts. q.Account must be empty.
+	AllBalances(ctx context.Context, q juno.BalanceQuery) (juno.BalancePage, error)
 
 	// Funds returns the balances of an account, each with its pending and available amounts.
 	Funds(ctx context.Context, account string) ([]juno.Funds, error)
@@ -179,17 +181,23 @@ type Methods interface {
 	OpenHolds(ctx context.Context, account string) iter.Seq2[OpenHold, error]
 
 	// Lookup returns the entry that a client posted under a reference, or none if the reference is
-	// unused. If the reference belongs to a group, it returns all entries of the group. The empty
-	// client stands for all clients.
+	// unused. If the reference belongs to a group, it returns all entries of the group. The name of
+	// the client must not be empty.
 	//
 	// If only a pending entry has the reference, the error wraps juno.ErrPending, unless that is a
-	// scheduled payment which the ledger has captured at its deadline. A limited client cannot see
-	// who else has signed an entry, so it must leave client empty to find incoming payments; naming
-	// the payer is an error.
+	// scheduled payment which the ledger has captured at its deadline.
 	Lookup(ctx context.Context, reference, client string) ([]juno.PostedEntry, error)
 
+	// LookupAll is Lookup for the references of all clients. A limited client cannot see who else
+	// has signed an entry, so it must use LookupAll to find incoming payments; naming the payer in
+	// Lookup is an error.
+	LookupAll(ctx context.Context, reference string) ([]juno.PostedEntry, error)
+
 	// LookupPending returns the pending entry that a client has created under a reference, even if
-	// it has ended. The result is empty if there never was one. An empty client stands for all
-	// clients.
+	// it has ended. The result is empty if there never was one. The name of the client must not be
+	// empty.
 	LookupPending(ctx context.Context, reference, client string) ([]juno.PendingEntry, error)
+
+	// LookupAllPending is LookupPending for the references of all clients.
+	LookupAllPending(ctx context.Context, reference string) ([]juno.PendingEntry, error)
 }

@@ -27,7 +27,7 @@ func TestCallReadsBackItsArguments(t *testing.T) {
 	check(shop.Call(ctx, "Group { Open ?1 floor none; Open 'b'; "+
 		"Post ref ?1 memo ?2 run transfer!(?1, 'b', 'XXX', ?3) }",
 		juno.TextValue(name), juno.TextValue(memo), juno.IntegerValue(2)))
-	found, err := shop.Lookup(ctx, name, "")
+	found, err := shop.LookupAll(ctx, name)
 	if err != nil || len(found) != 1 || found[0].Memo != memo ||
 		found[0].Postings[0].Account != name {
 		t.Fatalf("got %+v, %v", found, err)

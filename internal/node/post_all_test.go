@@ -46,7 +46,7 @@ func TestPostAll(t *testing.T) {
 		var entries []juno.JournalEntry
 		for reference := range strings.SplitSeq(c.references, ",") {
 			entries = append(entries, juno.JournalEntry{
-				Reference: reference,
+				Reference: reference, NoReference: true,
 				Postings: []juno.Posting{
 					{Account: "a", Side: juno.Debit, Amount: one, Currency: "USD"},
 					{Account: "b", Side: juno.Credit, Amount: one, Currency: "USD"},

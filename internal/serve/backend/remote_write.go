@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/internal/write/service"
 )
 
 // Carry implements Backend.
@@ -67,7 +68,7 @@ func (s remoteSigner) SubmitEachAt(
 func (s remoteSigner) SubmitSigned(
 	ctx context.Context, kind juno.EntryType, payload []byte,
 ) (juno.Outcome, error) {
-	o, err := s.remote.Client.SubmitSigned(ctx, kind, payload)
+	o, err := service.SenderOf(s.remote.Client.Methods).SubmitSigned(ctx, kind, payload)
 	s.remote.acknowledged(o)
 	return o, err
 }

@@ -111,7 +111,7 @@ func TestLookupHasIDs(t *testing.T) {
 		`Post id "x#y" ref "r" debit "alice" 2 USD, credit "bob" 1 USD, credit "c" 1 USD; `+
 		`Reverse "r" id "back"; Post id "zero" debit "alice" 0 USD, credit "bob" 0 USD; `+
 		`Post id "idle" run (now) }`)
-	found, err := s.alice.Lookup(t.Context(), "g", "")
+	found, err := s.alice.LookupAll(t.Context(), "g")
 	must(t, err)
 	var ids []string
 	for _, e := range found {

@@ -23,6 +23,7 @@ import (
 	"juno/internal/command/cost"
 	"juno/internal/test/testcluster"
 	"juno/internal/test/worstcase"
+	"juno/internal/write/service"
 )
 
 var worst = flag.Duration("worst", 0, "TestWorstCase: how long it lasts; 0: no test")
@@ -216,7 +217,7 @@ func (a *assault) allGas(ctx context.Context, r *rand.Rand) {
 		Request: request, Language: juno.CommandLanguage(text), Text: text, Gas: cost.ProgramMax,
 	}
 	c.Sign(key, dir.Genesis.ID())
-	o, err := a.eve.SubmitSigned(ctx, juno.EntryCommand, c.Payload())
+	o, err := service.SenderOf(a.eve.Methods).SubmitSigned(ctx, juno.EntryCommand, c.Payload())
 	if err == nil && o.Err == nil {
 		a.commands.Add(1)
 	}

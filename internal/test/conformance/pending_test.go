@@ -14,7 +14,8 @@ import (
 // pendingClient is the methods of both Go clients for pending entries and corrections.
 type pendingClient interface {
 	PostPending(context.Context, juno.JournalEntry, juno.Hold) (juno.Outcome, error)
-	Capture(context.Context, string, juno.Amendment) (juno.Outcome, error)
+	CaptureAll(context.Context, string, juno.Amendment) (juno.Outcome, error)
+	CapturePart(context.Context, string, juno.Amendment) (juno.Outcome, error)
 	Adjust(context.Context, string, juno.Amendment) (juno.Outcome, error)
 	Void(context.Context, string, juno.Amendment) (juno.Outcome, error)
 	Refund(context.Context, string, juno.Amendment) (juno.Outcome, error)
@@ -78,7 +79,7 @@ var pendingCases = []testCase{
 
 // pendingInGo makes the calls of a pendingClient. A capture of a part keeps the rest.
 func (c *call) pendingInGo(ctx context.Context, client pendingClient, e juno.JournalEntry) answer {
-	a := juno.Amendment{Reference: c.Reference}
+	a := juno.Amendment{Reference: c.Reference, NoReference: true}
 	if c.Debit != 0 {
 		a.Amount, a.Currency, a.Keep = juno.NewAmount(c.Debit), "USD", c.Method == "Capture"
 	}
@@ -88,7 +89,10 @@ func (c *call) pendingInGo(ctx context.Context, client pendingClient, e juno.Jou
 	case "PostPending":
 		return typedOutcome(client.PostPending(ctx, e, juno.Hold{For: time.Hour}))
 	case "Capture":
-		return typedOutcome(client.Capture(ctx, c.Name, a))
+		if c.Debit == 0 {
+			return typedOutcome(client.CaptureAll(ctx, c.Name, a))
+		}
+		return typedOutcome(client.CapturePart(ctx, c.Name, a))
 	case "Adjust":
 		return typedOutcome(client.Adjust(ctx, c.Name, a))
 	case "Void":

@@ -57,7 +57,7 @@ func (c *call) inGo(ctx context.Context, client typedClient) answer {
 			Currency: "USD",
 		}
 	}
-	entry := juno.JournalEntry{Reference: c.Reference, Postings: []juno.Posting{
+	entry := juno.JournalEntry{Reference: c.Reference, NoReference: true, Postings: []juno.Posting{
 		line("a", juno.Debit, c.Debit), line("b", juno.Credit, c.Credit),
 	}}
 	switch c.Method {

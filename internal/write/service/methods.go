@@ -25,9 +25,12 @@ type Methods struct {
 	SkipNumber func(ctx context.Context, failed juno.RequestID)
 }
 
+// SenderOf returns the Sender behind the field Methods of a client.
+func SenderOf(methods api.Methods) Sender { return methods.(*Methods).Sender }
+
 // Post implements api.Methods.
 func (m *Methods) Post(ctx context.Context, entry juno.JournalEntry) (juno.Outcome, error) {
-	return m.send(ctx, typed.Post(entry))
+	return m.send(ctx, typed.Post(entry).RequireReference(entry.NoReference))
 }
 
 // PostAll implements api.Methods.
@@ -48,7 +51,7 @@ func (m *Methods) Reverse(
 func (m *Methods) Refund(
 	ctx context.Context, reference string, a juno.Amendment,
 ) (juno.Outcome, error) {
-	return m.send(ctx, typed.Refund(reference, a))
+	return m.send(ctx, typed.Refund(reference, a).RequireReference(a.NoReference))
 }
 
 // RefundAll implements api.Methods.
@@ -69,14 +72,14 @@ func (m *Methods) Tag(
 func (m *Methods) PostPending(
 	ctx context.Context, entry juno.JournalEntry, hold juno.Hold,
 ) (juno.Outcome, error) {
-	return m.send(ctx, typed.PostPending(entry, hold))
+	return m.send(ctx, typed.PostPending(entry, hold).RequireDeadline(hold.NoDeadline))
 }
 
-// Capture implements api.Methods.
-func (m *Methods) Capture(
+// CaptureAll implements api.Methods.
+func (m *Methods) CaptureAll(
 	ctx context.Context, reference string, a juno.Amendment,
 ) (juno.Outcome, error) {
-	return m.send(ctx, typed.Capture(reference, a))
+	return m.Apply(ctx, api.CaptureAll(reference, a))
 }
 
 // CapturePart implements api.Methods.
@@ -186,6 +189,17 @@ func (m *Methods) CancelDeal(ctx context.Context, file []byte) (juno.Outcome, er
 
 // Balances implements api.Methods.
 func (m *Methods) Balances(ctx context.Context, q juno.BalanceQuery) (juno.BalancePage, error) {
+	if q.Account == "" {
+		return juno.BalancePage{}, invalidRead("account: it is empty: name one, or use AllBalances")
+	}
+	return typed.Balances(ctx, m.Query, q)
+}
+
+// AllBalances implements api.Methods.
+func (m *Methods) AllBalances(ctx context.Context, q juno.BalanceQuery) (juno.BalancePage, error) {
+	if q.Account != "" {
+		return juno.BalancePage{}, invalidRead("account: AllBalances takes none: use Balances")
+	}
 	return typed.Balances(ctx, m.Query, q)
 }
 
@@ -198,7 +212,16 @@ func (m *Methods) Funds(ctx context.Context, account string) ([]juno.Funds, erro
 func (m *Methods) Lookup(
 	ctx context.Context, reference, client string,
 ) ([]juno.PostedEntry, error) {
+	if client == "" {
+		return nil, invalidRead("client: it is empty: name one, or use LookupAll")
+	}
 	entries, _, err := typed.Lookup(ctx, m.Query, reference, client, 0)
+	return entries, err
+}
+
+// LookupAll implements api.Methods.
+func (m *Methods) LookupAll(ctx context.Context, reference string) ([]juno.PostedEntry, error) {
+	entries, _, err := typed.Lookup(ctx, m.Query, reference, "", 0)
 	return entries, err
 }
 
@@ -206,9 +229,22 @@ func (m *Methods) Lookup(
 func (m *Methods) LookupPending(
 	ctx context.Context, reference, client string,
 ) ([]juno.PendingEntry, error) {
+	if client == "" {
+		return nil, invalidRead("client: it is empty: name one, or use LookupAllPending")
+	}
 	entries, _, err := typed.LookupPending(ctx, m.Query, reference, client, 0)
 	return entries, err
 }
+
+// LookupAllPending implements api.Methods.
+func (m *Methods) LookupAllPending(
+	ctx context.Context, reference string,
+) ([]juno.PendingEntry, error) {
+	entries, _, err := typed.LookupPending(ctx, m.Query, reference, "", 0)
+	return entries, err
+}
+
+func invalidRead(message string) error { return &juno.QueryError{Message: message, Offset: -1} }
 
 // send submits one command, and returns a refusal as an error.
 func (m *Methods) send(ctx context.Context, w typed.Write) (juno.Outcome, error) {

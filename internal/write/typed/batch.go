@@ -72,7 +72,7 @@ func PostAll(
 ) ([]juno.Outcome, error) {
 	var b Batch
 	for i := range entries {
-		if err := b.Add(Post(entries[i])); err != nil {
+		if err := b.Add(Post(entries[i]).RequireReference(entries[i].NoReference)); err != nil {
 			return nil, err
 		}
 	}
