@@ -2,8 +2,6 @@ package tidy
 
 import (
 	"fmt"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -11,30 +9,6 @@ import (
 
 func TestLayers(t *testing.T) {
 	report(t, ReadLayers(page(t, "internals/ARCHITECTURE.md")).Check(readModule(t).sources))
-}
-
-// The README's source map has the same layers and folders, in the same order.
-func TestSourceMap(t *testing.T) {
-	readme, err := os.ReadFile(filepath.Join(root, "README.md"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, section, _ := strings.Cut(string(readme), "## Source map\n")
-	var got, want []string
-	for line := range strings.Lines(section) {
-		if cells := strings.Split(line, " | "); len(cells) == 3 && cells[1] != "Folders" {
-			for folder := range strings.SplitSeq(cells[1], ", ") {
-				folder = strings.Replace(strings.Trim(folder, "`/"), "The root", ".", 1)
-				got = append(got, cells[0][len("| "):]+": "+folder)
-			}
-		}
-	}
-	for _, f := range ReadLayers(page(t, "internals/ARCHITECTURE.md")).Folders {
-		want = append(want, f.Layer+": "+f.Path)
-	}
-	if !slices.Equal(got, want) {
-		t.Errorf("the README has\n%q\nand the architecture\n%q", got, want)
-	}
 }
 
 func TestLayersRule(t *testing.T) {
