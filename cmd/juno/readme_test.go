@@ -51,6 +51,11 @@ func TestRetriesSession(t *testing.T) {
 	typeHere(t, filepath.Join("..", "..", "docs", "develop", "RETRIES.md"))
 }
 
+// TestRequestsSession does so with the page on request numbers.
+func TestRequestsSession(t *testing.T) {
+	typeHere(t, filepath.Join("..", "..", "docs", "reference", "REQUESTS.md"))
+}
+
 // TestTransactionsSession does so with transactions, through psql.
 func TestTransactionsSession(t *testing.T) {
 	testenv.Long(t)
