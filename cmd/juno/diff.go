@@ -46,8 +46,9 @@ A point in time is an index, a time, or a date, which stands for the end of that
 --why lists up to 20 entries that changed the result, instead of the rows. It finds them by
 bisection, so it can miss a change that a later entry has undone.
 
-Exit code 3: the receipt is forged or of another history, and no rows are printed; or --exit-code
-was given, and the results differ. The log itself is not verified; juno verify does that.
+Exit code 3: the receipt is forged, or it or the copy is of another history, and no rows are
+printed; or --exit-code was given, and the results differ. The log itself is not verified; juno
+verify does that.
 `,
 	Args:  "[DIR] [RECEIPT]",
 	Setup: setupDiff,
@@ -165,6 +166,10 @@ func (d *diffCall) run(ctx context.Context, c cli.Console, ledger *backend.Sessi
 		err = other.with(ctx, c, func(earlier *backend.Session) (err error) {
 			r.Against = earlier
 			found, err = d.compare(ctx, c, r, earlier)
+			if errors.Is(err, diff.ErrUnproven) {
+				fmt.Fprintf(c.Err, "%s: %s\n", d.against, juno.Clean(err.Error()))
+				return cli.ExitVerify
+			}
 			return err
 		})
 	}

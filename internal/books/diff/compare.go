@@ -52,7 +52,7 @@ type Comparison struct {
 	before, after digest
 	// foreign is true if the earlier side was read from another copy.
 	foreign bool
-	// unrelated, unless it is nil, says why the ledger does not have the entry of that copy.
+	// unrelated, unless it is nil, says that this copy is newer than the later side.
 	unrelated error
 }
 
@@ -87,7 +87,9 @@ func Compare(ctx context.Context, r Request) (*Comparison, error) {
 		}
 	}
 	if c.foreign {
-		c.relate(ctx)
+		if err := c.relate(ctx, r.Against); err != nil {
+			return nil, err
+		}
 	}
 	if namesPresent(r.Query) {
 		c.note("the query reads the current time, so time alone can change its result")
@@ -146,19 +148,24 @@ func (c *Comparison) Summary() string {
 	return fmt.Sprintf("the result is the same at %s and %s", name(c.Earlier), name(c.Later))
 }
 
-// relate sets c.unrelated, and notes if the other copy is no earlier state of the ledger.
-func (c *Comparison) relate(ctx context.Context) {
+// relate returns ErrUnproven unless both sides belong to one history. Equal results of two
+// histories would pass for an unchanged ledger.
+func (c *Comparison) relate(ctx context.Context, other Ledger) error {
+	longer, position := c.later.ledger, c.Earlier
 	if c.Earlier.Index > c.Later.Index {
+		longer, position = other, c.Later
 		c.unrelated = fmt.Errorf("the other copy is newer: it is at entry %d, and the ledger at "+
 			"entry %d; swap the two", c.Earlier.Index, c.Later.Index)
 		c.note("%v", c.unrelated)
-		return
 	}
-	// A ledger that has dropped the entry cannot tell, which only the search needs to know.
-	_, c.unrelated = checkPosition(ctx, c.later.ledger, c.Earlier)
-	if isUnproven(c.unrelated) {
-		c.note("the other copy is not an earlier state of this ledger: %v", c.unrelated)
+	switch _, err := checkPosition(ctx, longer, position); {
+	case isUnproven(err):
+		return fmt.Errorf("%w: %w; juno verify --against compares the two logs", ErrUnproven, err)
+	case err != nil:
+		return fmt.Errorf("cannot tell whether the two copies have the same entry %d: %w",
+			position.Index, err)
 	}
+	return nil
 }
 
 func (c *Comparison) note(format string, args ...any) {
