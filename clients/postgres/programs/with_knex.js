@@ -91,7 +91,10 @@ await run({
   }),
 
   "generated key": async () =>
-    amountOf(await knex.transaction((trx) => payReturning(trx, "reference", "bob", 10))),
+    amountOf({
+      reference: (await knex.transaction((trx) =>
+        payReturning(trx, ["reference", "committed_at"], "bob", 10))).reference,
+    }),
 
   "returning all": () => knex.transaction(async (trx) => {
     const saved = await payReturning(trx, "*", "bob", 10);

@@ -4,7 +4,8 @@
 
 from decimal import Decimal
 
-from sqlalchemy import BigInteger, Column, FetchedValue, Numeric, Text, create_engine, select
+from sqlalchemy import (BigInteger, Column, DateTime, FetchedValue, Numeric, Text, create_engine,
+                        select)
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.exc import IntegrityError
 from sqlalchemy.orm import declarative_base, sessionmaker
@@ -26,6 +27,8 @@ class Transfer(Base):
     amount = Column(Numeric)
     currency = Column(Text, default="USD")
     memo = Column(Text)
+    committed_at = Column(DateTime(timezone=True), server_default=FetchedValue())
+    __mapper_args__ = {"eager_defaults": True}  # INSERT returns committed_at too
 
 
 class IndexedTransfer(OtherBase):
@@ -162,7 +165,8 @@ def generated_key() -> object:
         transfer = payment("bob", 10)
         session.add(transfer)
         session.commit()
-        return int(transfer.amount)  # read again, by its key
+        assert transfer.committed_at is not None  # read again, by its key
+        return int(transfer.amount)
 
 
 def log_index_key() -> object:

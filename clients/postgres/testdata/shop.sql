@@ -16,6 +16,7 @@ CREATE TABLE transfers (
     currency text NOT NULL,
     memo text,
     date date DEFAULT current_date,
+    committed_at timestamptz DEFAULT now(),
     transfer_id text UNIQUE DEFAULT gen_random_uuid(),
     payment_id text UNIQUE DEFAULT gen_random_uuid()
 );

@@ -11,15 +11,19 @@ import (
 // The columns status, error_code and replayed come from the trial, and COMMIT fails if they would
 // be different then. The columns in commitColumns do not exist before the commit. They are NULL in
 // RETURNING *, which drivers add unasked. A block refuses a statement that names one of them,
-// because the application would take the NULL for a key. In an implicit block the rows wait for the
-// commit instead; see awaited.go.
+// because the application would take the NULL for a key. The exception is committed_at, which is no
+// key, and which an ORM names for every model with a creation time. In an implicit block the rows
+// wait for the commit instead; see awaited.go.
 
-const replayedColumn = "replayed"
+const (
+	replayedColumn = "replayed"
+	timeColumn     = "committed_at"
+)
 
 // commitColumns are the columns of RETURNING that only the commit supplies. A trial does not report
 // the message or the value of a plain item.
 var commitColumns = []string{
-	"log_index", "committed_at", "request", "message", "value", "transfer_id", "op",
+	"log_index", timeColumn, "request", "message", "value", "transfer_id", "op",
 }
 
 // returns reports whether RETURNING names one of the columns.
@@ -57,12 +61,12 @@ func (st *Statement) awaitsCommit() bool {
 }
 
 // namedBeforeCommit returns a column that RETURNING asks for by name although only the commit
-// supplies it, or "" if there is none.
+// supplies it, or "" if there is none. timeColumn does not count.
 func namedBeforeCommit(st *Statement) string {
 	all := returnsAll(st.Write)
 	for _, r := range st.Returning {
 		unknown := slices.Contains(commitColumns, r.Of) || st.Untried && r.Of == replayedColumn
-		if unknown && !(all && isOutcome(r.Of)) {
+		if unknown && r.Of != timeColumn && !(all && isOutcome(r.Of)) {
 			return r.Of
 		}
 	}
