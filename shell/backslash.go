@@ -235,7 +235,11 @@ func (s *session) backslash(ctx context.Context, u unit) error {
 	// The name of a raw command ends at a blank or a parenthesis, as in \copy(SELECT …). It gets
 	// the rest of the line without any splitting.
 	end := strings.IndexAny(u.text+" ", " \t(")
-	if b := findBackslash(strings.TrimSuffix(u.text[:end], ";")); b != nil && b.raw {
+	name := strings.TrimSuffix(u.text[:end], ";")
+	if err := s.checkImplicit(name); err != nil {
+		return err
+	}
+	if b := findBackslash(name); b != nil && b.raw {
 		return b.run(s, ctx, []string{strings.TrimSpace(u.text[end:])})
 	}
 	arguments, err := s.bindings.splitArguments(u.text)
@@ -304,17 +308,19 @@ func (b *bindings) cutArgument(text string) (arg argument, rest string, err erro
 	if err != nil || strings.IndexAny(text, `'"`) == 0 {
 		return argument{arg.text, true}, rest, err
 	}
+	if strings.HasPrefix(text, "|") {
+		return arg, rest, errors.New("the shell sends no output to a program; pipe its own output")
+	}
 	for _, m := range mention.FindAllStringSubmatch(arg.text, -1) {
-		name := strings.Trim(m[2], "'")
+		name := strings.Trim(m[2], `'"`)
 		v, isSet := b.named[name]
 		if !isSet && juno.CheckArgName(name) == nil {
-			err = fmt.Errorf("there is no variable %s; for the text itself, write ':%[1]s'", name)
-			return arg, rest, err
+			return arg, rest, noVariable(name)
 		}
 		arg.isText = arg.isText || v.Kind == juno.Text || m[2] != name
 	}
 	arg.text = b.replace(arg.text, false,
-		func(name string) string { return variableText(b.named[name]) })
+		func(name string) string { return b.named[name].text() })
 	return arg, rest, nil
 }
 

@@ -14,15 +14,12 @@ import (
 // A value names its kind as in at:index=12; who=alice is a text. A statement gets the named values
 // that it uses, and all positional values if it has a positional parameter.
 
-// bindings holds the values for SQL parameters, from --arg, \bind, \set and \gset. They
-// stay until they are
-// replaced or cleared, and each statement takes the ones for which it has parameters.
-//
-// A value is a text unless its kind is given, so that a name that is passed to a script stays a
-// name even if it reads 007, NULL or 1e3.
+// bindings holds the variables and the values for SQL parameters, from --arg, \bind, \set and
+// \gset. They stay until they are replaced or cleared, and each statement takes the ones that it
+// mentions.
 type bindings struct {
 	positions []juno.Value
-	named     map[string]juno.Value
+	named     map[string]variable
 	// unused has the names from --arg that no statement has used so far, and that \bind has not
 	// replaced or cleared.
 	unused map[string]bool
@@ -40,6 +37,7 @@ type binding struct {
 	name     string // empty for a positional value
 	position int    // counts from 1; 0 means the next one
 	value    juno.Value
+	origin   origin
 }
 
 // parseBinding parses NAME=VALUE, N=VALUE, NAME:KIND=VALUE and so on. target is the part before the
@@ -47,7 +45,9 @@ type binding struct {
 func parseBinding(target, text string) (b binding, err error) {
 	name, word, hasKind := strings.Cut(target, ":")
 	kind := juno.Text
+	b.origin = fromArgument
 	if hasKind {
+		b.origin = declared
 		var known bool
 		if kind, known = kindsOf[word]; !known {
 			return b, fmt.Errorf("%s: no kind %s; there are %s", clip(target), clip(word),
@@ -92,7 +92,7 @@ func (b *bindings) parseArgs(texts []string) error {
 }
 
 func newBindings() *bindings {
-	return &bindings{named: map[string]juno.Value{}, unused: map[string]bool{}}
+	return &bindings{named: map[string]variable{}, unused: map[string]bool{}}
 }
 
 // set stores one value. Positions that it skips are filled with noValue, which gap reports unless a
@@ -100,7 +100,7 @@ func newBindings() *bindings {
 func (b *bindings) set(one binding) {
 	switch {
 	case one.name != "":
-		b.named[one.name] = one.value
+		b.named[one.name] = variable{one.value, one.origin}
 		delete(b.unused, one.name)
 		return
 	case one.position == 0:
@@ -137,7 +137,7 @@ func (b *bindings) forParameters(names []string, positions int) []juno.Arg {
 	for _, name := range names {
 		if v, ok := b.named[name]; ok {
 			delete(b.unused, name)
-			args = append(args, juno.Named(name, v))
+			args = append(args, juno.Named(name, v.Value))
 		}
 	}
 	return args
@@ -201,6 +201,11 @@ func parseBindings(text string) ([]binding, error) {
 			return all, nil
 		}
 		target, rest := cutTarget(text)
+		// psql would replace the variable.
+		if m := mention.FindStringSubmatch(rest); m != nil && strings.HasPrefix(rest, ":") {
+			return nil, fmt.Errorf(`\bind takes no variable; write %s in the statement, or put `+
+				"the value in quotes", m[0])
+		}
 		value, rest, err := cutValue(rest)
 		if err != nil {
 			return nil, err
@@ -229,10 +234,14 @@ func cutTarget(text string) (target, rest string) {
 // cutValue cuts off one value. A semicolon at the end of the line is dropped.
 func cutValue(text string) (value, rest string, err error) {
 	if text == "" || text[0] != '\'' && text[0] != '"' {
+		value = strings.TrimSuffix(text, ";")
 		if end := strings.IndexAny(text, " \t"); end >= 0 {
-			return text[:end], text[end:], nil
+			value, rest = text[:end], text[end:]
 		}
-		return strings.TrimSuffix(text, ";"), "", nil
+		if strings.Contains(value, "`") {
+			return "", "", errBackquotes
+		}
+		return value, rest, nil
 	}
 	quote := text[0]
 	var b strings.Builder

@@ -75,8 +75,12 @@ func (s *session) bulk(ctx context.Context, u unit) error {
 	if err := s.misread(unit{text: b.text, line: u.line}); err != nil {
 		return err
 	}
-	if s.txn.State() != transaction.Idle {
-		return errors.New("batch test and many test cannot run inside a transaction block")
+	if err := s.bindings.checkCommand(b.text); err != nil {
+		return err
+	}
+	if s.txn.State() != transaction.Idle || s.joinsImplicit() {
+		return errors.New("batch test and many test cannot run inside a transaction block, " +
+			"or share a -c with other statements")
 	}
 	how, label, mode := "individually", "many", juno.Single
 	if b.batch {

@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -17,6 +18,9 @@ import (
 
 // command sends one ledger command and prints its outcome.
 func (s *session) command(ctx context.Context, u unit) error {
+	if err := s.bindings.checkCommand(cmp.Or(u.typed, u.text)); err != nil {
+		return err
+	}
 	return s.call(ctx, u, &juno.Write{Texts: []string{u.text}})
 }
 
@@ -27,7 +31,7 @@ func (s *session) call(ctx context.Context, u unit, w *juno.Write) error {
 	}
 	// Without a key, in a transaction or in the past, a program that only reads is run as a query.
 	sends := s.ledger.Identity().Client != "" && s.txn.State() == transaction.Idle &&
-		s.asOf.index == 0
+		s.asOf.index == 0 && !s.joinsImplicit()
 	if !sends && reads(u.text) {
 		return s.evaluate(ctx, u.text)
 	}
@@ -36,8 +40,15 @@ func (s *session) call(ctx context.Context, u unit, w *juno.Write) error {
 	if err != nil {
 		return err
 	}
-	o := r.Rows[0].Outcome
-	if hasPrefixFold(u.text, "CreateCurrency") {
+	return s.showWrite(func() error { return s.called(ctx, w, r, started) })
+}
+
+// called prints the outcome of the single command of a write.
+func (s *session) called(
+	ctx context.Context, w *juno.Write, r *transaction.Result, started time.Time,
+) error {
+	text, o := w.Texts[0], r.Rows[0].Outcome
+	if hasPrefixFold(text, "CreateCurrency") {
 		// A new currency makes the cached decimal places incomplete.
 		s.places.missing = true
 	}
@@ -47,11 +58,11 @@ func (s *session) call(ctx context.Context, u unit, w *juno.Write) error {
 	if r.Buffered {
 		return s.buffered(&o)
 	}
-	err = s.committed(ctx, &o, s.now().Sub(started))
+	err := s.committed(ctx, &o, s.now().Sub(started))
 	s.hintAtAccount(ctx, &o.Result, w.Texts)
 	// A deal is a command that several clients sign. Withdrawing from one only uses up the client's
 	// own reference, but is easily mistaken for cancelling the deal for all parties.
-	if c, invalid := journal.Parse(u.text); err == nil && invalid == nil && c.Withdraws() {
+	if c, invalid := journal.Parse(text); err == nil && invalid == nil && c.Withdraws() {
 		s.say("note:", "this uses up only your own reference, and ends no deal that another "+
 			"client has proposed; --cancel FILE does, if that deal has an id")
 	}

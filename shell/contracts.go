@@ -93,6 +93,9 @@ func (s *session) gas(ctx context.Context, args []string) error {
 	case client == "":
 		return errors.New("this shell has no key; EXPLAIN CALL command AS client says for whom")
 	}
+	if err := s.bindings.checkCommand(args[0]); err != nil {
+		return err
+	}
 	return s.ask(ctx, "EXPLAIN CALL "+s.respelledCommand(args[0])+" AS "+client, s.format)
 }
 

@@ -19,7 +19,11 @@ import (
 
 // copyCommand is \copy, which is COPY on one line.
 func (s *session) copyCommand(ctx context.Context, args []string) error {
-	return s.copyTo(ctx, "COPY "+s.bindings.asParameters(trimSemicolon(args[0])))
+	text, err := s.interpolate("COPY " + trimSemicolon(args[0]))
+	if err != nil {
+		return err
+	}
+	return s.copyTo(ctx, text)
 }
 
 // copyTo runs COPY … TO. Its query becomes the session's last query, which \g repeats and \receipt

@@ -76,7 +76,10 @@ func (s *session) diffOfPoints(
 	if statement == "" {
 		return diff.Compare(ctx, r)
 	}
-	err = s.expanded(ctx, s.bindings.asParameters(statement), func(e *expand.Statement) error {
+	if statement, err = s.interpolate(statement); err != nil {
+		return nil, err
+	}
+	err = s.expanded(ctx, statement, func(e *expand.Statement) error {
 		r.Query = juno.Query{Dialect: s.sql.Dialect, TimeZone: s.sql.TimeZone}
 		r.Query.Text, r.Query.Args = s.bound(e.Text)
 		if c, err = diff.Compare(ctx, r); err != nil {

@@ -49,6 +49,8 @@ type unit struct {
 	kind unitKind
 	text string // SQL without its semicolon; a command; a backslash command without its backslash
 	line int    // the line of the input where text begins, from 1; 0 at the prompt
+	// typed is a journal command before it was respelled, which puts its bare names in quotes.
+	typed string
 	// bulk is set for `batch test:N` and `many test:N`.
 	bulk bulk
 	// sending is set for SQL that ends with \g, \gx or \gset.
@@ -307,7 +309,10 @@ func (a *assembler) journalCommand(text string, more bool) ([]unit, int, error) 
 		a.pending, a.program, a.journal = text, true, true
 		return nil, 0, nil
 	}
-	u := unit{kind: unitCommand, line: a.begins}
+	u := unit{kind: unitCommand, line: a.begins, typed: text}
+	if ok {
+		u.typed = text[:c.End]
+	}
 	u.text, u.invalid = journal.Respell(text)
 	// readsAsMemo is true if the ledger would not take the text for a journal command, but would
 	// split it at the mark into a memo and a program. Such a text must not be sent as it is.

@@ -21,8 +21,10 @@ const flushPeriod = 100 * time.Millisecond
 // query runs one SQL statement and prints its result. The shell itself handles the statements that
 // control the session, such as BEGIN and SET, COPY, and changes of temporary views. Any other goes
 // to the ledger.
-func (s *session) query(ctx context.Context, u unit) error {
-	u.text = s.bindings.asParameters(u.text)
+func (s *session) query(ctx context.Context, u unit) (err error) {
+	if u.text, err = s.interpolate(u.text); err != nil {
+		return err
+	}
 	stores := u.sending.mark == markStore
 	switch c, err := readControl(u.text); {
 	case err != nil:

@@ -67,6 +67,7 @@ type session struct {
 
 	txn               *transaction.Session
 	block             block
+	implicit          implicit
 	mode, initialMode transaction.Mode // juno.transactions, and its default
 }
 
@@ -114,17 +115,12 @@ func (s *session) guarded(ctx context.Context, run func(context.Context) error) 
 	return exitCode(ctx, err)
 }
 
-// text runs the text of one -c.
-func (s *session) text(ctx context.Context, text string) error {
-	return s.run(ctx, strings.NewReader(text))
-}
-
 // script runs the contents of a file or a pipe. name identifies it in messages.
 func (s *session) script(ctx context.Context, name string, r io.Reader) error {
 	outer := s.source
 	s.source = name
 	defer func() { s.source = outer }()
-	return s.run(ctx, r)
+	return s.eachUnit(r, func(u unit) error { return s.do(ctx, u) })
 }
 
 // includeDepthMax bounds files that include files: a file that includes itself must end.
@@ -147,8 +143,8 @@ func (s *session) include(ctx context.Context, name string) error {
 	return s.script(ctx, name, f)
 }
 
-// run reads lines and runs their units, until the input ends or a unit fails.
-func (s *session) run(ctx context.Context, r io.Reader) error {
+// eachUnit reads lines and calls do with their units, until the input ends or do fails.
+func (s *session) eachUnit(r io.Reader, do func(unit) error) error {
 	in := s.newScriptLines(r)
 	// The assembler may look at the lines after the current one, so it gets access to the input.
 	a := assembler{reader: s.ledger, following: in.following, findApostrophe: in.openApostrophe}
@@ -175,7 +171,7 @@ func (s *session) run(ctx context.Context, r io.Reader) error {
 			return errFailed
 		}
 		for _, u := range units {
-			if err := s.do(ctx, u); err != nil {
+			if err := do(u); err != nil {
 				return err
 			}
 		}
@@ -215,6 +211,11 @@ func (s *session) do(ctx context.Context, u unit) error {
 	if err != nil && u.kind != unitBackslash && u.kind != unitDot {
 		s.txn.Fail()
 	}
+	return s.reported(ctx, u, err)
+}
+
+// reported prints the error of a unit, if there is one, and returns the error that ends a script.
+func (s *session) reported(ctx context.Context, u unit, err error) error {
 	// Return at once if there is nothing to print. If the context has ended, report its cause
 	// instead of the resulting error, but never hide that the outcome of a command is unknown.
 	switch {
@@ -443,12 +444,12 @@ type output struct {
 // output opens the file of \o, the pager or the screen.
 func (s *session) output() (*output, error) {
 	l := look{style: s.screen.outStyle, now: s.now, terminal: s.screen.outTerminal}
-	w, end := s.screen.out, func() error { return nil }
+	w, end := s.stdout(), func() error { return nil }
 	switch {
 	case s.file != nil:
 		l.style, l.terminal, l.escaper = style{}, false, new(spreadsheet.Escaper)
 		w = s.file
-	case s.pager && s.screen.outTerminal:
+	case s.pager && s.screen.outTerminal && !s.implicit.open:
 		p, err := s.openPager()
 		if errors.Is(err, errNoPager) {
 			s.pager = false

@@ -117,11 +117,14 @@ func (s *session) submit(
 		_, err := s.ledger.SubmitEach(ctx, nil, juno.Batch, nil)
 		return nil, cmp.Or(err, errors.New("no client signs in this shell"))
 	}
+	s.openImplicit()
 	// Outside a block, the statement is a transaction of its own. The argument of Start is
 	// readOnly, which is never the default in the shell.
 	if s.txn.State() == transaction.Idle {
 		s.txn.Start(false)
 	}
+	st.Implicit = s.implicit.open && s.file == nil // see showWrite
+	st.ShowsOutcomes = true
 	r, err := s.txn.Write(ctx, st)
 	if e, ok := errors.AsType[*transaction.Error](err); ok && e.Refusal != nil {
 		e.Hint = cmp.Or(s.accountHint(ctx, &e.Refusal.Result, w.Texts), e.Hint)
@@ -132,7 +135,7 @@ func (s *session) submit(
 // read starts a query, which in a transaction sees its snapshot and its writes.
 func (s *session) read(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	// Timed fixes the times that functions such as now() return. Its last argument is false because
-	// the shell has no implicit transactions of several statements.
+	// an implicit transaction of the shell begins only with its first write.
 	ctx = s.txn.Timed(ctx, q, false)
 	// With juno.as_of, a query reads the past and not the transaction's snapshot. In a failed
 	// transaction it goes on to Read, which refuses it.
@@ -201,6 +204,8 @@ func (s *session) control(ctx context.Context, c *dialect.Statement) (err error)
 	switch {
 	case c.Verb == dialect.Commit || c.Verb == dialect.Rollback:
 		return s.finish(ctx, c)
+	case c.Verb == dialect.Savepoint && s.implicit.open:
+		err = errors.New("SAVEPOINT can only be used in transaction blocks")
 	case c.Verb == dialect.RollbackTo:
 		if err = s.txn.RollbackTo(c.Name); err == nil {
 			s.restore(s.block.saved[s.txn.Savepoints()])
@@ -238,10 +243,15 @@ func (s *session) control(ctx context.Context, c *dialect.Statement) (err error)
 func (s *session) begin(c *dialect.Statement) error {
 	switch idle := s.txn.State() == transaction.Idle; {
 	case idle && c.Name == "":
-		s.txn.Start(false)
-		s.txn.Begin(transaction.ReadCommitted)
-		s.block = block{lastingMode: s.mode}
-		s.block.saved = []savedSettings{s.save()}
+		s.beginBlock()
+	// As in PostgreSQL, the block takes over the earlier writes of the same -c.
+	case s.implicit.open && c.Name == "":
+		if err := s.txn.StopAwaiting(); err != nil {
+			return err
+		}
+		if err := s.releaseOutput(true); err != nil {
+			return err
+		}
 	case idle:
 		return errors.New("SET TRANSACTION can only be used in transaction blocks")
 	case c.Name == "":
@@ -253,6 +263,13 @@ func (s *session) begin(c *dialect.Statement) error {
 		}
 	}
 	return s.txn.SetIsolation(cmp.Or(transaction.Isolation(c.Isolation), s.txn.Isolation()))
+}
+
+func (s *session) beginBlock() {
+	s.txn.Start(false)
+	s.txn.Begin(transaction.ReadCommitted)
+	s.block = block{lastingMode: s.mode}
+	s.block.saved = []savedSettings{s.save()}
 }
 
 // block is the part of a transaction block that concerns the shell.
@@ -281,30 +298,24 @@ func (s *session) restore(to savedSettings) {
 
 // finish runs COMMIT and ROLLBACK. As in PostgreSQL, COMMIT of a failed transaction rolls it back.
 func (s *session) finish(ctx context.Context, c *dialect.Statement) error {
-	state, ended := s.txn.State(), s.block
-	if state == transaction.Idle {
+	state := s.txn.State()
+	commit := c.Verb == dialect.Commit && state != transaction.Failed
+	if state == transaction.Idle || s.implicit.open {
 		s.note("warning: there is no transaction in progress")
+		if s.implicit.open {
+			if err := s.endImplicit(ctx, commit); err != nil {
+				return err
+			}
+		}
 		return s.tag(c.Tag)
 	}
-	// Whatever the outcome, reset the access mode and the clock for the next transaction.
-	defer s.txn.Start(false)
-	// Restore the settings from before the block. Its changes are applied again if it commits,
-	// except a mode that SET LOCAL has set.
-	settings := s.save()
-	settings.mode, s.block = ended.lastingMode, block{}
-	s.restore(ended.saved[0])
-	if c.Verb == dialect.Rollback || state == transaction.Failed {
-		s.txn.Rollback()
-		return s.tag("ROLLBACK")
-	}
 	started := s.now()
-	o, err := s.txn.Commit(ctx)
-	if err == nil {
-		s.restore(settings)
-	}
+	o, err := s.endBlock(ctx, commit)
 	switch {
 	case err != nil:
-		return resendHint(err, "transaction")
+		return err
+	case !commit:
+		return s.tag("ROLLBACK")
 	// COMMIT itself wrote nothing to the log.
 	case o.Index == 0:
 		return s.tag("COMMIT")
@@ -312,6 +323,26 @@ func (s *session) finish(ctx context.Context, c *dialect.Statement) error {
 	// Each statement has shown its own value, except that a sweep gets its amounts only now.
 	o.Result.Value, _ = journal.CutSweepValues(o.Result.Value)
 	return s.committed(ctx, &o, s.now().Sub(started))
+}
+
+// endBlock commits or rolls back the open block.
+func (s *session) endBlock(ctx context.Context, commit bool) (juno.Outcome, error) {
+	// Whatever the outcome, reset the access mode and the clock for the next transaction.
+	defer s.txn.Start(false)
+	// Restore the settings from before the block. Its changes are applied again if it commits,
+	// except a mode that SET LOCAL has set.
+	settings, ended := s.save(), s.block
+	settings.mode, s.block = ended.lastingMode, block{}
+	s.restore(ended.saved[0])
+	if !commit {
+		s.txn.Rollback()
+		return juno.Outcome{}, nil
+	}
+	o, err := s.txn.Commit(ctx)
+	if err == nil {
+		s.restore(settings)
+	}
+	return o, resendHint(err, "transaction")
 }
 
 // setMode runs SET and RESET of juno.transactions, which says whether rows apply one by one.

@@ -37,7 +37,7 @@ func (s *session) insert(ctx context.Context, u unit, w *juno.Write, notes []que
 	if err != nil {
 		return &failedStatement{u.text, err}
 	}
-	return s.inserted(ctx, w, r)
+	return s.showWrite(func() error { return s.inserted(ctx, w, r) })
 }
 
 // inserted prints the outcomes of the rows of an INSERT. It returns an error unless all are

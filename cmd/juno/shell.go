@@ -35,10 +35,11 @@ Exit code 4 means that the outcome of a command is unknown. Send it again with t
 (ref): it is applied once. See docs/develop/RETRIES.md, which also explains --request.
 
 --arg binds a SQL parameter: NAME=VALUE for :name, 1=VALUE for the first ? or ?1. Values are text,
-unless NAME:KIND=VALUE gives another type: int, amount, bool, index, time, bytes, real or null.
+but :name is a number if it reads like one and its place has no other type. NAME:KIND=VALUE gives
+the type: text, int, amount, bool, index, time, bytes, real or null.
 
-Commands and SQL writes between BEGIN; and COMMIT; apply atomically. If the input ends before
-COMMIT, they are discarded and the exit code is 1.
+The statements of one -c apply atomically, and so do commands and SQL writes between BEGIN; and
+COMMIT;. If the input ends before COMMIT, they are discarded and the exit code is 1.
 
 --cosign bob adds bob's signature, for commands that need several. If his key is elsewhere, write
 the command to a file with --sign-only FILE. He signs it with --with FILE and the same text after
@@ -72,7 +73,8 @@ type shellCall struct {
 
 func setupShell(set *flag.FlagSet) cli.Action {
 	var s shellCall
-	set.Func("c", "run this `text` and exit; may be repeated", s.script(s.texts.Set))
+	set.Func("c", "run this `text` as one transaction and exit; may be repeated",
+		s.script(s.texts.Set))
 	set.Var(&s.args, "arg", "bind a SQL parameter, `name=value`; may be repeated")
 	set.Func("f", "run the commands and queries in this `file` and exit; - is standard input",
 		s.script(func(name string) error {

@@ -26,6 +26,7 @@ func (w *world) checkShell() {
 	compareList("the view", want, got[0])
 	w.checkLimitedList(create, want)
 	w.checkListInTransaction()
+	w.checkOneCommandText()
 	if w.events { // the reference run makes no copies
 		w.checkRestoredList(create, want)
 	}
@@ -86,6 +87,25 @@ func (w *world) checkListInTransaction() {
 	}))
 	compareList("the view in a transaction", want, got[0])
 	compareList("the view after ROLLBACK", w.model.observe()[balancesQuery], got[1])
+}
+
+// checkOneCommandText requires that a -c whose last statement fails leaves none of its writes, and
+// that its variables compare as numbers until then.
+func (w *world) checkOneCommandText() {
+	_, err := runShell(w, operator, []string{`\set cap 9`, `\set amount 100`, `
+		Open "payer" floor none;
+		Open "payee";
+		INSERT INTO transfers (source, target, amount, currency)
+			VALUES ('payer', 'payee', least(:amount, :cap), 'USD');
+		INSERT INTO transfers (source, target, amount, currency)
+			VALUES ('payee', 'payer', 10, 'USD')`})
+	if err == nil {
+		sameResults.failf("an account has paid 10 USD after it has received least(100, 9)")
+	}
+	const opened = "SELECT name FROM accounts WHERE name IN ('payer', 'payee')"
+	if got := must(runShell(w, operator, []string{opened})); len(got[0]) > 0 {
+		sameResults.failf("a -c has failed with %v, and has opened %v", err, got[0])
+	}
 }
 
 func (w *world) checkRestoredList(create string, want []string) {

@@ -57,7 +57,7 @@ func ReturnsOutcome(w *juno.Write) bool {
 
 // awaitsCommit reports whether the rows of RETURNING are held back until the commit.
 func (st *Statement) awaitsCommit() bool {
-	return st.Implicit && returns(st.Write, commitColumns...)
+	return st.Implicit && (st.ShowsOutcomes || returns(st.Write, commitColumns...))
 }
 
 // namedBeforeCommit returns a column that RETURNING asks for by name although only the commit

@@ -33,6 +33,8 @@ type Statement struct {
 	Untried bool
 	// Implicit says that the application has not opened the block that the statement is in.
 	Implicit bool
+	// ShowsOutcomes says that the front end shows the outcome of each row, also without RETURNING.
+	ShowsOutcomes bool
 	// Deferred allows Write to leave the trial of a buffered INSERT to Settle or Commit, because
 	// the application does not see the result before then.
 	Deferred bool
