@@ -17,8 +17,12 @@ var (
 	// been restored from a backup.
 	ErrDiverged = store.ErrDiverged
 	// ErrBehind means that the log no longer has the entries that are needed to continue from the
-	// stored state. These are the entries after it, and up to LogBehind earlier ones.
+	// stored state. These are the entries after it, and up to LogKeptMin earlier ones of which the
+	// store has no copies (see Ledger.KeepEntries).
 	ErrBehind = store.ErrBehind
+	// ErrIncomplete means that the state is intact, but that reading those earlier entries has
+	// failed. It may succeed later, for example when the archive is reachable again.
+	ErrIncomplete = errors.New("db: read the last applied entries")
 	// ErrDamaged means that the directory cannot be read, or that its content is wrong. Rebuild
 	// creates it again, without the history of entries that the log no longer has. If only access
 	// to a file was denied, the error is also fs.ErrPermission. A shortage of descriptors, memory

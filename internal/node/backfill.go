@@ -360,11 +360,6 @@ func (b *backfill) withGivingUp(problem error) string {
 // attempt executes the history into state/, and then lets that state replace the interim state.
 func (b *backfill) attempt(ctx context.Context, progress juno.Progress) (err error) {
 	log := &backfillLog{b.history(ctx)}
-	// A state reads its last entries again when it indexes them, and stops the node if it cannot.
-	// So the archived entries just before the log are pinned in the cache.
-	if start := log.Log.Start().Index; start > 0 {
-		b.archive().Pin(start-min(start, db.LogBehind), start)
-	}
 	whole, err := b.openWhole(b.wholePath, log)
 	if err != nil {
 		return err
@@ -386,6 +381,10 @@ func (b *backfill) attempt(ctx context.Context, progress juno.Progress) (err err
 		}
 		if !last {
 			continue
+		}
+		// This reads the archive, so it must come before tryPromote blocks the writes.
+		if err := whole.KeepEntries(b.dropped()); err != nil {
+			return err
 		}
 		if done, err := b.tryPromote(ctx, whole, log); done || err != nil {
 			return err

@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"juno"
 	"juno/db"
 	"juno/internal/directory/interim"
 	"juno/internal/sys/vfs"
@@ -127,8 +128,8 @@ func (l *Ledger) openBehind() (*db.Ledger, error) {
 func (l *Ledger) openUpToLog() (*db.Ledger, error) {
 	log := &backfillLog{l.history(context.Background())}
 	whole, err := l.openWhole(l.statePath(), log)
-	if start := l.Dropped(); err == nil && whole.Applied() < start {
-		if err = whole.Replay(context.Background(), start, nil); err != nil {
+	if err == nil {
+		if err = replayUpTo(whole, l.Dropped()); err != nil {
 			// The error of the replay is the one to report.
 			_ = whole.Close()
 		}
@@ -141,6 +142,17 @@ func (l *Ledger) openUpToLog() (*db.Ledger, error) {
 	}
 	log.serving.Store(true)
 	return whole, nil
+}
+
+// replayUpTo executes the archived entries up to start, the last entry before the log, unless the
+// state has them. From then on, the state needs only the log.
+func replayUpTo(whole *db.Ledger, start juno.Index) error {
+	if whole.Applied() < start {
+		if err := whole.Replay(context.Background(), start, nil); err != nil {
+			return err
+		}
+	}
+	return whole.KeepEntries(start)
 }
 
 // promote makes the rebuilt state the one that serves. It must be durable at the same entry as the

@@ -106,10 +106,10 @@ func (l *clusterLog) lastProven() juno.Index {
 }
 
 // drop deletes the segments whose entries the node does not need and log_kept does not protect. It
-// keeps the last db.LogBehind of those entries, because opening a state reads them again.
+// keeps the last db.LogKeptMin of those entries, because opening a state reads them again.
 func (l *clusterLog) drop() error {
 	index := l.deletable(juno.Index(l.certified.Load()))
-	if index <= max(l.dropped, l.Start().Index+db.LogBehind) {
+	if index <= max(l.dropped, l.Start().Index+db.LogKeptMin) {
 		return nil
 	}
 	// The file of epochs must have every membership change before the log drops it.
@@ -129,12 +129,12 @@ func (l *clusterLog) drop() error {
 			held = s.Index
 		}
 	}
-	if index = min(index, held); index <= db.LogBehind {
+	if index = min(index, held); index <= db.LogKeptMin {
 		return nil
 	}
-	// The last db.LogBehind entries stay in the log, so they need no confirmation. A result of 0
+	// The last db.LogKeptMin entries stay in the log, so they need no confirmation. A result of 0
 	// means that nothing is confirmed yet.
-	if index = l.confirmed(index-db.LogBehind) + db.LogBehind; index == db.LogBehind {
+	if index = l.confirmed(index-db.LogKeptMin) + db.LogKeptMin; index == db.LogKeptMin {
 		return nil
 	}
 	// The snapshot and the file of epochs can be read even if the sync of their folder has failed.
@@ -145,7 +145,7 @@ func (l *clusterLog) drop() error {
 		}
 	}
 	l.anchor(index)
-	if err := l.wal().Drop(index + 1 - db.LogBehind); err != nil {
+	if err := l.wal().Drop(index + 1 - db.LogKeptMin); err != nil {
 		return err
 	}
 	l.dropped = index

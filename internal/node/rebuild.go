@@ -60,10 +60,6 @@ func (l *Ledger) rebuildFromArchive(cause error) (*db.Ledger, error) {
 			return nil, err
 		}
 	}
-	start := l.Dropped()
-	// The new state reads the last entries before the log again, and fails if it cannot. So they
-	// are pinned in the archive's cache.
-	l.archive.Pin(start-min(start, db.LogBehind), start)
 	opened, err := l.openUpToLog()
 	if err != nil {
 		return nil, fmt.Errorf("%w; the archive does not replace it: %w", cause, err)
@@ -77,7 +73,7 @@ func (l *Ledger) rebuildFromArchive(cause error) (*db.Ledger, error) {
 func (l *Ledger) borrowArchive() bool {
 	for _, s := range l.repairer.Sources(l.derived.ctx) {
 		if s.Kind == salvage.Archive {
-			l.settings.Archive, l.derived.borrowed = s.Store.String(), true
+			l.settings.Archive = s.Store.String()
 			l.openArchive()
 			return true
 		}

@@ -26,7 +26,7 @@ import (
 func markName(n int) string { return fmt.Sprintf("mark%dx", n) }
 
 // mark writes four entries that flipMark finds again, some blocks of the log apart, and all
-// within db.LogBehind.
+// within db.LogKeptMin.
 func (w *town) mark() {
 	w.t.Helper()
 	for n := 1; n <= 4; n++ {
@@ -119,7 +119,7 @@ func TestAllNodesStartDamaged(t *testing.T) {
 			w := newTown(t, 4, datadir.Options{})
 			w.mark()
 			if what != "recent" {
-				w.submit(1, db.LogBehind, juno.Batch)
+				w.submit(1, db.LogKeptMin, juno.Batch)
 			}
 			w.Settle()
 			w.StopAll()
@@ -291,7 +291,7 @@ func TestDamagedAlone(t *testing.T) {
 	path := newLedger(t, true, "alice")
 	l := open(t, path)
 	must(t, l, "alice", "CreateAccount "+markName(1))
-	submitTexts(t, l, "alice", juno.Batch, pay(db.LogBehind+100)...)
+	submitTexts(t, l, "alice", juno.Batch, pay(db.LogKeptMin+100)...)
 	recent := must(t, l, "alice", "CreateAccount "+markName(2))[0].Index
 	if err := l.Close(); err != nil {
 		t.Fatal(err)

@@ -34,11 +34,6 @@ func (l *Ledger) noteStateNeeded() {
 		return
 	}
 	needed := l.Internal().FirstState() < l.Dropped()
-	// Opening a state reads its last entries again. If only a borrowed archive has them, the next
-	// start must begin with a snapshot, as the directory did before its repair.
-	if l.derived.borrowed && l.db().Applied() < l.Dropped()+db.LogBehind {
-		needed = false
-	}
 	if err := statecopy.SetNeeded(l.fsys, l.dir.Path, needed); err != nil {
 		l.warn(fmt.Sprintf("note whether the log can rebuild the state: %v", err))
 	}
@@ -61,6 +56,11 @@ func (l *Ledger) openNeededState() (opened *db.Ledger, err error) {
 		err = missing
 	} else if opened, err = db.Open(o); err == nil {
 		return l.setAside(opened)
+	}
+	// Such a state is not replaced. It stays in its folder until the backfill can read the entries
+	// that it needs, and an interim state serves meanwhile.
+	if errors.Is(err, db.ErrIncomplete) && errors.Is(err, db.ErrBehind) {
+		return nil, nil
 	}
 	divergedByLoss := errors.Is(err, db.ErrDiverged) && l.log.wal().TailLost()
 	if !errors.Is(err, missing) && !errors.Is(err, db.ErrDamaged) &&

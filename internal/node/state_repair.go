@@ -35,8 +35,6 @@ type derivedRepairs struct {
 	// baseLost is set when the state was rebuilt from the archive, because no snapshot was usable.
 	// If that happens during Open, Open requests a scrub, which replaces the missing snapshot.
 	baseLost atomic.Bool
-	// borrowed says that the archive comes from Options.RepairFrom, and not from the settings.
-	borrowed bool
 }
 
 // noteColumnDamage implements db.Options.Rebuilding. The state calls it when a file of its column

@@ -119,6 +119,10 @@ func (l *Ledger) findState() (*db.Ledger, error) {
 			return opened, nil
 		}
 		l.backfill.noteOutcome(err)
+		// The directory's state is intact, so there is no lost history to report.
+		if errors.Is(err, db.ErrIncomplete) {
+			l.reader.needsState = false
+		}
 	}
 	opened, err := db.Open(l.dbOptions())
 	// db.ErrBehind means that the log has dropped the entries that follow the stored state.

@@ -228,7 +228,7 @@ func (s *Standby) shorten(ctx context.Context) error {
 	}
 	// droppable returns the last entry that a snapshot of the given one makes needless.
 	droppable := func(index juno.Index) juno.Index {
-		return max(log.Droppable(max(index, db.LogBehind)+1-db.LogBehind), log.Start().Index)
+		return max(log.Droppable(max(index, db.LogKeptMin)+1-db.LogKeptMin), log.Start().Index)
 	}
 	log.SetFloor(head)
 	if l.settings.LogKept == datadir.KeepAll || droppable(head) == log.Start().Index ||

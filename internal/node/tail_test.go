@@ -55,7 +55,7 @@ func TestStandbyShortensItsLog(t *testing.T) {
 	check(err)
 	client, err := primary.Client("bank")
 	check(err)
-	for n := range db.LogBehind + 300 {
+	for n := range db.LogKeptMin + 300 {
 		_, err := client.SubmitEach(ctx, []string{fmt.Sprint("CreateAccount a", n)}, juno.Single,
 			nil)
 		check(err)

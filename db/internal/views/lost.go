@@ -23,7 +23,7 @@ import (
 // the incomplete index block. For example, if that block begins at 1536 and the log at 1550,
 // indexed is 1535 and lost is 1549. Without a second range, both results are the base.
 func (v *View) unindexed() (indexed, lost juno.Index) {
-	start, first := store.BlockStart(store.BlockOf(v.at+1)), v.l.FirstEntry()
+	start, first := store.BlockStart(store.BlockOf(v.at+1)), v.l.firstIndexable()
 	if start >= first {
 		return v.l.base, v.l.base
 	}

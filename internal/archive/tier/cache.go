@@ -26,8 +26,7 @@ type cache struct {
 	chunks []*chunk // proven, ascending by their last entries
 	bytes  int64    // of these, and of those that wait for their proof
 	// clock counts the uses of the cache. It orders the chunks for eviction, and names their files.
-	clock  uint64
-	pinned [2]juno.Index // the first and last entry whose chunks are not evicted
+	clock uint64
 }
 
 func newCache(fsys vfs.FS, dir string, bytesMax int64) *cache {
@@ -120,13 +119,12 @@ func (c *cache) write(k *chunk, data []byte) error {
 }
 
 // evict removes the chunks that were used least recently, until the cache is within its limit or
-// has only pinned and unpublished chunks. The caller holds c.mu.
+// has only unpublished chunks. The caller holds c.mu.
 func (c *cache) evict() {
 	for c.bytes > c.bytesMax {
 		var oldest *chunk
 		for _, k := range c.chunks {
-			pinned := k.after.Index < c.pinned[1] && k.last.Index >= c.pinned[0]
-			if !pinned && (oldest == nil || k.used < oldest.used) {
+			if oldest == nil || k.used < oldest.used {
 				oldest = k
 			}
 		}

@@ -177,14 +177,6 @@ func (t *Tier) Anchor(after juno.Pos, to juno.Index, at func(juno.Index) (juno.P
 	return t.anchors.save()
 }
 
-// Pin keeps the entries from first to last in the cache once they are there. It replaces the range
-// that was pinned before.
-func (t *Tier) Pin(first, last juno.Index) {
-	t.cache.mu.Lock()
-	defer t.cache.mu.Unlock()
-	t.cache.pinned = [2]juno.Index{first, last}
-}
-
 // run is the goroutine that fetches chunks, one job at a time.
 func (t *Tier) run() {
 	defer close(t.done)

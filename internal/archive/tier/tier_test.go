@@ -424,18 +424,6 @@ func TestUnreachableArchive(t *testing.T) {
 	p.mustRead(r, 1, 201)
 }
 
-func TestPinnedEntriesStay(t *testing.T) {
-	p := newPast(t, 1000)
-	p.o.CacheBytes = 64 << 10
-	p.write(1, 1000)
-	r := p.open(true)
-	r.tier.Pin(95, 105)
-	p.mustRead(r, 1, 1001)
-	p.store.down.Store(true)
-	p.mustRead(r, 95, 106)
-	p.fails(p.read(r, 300, 301), true, "unreachable")
-}
-
 // Queries do not wait for an archive that hangs, and the fetch goes on without them.
 func TestHangingArchive(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
