@@ -3,8 +3,8 @@ module juno/bench/comet
 go 1.27.0
 
 require (
-	github.com/cometbft/cometbft v0.40.0
-	github.com/cometbft/cometbft-db v0.14.1
+	github.com/cometbft/cometbft v0.40.1
+	github.com/cometbft/cometbft-db v0.14.3
 	juno/bench v0.0.0
 )
 

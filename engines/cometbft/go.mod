@@ -3,8 +3,8 @@ module juno/engines/cometbft
 go 1.27.0
 
 require (
-	github.com/cometbft/cometbft v0.40.0
-	github.com/cometbft/cometbft-db v0.14.1
+	github.com/cometbft/cometbft v0.40.1
+	github.com/cometbft/cometbft-db v0.14.3
 	github.com/cosmos/gogoproto v1.7.2
 	github.com/jackc/pgx/v5 v5.14.1
 	github.com/klauspost/compress v1.21.1
