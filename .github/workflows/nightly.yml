@@ -15,7 +15,7 @@ jobs:
     outputs:
       matrix: ${{ steps.list.outputs.matrix }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - id: list
         run: echo "matrix=$(.ci/check nightly)" >>"$GITHUB_OUTPUT"
 
@@ -34,15 +34,15 @@ jobs:
       # Mounts, loop devices and network namespaces need privileges.
       options: ${{ matrix.root && '--init --privileged --volume /dev:/dev' || '--init' }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # make compat builds the releases from the history
       # The checkout belongs to another user than the container's.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
-      - uses: mamba-org/setup-micromamba@v2 # .ci/setup installs MinIO, Helm and Ruff with it
+      - uses: mamba-org/setup-micromamba@v3 # .ci/setup installs MinIO, Helm and Ruff with it
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
