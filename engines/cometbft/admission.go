@@ -78,9 +78,6 @@ const (
 	addressQuery = "/p2p/filter/addr/"
 	// introductionKey is the key under which a p2p.Peer stores its introduction.
 	introductionKey = "juno"
-	// heartbeatsMark follows the introduction. Nodes of release 0.9.0 need it: they take a peer
-	// without it for one that sends no heartbeats, and do not wait for it to store certificates.
-	heartbeatsMark = " heartbeats"
 )
 
 var (
@@ -112,7 +109,7 @@ func newAdmission(n *Node, c *config.Config, peer p2p.ID) (*admission, error) {
 	}
 	a.text = introduce(n.options.Cluster, n.options.ID, peer, keys)
 	// The moniker is a free text in CometBFT's handshake, which carries the introduction here.
-	c.Moniker = a.text + heartbeatsMark
+	c.Moniker = a.text
 	c.FilterPeers, c.P2P.MaxNumInboundPeers = true, inboundMax
 	return a, nil
 }
