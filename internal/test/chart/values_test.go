@@ -66,7 +66,6 @@ func TestClearTextIsAChoice(t *testing.T) {
 	const gateway, node = "Deployment/town-gateway", "StatefulSet/town-node1"
 	for _, c := range []struct{ flags, object, want string }{
 		{"--set plaintext=true", gateway, `/tokens/tokens","--plaintext"]`},
-		{"--set plaintext=true,gateway.image.tag=0.9.0", gateway, `/tokens/tokens"]`},
 		{proxy, gateway, `/tokens/tokens","--trusted-proxy=10.0.0.0/8"]`},
 		{pair + "--set plaintext=true", "StatefulSet/town-pair", `"--plaintext"]`},
 		{"--set gateway.enabled=false", node, `"--tokens=/dev/null"`},

@@ -74,21 +74,13 @@ readinessProbe:
   timeoutSeconds: 5
 {{- end }}
 
-{{/* Release 0.9.0, at which a rolling upgrade holds some pods, does not know the flag. */}}
-{{- define "juno.plaintextArg" -}}
-{{- $tag := (.values.image | default dict).tag | default .root.Values.image.tag | toString }}
-{{- if not (hasPrefix "0.9." $tag) }}
-- --plaintext
-{{- end }}
-{{- end }}
-
 {{/* The flags that say how tokens cross the network. With "proxied", a proxy has the certificate. */}}
 {{- define "juno.tlsArgs" -}}
 {{- if .root.Values.gateway.tlsSecret }}
 - --tls-cert=/tls/tls.crt
 - --tls-key=/tls/tls.key
 {{- else if .root.Values.plaintext }}
-{{- include "juno.plaintextArg" . }}
+- --plaintext
 {{- else if not .proxied }}
 {{- fail "tokens would cross the network in clear text: set gateway.tlsSecret, or plaintext=true on a private network" }}
 {{- end }}

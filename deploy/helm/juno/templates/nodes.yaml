@@ -78,7 +78,7 @@ spec:
             {{- else }}
             # The port has no token that could be overheard, and answers only the probes.
             - --tokens=/dev/null
-            {{- include "juno.plaintextArg" $pod | indent 12 }}
+            - --plaintext
             {{- end }}
             - --log-format=json
             {{- with $archive.location }}
