@@ -53,32 +53,25 @@ func newGreeting(server byte) (g [greetingBytes]byte) {
 // errForeign reports a remote end that does not use ZeroMQ, or does not use CURVE.
 var errForeign = errors.New("it does not speak ZeroMQ 4 with CURVE encryption")
 
-// greet exchanges the greetings. libzmq sends only its signature and then waits for the other end's
-// signature, so the server answers whatever its first read returns. This package sends its whole
-// greeting in one write. A node of release 0.9.0 depends on that: if the signature arrives alone,
-// it sends the client results in a version that the client cannot read.
-func (c *channel) greet(conn net.Conn) (err error) {
-	var theirs [greetingBytes]byte
-	have, ours := 0, newGreeting(0)
+// greet exchanges the greetings. Each end sends its whole greeting before it reads, because libzmq
+// sends only its signature, and then waits for the other end's.
+func (c *channel) greet(conn net.Conn) error {
+	ours := newGreeting(0)
 	if c.side == serverSide {
-		if have, err = conn.Read(theirs[:]); err != nil {
-			return err
-		}
 		ours = newGreeting(1)
 	}
 	if _, err := conn.Write(ours[:]); err != nil {
 		return err
 	}
-	if have == 0 {
-		if have, err = io.ReadFull(conn, theirs[:1]); err != nil {
-			return err
-		}
+	var theirs [greetingBytes]byte
+	if _, err := io.ReadFull(conn, theirs[:1]); err != nil {
+		return err
 	}
 	// Check the first byte alone, because a client of another protocol may send no more.
 	if theirs[0] != ours[0] {
 		return errForeign
 	}
-	if _, err := io.ReadFull(conn, theirs[have:]); err != nil {
+	if _, err := io.ReadFull(conn, theirs[1:]); err != nil {
 		return err
 	}
 	// RFC 37 tells ZMTP 1.0 from later versions by the lowest bit of the signature's last byte.

@@ -67,8 +67,8 @@ type relay struct {
 }
 
 // open exchanges the greetings with the remote end, and then separately with a new libzmq socket.
-// The remote end thus gets the whole greeting in one write; see channel.greet. server is nil on the
-// listening side.
+// A remote end that does not speak ZeroMQ thus costs no socket. server is nil on the listening
+// side.
 func (l *library) open(ctx context.Context, conn net.Conn, server *curveKey) (*relay, error) {
 	own := clientSide
 	if server == nil {
