@@ -96,15 +96,3 @@ func TestBalancesCanBeTurnedOnAndOff(t *testing.T) {
 		t.Errorf("got the lines %s, want %s", got, want)
 	}
 }
-
-func TestAGatewayWithoutBalancesIsRefused(t *testing.T) {
-	b, got := newBooks(t), &received{}
-	b.ignoresBalances = true
-	b.grow(1)
-	o := b.options(got)
-	o.Balances = true
-	err := Run(t.Context(), o)
-	if err == nil || !strings.Contains(err.Error(), "Juno-Balances") || got.Len() > 0 {
-		t.Errorf("got %v, and the lines %q", err, got)
-	}
-}

@@ -34,8 +34,6 @@ type books struct {
 	t       *testing.T
 	gateway *httptest.Server
 	cursor  string
-	// ignoresBalances makes the gateway ignore the parameter balances.
-	ignoresBalances bool
 
 	mu     sync.Mutex
 	hashes []string // hashes[i] is that of entry i
@@ -85,9 +83,8 @@ func (b *books) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if r.URL.Query().Get("pending") == "all" {
 		journal += `,"pending_changes":[]`
 	}
-	if r.URL.Query().Get("balances") == "1" && !b.ignoresBalances {
+	if r.URL.Query().Get("balances") == "1" {
 		journal += `,"balances":[]`
-		w.Header().Set("Juno-Balances", "1")
 	}
 	follow := r.URL.Query().Get("follow") != ""
 	for end := from + entriesDefault; ; {

@@ -102,12 +102,6 @@ func (s *Source) open(ctx context.Context, at *cursor) (*stream, error) {
 		return nil, permanentError{fmt.Errorf("%s is no gateway of Juno: Juno-Head is %.40q, want "+
 			"INDEX/HASH", redact.URL(s.URL), response.Header.Get("Juno-Head"))}
 	}
-	if at.Balances && response.Header.Get("Juno-Balances") != "1" {
-		r.close()
-		return nil, permanentError{fmt.Errorf("%s sends no balances, because its response lacks "+
-			"the header Juno-Balances: upgrade that gateway, or let its proxy pass the header",
-			redact.URL(s.URL))}
-	}
 	r.head = juno.Index(number)
 	r.warning = juno.Clean(response.Header.Get("Juno-Warning"))
 	r.writers = lineage.Parse(response.Header.Get(lineage.Header))
