@@ -15,7 +15,7 @@ import (
 // cause. There are two kinds, and tests pin both.
 //
 // A node sends an error as a text and a coarse code. Its frames have no field for a cause, and a
-// client rejects a code that it does not know, so nodes and clients of release 0.9.0 depend on
+// client rejects a code that it does not know, so the nodes and clients of every release depend on
 // these texts. The receiver recovers the cause once, and other code looks only at the cause.
 //
 // A refusal by the rules of the ledger is a code and a message. Logs, receipts and audit packages

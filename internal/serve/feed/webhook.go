@@ -20,7 +20,7 @@ type Webhook struct {
 	URL string
 	// Secret, if not empty, signs messages as https://www.standardwebhooks.com specifies. Its bytes
 	// are the key. A secret of the form "whsec_" and base64 gives two signatures: one by the
-	// decoded key, and one by the bytes, which receivers written for release 0.2.0 check.
+	// decoded key, and one by the bytes, which a receiver without a library can check.
 	Secret []byte
 	// JSON makes a message one JSON value instead of a line per entry.
 	JSON bool

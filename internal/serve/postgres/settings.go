@@ -209,8 +209,8 @@ func (s settings) with(name, value string) settings {
 			s.zone.Zone = zone
 		}
 	case settingDateStyle:
-		// The default stays out of the statements' prefix, which the nodes of the previous release
-		// would refuse.
+		// The default stays out of the statements' prefix, so that a statement has the same text
+		// whether or not its session has named the default.
 		if s.dateOrder = strings.TrimPrefix(value, dateStylePrefix); s.dateOrder == times.MDY {
 			s.dateOrder = ""
 		}
