@@ -5788,13 +5788,10 @@ class Ledger(Gateway, Commands[Outcome]):
         pinned: bytes | EllipsisType = ...,
         *,
         timeout: float | None = None,
-        raise_on_refusal: Literal[True] = True,
     ) -> None:
         """url is one gateway or several. key is a file with the client's key; pinned is the
         ledger's hash, if you know it. timeout limits each call, with its retries, in seconds.
         A refused write raises Declined, except in apply_each and dry_run."""
-        if raise_on_refusal is not True:
-            raise ValueError("a refused write always raises: catch Declined, or use apply_each")
         wanted = unless_none(pinned, "pinned", "to let the gateway choose the ledger")
         super().__init__(url, token, timeout)
         self.key = read_key(key) if key else None
@@ -6384,16 +6381,13 @@ class AsyncLedger(Commands[Coroutine[Any, Any, Outcome]]):
         pinned: bytes | EllipsisType = ...,
         *,
         timeout: float | None = None,
-        raise_on_refusal: Literal[True] = True,
         concurrency: int = CONCURRENCY_DEFAULT,
     ) -> "AsyncLedger":
         """Takes the arguments of Ledger. Calls beyond concurrency wait for their turn."""
         if concurrency < 1:
             raise ValueError(f"concurrency is {concurrency}: want at least 1")
         threads = concurrent.futures.ThreadPoolExecutor(concurrency, "juno")
-        connect = functools.partial(
-            Ledger, url, key, token, pinned, timeout=timeout, raise_on_refusal=raise_on_refusal
-        )
+        connect = functools.partial(Ledger, url, key, token, pinned, timeout=timeout)
         return cls(await run_in_thread(threads, None, connect), threads)
 
     def with_options(
@@ -6592,10 +6586,9 @@ class Scratch:
             raise ValueError(f"there is no client {client!r}: want one of {self._clients}")
         return os.path.join(self._directory, "keys", client + ".key")
 
-    def ledger(self, client: str, *, raise_on_refusal: Literal[True] = True) -> Ledger:
+    def ledger(self, client: str) -> Ledger:
         """Connects with the key of a client."""
-        key = self.key(client)
-        return Ledger(self.url, key=key, token=self.token, raise_on_refusal=raise_on_refusal)
+        return Ledger(self.url, key=self.key(client), token=self.token)
 
     def advance(self, duration: datetime.timedelta | str) -> None:
         """Moves the clock, and waits until the pending entries that are due by then have ended."""

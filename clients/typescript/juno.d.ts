@@ -1073,8 +1073,6 @@ export interface Options {
 	ledger?: Hex;
 	/** Limits each call, with its retries, in milliseconds. */
 	timeout?: number;
-	/** Changes nothing: a refused write always throws Declined, except in applyEach and dryRun. */
-	raiseOnRefusal?: true;
 }
 export interface CallOptions extends Pick<Options, "timeout">, Wishes {
 	/** Ends calls. A write that may have been sent then throws Unknown. */

@@ -1538,18 +1538,17 @@ e);return e}a(Et,"declinable");function $c(t,e){return W(t),se(e,["client","at"]
 search the references of all clients"),{reference:t,...e}}a($c,"lookupParameters");var Cn=class t extends ft{constructor(n,r,o,s){
 super();this.gateway=n;this.key=r;this.hash=o;this.genesis=s}gateway;key;hash;genesis;static{a(this,
 "Ledger")}numbers={next:1n};rules=new Set;outcomes=[];turns=new no;cosigners=[];static async open(n,r={}){
-if(se(r,["key","token","ledger","timeout","raiseOnRefusal"]),$e(r,"ledger","to let the gateway choos\
-e the ledger"),(r.raiseOnRefusal??!0)!==!0)throw new RangeError("a refused write always throws: catc\
-h Declined, or use applyEach");let o=new Pt(new Bt(n),r.token,new ze(r.timeout)),s=o.withLimit(o.limit.
-started()),{genesis:i}=await s.get("/v1/genesis"),c=S(rn(i),Ne),u=c.ledger,d=new t(o,r.key,u,c);if(h(
-(r.ledger??u)===u,`${d.url} serves ledger ${u}`),!r.key)return d;let f=await s.get(`/v1/keys/${r.key.
-id}`);return d.numbers.next=BigInt(f.next_request),d}get url(){return this.gateway.addresses.current}withOptions(n){
-if(se(n,["timeout","signal","cosigners","balances","read"]),![void 0,"quorum","local"].includes(n.read))
-throw new RangeError(`read is "quorum" or "local", not ${n.read}`);let{limit:r}=this.gateway,{timeout:o=r.
-timeout,signal:s=r.signal,cosigners:i}=n,c=this.withLimit(new ze(o,s),n);if(i===void 0)return c;if(!this.
-key)throw new TypeError("cosigners need a ledger that is opened with a key");if(!i.every(d=>d?.id))throw new TypeError(
-"a cosigner is a key from readKey");if(new Set([this.key,...i].map(d=>d.id)).size<=i.length||i.length>
-In)throw new RangeError(`want at most ${In} different cosigners besides the sender`);return c.cosigners=
+se(r,["key","token","ledger","timeout"]),$e(r,"ledger","to let the gateway choose the ledger");let o=new Pt(
+new Bt(n),r.token,new ze(r.timeout)),s=o.withLimit(o.limit.started()),{genesis:i}=await s.get("/v1/g\
+enesis"),c=S(rn(i),Ne),u=c.ledger,d=new t(o,r.key,u,c);if(h((r.ledger??u)===u,`${d.url} serves ledge\
+r ${u}`),!r.key)return d;let f=await s.get(`/v1/keys/${r.key.id}`);return d.numbers.next=BigInt(f.next_request),
+d}get url(){return this.gateway.addresses.current}withOptions(n){if(se(n,["timeout","signal","cosign\
+ers","balances","read"]),![void 0,"quorum","local"].includes(n.read))throw new RangeError(`read is "\
+quorum" or "local", not ${n.read}`);let{limit:r}=this.gateway,{timeout:o=r.timeout,signal:s=r.signal,
+cosigners:i}=n,c=this.withLimit(new ze(o,s),n);if(i===void 0)return c;if(!this.key)throw new TypeError(
+"cosigners need a ledger that is opened with a key");if(!i.every(d=>d?.id))throw new TypeError("a co\
+signer is a key from readKey");if(new Set([this.key,...i].map(d=>d.id)).size<=i.length||i.length>In)
+throw new RangeError(`want at most ${In} different cosigners besides the sender`);return c.cosigners=
 [...i].sort((d,f)=>d.id<f.id?-1:1),c}withLimit(n,r){let o=this.gateway.withLimit(n,r);return Object.
 assign(Object.create(Object.getPrototypeOf(this)),this,{gateway:o})}started(){return this.withLimit(
 this.gateway.limit.started())}async skipUsedNumbers(n){let{numbers:r}=this,o=await this.gateway.ask(

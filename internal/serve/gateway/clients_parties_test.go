@@ -1,9 +1,6 @@
 package gateway
 
 import (
-	"maps"
-	"net/http"
-	"net/http/httptest"
 	"strings"
 	"testing"
 )
@@ -42,31 +39,12 @@ func TestAdviceOfARefusalHasItsCaution(t *testing.T) {
 		"SELECT result FROM commands ORDER BY log_index DESC LIMIT 1")
 }
 
-// beforeStatus422 answers a logged refusal with status 200, as a gateway of release 0.9.0 does.
-func beforeStatus422(h http.Handler) http.Handler {
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		recorded := httptest.NewRecorder()
-		h.ServeHTTP(recorded, r)
-		maps.Copy(w.Header(), recorded.Header())
-		if o, logged := loggedOutcomeIn(recorded); logged && o.Status == statusRefused {
-			_ = answerJSON(w, http.StatusOK, o) // an outcome can be encoded
-			return
-		}
-		w.WriteHeader(recorded.Code)
-		_, _ = w.Write(recorded.Body.Bytes())
-	})
-}
-
 func TestClientsRaiseOnRefusal(t *testing.T) {
 	eachLibrary(t, func(t *testing.T, d *driver) {
 		for _, signs := range []bool{true, false} {
-			s, old := signingSite(t), signingSite(t)
+			s := signingSite(t)
 			d.open(s, s, signs).raisesRefusals(signs)
-			d.open(old, beforeStatus422(old), signs).raisesRefusals(signs)
 		}
-		l, url := library{driver: d}, d.serve(signingSite(t))
-		l.get(&l.number, "open", url, named{"raise_on_refusal": true})
-		l.fails("Invalid", "open", url, named{"raise_on_refusal": false})
 	})
 }
 

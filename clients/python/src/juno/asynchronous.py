@@ -98,16 +98,13 @@ class AsyncLedger(Commands[Coroutine[Any, Any, Outcome]]):
         pinned: bytes | EllipsisType = ...,
         *,
         timeout: float | None = None,
-        raise_on_refusal: Literal[True] = True,
         concurrency: int = CONCURRENCY_DEFAULT,
     ) -> "AsyncLedger":
         """Takes the arguments of Ledger. Calls beyond concurrency wait for their turn."""
         if concurrency < 1:
             raise ValueError(f"concurrency is {concurrency}: want at least 1")
         threads = concurrent.futures.ThreadPoolExecutor(concurrency, "juno")
-        connect = functools.partial(
-            Ledger, url, key, token, pinned, timeout=timeout, raise_on_refusal=raise_on_refusal
-        )
+        connect = functools.partial(Ledger, url, key, token, pinned, timeout=timeout)
         return cls(await run_in_thread(threads, None, connect), threads)
 
     def with_options(

@@ -6,7 +6,7 @@ import json
 import os
 import subprocess
 import tempfile
-from typing import IO, Any, Literal, cast
+from typing import IO, Any, cast
 
 from .deadlines import duration_text
 from .ledger import Ledger
@@ -45,10 +45,9 @@ class Scratch:
             raise ValueError(f"there is no client {client!r}: want one of {self._clients}")
         return os.path.join(self._directory, "keys", client + ".key")
 
-    def ledger(self, client: str, *, raise_on_refusal: Literal[True] = True) -> Ledger:
+    def ledger(self, client: str) -> Ledger:
         """Connects with the key of a client."""
-        key = self.key(client)
-        return Ledger(self.url, key=key, token=self.token, raise_on_refusal=raise_on_refusal)
+        return Ledger(self.url, key=self.key(client), token=self.token)
 
     def advance(self, duration: datetime.timedelta | str) -> None:
         """Moves the clock, and waits until the pending entries that are due by then have ended."""
