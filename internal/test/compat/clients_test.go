@@ -86,8 +86,8 @@ const ledger = await Ledger.open(url, { key: readKey(readFileSync(file, "utf8"))
 await ledger.send("transfer(alice->bob, 99999 USD)").catch((err) => console.log(err.details.code));
 `
 
-// The gateway of the last release gives a refusal the status 200. Today's library throws it all
-// the same, so it can be upgraded before the gateways. TestPythonClient checks that for Python.
+// Today's library throws the refusal of the last release's gateway, so it can be upgraded before
+// the gateways. TestPythonClient checks that for Python.
 func TestTypeScriptThrowsRefusalOfReleasedGateway(t *testing.T) {
 	t.Parallel()
 	before, dir := lastRelease.program(t), filepath.Join(t.TempDir(), "books")

@@ -10,10 +10,13 @@ import (
 	"testing"
 )
 
+// withConditions are the releases that have the fixtures conditions and estate.
+var withConditions = releases[8:]
+
 // The daily sums and the index of tags that a release stored in sorted files agree with its log,
 // and take further entries. TestRows compares their rows.
 func TestStoredDailySumsAndTags(t *testing.T) {
-	eachOf(t, withTimelines, func(t *testing.T, r release) {
+	eachOf(t, withConditions, func(t *testing.T, r release) {
 		now, dir, want := current(t), r.unpack(t, "conditions"), r.facts(t).Conditions
 		for _, pattern := range []string{"*.day", "*.tag"} {
 			if files, _ := filepath.Glob(filepath.Join(dir, "state", pattern)); len(files) == 0 {
@@ -35,7 +38,7 @@ func TestStoredDailySumsAndTags(t *testing.T) {
 }
 
 func TestConditionFiles(t *testing.T) {
-	eachOf(t, withTimelines, func(t *testing.T, r release) {
+	eachOf(t, withConditions, func(t *testing.T, r release) {
 		now, dir, ledger := current(t), t.TempDir()+"/imported", r.facts(t).Conditions.Ledger
 		now.run(t, "snapshot", "import", "--ledger", ledger, r.file("conditions-whole.juno"), dir)
 		sameRows(t, []string{dir}, r.expected(t, "conditions-expected.json"))
@@ -43,6 +46,9 @@ func TestConditionFiles(t *testing.T) {
 		now.run(t, "verify", receipt, "--ledger", ledger, "--against", dir)
 
 		// In this receipt's query, "available" meant an alias, although a column has that name.
+		if !r.has("older-name-receipt.json") {
+			return
+		}
 		older := r.file("older-name-receipt.json")
 		verifies(t, older, ledger, "")
 		got := now.try(t, "verify", older, "--ledger", ledger, "--against", dir)
@@ -54,7 +60,7 @@ func TestConditionFiles(t *testing.T) {
 
 // The refunds that a release imported are known, and count against their payments.
 func TestImportedRefunds(t *testing.T) {
-	eachOf(t, withTimelines, func(t *testing.T, r release) {
+	eachOf(t, withConditions, func(t *testing.T, r release) {
 		now, dir := current(t), r.upgraded(t, "conditions")
 		got := now.try(t, "import", dir, filepath.Join(dir, "orders.csv"), "--payments", "wallets",
 			"--columns", "refund_of=reverses")
@@ -82,10 +88,10 @@ type writeOutcome struct {
 // The fixture has each request with conditions beside the answer of the release's gateway. A file
 // is named NUMBER-ROUTE, or NUMBER-ROUTE-KEY if the request had an idempotency key.
 func TestRetriesOfWritesWithConditions(t *testing.T) {
-	eachOf(t, withTimelines, func(t *testing.T, r release) {
+	eachOf(t, withConditions, func(t *testing.T, r release) {
 		dir := r.upgraded(t, "conditions")
 		url := current(t).gateway(t, dir, "--sign-as", "bank", "--tokens", dir+"/tokens")
-		bearer := "Bearer " + readLines(t, filepath.Join(dir, "secret"))[0]
+		authorization := "Bearer " + readLines(t, filepath.Join(dir, "secret"))[0]
 		requests, _ := filepath.Glob(filepath.Join(dir, "requests", "*.json"))
 		if len(requests) == 0 {
 			t.Fatal("the fixture has no requests")
@@ -97,7 +103,7 @@ func TestRetriesOfWritesWithConditions(t *testing.T) {
 			body, err := os.ReadFile(file)
 			check(t, err)
 			_, text := request(t, "POST", url+"/v1/"+route+"?balances=1", string(body),
-				"Authorization", bearer, "Idempotency-Key", key)
+				"Authorization", authorization, "Idempotency-Key", key)
 			got := decodeAll[writeOutcome](t, text)[0]
 			want := decodeAll[writeOutcome](t, readLines(t, stem+".answer")[0])[0]
 			if want.Status == "applied" {

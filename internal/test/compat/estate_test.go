@@ -15,7 +15,7 @@ import (
 // "vault". "north" has paid once more since the backup.
 
 func TestStoredBackupOfBooks(t *testing.T) {
-	eachOf(t, withTimelines, func(t *testing.T, r release) {
+	eachOf(t, withConditions, func(t *testing.T, r release) {
 		now, top := current(t), r.unpackInPlace(t, "estate")
 		at := func(name string) string { return filepath.Join(top, name) }
 		var backedUp []any
@@ -26,7 +26,7 @@ func TestStoredBackupOfBooks(t *testing.T) {
 		if got, want := fmt.Sprint(backedUp), "[5 5]"; got != want {
 			t.Errorf("the backups end at the entries %s, want %s", got, want)
 		}
-		// The archives of these releases have no list of tokens.
+		// The archive of 0.9.0 has no list of tokens.
 		now.run(t, "restore", "--books", at("backup"), at("new"), "--from", at("vault"),
 			"--accept-old-tokens")
 		now.run(t, "promote", "--books", at("new"), "--archive", at("vault"), "--accept-loss")
@@ -38,7 +38,7 @@ func TestStoredBackupOfBooks(t *testing.T) {
 // "north" gets the token file of "south". Only the line that names the ledger can keep the tokens
 // of that file out of "north".
 func TestStoredBindingOfTokens(t *testing.T) {
-	eachOf(t, withTimelines, func(t *testing.T, r release) {
+	eachOf(t, withConditions, func(t *testing.T, r release) {
 		top := r.unpackInPlace(t, "estate")
 		tokens, err := os.ReadFile(filepath.Join(top, "root", "south", "tokens"))
 		check(t, err)

@@ -92,6 +92,14 @@ var addedClauses = map[uint8][]struct{ code, command string }{
 		{"E-DEADLINE", `Post ref ..deal-`},
 		{"E-WITHDRAWN", `Post ref ..deal-`},
 	},
+	7: {
+		{"", `Post by `},
+		{"", `Reverse .* prorata"`},
+		{"", `Capture .* prorata keep"`},
+		{"", `Adjust .* prorata"`},
+		{"", `Post .* all USD`},
+		{"E-EXCESS", `Reverse .* prorata"`},
+	},
 }
 
 // coversClauses requires that the logs have each clause that a rules version added.

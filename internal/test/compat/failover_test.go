@@ -7,18 +7,13 @@ import (
 	"testing"
 )
 
-// withTimelines are the releases that have the fixtures failover, estate and conditions.
-var withTimelines = releases[8:]
+// withTimelines is the only release that began a timeline at a promotion. It has the fixture
+// failover.
+var withTimelines = []release{"7b9665f"}
 
 // In the fixture failover, "west" has replaced "east", whose payment of 70,000 USD is abandoned,
 // and "north" has replaced "west". Only "east" has stored its fence. "standby" follows "north", and
 // lacks its last payment. All of them use the archive "vault".
-
-// failover unpacks that fixture, and returns the function that gives the path of a directory in it.
-func (r release) failover(t *testing.T) func(name string) string {
-	top := r.unpackInPlace(t, "failover")
-	return func(name string) string { return filepath.Join(top, name) }
-}
 
 // isFenced requires that a directory refuses a payment because another one has replaced it.
 func isFenced(t *testing.T, dir string) {
@@ -29,7 +24,7 @@ func isFenced(t *testing.T, dir string) {
 // A restore follows the promotion records to the newest timeline, unless it is told another.
 func TestStoredTimelines(t *testing.T) {
 	eachOf(t, withTimelines, func(t *testing.T, r release) {
-		now, at, want := current(t), r.failover(t), r.facts(t).Failover
+		now, at, want := current(t), r.inPlace(t, "failover"), r.facts(t).Failover
 		for name, balance := range map[string]string{
 			"east": "70001", "west": "7", "north": "31", "standby": "15",
 		} {
@@ -56,7 +51,7 @@ func TestStoredTimelines(t *testing.T) {
 
 func TestPromotedDirectoryGoesOn(t *testing.T) {
 	eachOf(t, withTimelines, func(t *testing.T, r release) {
-		now, at := current(t), r.failover(t)
+		now, at := current(t), r.inPlace(t, "failover")
 		now.shell(t, []string{at("north")}, sitePayment)
 		now.run(t, "archive", at("north"), "--to", at("vault"))
 		now.run(t, "restore", at("vault"), at("later"))
@@ -67,7 +62,7 @@ func TestPromotedDirectoryGoesOn(t *testing.T) {
 // The standby fetches the payment that it lacks, and fences the primary.
 func TestStoredStandbyIsPromoted(t *testing.T) {
 	eachOf(t, withTimelines, func(t *testing.T, r release) {
-		now, at := current(t), r.failover(t)
+		now, at := current(t), r.inPlace(t, "failover")
 		now.refuses(t, "--accept-loss", "promote", at("standby"))
 		now.run(t, "promote", at("standby"), "--accept-loss")
 		now.shell(t, []string{at("standby")}, sitePayment)
@@ -82,7 +77,7 @@ func TestStoredStandbyIsPromoted(t *testing.T) {
 // is moved, its relative setting no longer leads to the archive, so only its stored fence tells.
 func TestPromotionsFence(t *testing.T) {
 	eachOf(t, withTimelines, func(t *testing.T, r release) {
-		at := r.failover(t)
+		at := r.inPlace(t, "failover")
 		for _, pattern := range []string{"vault/*/fence-*", "vault/timelines/*/*/fence-*"} {
 			files, _ := filepath.Glob(at(pattern))
 			for _, file := range files {
@@ -101,7 +96,7 @@ func TestPromotionsFence(t *testing.T) {
 // Without any record or fence file, only the gap marker shows that "west" may have been replaced.
 func TestLostRecordsStopAnOldPrimary(t *testing.T) {
 	eachOf(t, withTimelines, func(t *testing.T, r release) {
-		at := r.failover(t)
+		at := r.inPlace(t, "failover")
 		for _, pattern := range []string{
 			"vault/*/fence-*", "vault/*/promotion-*", "vault/timelines", "east/archive.known",
 			"east/timeline",
@@ -119,7 +114,7 @@ func TestLostRecordsStopAnOldPrimary(t *testing.T) {
 // mounted is not begun again.
 func TestStoredReachOfArchive(t *testing.T) {
 	eachOf(t, withTimelines, func(t *testing.T, r release) {
-		at := r.failover(t)
+		at := r.inPlace(t, "failover")
 		check(t, os.Rename(at("vault"), at("unmounted")))
 		check(t, os.Mkdir(at("vault"), 0o700))
 		round := current(t).try(t, "archive", at("north"), "--to", at("vault"))
@@ -131,7 +126,7 @@ func TestStoredReachOfArchive(t *testing.T) {
 
 func TestStoredChecksumOfControlFile(t *testing.T) {
 	eachOf(t, withTimelines, func(t *testing.T, r release) {
-		at := r.failover(t)
+		at := r.inPlace(t, "failover")
 		text, err := os.ReadFile(at("north/timeline"))
 		check(t, err)
 		damaged := strings.Replace(string(text), "-resumed", "0-resumed", 1)

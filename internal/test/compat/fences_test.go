@@ -6,10 +6,13 @@ import (
 	"testing"
 )
 
+// withFences are the releases that stored fence files in an archive.
+var withFences = []release{"dc40885", "7b9665f"}
+
 // In both parts of the fixture, "new" has taken over from "old", which has not seen that yet. In
 // "lost", the archive has lost the entries of the takeover. In "late", it could not take them.
 func TestFenceFiles(t *testing.T) {
-	eachOf(t, withIndexes, func(t *testing.T, r release) {
+	eachOf(t, withFences, func(t *testing.T, r release) {
 		now, top := current(t), r.unpackInPlace(t, "fences")
 		at := func(name string) string { return filepath.Join(top, name) }
 		ledger := filepath.Base(filepath.Dir(onlyFile(t, top, "lost/vault/*/fence-*-resumed-*")))
@@ -26,7 +29,7 @@ func TestFenceFiles(t *testing.T) {
 
 // Without their archives, only archive.known tells these directories that they must not write.
 func TestRememberedFences(t *testing.T) {
-	eachOf(t, withIndexes, func(t *testing.T, r release) {
+	eachOf(t, withFences, func(t *testing.T, r release) {
 		now, top := current(t), r.unpackInPlace(t, "fences")
 		at := func(name string) string { return filepath.Join(top, name) }
 		check(t, os.RemoveAll(at("late/vault")))

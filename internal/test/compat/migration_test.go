@@ -18,7 +18,7 @@ func hasBooksFiles(dir string) bool {
 func TestMigratedRows(t *testing.T) {
 	testenv.Slow(t)
 	// The later releases have stored sorted files themselves.
-	eachOf(t, releases[:len(releases)-len(withTimelines)], func(t *testing.T, r release) {
+	eachOf(t, releases[:len(releases)-len(withConditions)], func(t *testing.T, r release) {
 		for _, f := range rowFiles {
 			dated := f.fixture == "books" || f.fixture == "quarters" || f.fixture == "units"
 			// The other files list the whole log, to which a writer adds an entry.

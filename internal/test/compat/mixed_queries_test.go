@@ -9,7 +9,6 @@ import (
 	"net/http"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 
 	"juno"
@@ -61,39 +60,6 @@ func TestMixedClusterSignsAuditQueries(t *testing.T) {
 	}
 }
 
-// Release 0.9.0 gives these queries another meaning. The two halves of the cluster then sign
-// different rows, or one half refuses. Either result may win, but no node is at fault.
-func TestMixedClusterDiffersOnNames(t *testing.T) {
-	t.Parallel()
-	old, now := lastRelease.program(t), current(t)
-	c, bank := mixedBooks(t, old, now, []string{
-		"CreateCurrency USD 2", `Open "cash" kind asset floor none`, `Open "shop" kind income`,
-		`Post debit "cash" 100 USD, credit "shop" 100 USD`,
-		`Post ref "hold" pending debit "shop" 86 USD, credit "cash" 86 USD`,
-	})
-	for _, text := range []string{
-		"SELECT name, balance AS available FROM accounts WHERE available > 50",
-		"SELECT *, 1 FROM accounts",
-		"SELECT count(*) FROM postings JOIN accounts ON name = account WHERE tags IS NULL",
-	} {
-		// Each query asks other nodes first, so the repetitions pair nodes of both releases.
-		for range 8 {
-			rows, err := bank.Query(t.Context(), juno.Query{Text: text}, client.Quorum)
-			if err == nil {
-				err = rows.Close()
-			}
-			if _, refused := errors.AsType[*juno.QueryError](err); err != nil && !refused {
-				t.Errorf("%s: %v", text, err)
-			}
-		}
-	}
-	if evidence := bank.Evidence(); len(evidence) > 0 {
-		t.Errorf("the client blames nodes: %v", evidence)
-	}
-	old.shell(t, c.as("bank"), `Post debit "cash" 1 USD, credit "shop" 1 USD`)
-	c.status(t, now)
-}
-
 func TestMixedClusterAgreesOnJoins(t *testing.T) {
 	t.Parallel()
 	old, now := lastRelease.program(t), current(t)
@@ -119,7 +85,7 @@ func TestMixedClusterAgreesOnJoins(t *testing.T) {
 	uncompared, planned := 0, 0
 	isUncompared := func(err error) bool {
 		return errors.Is(err, errBothRefuse) || errors.Is(err, errNewlyAnswered) ||
-			errors.Is(err, errNoNumber) || errors.Is(err, ties.ErrUndecided)
+			errors.Is(err, ties.ErrUndecided)
 	}
 	compare := func(text string) error {
 		return compareGateways(t, ours, theirs, juno.Query{Text: text, At: at})
@@ -151,7 +117,6 @@ func TestMixedClusterAgreesOnJoins(t *testing.T) {
 var (
 	errBothRefuse    = errors.New("both gateways refuse it alike")
 	errNewlyAnswered = errors.New("only the release refuses it")
-	errNoNumber      = errors.New("the release casts a text that is no number to 0")
 )
 
 // refusal is a gateway's answer to a failed query, without the hint, which may be reworded.
@@ -172,9 +137,6 @@ func compareGateways(t *testing.T, ours, theirs string, q juno.Query) error {
 		return fmt.Errorf("%w: %w", errBothRefuse, err)
 	} else if err == nil && wantErr != nil {
 		return fmt.Errorf("%w: %w", errNewlyAnswered, wantErr)
-	} else if r, _ := errors.AsType[refusal](err); r.SQLState == "22P02" &&
-		strings.Contains(q.Text, "dialect = 'juno'") && strings.Contains(q.Text, ", 1)::int") {
-		return fmt.Errorf("%w: %w", errNoNumber, err)
 	} else if err != nil {
 		return fmt.Errorf("got error %v, want %v", err, wantErr)
 	}

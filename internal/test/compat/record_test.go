@@ -63,6 +63,8 @@ func TestRecord(t *testing.T) {
 	}
 	ledgers := map[string]*hashes{
 		"indexes": &f.Indexes, "unfinished": &f.Unfinished, "units": &f.Units,
+		"conditions": &f.Conditions, "shares": &f.Shares, "openings": &f.Openings,
+		"tails": &f.Tails, "managed": &f.Managed, "attached": &f.Attached,
 	}
 	for _, file := range rowFiles {
 		if !r.has(file.fixture + ".tar.gz") {
@@ -97,12 +99,8 @@ func TestRecord(t *testing.T) {
 			queries, f.Halts = withHalts[0].expected(t, file.name), hashesOf(t, p, dir)
 		case file.fixture == "joins":
 			queries, f.Joins = withHalts[0].expected(t, file.name), hashesOf(t, p, dir)
-		case file.fixture == "failover":
-			queries, f.Failover = withTimelines[0].expected(t, file.name), hashesOf(t, p, dir)
-		case file.fixture == "conditions":
-			queries, f.Conditions = withTimelines[0].expected(t, file.name), hashesOf(t, p, dir)
 		case ledgers[file.fixture] != nil:
-			queries = withIndexes[0].expected(t, file.name)
+			queries = withShares[0].expected(t, file.name)
 			*ledgers[file.fixture] = hashesOf(t, p, dir)
 		default:
 			queries, f.Recovered = booksQueries, hashesOf(t, p, dir)

@@ -195,6 +195,7 @@ func (r release) unpack(t *testing.T, name string) string {
 	to := t.TempDir()
 	_, err := tool(".", "tar", "xzf", r.file(name+".tar.gz"), "--no-same-owner", "-C", to)
 	check(t, err)
+	renewIdentities(t, to)
 	return filepath.Join(to, name)
 }
 
@@ -253,6 +254,12 @@ type facts struct {
 	// From 7b9665f on.
 	Failover   hashes `json:"failover,omitzero"`
 	Conditions hashes `json:"conditions,omitzero"`
+	// From 7fcbdf897 on.
+	Shares   hashes `json:"shares,omitzero"`
+	Openings hashes `json:"openings,omitzero"`
+	Tails    hashes `json:"tails,omitzero"`
+	Attached hashes `json:"attached,omitzero"`
+	Managed  hashes `json:"managed,omitzero"`
 }
 
 type hashes struct {

@@ -60,6 +60,11 @@ var rowFiles = []struct{ name, fixture, inside string }{
 	{"units-expected.json", "units", "."},
 	{"failover-expected.json", "failover", "north"},
 	{"conditions-expected.json", "conditions", "."},
+	{"shares-expected.json", "shares", "."},
+	{"openings-expected.json", "openings", "."},
+	{"tails-expected.json", "tails", "west"},
+	{"managed-expected.json", "managed", "root/north"},
+	{"attached-expected.json", "attached", "quick"},
 }
 
 // corrections returns the release's corrections, oldest first.

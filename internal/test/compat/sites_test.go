@@ -39,8 +39,9 @@ func TestWritersAndUpdatableCopies(t *testing.T) {
 	})
 }
 
+// The later releases record no disputes.
 func TestDisputedArchive(t *testing.T) {
-	eachOf(t, withParties, func(t *testing.T, r release) {
+	eachOf(t, withParties[:len(withParties)-len(withShares)], func(t *testing.T, r release) {
 		at := r.sites(t)
 		files, _ := filepath.Glob(at("forked/*/writer-*-disputed"))
 		if len(files) != 1 {

@@ -5,7 +5,7 @@
 # Nine loopback ports from PORT (24501) on are used. A juno-comet beside BINARY adds a chain, on the ports 24601 to 24608.
 set -euo pipefail
 juno=$(realpath "$1"); mkdir ${3:+-p} "$2"; dir=$(realpath "$2"); port=${PORT:-24501}
-shift 2
+here=$(dirname "$(realpath "$0")"); shift 2
 # Some files name an archive by its absolute path. The tests put their own folder in the place of the one in origin.txt,
 # so a part that is repeated must use that folder again.
 if [ -e "$dir/origin.txt" ]; then work=$(<"$dir/origin.txt"); mkdir "$work"; else work=$(realpath "$(mktemp -d)"); fi
@@ -13,8 +13,6 @@ echo "$work" >"$dir/origin.txt"; cd "$work"; out=$work/out; mkdir "$out"
 trap 'kill $(jobs -p) 2>/dev/null || true; wait; rm -rf "$work"' EXIT
 as() { local who=$1 a=(); shift; for t; do a+=(-c "$t"); done; "$juno" shell "${at[@]}" --as "$who" "${a[@]}"; }
 refused() { if as "$@"; then exit 1; fi; }
-rules() { if [[ $("$juno" help init 2>&1) == *'  --rules'* ]]; then echo "--rules=$1"; fi; } # if it can still write them
-ledger_of() { "$juno" status "$1" --format json | grep -o '"ledger": *"[0-9a-f]*' | grep -o '[0-9a-f]\{64\}'; }
 value() { "$juno" shell "${at[@]}" --format csv -c "$1" | tail -1; }
 history() {
 	as bank 'CreateCurrency USD 2' 'CreateCurrency JPY 0' 'CreateCurrency GOLD any' 'CreateAccount Zürich Tax Office'
@@ -185,7 +183,7 @@ payments() {
 	as bank 'CreateCurrency USD 2' 'CreateCurrency EUR 2' 'Open "assets:cash" kind asset floor none' \
 		'Open "assets:bank" kind asset floor none' 'Open "income:sales" kind income' 'Open "fees" kind income' \
 		'Open "ann" kind liability owner "ann" currencies USD' 'Open "shop" kind liability owner "shop"' \
-		'Open "barred" kind liability floor none' 'Open "wages" kind liability' \
+		'Open "barred" kind liability floor none' 'Open "wages" kind liability' 'CloseBooks ahead none' \
 		"Post id \"pay-1\" ref \"top-up\" date 2026-01-02 $(pay assets:cash ann 1000)" \
 		"Post ref \"sale-1\" date 2026-01-10 $(pay assets:cash income:sales 70)" \
 		'Reverse "sale-1" ref "refund-1" date 2026-01-12 amount 60 USD' 'Tag "sale-1" "case" "47"' \
@@ -345,7 +343,7 @@ quarters() {
 	printf '%s\n' Date,Description,Amount,Balance '2026-03-04,Payment inv-101,2000.00,2000.00' \
 		2026-03-10,Deposit,73.30,2073.30 '2026-03-31,Account fee,-12.00,2061.30' >quarters/march.csv
 	printf '%s\n' Date,Description,Amount '2026-04-03,Rent cheque-7,-900.00' 2026-04-08,Transfer,250.00 >quarters/april.csv
-	statement march.csv bank --strict
+	statement march.csv bank
 	as bank 'Assert "assets:bank" 2061.30 USD on 2026-03-31 cleared' \
 		"Post ref \"result\" date 2026-03-31 tag \"closing\" \"q1\" $(pay income:sales equity:earnings 2073.30)" 'CloseBooks 2026-02-28'
 	"$juno" audit quarters --from 2026-01-01 --to 2026-03-31 --timezone Europe/Berlin --currency USD -o q1
@@ -382,17 +380,16 @@ quarters() {
 	pack quarters
 }
 
-# Copies of a ledger that was upgraded from rules version 4, each with two overdue pending entries: a backup,
+# Copies of a ledger, each with two overdue pending entries: a backup,
 # its restore with held deadlines, a restore to an earlier entry, and the ledger that continues from there.
 copies() {
 	at=(original)
 	local point
 	pay() { echo "debit \"cash\" $1 USD, credit \"shop\" $1 USD"; }
 	mkdir copies
-	"$juno" init original --clients bank $(rules 4)
+	"$juno" init original --clients bank
 	as bank 'CreateCurrency USD 2' 'Open "cash" kind asset floor none' 'Open "shop"' \
 		"Post ref \"old\" pending until \"2199-01-01T00:00:00Z\" $(pay 3), $(pay 4)"
-	"$juno" upgrade original
 	as bank "Post ref \"rent\" pending for 5 seconds then capture $(pay 900)" "Post ref \"hotel\" pending for 5 seconds $(pay 50)" \
 		"Post ref \"sale\" $(pay 1)" "Post ref \"mistake\" $(pay 70000)"
 	"$juno" backup original copies/backup
@@ -410,7 +407,7 @@ copies() {
 	pack copies
 }
 
-# Rules version 6, after an upgrade from 5: deals in every stage, a chargeback, refunds by a limited payee and
+# Rules version 6: deals in every stage, a chargeback, refunds by a limited payee and
 # of a capture without a reference, and an export with checkpoints.
 parties() {
 	at=(parties)
@@ -423,11 +420,10 @@ parties() {
 	}
 	cosign() { "$juno" shell south --as south --with "parties/$1.deal" -c "$(<"parties/$1.txt")"; }
 	submit() { "$juno" shell parties --as north --with "parties/$1.deal"; }
-	"$juno" init parties --clients bank,north,south,kiosk $(rules 5) --checkpoint-every 20
+	"$juno" init parties --clients bank,north,south,kiosk --checkpoint-every 20
 	as bank 'CreateCurrency USD 2' 'CreateCurrency EUR 2' 'Open "cash" kind asset floor none' 'Open "seller"' \
 		'Open "north" owner "north"' 'Open "south" owner "south"' 'Open "kiosk" owner "kiosk"' 'SetScope "kiosk" "kiosk"' \
 		"Post ref \"top-up\" date 2026-05-01 $(pay cash north 1000), debit \"cash\" 100 EUR, credit \"south\" 100 EUR"
-	"$juno" upgrade parties
 
 	mkdir -p south/keys; cp parties/genesis south; mv parties/keys/south.key south/keys
 	propose expired 9 --until '15 seconds'
@@ -461,12 +457,12 @@ parties() {
 	grep '"juno receipt 3"' "$out/parties-deal-receipt.json"
 	"$juno" snapshot export parties "$out/parties-whole.juno" --whole
 	"$juno" snapshot export parties "$out/parties-tail.juno"
-	"$juno" verify "$out/parties-whole.juno" --ledger "$(ledger_of parties)" | grep 'checkpoint [1-9]'
+	"$juno" verify "$out/parties-whole.juno" --unpinned | grep 'checkpoint [1-9]'
 	pack parties
 }
 
-# One ledger in several places. "second" has taken over from "first" with juno resume, and "standby" and "auditor"
-# are updatable copies that lack its last payment. In the archive "forked", a stray copy's writer is disputed.
+# One ledger in several places. "second" has taken over from "first" with juno promote --accept-loss, and "standby" and "auditor"
+# are updatable copies that lack its last payment.
 sites() {
 	pay() { "$juno" shell "$1" --as bank -c "Post ref \"$2\" date 2026-06-01 debit \"cash\" $3 USD, credit \"shop\" $3 USD"; }
 	mkdir sites; cd sites
@@ -475,18 +471,13 @@ sites() {
 	as bank 'CreateCurrency USD 2' 'Open "cash" kind asset floor none' 'Open "shop"'
 	pay first one 1
 	"$juno" snapshot create first
-	"$juno" backup first stray
-	"$juno" archive first --to forked
 	"$juno" archive first --to vault
 	echo 'archive = ../vault' >>first/juno.conf
 	"$juno" restore first second --update
 	pay first two 2
 	"$juno" archive first --to vault
-	pay stray test 70000
-	"$juno" archive stray --to forked
-	if "$juno" archive first --to forked; then exit 1; fi
 	"$juno" restore first second --update
-	"$juno" resume second
+	"$juno" promote second --accept-loss
 	pay second three 4
 	"$juno" archive second --to vault
 	"$juno" restore second standby --update
@@ -498,9 +489,8 @@ sites() {
 	at=(sandbox)
 	"$juno" receipt sandbox "$(value "SELECT log_index FROM journal WHERE reference = 'trial'")" -o "$out/sandbox-receipt.json"
 	"$juno" snapshot export sandbox "$out/sandbox-whole.juno" --whole
-	"$juno" verify vault --ledger "$(ledger_of second)" | grep 'checkpoint [1-9]'
-	ls vault/*/writer-*-resumed forked/*/writer-*-disputed second/writers second/archive.agreed
-	rm -r stray
+	"$juno" verify vault --unpinned | grep 'checkpoint [1-9]'
+	ls vault/*/writer-*-resumed second/writers second/archive.agreed
 	cd ..
 	pack sites
 }
@@ -530,12 +520,12 @@ halts() {
 	"$juno" backup town/node1 backup
 	kill $(jobs -p); wait
 	"$juno" restore vault restored
-	ls vault/*/{halt-1,resume-2,halt-3}
+	ls vault/*/order-{halt-1,resume-2,halt-3}-*
 	cd ..
 	pack halts
 }
 
-# What archive.known stores: "fenced" has a proven fence, "spare" the archive of its original, and "former" a successor.
+# What archive.known stores: "fenced" has a fence, "spare" the archive of its original, and "former" a successor.
 # Their archives are deleted, so only that file can tell.
 memories() {
 	pay() { "$juno" shell "$1" --as bank -c "Post ref \"$2\" date 2026-07-01 debit \"cash\" $3 USD, credit \"shop\" $3 USD"; }
@@ -552,7 +542,7 @@ memories() {
 	for name in fenced former; do echo "archive = $PWD/$name-vault" >>$name/juno.conf; done
 	"$juno" restore fenced spare --update
 	"$juno" restore fenced heir --update
-	"$juno" resume heir
+	"$juno" promote heir --accept-loss
 	pay heir two 2
 	"$juno" archive heir --to fenced-vault
 	if pay fenced late 4; then exit 1; fi
@@ -565,7 +555,7 @@ memories() {
 	"$juno" archive successor --to former-vault
 	"$juno" scrub former
 	rm -r before heir successor ./*-vault
-	grep proven fenced/archive.known
+	grep -E 'proven|"fence"' fenced/archive.known
 	grep original spare/archive.known
 	grep successor former/archive.known
 	cd ..
@@ -635,55 +625,6 @@ indexes() {
 	pack indexes
 }
 
-# Each record of a takeover. In "lost", the archive has lost the takeover's entries, and only the signed fence-WRITER-HASH tells.
-# In "late", the original's last round came after the resume, which left fence-WRITER and a timeline.
-# In both, "old" has not looked yet. In "routine", the original itself was resumed, and "backup" has stored that;
-# its archive is deleted.
-fences() {
-	pay() { "$juno" shell "$1" --as bank -c "Post ref \"$2\" date 2026-08-01 debit \"cash\" $3 USD, credit \"shop\" $3 USD"; }
-	local name
-	mkdir fences; cd fences
-	for name in lost late routine; do
-		mkdir $name
-		at=($name/old)
-		"$juno" init $name/old --clients bank
-		as bank 'CreateCurrency USD 2' 'Open "cash" kind asset floor none' 'Open "shop"'
-		pay $name/old one 1
-		"$juno" archive $name/old --to $name/vault
-		echo 'archive = ../vault' >>$name/old/juno.conf
-	done
-
-	"$juno" restore lost/old lost/new --update
-	"$juno" resume lost/new
-	pay lost/new two 2
-	"$juno" archive lost/new --to lost/vault
-	rm "$(ls lost/vault/*/*.juno | tail -1)"
-	ls lost/vault/*/fence-*-resumed-*
-
-	"$juno" restore late/old late/new --update
-	"$juno" resume late/new
-	pay late/new two 2
-	pay late/old stray 70000
-	"$juno" archive late/old --to late/vault
-	"$juno" archive late/new --to late/vault
-	ls late/vault/*/{fence,promotion}-*-resumed
-	cp -a late/old late/told
-	if pay late/told more 4; then exit 1; fi
-	grep '"fence"' late/told/archive.known
-
-	"$juno" resume routine/old
-	"$juno" archive routine/old --to routine/vault
-	"$juno" backup routine/old routine/backup
-	"$juno" resume routine/old
-	pay routine/old two 2
-	"$juno" archive routine/old --to routine/vault
-	"$juno" status routine/backup || true
-	grep '"resumed"' routine/backup/archive.known
-	rm -r routine/vault
-	cd ..
-	pack fences
-}
-
 # Two ledgers whose log begins with a snapshot. The archive of "lost" has lost its first file, which is kept in "found",
 # and in "accepted" that loss was given up. "emptied" has its whole log, and an archive that was begun again.
 losses() {
@@ -702,7 +643,7 @@ losses() {
 		"$juno" archive whole --to $name/vault
 		"$juno" snapshot export whole tail.juno
 		"$juno" restore tail.juno $name/ledger --keys whole
-		"$juno" resume $name/ledger
+		"$juno" resume $name/ledger --accept-loss
 		"$juno" archive $name/ledger --to $name/vault
 		echo 'archive = ../vault' >>$name/ledger/juno.conf
 		pay $name/ledger three 4
@@ -744,7 +685,7 @@ unfinished() {
 	"$juno" backup slow unfinished/backup
 	for n in {3..60}; do # a longer wait each time, until the state has a part of the entries
 		rm -rf unfinished/target
-		"$juno" restore unfinished/backup unfinished/target &>/dev/null & pid=$!
+		"$juno" restore unfinished/backup unfinished/target --execute-all &>/dev/null & pid=$!
 		until [ -e unfinished/target/state/MANIFEST ]; do sleep 0.02; done
 		sleep "$((n * n / 10)).$((n * n % 10))"
 		kill -KILL $pid; wait $pid || true
@@ -801,49 +742,6 @@ units() {
 	pack units
 }
 
-# An archive with two timelines after the first. "west" has replaced "east", whose payment "stray" is abandoned, and
-# "north" has replaced "west". Only "east" has stored its fence. "standby" lacks the last payment.
-failover() {
-	pay() { "$juno" shell "$1" --as bank -c "Post ref \"$2\" date 2026-09-01 debit \"cash\" $3 USD, credit \"shop\" $3 USD"; }
-	round() { # A service that archives also records the entry that every later round must find.
-		"$juno" gateway "$1" --archive vault --listen "127.0.0.1:$port" &>../gateway.log &
-		curl -sSf --retry 120 --retry-delay 1 --retry-all-errors "http://127.0.0.1:$port/readyz"
-		kill $!; wait $!
-	}
-	mkdir failover; cd failover
-	at=(east)
-	"$juno" init east --clients bank
-	as bank 'CreateCurrency USD 2' 'Open "cash" kind asset floor none' 'Open "shop"'
-	pay east one 1
-	echo 'archive = ../vault' >>east/juno.conf
-	round east
-	"$juno" restore vault west --update --keys east
-	"$juno" resume west
-	pay west two 2
-	pay east stray 70000
-	"$juno" archive east --to vault
-	"$juno" archive west --to vault
-	if "$juno" status east; then exit 1; fi
-
-	"$juno" restore vault north --update --keys west
-	pay west three 4
-	"$juno" archive west --to vault
-	"$juno" promote north
-	pay north four 8
-	round north
-	"$juno" restore vault standby --update --follow --keys north --every 1s &>../standby.log &
-	until grep 'has the whole archive' ../standby.log; do kill -0 $!; sleep 1; done
-	kill $!; wait $!
-	pay north five 16
-	"$juno" archive north --to vault
-	ls vault/*/promotion-{1,2}-* vault/timelines/*/*/*.juno north/{order,timeline} standby/COPY
-	grep '"setting"' east/archive.known
-	grep '"reached"' north/archive.coverage
-	grep crc32c north/{writers,order,timeline}
-	cd ..
-	pack failover
-}
-
 # A root whose token files are bound to their ledgers, its archive, and a backup of all books. "north" has paid once more
 # since the backup. The file "secrets" has a line for each book: its name and the secret of its token.
 estate() {
@@ -868,7 +766,6 @@ estate() {
 
 # Daily sums and the index of tags in sorted files, imported refunds, and writes with conditions. Each request is kept in
 # requests/, in the order in which it was sent, beside its answer. The last commands follow the snapshot.
-# The query of older-name-receipt.json takes "available" for its alias, and not for the column.
 conditions() {
 	at=(conditions)
 	local n=0 version
@@ -914,10 +811,141 @@ conditions() {
 		'Assert "cash" 200 USD on 2026-09-01'
 	ls conditions/state/*.day conditions/state/*.tag
 	"$juno" receipt conditions "$(value "SELECT log_index FROM journal WHERE reference = 'bounded'")" -o "$out/conditions-receipt.json"
-	"$juno" receipt conditions -o "$out/older-name-receipt.json" \
-		--query "SELECT name, balance AS available FROM accounts WHERE available > 100 AND name = 'ann'"
 	"$juno" snapshot export conditions "$out/conditions-whole.juno" --whole
 	pack conditions
+}
+
+ready() { curl -sSf --retry 120 --retry-delay 1 --retry-all-errors "$@"; }
+secret() { "$juno" token "${@:2}" 2>&1 >>"$1" | sed -n '1s/.* //p'; } # appends a token to a file, and prints its secret
+
+# Rules version 7: callers, shares, sweeps, a reversal of a postdated entry, events, a cosigned scheduled
+# payment, one whose key is revoked, and a read-only client. The last commands follow the snapshot.
+shares() {
+	at=(shares)
+	local far='until "2199-01-01T00:00:00Z"' id
+	pay() { echo "debit \"$1\" $3 USD, credit \"$2\" $3 USD"; }
+	send() { ready -H "Authorization: Bearer $(<shares/secret)" "${@:3}" --json "$2" "http://127.0.0.1:$port/v1/$1"; }
+	"$juno" init shares --clients bank,ann,ben,eve,reader
+	as bank 'CreateCurrency USD 2' 'Open "cash" kind asset floor none' 'Open "store"' 'Open "platform" kind income' \
+		'Open "ann" owner "ann"' 'Open "ben" owner "ben"' 'Open "eve" owner "eve"' 'SetQuota "reader" 0' \
+		'Post ref "top-up" date 2026-10-01 debit "cash" 90 USD, credit "ann" 30 USD, credit "ben" 30 USD, credit "eve" 30 USD' \
+		"Post by \"clerk\" ref \"auth\" pending $far debit \"cash\" 100 USD, credit \"store\" 96.80 USD, credit \"platform\" 3.20 USD" \
+		'Capture "auth" ref "ship" date 2026-10-02 amount 60 USD prorata keep' \
+		'Reverse by "support" "ship" ref "return" date 2026-10-03 amount 33.33 USD prorata' \
+		"Post ref \"payout\" pending $far debit \"store\" all USD, credit \"platform\" 0.25 USD, credit \"cash\" rest USD" \
+		"Post ref \"postdated\" date 2035-06-01 $(pay cash platform 4)" 'Reverse "postdated" ref "postdated-r"'
+	as ann '(emit! "ordered" (tuple 17 "blue"))' "(emit! \"long\" \"$(printf %0300d 0)\")"
+	"$juno" shell shares --as ann --cosign ben -c "Post ref \"joint\" pending $far then capture $(pay ann platform 2), $(pay ben platform 3)"
+	as eve "Post ref \"stolen\" pending $far then capture $(pay eve platform 20)"
+	"$juno" key revoke shares "$(value "SELECT key_id FROM keys WHERE subject = 'eve'")" --as bank
+	"$juno" snapshot create shares
+
+	secret shares/tokens till submit >shares/secret
+	"$juno" gateway shares --listen "127.0.0.1:$port" --tokens shares/tokens --sign-as bank --record-callers &>gateway.log &
+	send commands '{"text":"Capture \"auth\" ref \"ship-2\" date 2026-10-04 amount 10 USD prorata keep"}' | grep '"applied"'
+	echo '{"text":"Post date 2026-10-05 debit \"store\" all USD, credit \"cash\" rest USD"}' >shares/sweep.json
+	send commands @shares/sweep.json -H 'Idempotency-Key: sweep' | grep '"applied"'
+	kill $!; wait
+	as ben '(emit! "shipped" 17)'
+	for id in return:share payout:sweep ship-2:caller; do
+		"$juno" receipt shares "$(value "SELECT log_index FROM journal WHERE reference = '${id%:*}'
+			UNION SELECT log_index FROM pending_entries WHERE reference = '${id%:*}'")" -o "$out/shares-${id#*:}-receipt.json"
+	done
+	"$juno" audit shares --from 2026-10-01 --to 2026-10-31 -o shares/package
+	ls shares/package/{callers,captures}.csv
+	"$juno" dataset shares --to shares/dataset
+	"$juno" snapshot export shares "$out/shares-whole.juno" --whole --with-snapshot
+	pack shares
+}
+
+# A ledger of the previous set, upgraded. The import of May has posted an opening entry, and that of April has moved it back.
+openings() {
+	at=(openings)
+	statement() { "$juno" import openings "openings/$1.csv" --account assets:giro --currency USD --create; }
+	tar xzf "$here/7b9665f/units.tar.gz" --no-same-owner
+	mv units openings
+	"$juno" upgrade openings
+	printf '%s\n' Date,Description,Amount,Balance 2026-03-06,Dues,100.00,400.00 2026-03-20,Stamps,-10.00,390.00 >openings/march.csv
+	printf '%s\n' Date,Description,Amount,Balance 2026-04-07,Grant,200.00,590.00 2026-04-21,Paper,-90.00,500.00 >openings/april.csv
+	printf '%s\n' Date,Description,Amount,Balance 2026-05-05,Gift,70.00,570.00 2026-05-19,Rent,-450.00,120.00 >openings/may.csv
+	statement may
+	statement april
+	pack openings
+}
+
+# An archive with a tail. "west" has taken over from "east", which was killed and does not know that. The payment "last" is only in
+# the tail and in "west", which was killed too. The token "gone" is revoked, and "old-tokens" still has its line.
+tails() {
+	pay() { "$juno" shell "$1" --as bank -c "Post ref \"$2\" date 2026-10-01 debit \"cash\" $3 USD, credit \"shop\" $3 USD"; }
+	serve() {
+		"$juno" gateway "$1" --archive vault --archive-every 1h --tokens tokens --sign-as bank --listen "127.0.0.1:$port" &>"../$1.log" &
+		ready "http://127.0.0.1:$port/readyz"
+	}
+	local name
+	mkdir tails; cd tails
+	at=(east)
+	"$juno" init east --clients bank
+	as bank 'CreateCurrency USD 2' 'Open "cash" kind asset floor none' 'Open "shop"'
+	for name in kept gone; do echo "$name $(secret tokens $name submit)" >>secrets; done
+	cp -p tokens old-tokens
+	serve east
+	pay east one 1
+	mkdir saved; cp -r east/keys east/genesis east/juno.conf saved
+	"$juno" restore vault west --keys saved
+	"$juno" token gone revoke --tokens tokens --dir east
+	pay east two 2
+	kill -KILL $!; wait $! || true
+	"$juno" promote west
+	serve west
+	sleep 10 # for its first round
+	pay west last 4
+	kill -KILL $!; wait $! || true
+	rm -f ./*/socket
+	ls vault/tail/*/0* vault/*/tokens-* west/{tail,identity,tokens.seen,requests.skipped}
+	cd ..
+	pack tails
+}
+
+# An archive with a snapshot, and its restore "quick", which has taken a payment before its history is built.
+attached() {
+	at=(large)
+	mkdir -p attached/saved
+	"$juno" init large --clients bank
+	as bank 'CreateCurrency USD 2' 'Open "cash" kind asset floor none' 'Open "shop"' \
+		'Post ref "early" date 2026-10-01 debit "cash" 100 USD, credit "shop" 100 USD'
+	as bank 'batch test:4000 transfer(cash->shop, 0.01 USD)'{,} 'batch test:2000 transfer(cash->shop, 0.01 USD)' >/dev/null
+	"$juno" archive large --to attached/vault
+	cp -r large/keys large/genesis attached/saved
+	"$juno" restore attached/vault attached/quick --keys attached/saved
+	"$juno" resume attached/quick --accept-loss
+	at=(attached/quick)
+	as bank 'Post ref "late" date 2026-10-02 debit "cash" 7 USD, credit "shop" 7 USD'
+	ls attached/vault/tail/snapshots/*/* attached/quick/{rebuilding,state.interim}
+	pack attached
+}
+
+# A root whose book "north" was created by a managing call, with its archive and a copy of the master key. Its token "gone" is revoked.
+# The file "secrets" has a line for each token: its name and its secret.
+managed() {
+	local name signup
+	call() { ready -X "$1" -H "Authorization: Bearer $2" "http://127.0.0.1:$port/$3" "${@:4}"; }
+	mkdir -p managed/root; cd managed
+	(umask 077; echo a-master-key-for-these-checks-only-0123456789 | tee saved.key >root/.master-key)
+	signup=$(secret operators signup read --manage)
+	echo "signup $signup" >secrets
+	"$juno" gateway --books root --tokens operators --sign-as app --archive vault --listen "127.0.0.1:$port" &>../gateway.log &
+	call PUT "$signup" -/books/north
+	for name in kept gone; do
+		echo "$name $name-is-a-secret-for-these-checks-only" >>secrets
+		call PUT "$signup" -/books/north/tokens/$name --json "{\"role\":\"submit\",\"secret\":\"$name-is-a-secret-for-these-checks-only\"}"
+	done
+	cp -p root/north/tokens old-tokens
+	call DELETE "$signup" -/books/north/tokens/gone
+	call POST kept-is-a-secret-for-these-checks-only north/v1/commands --json '{"text":"Group ref \"setup\" { Do \"CreateCurrency USD 2\"; Open \"cash\" kind asset floor none; Open \"shop\"; Post debit \"cash\" 5 USD, credit \"shop\" 5 USD }"}'
+	kill $!; wait $!
+	ls vault/books/north
+	cd ..
+	pack managed
 }
 
 # Four validators of juno-comet. Node 4 is killed before the last payments.
@@ -943,7 +971,7 @@ comet() {
 comet=$(dirname "$juno")/juno-comet
 if [ $# = 0 ]; then
 	set -- single cluster books consortium payments tiered quarters copies parties sites halts memories joins \
-		indexes fences losses unfinished tenants units failover estate conditions
+		indexes losses unfinished tenants units estate conditions shares openings tails attached managed
 	if [ -x "$comet" ]; then set -- "$@" comet; fi
 fi
 for part; do "$part"; mv "$out"/* "$dir"; done

@@ -102,6 +102,8 @@ func (d *draw) step() {
 		d.step5()
 	case n >= 70 && d.rules >= 6:
 		d.step6()
+	case n >= 60 && d.rules >= 7:
+		d.step7()
 	case n < 12:
 		d.add(juno.EntryNoop, nil)
 	case n < 14:
