@@ -7,6 +7,7 @@ import (
 	"io"
 	"io/fs"
 	"net/http"
+	"net/url"
 	"path"
 	"strings"
 	"sync/atomic"
@@ -23,7 +24,10 @@ const partBytes = 16 << 20
 
 // bucket is a Store in a bucket of a server that speaks the S3 protocol.
 type bucket struct {
-	client       *minio.Client
+	client *minio.Client
+	// endpoint and options are what the client was made from.
+	endpoint     *url.URL
+	options      minio.Options
 	name, prefix string
 	// pace limits the bytes that are sent each second; see Limit.
 	pace        *rate.Limiter
@@ -59,20 +63,22 @@ func openBucket(address string) (*bucket, error) {
 	}
 	b := &bucket{
 		name: name, prefix: prefix, pace: rate.NewLimiter(rate.Inf, paceBytes), pause: pauseMin,
-		credentials: &awsCredentials{source: s.Credentials}, stalls: &stallDetector{base, idleMax},
+		credentials: &awsCredentials{source: s.Credentials, profile: profileOf(&s.Config)},
+		stalls:      &stallDetector{base, idleMax}, endpoint: s.endpoint,
 	}
 	var transport http.RoundTripper = &paced{b.stalls, b.pace}
+	transport = renewing{sourceChecker{transport}, b.credentials}
 	// Some providers show their endpoint with the bucket's name as its path. Such a path is
 	// ignored, because the client adds the bucket's name itself.
 	if at := strings.Trim(s.endpoint.Path, "/"); at != "" && at != name {
 		transport = &prefixed{transport, s.endpoint, b.credentials}
 		b.hasPath = true
 	}
-	b.client, err = minio.New(s.endpoint.Host, &minio.Options{
+	b.options = minio.Options{
 		Secure: secure, Transport: transport, Region: s.region,
 		Creds: credentials.New(b.credentials),
-	})
-	if err != nil {
+	}
+	if b.client, err = minio.New(s.endpoint.Host, &b.options); err != nil {
 		return nil, err
 	}
 	return b, nil
@@ -81,16 +87,13 @@ func openBucket(address string) (*bucket, error) {
 // String implements Store.
 func (b *bucket) String() string { return bucketScheme + path.Join(b.name, b.prefix) }
 
-// explain adds the object's address to an error. It also translates S3's errors for a missing, an
-// existing and a cold object, and adds a hint if an anonymous request was refused.
+// explain adds the object's address to an error. It also translates S3's errors for an existing and
+// a cold object, and adds a hint if an anonymous request was refused.
 func (b *bucket) explain(name string, err error) error {
 	if err == nil {
 		return nil
 	}
-	if r := minio.ToErrorResponse(err); r.StatusCode == http.StatusNotFound &&
-		r.Code != minio.NoSuchBucket {
-		err = fs.ErrNotExist
-	} else if r.StatusCode == http.StatusPreconditionFailed {
+	if r := minio.ToErrorResponse(err); r.StatusCode == http.StatusPreconditionFailed {
 		err = fs.ErrExist
 	} else if r.Code == "InvalidObjectState" {
 		err = coldError{}
@@ -113,6 +116,9 @@ func (coldError) Error() string {
 
 // Cold lets a reader tell such a file from a store that has failed.
 func (coldError) Cold() {}
+
+// IsCold reports whether a read has failed because its file is in a cold storage class.
+func IsCold(err error) bool { return errors.As(err, new(interface{ Cold() })) }
 
 // Create implements Store. It uploads in parts while the caller writes. The object appears when
 // Commit has sent the last part.
@@ -191,8 +197,11 @@ func (b *bucket) Remove(ctx context.Context, name string) error {
 	if err := checkName(name); err != nil {
 		return err
 	}
-	return b.explain(name, b.client.RemoveObject(ctx, b.name, path.Join(b.prefix, name),
-		minio.RemoveObjectOptions{}))
+	err := b.client.RemoveObject(ctx, b.name, path.Join(b.prefix, name), minio.RemoveObjectOptions{})
+	if minio.ToErrorResponse(err).Code == minio.NoSuchKey {
+		return nil
+	}
+	return b.explain(name, err)
 }
 
 // objectWriter pipes the bytes of an object to the goroutine that uploads them.

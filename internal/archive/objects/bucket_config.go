@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
+	"reflect"
 	"strings"
 	"sync"
 	"time"
@@ -87,12 +88,18 @@ func configuredEndpoint(
 	if endpoint = cmp.Or(endpoint, env.BaseEndpoint); endpoint != "" {
 		return endpoint, true
 	}
+	endpoint, _, _ = profileOf(c).GetServiceBaseEndpoint(ctx, "S3")
+	return cmp.Or(endpoint, aws.ToString(c.BaseEndpoint)), false
+}
+
+// profileOf returns what the shared files say about the chosen profile.
+func profileOf(c *aws.Config) config.SharedConfig {
 	for _, source := range c.ConfigSources {
 		if profile, ok := source.(config.SharedConfig); ok {
-			endpoint, _, _ = profile.GetServiceBaseEndpoint(ctx, "S3")
+			return profile
 		}
 	}
-	return cmp.Or(endpoint, aws.ToString(c.BaseEndpoint)), false
+	return config.SharedConfig{}
 }
 
 // inMainPartition reports whether endpointDefault knows the buckets of a region.
@@ -113,10 +120,11 @@ func (s *settings) roots() *x509.CertPool {
 // fails is an error. If no source is configured, the loader asks for the role of the EC2 machine.
 // Requests are anonymous only if that fails and has never succeeded before.
 type awsCredentials struct {
-	// source caches and renews the credentials.
-	source aws.CredentialsProvider
-
 	mu sync.Mutex
+	// source caches and renews the credentials. profile is what the shared files said when it was
+	// made, because the source never reads them again.
+	source  aws.CredentialsProvider
+	profile config.SharedConfig
 	// signed is true once source has given credentials.
 	signed bool
 	// missing is the reason why requests are anonymous, or nil. Before the time until, they stay
@@ -142,6 +150,10 @@ func (c *awsCredentials) RetrieveWithCredContext(
 	ctx, cancel := context.WithTimeout(ctx, credentialsTimeout)
 	defer cancel()
 	got, err := c.source.Retrieve(ctx)
+	// A role cannot be assumed once the keys of its source profile have expired.
+	if err != nil && c.reload(ctx) {
+		got, err = c.source.Retrieve(ctx)
+	}
 	switch {
 	case err == nil:
 		c.signed, c.missing = true, nil
@@ -149,14 +161,30 @@ func (c *awsCredentials) RetrieveWithCredContext(
 			AccessKeyID: got.AccessKeyID, SecretAccessKey: got.SecretAccessKey,
 			SessionToken: got.SessionToken, SignerType: credentials.SignatureV4,
 		}, nil
-	case !c.signed && ctx.Err() == nil &&
-		aws.IsCredentialsProvider(c.source, (*ec2rolecreds.Provider)(nil)):
+	case !c.signed && ctx.Err() == nil && isMachineRole(c.source):
 		c.missing, c.until = err, time.Now().Add(anonymousFor)
 		return anonymous, nil
 	case strings.Contains(err.Error(), "parse failed of process output"): // it quotes the secrets
 		err = errors.New("the output of credential_process is not valid JSON")
 	}
 	return credentials.Value{}, fmt.Errorf("AWS credentials: %w", redact.Error(err))
+}
+
+// reload replaces the source if another program has changed the profile in the shared files, and
+// reports whether it has. It sends no request. The caller holds c.mu.
+func (c *awsCredentials) reload(ctx context.Context) bool {
+	s, err := loadSettings(ctx)
+	// A file that is being rewritten may be empty, and the loader then falls back to the machine.
+	if err != nil || reflect.DeepEqual(profileOf(&s.Config), c.profile) ||
+		isMachineRole(s.Credentials) {
+		return false
+	}
+	c.source, c.profile, c.until = s.Credentials, profileOf(&s.Config), time.Time{}
+	return true
+}
+
+func isMachineRole(source aws.CredentialsProvider) bool {
+	return aws.IsCredentialsProvider(source, (*ec2rolecreds.Provider)(nil))
 }
 
 // Retrieve implements credentials.Provider.

@@ -1,6 +1,7 @@
 package objects
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -48,8 +49,8 @@ func (b *bucket) putNew(ctx context.Context, name string, from io.ReaderAt, size
 		conditional := !b.unconditional.Load()
 		if conditional {
 			o.SetMatchETagExcept("*")
-		} else if err := b.absent(ctx, name); err != nil {
-			return false, err
+		} else if found, err := b.exists(ctx, name); found || err != nil {
+			return false, b.explain(name, cmp.Or(err, fs.ErrExist))
 		}
 		err := b.put(ctx, name, io.NewSectionReader(from, 0, size), size, o)
 		if conditional && isNotImplemented(err) {
@@ -59,18 +60,6 @@ func (b *bucket) putNew(ctx context.Context, name string, from io.ReaderAt, size
 		tries++
 		return isConflict(err) && tries < triesMax, err
 	})
-}
-
-// absent returns nil only if the server says that it has no such object.
-func (b *bucket) absent(ctx context.Context, name string) error {
-	_, err := b.client.StatObject(ctx, b.name, path.Join(b.prefix, name), minio.StatObjectOptions{})
-	if err == nil {
-		return b.explain(name, fs.ErrExist)
-	}
-	if err = b.explain(name, err); errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	return err
 }
 
 // download is the state of one object's transfer into a spool.
@@ -97,7 +86,7 @@ func (b *bucket) download(
 		}
 		return again && tries < triesMax, err
 	})
-	return d.size, b.explain(name, err)
+	return d.size, b.explain(name, b.checkMissing(ctx, name, err))
 }
 
 // resume requests the rest of the object. Bytes of two versions are never joined: it starts over if

@@ -236,7 +236,7 @@ func TestWithoutConditionalWrites(t *testing.T) {
 		case r.Header.Get("If-None-Match") != "":
 			refusals.Add(1)
 			refuse(w, r, http.StatusNotImplemented, "NotImplemented")
-		case r.Method == http.MethodHead && blind.Load():
+		case r.URL.Query().Has("list-type") && blind.Load():
 			w.WriteHeader(http.StatusForbidden)
 		default:
 			next.ServeHTTP(w, r)

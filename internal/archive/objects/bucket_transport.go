@@ -24,7 +24,7 @@ const (
 var errStalled = errors.New("the connection has stalled")
 
 // stallDetector is an http.RoundTripper that cancels a request once it has made no progress for the
-// duration idle.
+// duration idle, or for the patience of its context.
 type stallDetector struct {
 	http.RoundTripper
 	idle time.Duration
@@ -33,7 +33,18 @@ type stallDetector struct {
 // RoundTrip implements http.RoundTripper.
 func (w *stallDetector) RoundTrip(r *http.Request) (*http.Response, error) {
 	ctx, cancel := context.WithCancelCause(r.Context())
-	timer := time.AfterFunc(w.idle, func() { cancel(fmt.Errorf("%w for %s", errStalled, w.idle)) })
+	idle := w.idle
+	p, _ := ctx.Value(patienceKey{}).(*patience)
+	if p != nil {
+		idle = p.wait()
+	}
+	timer := time.AfterFunc(idle, func() {
+		stall := fmt.Errorf("%w for %s", errStalled, idle)
+		if p != nil && ctx.Err() == nil {
+			p.noteStall(stall)
+		}
+		cancel(stall)
+	})
 	end := func() { timer.Stop(); cancel(nil) }
 	cause := func(err error) error {
 		if err != nil && err != io.EOF && errors.Is(context.Cause(ctx), errStalled) {
@@ -45,7 +56,7 @@ func (w *stallDetector) RoundTrip(r *http.Request) (*http.Response, error) {
 		sent := r.Body
 		r.Body = body{close: sent.Close, read: func(to []byte) (int, error) {
 			timer.Stop() // waiting for the rate limit is no stall
-			defer timer.Reset(w.idle)
+			defer timer.Reset(idle)
 			return sent.Read(to)
 		}}
 	}
@@ -58,7 +69,7 @@ func (w *stallDetector) RoundTrip(r *http.Request) (*http.Response, error) {
 	response.Body = body{
 		close: func() error { defer end(); return received.Close() },
 		read: func(to []byte) (int, error) {
-			timer.Reset(w.idle)
+			timer.Reset(idle)
 			defer timer.Stop()
 			n, err := received.Read(to)
 			return n, cause(err)
@@ -73,6 +84,28 @@ func (w *stallDetector) RoundTrip(r *http.Request) (*http.Response, error) {
 			return nil, err
 		}
 		response.Body = io.NopCloser(bytes.NewReader(page))
+	}
+	return response, nil
+}
+
+// renewing is an http.RoundTripper that looks for new credentials when the store refuses a request.
+// Stores differ in their codes for an expired key, so every status that may mean one counts.
+type renewing struct {
+	http.RoundTripper
+	credentials *awsCredentials
+}
+
+// RoundTrip implements http.RoundTripper.
+func (t renewing) RoundTrip(r *http.Request) (*http.Response, error) {
+	response, err := t.RoundTripper.RoundTrip(r)
+	if err != nil {
+		return nil, err
+	}
+	switch response.StatusCode {
+	case http.StatusBadRequest, http.StatusUnauthorized, http.StatusForbidden:
+		t.credentials.mu.Lock()
+		defer t.credentials.mu.Unlock()
+		t.credentials.reload(r.Context())
 	}
 	return response, nil
 }

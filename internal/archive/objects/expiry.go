@@ -16,6 +16,10 @@ func ExpiryRule(ctx context.Context, folder Folder, name string) (id string, exp
 		return "", false
 	}
 	key := path.Join(b.prefix, f.name, name)
-	info, err := b.client.StatObject(ctx, b.name, key, minio.StatObjectOptions{})
+	var info minio.ObjectInfo
+	err := f.patiently(ctx, 0, func(ctx context.Context) (err error) {
+		info, err = b.client.StatObject(ctx, b.name, key, minio.StatObjectOptions{})
+		return err
+	})
 	return info.ExpirationRuleID, err == nil && !info.Expiration.IsZero()
 }

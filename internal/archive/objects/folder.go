@@ -14,6 +14,7 @@ import (
 	"slices"
 	"strings"
 	"syscall"
+	"time"
 
 	"github.com/minio/minio-go/v7"
 
@@ -51,15 +52,17 @@ var (
 // FolderOf returns a folder of a store. It can create files only if the store comes from Open.
 func FolderOf(s Store, name string) Folder {
 	if d, ok := s.(*directory); ok {
-		return linkFolder{prefixFolder{s, name}, d}
+		return linkFolder{prefixFolder{store: s, name: name}, d}
 	}
-	return prefixFolder{s, name}
+	return prefixFolder{store: s, name: name}
 }
 
 // prefixFolder is a Folder that exists only as the beginning of names, as in a bucket.
 type prefixFolder struct {
 	store Store
 	name  string
+	// patience is the argument of WithPatience, or 0.
+	patience time.Duration
 }
 
 // String implements Folder.
@@ -75,16 +78,24 @@ func (f prefixFolder) CreateOnce(ctx context.Context, name string, data []byte) 
 		return fmt.Errorf("%s: %w", f, ErrUnconditional)
 	}
 	tries := 0
-	return b.retry(ctx, func() (again bool, _ error) {
-		o := minio.PutObjectOptions{DisableMultipart: true}
-		o.SetMatchETagExcept("*")
-		err := b.put(ctx, path.Join(f.name, name), bytes.NewReader(data), int64(len(data)), o)
-		if isNotImplemented(err) {
-			return false, fmt.Errorf("%w: %w", ErrUnconditional, err)
-		}
-		tries++
-		return isConflict(err) && tries < triesMax, err
+	return f.patiently(ctx, len(data), func(ctx context.Context) error {
+		return b.retry(ctx, func() (again bool, _ error) {
+			o := minio.PutObjectOptions{DisableMultipart: true}
+			o.SetMatchETagExcept("*")
+			err := b.put(ctx, path.Join(f.name, name), bytes.NewReader(data), int64(len(data)), o)
+			tries++
+			return isConflict(err) && tries < triesMax, explainCondition(err)
+		})
 	})
+}
+
+// explainCondition wraps the error of a conditional upload with ErrUnconditional, if the store does
+// not implement the condition.
+func explainCondition(err error) error {
+	if isNotImplemented(err) {
+		return fmt.Errorf("%w: %w", ErrUnconditional, err)
+	}
+	return err
 }
 
 func isNotImplemented(err error) bool {
@@ -100,7 +111,12 @@ func isConflict(err error) bool {
 
 // Read implements Folder.
 func (f prefixFolder) Read(ctx context.Context, name string, bytesMax int64) ([]byte, error) {
-	return ReadFile(ctx, f.store, path.Join(f.name, name), bytesMax)
+	var data []byte
+	err := f.patiently(ctx, 0, func(ctx context.Context) (err error) {
+		data, err = ReadFile(ctx, f.store, path.Join(f.name, name), bytesMax)
+		return err
+	})
+	return data, err
 }
 
 // Names implements Folder.
@@ -110,7 +126,10 @@ func (f prefixFolder) Names(ctx context.Context, after string) (names []string, 
 	if s, ok := f.store.(interface {
 		ListAfter(ctx context.Context, folder, after string) ([]string, error)
 	}); ok {
-		all, err = s.ListAfter(ctx, f.name, prefix+after)
+		err = f.patiently(ctx, 0, func(ctx context.Context) (err error) {
+			all, err = s.ListAfter(ctx, f.name, prefix+after)
+			return err
+		})
 	} else {
 		all, err = f.store.List(ctx)
 	}
@@ -124,7 +143,9 @@ func (f prefixFolder) Names(ctx context.Context, after string) (names []string, 
 
 // Remove implements Folder.
 func (f prefixFolder) Remove(ctx context.Context, name string) error {
-	return f.store.Remove(ctx, path.Join(f.name, name))
+	return f.patiently(ctx, 0, func(ctx context.Context) error {
+		return f.store.Remove(ctx, path.Join(f.name, name))
+	})
 }
 
 // linkFolder is a Folder in a file system. A lock may not span machines, and a rename replaces a

@@ -8,7 +8,8 @@
 //
 // A [Store] is one such directory or bucket prefix. This file has the interfaces, and directory.go
 // and bucket.go have the two implementations. A [Folder] is for files whose names several machines
-// compete for.
+// compete for. exists.go decides whether a bucket lacks a file, and probe.go whether it is fit for
+// such a competition.
 //
 // This package is not for applications (docs/develop/GO.md#go-packages).
 //

@@ -3,6 +3,8 @@ package objects
 import (
 	"flag"
 	"fmt"
+	"io"
+	"log"
 	"net/http"
 	"net/http/httptest"
 	"net/http/httputil"
@@ -51,7 +53,9 @@ func useServer(t *testing.T, buckets ...string) http.Handler {
 	t.Helper()
 	var h http.Handler
 	if *services {
-		h = httputil.NewSingleHostReverseProxy(realServer)
+		proxy := httputil.NewSingleHostReverseProxy(realServer)
+		proxy.ErrorLog = log.New(io.Discard, "", 0) // MinIO closes the connection of a refused upload
+		h = proxy
 		t.Setenv("AWS_ENDPOINT_URL", realServer.String())
 	} else {
 		h = gofakes3.New(s3mem.New()).Server()

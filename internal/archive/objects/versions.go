@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net/http"
 	"net/url"
 	"path"
 	"strings"
@@ -56,11 +57,19 @@ func MayHaveVersions(folder Folder) bool {
 // ListAltered returns the altered files below a folder whose names sort after the name after. It
 // finds none in a file system, or in a bucket without versions. It takes one request for every
 // 1,000 versions.
-func ListAltered(ctx context.Context, folder Folder, after string) (all []Altered, _ error) {
+func ListAltered(ctx context.Context, folder Folder, after string) (all []Altered, err error) {
 	if !MayHaveVersions(folder) {
 		return nil, nil
 	}
 	f := folder.(prefixFolder)
+	err = f.patiently(ctx, 0, func(ctx context.Context) (err error) {
+		all, err = f.listAltered(ctx, after)
+		return err
+	})
+	return all, err
+}
+
+func (f prefixFolder) listAltered(ctx context.Context, after string) (all []Altered, _ error) {
 	b := f.store.(*bucket)
 	// A bucket that has never had versions is not listed. If it does not say, its listing decides.
 	switch config, err := b.client.GetBucketVersioning(ctx, b.name); {
@@ -125,8 +134,12 @@ func (b *bucket) hashOf(ctx context.Context, version minio.ObjectInfo) []byte {
 	return hash.Sum(nil)
 }
 
-// isUnanswered reports whether a request has failed without an answer of the server.
-func isUnanswered(err error) bool { return errors.As(err, new(*url.Error)) }
+// isUnanswered reports whether a request has failed without an answer of the store itself.
+func isUnanswered(err error) bool {
+	r := minio.ToErrorResponse(err)
+	return errors.As(err, new(*url.Error)) || r.Code == codeForeign ||
+		r.StatusCode >= http.StatusInternalServerError && !isNotImplemented(err)
+}
 
 // explainUnlisted returns the error for a failed listing of versions, or nil if the bucket has
 // none. Some servers do not implement versions, and credentials may lack the right to list them.
