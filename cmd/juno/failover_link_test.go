@@ -10,16 +10,43 @@ import (
 	"net/url"
 	"os"
 	"sync"
+	"time"
 
 	"juno/internal/test/awstest"
 )
 
-// link forwards requests to a bucket. While it is cut, it delays them, as a network does.
+// link forwards requests to a bucket. While it is cut, it delays them, as a network does. It can
+// also fail single requests, as a proxy does.
 type link struct {
 	proxy *httputil.ReverseProxy
 
 	mu     sync.Mutex
 	healed chan struct{} // nil unless the link is cut
+	// fault, unless nil, chooses what happens to each request.
+	fault func(*http.Request) linkFault
+}
+
+// linkFault handles one request. forward passes it on to the bucket.
+type linkFault func(w http.ResponseWriter, forward func(http.ResponseWriter))
+
+func passOn(w http.ResponseWriter, forward func(http.ResponseWriter)) { forward(w) }
+
+// noRoute answers as Traefik does while the store's container is stopped.
+func noRoute(w http.ResponseWriter, _ func(http.ResponseWriter)) { http.NotFound(w, nil) }
+
+func forbid(w http.ResponseWriter, _ func(http.ResponseWriter)) {
+	http.Error(w, "Forbidden", http.StatusForbidden)
+}
+
+func loseResponse(_ http.ResponseWriter, forward func(http.ResponseWriter)) {
+	forward(httptest.NewRecorder())
+	panic(http.ErrAbortHandler)
+}
+
+// stall delivers a request only after its sender has repeated it.
+func stall(w http.ResponseWriter, forward func(http.ResponseWriter)) {
+	<-time.After(3 * time.Second)
+	forward(w)
 }
 
 func newLink(bucket *url.URL) *link {
@@ -38,9 +65,18 @@ func (l *link) cut() {
 	}
 }
 
+// disturb lets a function choose the fault of each request, until heal is called. The calls of that
+// function do not overlap.
+func (l *link) disturb(fault func(*http.Request) linkFault) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.fault = fault
+}
+
 func (l *link) heal() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	l.fault = nil
 	if l.healed != nil {
 		close(l.healed)
 		l.healed = nil
@@ -54,17 +90,20 @@ func (l *link) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		panic(http.ErrAbortHandler)
 	}
 	l.mu.Lock()
-	healed := l.healed
+	healed, fault := l.healed, linkFault(passOn)
+	if l.fault != nil {
+		fault = l.fault(r)
+	}
 	l.mu.Unlock()
 	if healed != nil {
 		<-healed
-		// A delayed upload arrives even if its sender has given up.
-		ctx, cancel := context.WithCancel(context.WithoutCancel(r.Context()))
-		defer cancel()
-		r = r.WithContext(ctx)
 	}
+	// A delayed upload arrives even if its sender has given up.
+	ctx, cancel := context.WithCancel(context.WithoutCancel(r.Context()))
+	defer cancel()
+	r = r.WithContext(ctx)
 	r.Body = io.NopCloser(bytes.NewReader(body))
-	l.proxy.ServeHTTP(w, r)
+	fault(w, func(w http.ResponseWriter) { l.proxy.ServeHTTP(w, r) })
 }
 
 // withEndpoint returns the site with processes whose S3 requests go to a handler.

@@ -175,7 +175,7 @@ func TestPrimaryWithoutItsStateAndItsArchive(t *testing.T) {
 	if strings.Contains(said, "--detach") {
 		t.Errorf("a remedy needs the lost tail: %s", said)
 	}
-	s.follows(said, "archive had: ")
+	s.run("promote", "books", "--accept-loss")
 	s.run("shell", "books", "-c", `Open "after"`)
 	s.run("status", "books")
 }
@@ -183,8 +183,7 @@ func TestPrimaryWithoutItsStateAndItsArchive(t *testing.T) {
 // Under log_kept = certified, the state and the archive are two losses, each with its own remedy.
 func TestCertifiedLogWithoutItsStateAndItsArchive(t *testing.T) {
 	testenv.Slow(t)
-	remedies := map[string]string{"backup": "lost for good: ", "tail": "archive had: "}
-	for name, remedy := range remedies {
+	for _, name := range []string{"backup", "tail"} {
 		t.Run(name, func(t *testing.T) {
 			s := newSite(t)
 			s.createShortened("vault")
@@ -198,7 +197,12 @@ func TestCertifiedLogWithoutItsStateAndItsArchive(t *testing.T) {
 			s.must(errors.Join(os.RemoveAll(s.path("vault")), os.RemoveAll(s.path("books/state"))))
 
 			s.fails(3, "run: juno scrub books --accept-loss", "status", "books")
-			s.follows(s.fails(3, "absent or empty.*", "scrub", "books", "--accept-loss"), remedy)
+			said := s.fails(3, "absent or empty.*", "scrub", "books", "--accept-loss")
+			if name == "tail" {
+				s.run("promote", "books", "--accept-loss")
+			} else {
+				s.follows(said, "lost for good: ")
+			}
 			for _, check := range []string{"status", "scrub", "verify"} {
 				s.run(check, "books")
 			}

@@ -60,9 +60,10 @@ func TestRunningPrimaryLosesItsFolder(t *testing.T) {
 	}
 	s.fails(1, "stop its gateway before --accept-loss", "promote", "east", "--accept-loss")
 	s.must(os.Rename(s.path("vault"), s.path("share")))
-	const leave = "promote east --accept-loss"
-	s.fails(1, leave, "archive", "east", "--to", "vault", "--accept-loss")
-	remedy := strings.Fields(s.fails(3, leave, "status", "east"))
+	const manual = "lost for good, see docs/operate/FAILOVER.md"
+	s.fails(1, manual, "archive", "east", "--to", "vault", "--accept-loss")
+	s.fails(3, manual, "status", "east")
+	remedy := []string{"promote", "east", "--accept-loss"}
 	s.fails(1, "stop its gateway before --accept-loss", remedy...)
 	east.Kill()
 	s.run(remedy...)

@@ -189,6 +189,8 @@ func (l *Ledger) unavailable(err error) error {
 	switch {
 	case errors.Is(err, tail.ErrTaken), errors.Is(err, juno.ErrNewer):
 		remedy = ""
+	case errors.Is(err, tail.ErrOverwritten):
+		remedy = ". " + tail.OverwrittenRemedy
 	case errors.Is(err, tail.ErrLost):
 		remedy = ". " + tail.LostRemedy(l.dir.Path)
 	case errors.Is(err, tail.ErrForked):

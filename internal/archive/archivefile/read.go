@@ -51,4 +51,4 @@ func (e undeliveredError) Unwrap() error { return e.error }
 func IsUndelivered(err error) bool { return errors.As(err, new(undeliveredError)) }
 
 // IsCold reports whether a file is in a storage class from which it must first be restored.
-func IsCold(err error) bool { return errors.As(err, new(interface{ Cold() })) }
+func IsCold(err error) bool { return objects.IsCold(err) }

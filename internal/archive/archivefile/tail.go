@@ -64,6 +64,9 @@ func (t *Timeline) explainTail(err error) error {
 		return nil
 	case errors.Is(err, tail.ErrInvalid):
 		return faultError{err}
+	case errors.Is(err, tail.ErrOverwritten):
+		return faultError{fmt.Errorf("%w; juno restore --partial restores one of the two "+
+			"histories. %s", err, tail.OverwrittenRemedy)}
 	}
 	return undeliveredError{err}
 }
@@ -84,7 +87,7 @@ func (t *Timeline) ShowTail(
 		}
 		// The primary deletes objects once parts cover them, which the caller may not have listed.
 		if o.Before.Index > next.last {
-			err = t.bridge(ctx, at, o.Before.Index, next)
+			err = t.bridge(ctx, at, o, next)
 		}
 		if err == nil && o.Kind == tail.KindEntries {
 			err = next.object(o)
@@ -96,8 +99,9 @@ func (t *Timeline) ShowTail(
 	return nil
 }
 
-// bridge shows the parts that lead a sequel at least up to the entry goal.
-func (t *Timeline) bridge(ctx context.Context, at objects.Store, goal juno.Index, s *sequel) error {
+// bridge shows the parts that lead a sequel at least up to the beginning of an object.
+func (t *Timeline) bridge(ctx context.Context, at objects.Store, to *tail.Object, s *sequel) error {
+	goal := to.Before.Index
 	l, err := ListAround(ctx, Pin(unwrap(at), t), t.ledger, s.last+1)
 	for _, p := range l.Parts {
 		if err == nil && s.last < goal && !p.State && p.From <= s.last+1 && p.To > s.last+1 {
@@ -105,7 +109,9 @@ func (t *Timeline) bridge(ctx context.Context, at objects.Store, goal juno.Index
 			err = p.Read(ctx, at, s, nil)
 		}
 	}
-	if err == nil && s.last < goal {
+	if err == nil && s.last < goal && to.AfterCold != nil {
+		err = t.explainTail(to.AfterCold)
+	} else if err == nil && s.last < goal {
 		err = faultError{fmt.Errorf("the archive has a gap: entries %d to %d are missing before "+
 			"its tail; juno restore --partial restores the earlier ones", s.last+1, goal)}
 	}

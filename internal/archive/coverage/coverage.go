@@ -213,7 +213,7 @@ func (t *Tracker) Loss() string {
 	if len(a.Unavailable) > 0 {
 		remedy := "Mount it. Only if it is lost for good: " + t.AcceptCommand()
 		if t.commitsInArchive() {
-			remedy = tail.LostRemedy(t.Dir.Path)
+			remedy = tail.OutageRemedy(t.Dir.Path)
 		}
 		return fmt.Sprintf("%s are in neither the log nor the archive %s, which is absent or "+
 			"empty. %s", a.Unavailable, juno.Clean(a.Archive), remedy)

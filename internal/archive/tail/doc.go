@@ -28,7 +28,8 @@
 // # What it does not do
 //
 // The guarantees need a store whose conditional creation and listing are correct. They end if
-// somebody empties or rolls back the tail, or resumes a snapshot of a machine's memory. The package
-// looks for such damage, but may find it only after some entries were acknowledged. Whoever can
-// write to the archive can stop the primary, but cannot make a directory accept an entry.
+// somebody empties or rolls back the tail, or resumes a snapshot of a machine's memory. fitness.go
+// looks for such stores and such damage, but may find them only after some entries were
+// acknowledged. Whoever can write to the archive can stop the primary, but cannot make a directory
+// accept an entry.
 package tail

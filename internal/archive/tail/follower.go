@@ -35,10 +35,8 @@ type Follower struct {
 	*Member
 	Log Log
 
-	// last is the newest object that was taken, without its entries, or nil. ended says that it
-	// has ended the tail.
-	last  *Object
-	ended bool
+	// last is the newest object that was taken, without its entries, or nil.
+	last *Object
 	// unseen counts the newest objects, which the directory had not seen before.
 	unseen int
 	// heard is when the archive last showed that the follower is at the end, by a listing or by a
@@ -46,15 +44,18 @@ type Follower struct {
 	heard time.Time
 	// noted is when the number of the last object was stored.
 	noted time.Time
-	// probed says that the store has refused a second creation.
-	probed bool
+	// checked says that checkStore has succeeded.
+	checked bool
+	// life has the primary's signs of life during a long upload.
+	life lifeSigns
 }
 
 // errMoved makes a pass begin again, because the log has grown in another way.
 var errMoved = errors.New("the log has moved")
 
-// Follow appends the new entries of the tail, and reports whether it had any new object. It returns
-// ErrNone or ErrEnded, after the last object, if the primary does not write the tail.
+// Follow appends the new entries of the tail, and reports whether it had any new object or sign of
+// life. It returns ErrNone or ErrEnded, after the last object, if the primary does not write the
+// tail.
 func (f *Follower) Follow(ctx context.Context) (news bool, err error) {
 	before := f.Number()
 	if err = f.advance(ctx); err != nil {
@@ -62,10 +63,13 @@ func (f *Follower) Follow(ctx context.Context) (news bool, err error) {
 	} else if time.Since(f.noted) >= f.Timing.Beat {
 		f.noted, err = time.Now(), f.note(f.Number())
 	}
-	if err == nil && f.ended {
+	if err == nil && f.last != nil && f.last.ends {
 		err = ErrEnded
 	}
-	return f.Number() != before, err
+	if news = f.Number() != before; err == nil {
+		news, err = f.life.observe(ctx, f.Tail, f.Number()+1, news)
+	}
+	return news, err
 }
 
 // Number returns the newest object up to which the log is known to have all entries.
@@ -127,6 +131,10 @@ func (f *Follower) pass(ctx context.Context) error {
 		if err == nil {
 			err = f.take(ctx, o)
 		}
+		// The remedy for a fork would discard this log, which may have acknowledged entries.
+		if errors.Is(err, ErrForked) {
+			err = cmp.Or(f.checkSessionStart(ctx, listed, o), err)
+		}
 		if err != nil {
 			return err
 		}
@@ -134,7 +142,7 @@ func (f *Follower) pass(ctx context.Context) error {
 	switch {
 	case f.last == nil || f.last.Number < known:
 		return f.lacks(known)
-	case !f.ended && f.last.End().Index < tip.Index:
+	case !f.last.ends && f.last.End().Index < tip.Index:
 		return fmt.Errorf("%w: %s ends with entry %d, and the log with entry %d", ErrLost, f.Folder,
 			f.last.End().Index, tip.Index)
 	}
@@ -162,11 +170,18 @@ func (f *Follower) listFrom(ctx context.Context, known uint64) (listed []uint64,
 // take verifies an object, and appends the entries of it that the log lacks.
 func (f *Follower) take(ctx context.Context, o *Object) error {
 	tip, end := f.Log.Tip(), o.End()
+	// An object that the log's voter has not signed must not make the store look unfit.
+	voter, alone := f.Log.Voter(min(o.Before.Index, tip.Index))
+	signed := alone && o.isSignedBy(voter.Public, f.Ledger)
+	if err := f.checkFollows(f.last, o); err != nil && signed {
+		return err
+	} else if signed && o.Number == f.State.Claim && o.Kind != KindClaim {
+		return f.overwritten(o.Number)
+	}
 	if o.Before.Index > tip.Index {
 		return f.bridge(ctx, o)
 	}
-	voter, alone := f.Log.Voter(o.Before.Index)
-	if !alone || !o.isSignedBy(voter.Public, f.Ledger) {
+	if !signed {
 		return f.invalid(o.Number, errNotOfVoter)
 	}
 	if err := f.checkAgrees(o, min(end.Index, tip.Index)); err != nil {
@@ -183,7 +198,10 @@ func (f *Follower) take(ctx context.Context, o *Object) error {
 			return fmt.Errorf("%s/%s: %w", f.Folder, nameOf(o.Number), err)
 		}
 	}
-	f.ended, o.Entries, f.last = o.Ends(), nil, o
+	if o.Kind == KindClaim {
+		f.State.Claim = o.Number // it is stored with the next number
+	}
+	o.Entries, f.last = nil, o
 	return nil
 }
 
@@ -210,8 +228,8 @@ func (f *Follower) bridge(ctx context.Context, o *Object) error {
 		return err
 	}
 	if tip := f.Log.Tip(); tip.Index < o.Before.Index {
-		return fmt.Errorf("%w: it lacks the entries %d to %d before %s/%s", ErrLost, tip.Index+1,
-			o.Before.Index, f.Folder, nameOf(o.Number))
+		return cmp.Or(o.AfterCold, fmt.Errorf("%w: it lacks the entries %d to %d before %s/%s",
+			ErrLost, tip.Index+1, o.Before.Index, f.Folder, nameOf(o.Number)))
 	}
 	return errMoved
 }
@@ -274,28 +292,15 @@ func (f *Follower) Claim(ctx context.Context, may func() error) (*Writer, error)
 	if !begins && tip != f.last.End() {
 		return nil, f.taken(f.last.Number + 1)
 	}
-	if !f.probed {
-		if err := cmp.Or(f.probe(ctx), f.checkFirst(ctx)); err != nil {
+	if !f.checked {
+		if err := f.checkStore(ctx); err != nil {
 			return nil, err
 		}
-		f.probed = true
+		f.checked = true
 	}
 	// The claim stores the state together with its session.
 	f.State.Number, f.State.Ended, f.State.Beginning = f.Number(), false, begins
-	return f.claim(ctx, tip, voter)
-}
-
-// checkFirst returns ErrLost if the first object is missing, which as a claim is never deleted. A
-// primary may have added objects to an emptied archive before it noticed the loss.
-func (f *Follower) checkFirst(ctx context.Context) error {
-	if f.Number() == 0 {
-		return nil
-	}
-	_, err := f.read(ctx, 1)
-	if errors.Is(err, fs.ErrNotExist) {
-		return f.lacks(1)
-	}
-	return err
+	return f.claim(ctx, tip, voter, false)
 }
 
 // Insist is Claim for an operator, who wants to replace even a busy primary. It goes on after a

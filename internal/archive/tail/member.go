@@ -6,28 +6,9 @@ import (
 	"fmt"
 	"io/fs"
 	"slices"
-	"time"
 
 	"juno"
 )
-
-// Timing says how often the directories of a ledger use the archive while nothing happens.
-type Timing struct {
-	// Beat is the longest time between two objects of a primary.
-	Beat time.Duration
-	// Poll is the time between two attempts of a standby to read the next object.
-	Poll time.Duration
-}
-
-var (
-	// Prompt is the timing of a ledger whose standby may take over by itself.
-	Prompt = Timing{Beat: 5 * time.Second, Poll: time.Second}
-	// Thrifty is the timing of a book, of which one gateway may serve a thousand.
-	Thrifty = Timing{Beat: time.Minute, Poll: 10 * time.Second}
-)
-
-// uploadBytesPerSecond is the slowest upload that is not given up and repeated.
-const uploadBytesPerSecond = 50_000
 
 // Member is a directory that follows or writes a tail. One Follower or one Writer uses it at a
 // time.
@@ -78,9 +59,6 @@ func (m *Member) seal(o *Object, voter juno.Member) ([]byte, error) {
 // if another holder of the voter's key has that name. After any other error, the object may exist
 // or still appear, and the call can be repeated.
 func (m *Member) create(ctx context.Context, o *Object, encoded []byte, voter juno.Member) error {
-	within := answerWithin + time.Duration(len(encoded)/uploadBytesPerSecond)*time.Second
-	ctx, cancel := context.WithTimeout(ctx, within)
-	defer cancel()
 	err := m.Folder.CreateOnce(ctx, nameOf(o.Number), encoded)
 	if !errors.Is(err, fs.ErrExist) {
 		return err
@@ -108,8 +86,6 @@ func (m *Member) taken(number uint64) error {
 // if any, exists too. A name that was free may have been deleted long ago, and then later objects
 // exist. If the archive was emptied, the earlier object is missing.
 func (m *Member) checkNewest(ctx context.Context, number uint64) error {
-	ctx, cancel := context.WithTimeout(ctx, answerWithin)
-	defer cancel()
 	listed, err := m.list(ctx, number-1)
 	switch {
 	case err != nil:
@@ -125,8 +101,10 @@ func (m *Member) checkNewest(ctx context.Context, number uint64) error {
 }
 
 // claim begins a session with the object after State.Number. at is the end of the log, and voter
-// the only voter there.
-func (m *Member) claim(ctx context.Context, at juno.Pos, voter juno.Member) (*Writer, error) {
+// the only voter there. With persist, it waits for the end of an outage, until ctx ends.
+func (m *Member) claim(
+	ctx context.Context, at juno.Pos, voter juno.Member, persist bool,
+) (*Writer, error) {
 	o := &Object{Kind: KindClaim, Number: m.State.Number + 1, Session: newSession(), Before: at}
 	encoded, err := m.seal(o, voter)
 	if err != nil {
@@ -136,13 +114,18 @@ func (m *Member) claim(ctx context.Context, at juno.Pos, voter juno.Member) (*Wr
 	if err := m.save(m.State.trying(o.Session)); err != nil {
 		return nil, err
 	}
-	if err := m.create(ctx, o, encoded, voter); err != nil {
-		return nil, err
-	}
-	if err := m.checkNewest(ctx, o.Number); err != nil {
-		return nil, err
+	for {
+		if err = m.create(ctx, o, encoded, voter); err == nil {
+			err = m.checkNewest(ctx, o.Number)
+		}
+		if err == nil {
+			break
+		} else if !persist || endsSession(err) || !sleep(ctx, retryMax) {
+			return nil, err
+		}
 	}
 	next := m.State
+	next.Claim, next.Probed = o.Number, true
 	next.Number, next.Sessions, next.Beginning = o.Number, []string{o.Session.String()}, false
 	if err := m.save(next); err != nil {
 		return nil, err
@@ -167,17 +150,19 @@ func (m *Member) Prepare(ctx context.Context, after juno.Index) (last uint64, _ 
 }
 
 // Begin claims a tail that is empty or has ended. last is the result of Prepare. Parts must have
-// the whole log, which ends at the given position. After an error the claim may still appear, so
-// the directory must not write before a Follower has claimed the tail.
+// the whole log, which ends at the given position. Begin outlasts an outage, until ctx ends. After
+// an error the claim may still appear, so the directory must not write before a Follower has
+// claimed the tail.
 func (m *Member) Begin(
 	ctx context.Context, last uint64, at juno.Pos, voter juno.Member,
 ) (*Writer, error) {
 	next := m.State
 	next.Number, next.Sessions, next.Beginning, next.Ended = last, nil, true, false
+	next.Claim = 0
 	if last < next.Trimmed { // the directory has moved to another archive
 		next.Trimmed = 0
 	}
 	// claim stores the state together with its session.
 	m.State = next
-	return m.claim(ctx, at, voter)
+	return m.claim(ctx, at, voter, true)
 }

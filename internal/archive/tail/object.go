@@ -72,8 +72,14 @@ type Object struct {
 	Certificate *juno.QuorumCertificate
 	Signature   juno.Signature
 
+	// AfterCold is no part of the encoding. It is the error of a cold object that a reader has left
+	// out before this one, or nil. If the parts lack entries there, that object has them.
+	AfterCold error
+
 	// digest is the SHA-256 of the encoding without the signature.
 	digest [sha256.Size]byte
+	// ends is the result of Ends for an object of the archive, whose entries a follower drops.
+	ends bool
 }
 
 // End returns the end of the log after the object.

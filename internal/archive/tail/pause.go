@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"time"
 
 	"juno"
 )
@@ -14,10 +13,6 @@ import (
 // machine loses every race. An operator's promotion therefore asks the primary for a pause.
 
 const (
-	// pauseFor is how long a primary pauses for one request. It is far below PromoteAfterMin.
-	pauseFor = 5 * time.Second
-	// pausePoll is how often a pausing primary looks whether the claim has come.
-	pausePoll = 250 * time.Millisecond
 	// requestBytesMax is more than the length of an object without entries.
 	requestBytesMax = 1 << 10
 )
@@ -47,7 +42,7 @@ func (w *Writer) isAskedToPause(ctx context.Context) bool {
 	defer cancel()
 	number := w.requests + 1
 	encoded, err := w.m.Folder.Read(ctx, requestName(w.session, number), requestBytesMax)
-	if err != nil && !errors.As(err, new(interface{ TooLong() })) {
+	if err != nil && !isTooLong(err) {
 		return false
 	}
 	// A forged request is passed over, because the next real one takes the name after it.

@@ -2,10 +2,6 @@ package tail
 
 import "time"
 
-// PromoteAfterMin is the shortest silence after which a standby may take over by itself. It is
-// three beats, and longer than a pause for a promotion.
-const PromoteAfterMin = 15 * time.Second
-
 // Silence measures for how long a standby has seen that the primary writes nothing. For example,
 // sixteen polls that find the next name free, one second apart, make a silence of 15 seconds.
 type Silence struct {

@@ -23,6 +23,10 @@ type State struct {
 	Number uint64 `json:"number,omitempty"`
 	// Sessions are the newest session whose claim has counted, and the ones tried since.
 	Sessions []string `json:"sessions,omitempty"`
+	// Claim is the number of the newest claim that the directory has made or read, or 0.
+	Claim uint64 `json:"claim,omitempty"`
+	// Probed says that the store has passed objects.ProbeOverlaps before a claim of the directory.
+	Probed bool `json:"probed,omitempty"`
 	// Beginning says that the directory is about to claim the object after Number, although the
 	// tail is empty or has ended there. Parts have its whole log.
 	Beginning bool `json:"beginning,omitempty"`
@@ -38,6 +42,10 @@ type State struct {
 	// Damage is why the file cannot be read, or nil. The other fields are then empty.
 	Damage error `json:"-"`
 }
+
+// NewState returns the state of a directory with an empty log that is bound to the tail from its
+// creation. Its first start begins the tail, or else follows the directory that has begun it.
+func NewState() State { return State{Beginning: true}.trying(newSession()) }
 
 // ReadState returns the state of a directory, which is zero if it has never met a tail.
 func ReadState(fsys vfs.FS, dir string) State {

@@ -1,6 +1,7 @@
 package tail
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -10,20 +11,15 @@ import (
 	"sort"
 	"strconv"
 	"sync"
-	"time"
 
 	"juno"
 	"juno/internal/archive/objects"
 )
 
 const (
-	// probeName is the object with which a start proves that the store refuses a second creation.
-	probeName = "probe"
 	// readsAhead is how many objects are read at once. A reader that waited for each in turn would
 	// be no faster than a busy primary, and so would never reach the end.
 	readsAhead = 8
-	// answerWithin is how long a bucket has for a listing, or for the upload of a small object.
-	answerWithin = 10 * time.Second
 )
 
 // The errors that callers act on. Any other error is a failure of the store, which may pass, or of
@@ -37,6 +33,9 @@ var (
 	ErrTaken = errors.New("another directory is the primary")
 	// ErrLost means that the archive lacks objects or entries that it is known to have had.
 	ErrLost = errors.New("the archive was emptied or rolled back")
+	// ErrOverwritten means that the store has let two directories create one name, so that the
+	// later object has replaced the earlier one. Such an error is an ErrLost too.
+	ErrOverwritten = errors.New("an object of the archive's tail was replaced")
 	// ErrInvalid means that a name of the tail has something that the primary has not written.
 	ErrInvalid = errors.New("invalid object in the archive's tail")
 	// ErrForked means that a log and the tail have different entries at one index.
@@ -53,6 +52,10 @@ const UnfitStore = "Choose a store that " +
 	"docs/operate/FAILOVER.md lists as fit, or keep only a backup in " +
 	"this one, with juno archive --follow"
 
+// OverwrittenRemedy is the remedy for an ErrOverwritten.
+const OverwrittenRemedy = "Stop every gateway of this ledger, and see " +
+	"docs/operate/FAILOVER.md#if-an-object-was-replaced"
+
 // AcceptedLoss tells the reader of a refusal what juno promote --accept-loss gives up.
 const AcceptedLoss = "gives up the entries, the halt and the revocations of tokens that " +
 	"only the archive had"
@@ -62,10 +65,11 @@ func AcceptLoss(dir string) string {
 	return "run this, which " + AcceptedLoss + ": juno promote " + dir + " --accept-loss"
 }
 
-// OutageRemedy is the remedy for an ErrUnavailable in the archive of a directory.
+// OutageRemedy is the remedy for an ErrUnavailable in the archive of a directory. It offers no
+// command, because any command that helps without the archive may lose entries.
 func OutageRemedy(dir string) string {
-	return "Writes need the archive. Is it mounted and reachable? Only if it is lost for good, " +
-		"stop every other gateway of this ledger, and " + AcceptLoss(dir)
+	return "Writes to " + dir + " need the archive, and resume when it answers. Is it mounted " +
+		"and reachable? For an archive that is lost for good, see docs/operate/FAILOVER.md"
 }
 
 // LostRemedy is the remedy for an ErrLost in the archive of a directory.
@@ -82,7 +86,8 @@ type Tail struct {
 
 // In returns the tail of a ledger in a store from objects.Open.
 func In(store objects.Store, ledger juno.ClusterID) Tail {
-	return Tail{objects.FolderOf(store, "tail/"+ledger.String()), ledger}
+	folder := objects.FolderOf(store, "tail/"+ledger.String())
+	return Tail{objects.WithPatience(folder, answerWithin), ledger}
 }
 
 // nameOf returns the name of an object. Names have one length, so they sort like their numbers.
@@ -125,7 +130,7 @@ func (t Tail) LastFrom(ctx context.Context, number uint64) (*Object, error) {
 // read returns an object whose signature is not verified, or fs.ErrNotExist.
 func (t Tail) read(ctx context.Context, number uint64) (*Object, error) {
 	b, err := t.Folder.Read(ctx, nameOf(number), objectBytesMax)
-	if errors.As(err, new(interface{ TooLong() })) {
+	if isTooLong(err) {
 		return nil, t.invalid(number, err)
 	} else if err != nil {
 		return nil, err
@@ -136,8 +141,11 @@ func (t Tail) read(ctx context.Context, number uint64) (*Object, error) {
 	} else if o.Number != number || o.Kind == KindPause {
 		return nil, t.invalid(number, errors.New("it belongs under another name"))
 	}
+	o.ends = o.Ends()
 	return o, nil
 }
+
+func isTooLong(err error) bool { return errors.As(err, new(interface{ TooLong() })) }
 
 func (t Tail) invalid(number uint64, cause error) error {
 	if errors.Is(cause, juno.ErrNewer) {
@@ -155,14 +163,28 @@ func (t Tail) lacks(number uint64) error {
 // objects yields the objects from the first listed number to the last. It leaves out those that
 // were deleted. It also tries the numbers directly after each object, because a listing of a folder
 // can miss a file that is being created, and still show a later one. An error is the last item.
+//
+// It leaves out cold objects too, because parts usually have their entries. The next object shows
+// whether they do. So only a cold object at the end is an error.
 func (t Tail) objects(ctx context.Context, listed []uint64) iter.Seq2[*Object, error] {
 	return func(yield func(*Object, error) bool) {
+		var cold error
 		for len(listed) > 0 {
 			first, last := listed[0], listed[len(listed)-1]
 			found, errs := t.readSome(ctx, first, min(last-first+1, readsAhead))
 			for i, err := range errs {
-				if !errors.Is(err, fs.ErrNotExist) && (!yield(found[i], err) || err != nil) {
+				switch {
+				case errors.Is(err, fs.ErrNotExist):
+				case objects.IsCold(err):
+					cold = err
+				case err != nil:
+					yield(nil, err)
 					return
+				default:
+					found[i].AfterCold, cold = cold, nil
+					if !yield(found[i], nil) {
+						return
+					}
 				}
 			}
 			next := first + uint64(len(found))
@@ -171,6 +193,9 @@ func (t Tail) objects(ctx context.Context, listed []uint64) iter.Seq2[*Object, e
 			if found[len(found)-1] != nil && len(listed) > 0 && !isListed {
 				listed = append([]uint64{next}, listed...)
 			}
+		}
+		if cold != nil {
+			yield(nil, cold)
 		}
 	}
 }
@@ -192,10 +217,11 @@ func (t Tail) skipTo(ctx context.Context, listed []uint64, index juno.Index) []u
 	if len(listed) <= readsAhead {
 		return listed
 	}
-	// An object that cannot be read counts as a later one, so that a failure skips nothing.
+	// An object that cannot be read counts as a later one, so that a failure skips nothing. But a
+	// cold object is old, and there may be thousands before it.
 	later := sort.Search(len(listed), func(i int) bool {
 		o, err := t.read(ctx, listed[i])
-		return err != nil || o.Before.Index >= index
+		return !objects.IsCold(err) && (err != nil || o.Before.Index >= index)
 	})
 	return listed[max(later, 1)-1:]
 }
@@ -213,46 +239,23 @@ func (t Tail) Entries(ctx context.Context, after juno.Index) iter.Seq2[*Object, 
 			yield(nil, err)
 			return
 		}
+		var first, last *Object
 		for o, err := range t.objects(ctx, t.skipTo(ctx, listed, after+1)) {
+			if err == nil {
+				err = t.checkFollows(last, o)
+			}
+			if err != nil {
+				yield(nil, err)
+				return
+			}
+			first, last = cmp.Or(first, o), o
 			// An object without entries counts too, because its position can show a gap.
-			if (err != nil || o.End().Index > after) && !yield(o, err) {
+			if o.End().Index > after && !yield(o, nil) {
 				return
 			}
 		}
-	}
-}
-
-// Try creates the folder of the tail, and returns objects.ErrUnconditional if the store is unfit.
-// It also refuses a bucket that would delete the tail's objects, which would stop the primary.
-func (t Tail) Try(ctx context.Context) error {
-	if err := t.Folder.Make(); err != nil {
-		return err
-	}
-	if err := t.probe(ctx); err != nil {
-		return err
-	}
-	ctx, cancel := context.WithTimeout(ctx, answerWithin)
-	defer cancel()
-	if rule, expires := objects.ExpiryRule(ctx, t.Folder, probeName); expires {
-		return fmt.Errorf("the bucket's lifecycle rule %q would delete the objects in %s, and "+
-			"writes would then stop. Remove that rule, or limit it to other prefixes", rule,
-			t.Folder)
-	}
-	return nil
-}
-
-// probe returns objects.ErrUnconditional unless the store refuses the second creation of a name.
-func (t Tail) probe(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, answerWithin)
-	defer cancel()
-	for range 2 {
-		err := t.Folder.CreateOnce(ctx, probeName, []byte("juno creates this file twice, and "+
-			"expects the second attempt to fail\n"))
-		if errors.Is(err, fs.ErrExist) {
-			return nil
-		} else if err != nil {
-			return err
+		if err := t.checkSessionStart(ctx, listed, first); err != nil {
+			yield(nil, err)
 		}
 	}
-	return fmt.Errorf("%s: %w", t.Folder, objects.ErrUnconditional)
 }

@@ -115,7 +115,9 @@ func TestStartAfterLostResponsesToClaims(t *testing.T) {
 func TestInterruptedBeginningIsCompleted(t *testing.T) {
 	d := newDirectory(&archive{files: map[string][]byte{}})
 	d.link.down = true
-	_, err := d.start().Begin(t.Context(), 0, d.Tip(), testVoter)
+	ctx, cancel := context.WithTimeout(t.Context(), retryMin)
+	defer cancel()
+	_, err := d.start().Begin(ctx, 0, d.Tip(), testVoter)
 	wantError(t, err, errDown)
 	d.link.down = false
 	_, err = newDirectory(d.link.archive).start().Claim(t.Context(), always)

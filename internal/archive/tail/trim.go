@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"juno"
+	"juno/internal/archive/objects"
 )
 
 // keptEvery is the distance between the objects that are never deleted. Objects are deleted only
@@ -33,9 +34,9 @@ func (w *Writer) Trim(ctx context.Context, covered juno.Index) error {
 	w.mu.Unlock()
 	for ; to > from; to -= keptEvery {
 		o, err := w.m.read(ctx, to)
-		if err != nil {
+		if err != nil && !objects.IsCold(err) {
 			return err
-		} else if o.End().Index <= covered {
+		} else if err == nil && o.End().Index <= covered {
 			break
 		}
 	}
@@ -81,7 +82,8 @@ func (w *Writer) deleteUnlessClaim(ctx context.Context, number uint64) error {
 	// The objects after the session's own claim are known to be no claims.
 	if number <= w.claimed {
 		o, err := w.m.read(ctx, number)
-		if errors.Is(err, fs.ErrNotExist) || err == nil && o.Kind == KindClaim {
+		mayBeClaim := objects.IsCold(err) || err == nil && o.Kind == KindClaim
+		if mayBeClaim || errors.Is(err, fs.ErrNotExist) {
 			return nil
 		} else if err != nil {
 			return err

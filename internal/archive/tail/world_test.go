@@ -29,7 +29,14 @@ type archive struct {
 	mu    sync.Mutex
 	files map[string][]byte
 	parts []juno.Entry
+	// coldBefore is the name before which the objects cannot be read.
+	coldBefore string
 }
+
+// coldError is the error of a read of such an object.
+type coldError struct{ error }
+
+func (coldError) Cold() {}
 
 func (a *archive) edit(change func()) {
 	a.mu.Lock()
@@ -40,8 +47,8 @@ func (a *archive) edit(change func()) {
 // link is one machine's connection to the archive. It implements objects.Folder.
 type link struct {
 	*archive
-	// latency delays every creation.
-	latency time.Duration
+	// latency delays every creation, and large is added for a megabyte or more.
+	latency, large time.Duration
 	// down fails every request, loses the responses to so many creations, and overwrites makes the
 	// store ignore the condition of a creation. archive.mu guards them.
 	down, overwrites bool
@@ -52,7 +59,11 @@ func (*link) Make() error    { return nil }
 func (*link) String() string { return "vault/tail" }
 
 func (l *link) CreateOnce(ctx context.Context, name string, data []byte) error {
-	if !sleep(ctx, l.latency) {
+	took := l.latency
+	if len(data) >= 1<<20 {
+		took += l.large
+	}
+	if took > 0 && !sleep(ctx, took) {
 		return ctx.Err()
 	}
 	l.mu.Lock()
@@ -77,6 +88,8 @@ func (l *link) Read(_ context.Context, name string, _ int64) ([]byte, error) {
 		return nil, errDown
 	} else if l.files[name] == nil {
 		return nil, fs.ErrNotExist
+	} else if name < l.coldBefore {
+		return nil, coldError{errors.New("the object is cold")}
 	}
 	return l.files[name], nil
 }

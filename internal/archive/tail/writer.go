@@ -9,19 +9,7 @@ import (
 	"time"
 
 	"juno"
-)
-
-const (
-	// retryMin and retryMax bound the pause before an upload is repeated. After an outage of the
-	// archive, the primary must be back long before a standby takes it for dead.
-	retryMin, retryMax = 50 * time.Millisecond, time.Second
-	// slowAfter is how long an upload may take before new writes are refused.
-	slowAfter = 5 * time.Second
-	// distrustAfter is the time without an upload after which a writer looks for later objects. Its
-	// process may have been frozen while somebody removed the name that it then creates.
-	distrustAfter = 15 * time.Second
-	// keepEvery is how often Keep looks whether something is due.
-	keepEvery = time.Second
+	"juno/internal/archive/objects"
 )
 
 // Writer is one session of a primary. It is safe for concurrent use.
@@ -62,10 +50,12 @@ type turnLock chan struct{}
 func (l turnLock) Lock()   { l <- struct{}{} }
 func (l turnLock) Unlock() { <-l }
 
-// attempt describes the upload of one object. failure is the error of the newest try, or nil.
+// attempt describes the upload of one object.
 type attempt struct {
-	began   time.Time
-	failure error
+	// progressed is when the upload began, or when its newest sign of life was stored.
+	progressed atomic.Pointer[time.Time]
+	// failure is the error of the newest try, or nil.
+	failure atomic.Pointer[error]
 }
 
 // stats counts the uploads of a session; see Stats.
@@ -165,8 +155,9 @@ func (w *Writer) note() error {
 
 // upload repeats try until it succeeds, the session is over, or ctx ends.
 func (w *Writer) upload(ctx context.Context, o *Object) error {
-	began := time.Now()
-	w.attempt.Store(&attempt{began: began})
+	began, a := time.Now(), &attempt{}
+	a.progressed.Store(&began)
+	w.attempt.Store(a)
 	defer w.attempt.Store(nil)
 	var encoded []byte
 	for pause := retryMin; ; pause = min(2*pause, retryMax) {
@@ -174,6 +165,7 @@ func (w *Writer) upload(ctx context.Context, o *Object) error {
 		// Every try sends the same bytes, so that the writer recognizes an earlier one.
 		if encoded == nil {
 			encoded, err = w.m.seal(o, w.voter)
+			defer w.showLife(ctx, a, o.Number, len(encoded))()
 		}
 		if err == nil {
 			err = w.try(ctx, o, encoded)
@@ -186,16 +178,19 @@ func (w *Writer) upload(ctx context.Context, o *Object) error {
 			w.stats.uploads.Add(1)
 			w.stats.nanos.Add(int64(w.uploaded.Sub(began)))
 			return nil
-		} else if errors.Is(err, ErrTaken) || errors.Is(err, ErrLost) {
+		} else if endsSession(err) {
 			return err
 		}
 		w.stats.failures.Add(1)
-		w.attempt.Store(&attempt{began, err})
+		a.failure.Store(&err)
 		if !sleep(ctx, pause) {
 			return fmt.Errorf("%w before the archive had object %d: %v", ctx.Err(), o.Number, err)
 		}
 	}
 }
+
+// endsSession reports whether an upload has failed in a way that no repetition can change.
+func endsSession(err error) bool { return errors.Is(err, ErrTaken) || errors.Is(err, ErrLost) }
 
 func (w *Writer) try(ctx context.Context, o *Object, encoded []byte) error {
 	if err := w.m.create(ctx, o, encoded, w.voter); err != nil {
@@ -222,10 +217,11 @@ func sleep(ctx context.Context, d time.Duration) bool {
 func (w *Writer) Problem() error {
 	a, unread := w.attempt.Load(), w.lease.failure.Load()
 	switch {
-	case a != nil && a.failure != nil:
-		return a.failure
-	case a != nil && time.Since(a.began) > slowAfter:
-		return fmt.Errorf("an upload has been pending for %d s", int(time.Since(a.began).Seconds()))
+	case a != nil && a.failure.Load() != nil:
+		return *a.failure.Load()
+	case a != nil && time.Since(*a.progressed.Load()) > slowAfter:
+		return fmt.Errorf("an upload has been pending for %d s",
+			int(time.Since(*a.progressed.Load()).Seconds()))
 	case unread != nil:
 		return *unread
 	}
@@ -299,20 +295,26 @@ func (w *Writer) Confirm(ctx context.Context) error {
 }
 
 // Audit returns ErrLost if the archive lacks the session's claim, its newest object, or the one
-// that was the newest at the previous call. It must not run beside Trim.
+// that was the newest at the previous call. If another session has one of those names, the error is
+// an ErrOverwritten. Audit must not run beside Trim.
 func (w *Writer) Audit(ctx context.Context) error {
 	newest := w.number.Load()
 	for _, number := range []uint64{w.claimed, w.audited.Load(), newest} {
 		o, err := w.m.read(ctx, number)
-		if err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return err
+		own := err == nil && o.Session == w.session
+		if own && o.Kind == KindClaim {
+			err = w.m.checkBeforeClaim(ctx, o)
 		}
-		if err == nil && o.Session == w.session {
+		if objects.IsCold(err) || own && err == nil {
 			continue
+		} else if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
 		}
 		// A later primary may have deleted the object.
 		if err := w.Confirm(ctx); err != nil {
 			return err
+		} else if o != nil {
+			return w.m.overwritten(number)
 		}
 		return w.m.lacks(number)
 	}

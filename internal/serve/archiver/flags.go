@@ -141,7 +141,11 @@ func (f *Flags) Prepare(ctx context.Context, path string) (*Flags, error) {
 		return nil, err
 	}
 	if !f.Enabled() {
-		return f.fromSetting(dir)
+		own, err := f.fromSetting(dir)
+		if err != nil {
+			return nil, err
+		}
+		return own, own.refuseUnfit(ctx, dir)
 	}
 	configured, err := CheckSetting(dir, f.address)
 	if err == nil {
@@ -153,6 +157,9 @@ func (f *Flags) Prepare(ctx context.Context, path string) (*Flags, error) {
 	// An address that cannot be used must not become the setting, which would contradict the next.
 	if err == nil && !configured && !isClusterNode(dir) {
 		err = f.try(ctx, dir)
+	}
+	if err == nil {
+		err = f.refuseUnfit(ctx, dir)
 	}
 	if err != nil {
 		return nil, err
@@ -188,6 +195,19 @@ func (f *Flags) try(ctx context.Context, dir *datadir.Directory) error {
 		return fmt.Errorf("%w. %s", err, tail.UnfitStore)
 	}
 	return err
+}
+
+// refuseUnfit probes the store of a primary or a standby at every start, because the store may have
+// been changed since. An outage stops no start.
+func (f *Flags) refuseUnfit(ctx context.Context, dir *datadir.Directory) error {
+	if f.store == nil || !f.standby && !takeover.IsBound(vfs.OS{}, dir.Path) {
+		return nil
+	}
+	err := objects.ProbeOverlaps(ctx, tail.In(f.store, dir.Genesis.ID()).Folder)
+	if errors.Is(err, objects.ErrUnconditional) {
+		return fmt.Errorf("%w. %s", err, tail.UnfitStore)
+	}
+	return nil
 }
 
 // refuseCopy fails for the copy of a single node, unless it is meant to be a standby. A test
