@@ -221,13 +221,13 @@ clients/%/node_modules: clients/%/package-lock.json | setup-clients
 
 # Where .ci/setup installs the programs that Debian does not have.
 test-services failovers test-kubernetes test-psql lint-scripts: export SERVICES_DIR ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/juno/services
-# Test against MinIO on loopback, and run the Helm chart's pods as processes.
+# Test against MinIO and SeaweedFS on loopback, and run the Helm chart's pods as processes.
 test-services:
 	@.ci/setup services
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./internal/archive/objects -services
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./internal/archive -test.run Cold -services
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./internal/node -test.run Tier -services
-	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./cmd/juno -test.run 'FailoversOnS3|BucketWithVersions' -services
+	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./cmd/juno -test.run 'Failovers(On|While)|BucketWithVersions' -services
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./internal/test/chart -helm
 
 # Run the describing commands of the newest psql, or of the program that PSQL names.
@@ -405,7 +405,7 @@ operator: setup
 failovers: LIVES ?= 200
 failovers: setup
 	@.ci/setup services
-	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./cmd/juno -test.run 'TestFailovers(InAFolder|OnS3)$$' \
+	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./cmd/juno -test.run 'TestFailovers(InAFolder|OnS3|WhileBooksAreCreated)$$' \
 		-test.timeout 0 -services -lives.seed $(SEED) -lives $(LIVES)
 
 # Search the model of the failover protocol within its largest bounds.

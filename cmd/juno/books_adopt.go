@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync"
 	"time"
 
@@ -151,6 +152,10 @@ func newBooks(
 	a, names, errKey := newAdoption(ctx, root, address, store)
 	a.follows = true
 	books, err := a.lacking(names)
+	books = slices.DeleteFunc(books, func(b bookroot.Book) bool {
+		unfinished, _ := bookarchive.IsUnfinished(ctx, store, b.Name) // a restore reports a failure
+		return unfinished
+	})
 	// A root that has all books needs no master key.
 	if len(books) == 0 && len(names) > 0 {
 		errKey = nil

@@ -387,5 +387,12 @@ func furtherLedgers(
 			known[g.ID()] = true
 		}
 	}
-	return slices.DeleteFunc(archived, func(id juno.ClusterID) bool { return known[id] }), nil
+	return slices.DeleteFunc(archived, func(id juno.ClusterID) bool {
+		if known[id] {
+			return true
+		}
+		// Nobody has been told of a book whose creation is not finished. A failure shows none.
+		unfinished, _ := bookarchive.Unfinished(ctx, store, id)
+		return unfinished != nil
+	}), nil
 }

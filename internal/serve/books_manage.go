@@ -14,7 +14,6 @@ import (
 	"strings"
 	"time"
 
-	"juno"
 	"juno/datadir"
 	"juno/internal/admin/bookroot"
 	"juno/internal/admin/revocations"
@@ -24,11 +23,11 @@ import (
 	"juno/internal/serve/bookarchive"
 	"juno/internal/serve/gateway"
 	"juno/internal/serve/postgres"
-	"juno/internal/sys/vfs"
 	"juno/internal/write/typed"
 )
 
-// This file makes a bookSet a manage.Books. It writes the same files as an operator's shell would.
+// This file and books_create.go make a bookSet a manage.Books. They write the same files as an
+// operator's shell would.
 
 const (
 	// manageWithin bounds a managing call, so that a client library can repeat it in time.
@@ -36,111 +35,13 @@ const (
 	// tokenFileBytesMax bounds the file that managing calls can make, which is about 15,000 tokens.
 	// Each change stores the whole file in the archive, and each request searches its tokens.
 	tokenFileBytesMax = 4 << 20
-	// creatingName is the folder of a root in which a new book is made. The gateway ignores it.
-	creatingName = ".creating"
 )
 
 var _ manage.Books = (*bookSet)(nil)
 
-// Create implements manage.Books.
-func (s *bookSet) Create(ctx context.Context, name string) (none juno.ClusterID, _ error) {
-	ctx, cancel := context.WithTimeout(ctx, manageWithin)
-	defer cancel()
-	path := filepath.Join(s.root, name)
-	if !bookroot.IsName(name) || exists(path) {
-		return s.confirm(ctx, name)
-	}
-	if err := s.create(ctx, name, path); err != nil {
-		return none, err
-	}
-	ledger, err := s.confirm(ctx, name)
-	if failure, ok := errors.AsType[*manage.Error](err); ok && failure.Kind == manage.Unavailable {
-		return none, manage.Errorf(manage.Unknown, "the book exists, but: %v", err)
-	}
-	return ledger, err
-}
-
-// confirm returns the hash of a book's ledger, once the book is open and in its archive. An earlier
-// call may have ended before that.
-func (s *bookSet) confirm(ctx context.Context, name string) (none juno.ClusterID, _ error) {
-	b, err := s.hold(ctx, name)
-	if err != nil {
-		return none, err
-	}
-	defer b.release()
-	return b.dir.Genesis.ID(), b.archive(ctx)
-}
-
-// create makes the directory of a book, unless a concurrent call has done so.
-func (s *bookSet) create(ctx context.Context, name, path string) error {
-	key, err := s.checkCreation(ctx, name)
-	if err != nil {
-		return err
-	}
-	s.creating.Lock()
-	defer s.creating.Unlock()
-	if exists(path) {
-		return nil
-	}
-	s.scan(false)
-	if s.count.Load() >= int64(cap(s.capacity)) {
-		return manage.Errorf(manage.Conflict, "%v", s.limitError())
-	}
-	// A crash must not leave a book without its tokens, so it gets its name when it is complete.
-	partial := filepath.Join(s.root, creatingName)
-	err = os.RemoveAll(partial)
-	var dir *datadir.Directory
-	if err == nil {
-		dir, err = key.Create(partial, s.options.SignAs)
-	}
-	if err == nil {
-		err = vfs.WriteFile(vfs.OS{}, filepath.Join(partial, bookroot.TokensName),
-			bookroot.Bind(nil, dir.Genesis.ID()))
-	}
-	if err == nil {
-		err = os.Rename(partial, path)
-	}
-	if err != nil {
-		return manage.Errorf(manage.Unavailable, "cannot create the book: %v",
-			errors.Join(err, os.RemoveAll(partial)))
-	}
-	if err := (vfs.OS{}).SyncDir(s.root); err != nil {
-		return manage.Errorf(manage.Unknown, "cannot create the book: %v", err)
-	}
-	return nil
-}
-
 func exists(path string) bool {
 	_, err := os.Lstat(path)
 	return !errors.Is(err, fs.ErrNotExist)
-}
-
-// checkCreation returns the master key for a new book, or why the gateway must not create it.
-func (s *bookSet) checkCreation(ctx context.Context, name string) (bookarchive.MasterKey, error) {
-	if s.options.SignAs == "" {
-		return nil, manage.Errorf(manage.Conflict, "nobody could write to a new book: start the "+
-			"gateway with --sign-as CLIENT")
-	}
-	if err := s.checkNotServed(name); err != nil {
-		return nil, err
-	}
-	store := s.options.Archive.Store()
-	key, err := s.masterKey(ctx, store)
-	if err == nil {
-		err = s.checkPrimary(ctx)
-	}
-	if err != nil || store == nil {
-		return key, err
-	}
-	// Two gateways without books cannot tell from those which of them is the primary.
-	if s.options.Archive.Follows() != "" && len(s.openBooks()) == 0 {
-		err = bookarchive.ClaimFirst(ctx, store, s.root)
-	}
-	if errors.Is(err, bookarchive.ErrNotFirst) {
-		return nil, manage.Errorf(manage.Unavailable, "%v", err)
-	}
-	err = cmp.Or(err, bookarchive.CheckFree(ctx, store, name))
-	return key, archiveError(err, manage.Unavailable)
 }
 
 // checkNotServed fails for a name that the root has served, and whose directory is gone.
@@ -320,6 +221,9 @@ func (s *bookSet) PutToken(ctx context.Context, name string, t manage.Token, sec
 	}
 	if _, err := s.masterKey(ctx, h.store); err != nil {
 		return err
+	}
+	if err := h.awaitFirstRound(ctx); err != nil {
+		return manage.Errorf(manage.Unavailable, "%v", err)
 	}
 	return h.editTokens(ctx, func(tokens []byte) ([]byte, error) {
 		return withToken(tokens, t.Name, secret, line)

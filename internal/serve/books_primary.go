@@ -49,13 +49,20 @@ func (s *bookSet) openBooks() []*book {
 		func(b *book) bool { return b.backend == nil })
 }
 
+// hasPrimary reports whether the gateway has an open book that is no copy.
+func (s *bookSet) hasPrimary() bool {
+	return slices.ContainsFunc(s.openBooks(), func(b *book) bool {
+		return !backend.IsCopy(b.size.disk.Directory().Path)
+	})
+}
+
 // CheckRoot implements manage.Books.
 func (s *bookSet) CheckRoot(ctx context.Context) error {
-	// The archive is read first, because it names a new book only after the root has it.
-	var archived []string
+	// The archive is read first, because a new book is finished only after the root has it.
+	var archived bool
 	var errArchive error
-	if store := s.options.Archive.Store(); store != nil {
-		archived, errArchive = bookarchive.Names(ctx, store)
+	if store := s.options.Archive.Store(); store != nil && !s.hasPrimary() {
+		archived, errArchive = bookarchive.HasBooks(ctx, store)
 	}
 	books, _ := bookroot.List(s.root, func(string) {}) // scan logs what cannot be read
 	books = slices.DeleteFunc(books, func(b bookroot.Book) bool { return b.Genesis == nil })
@@ -67,7 +74,7 @@ func (s *bookSet) CheckRoot(ctx context.Context) error {
 		why = "every book here is a copy: call the primary, or run juno promote --books"
 	case errArchive != nil:
 		why = "this gateway has no books, and cannot read its archive"
-	case len(archived) == 0:
+	case !archived:
 		return nil
 	case s.options.Archive.Follows() != "":
 		why = "this gateway is a standby, and has not fetched the archive's books yet"

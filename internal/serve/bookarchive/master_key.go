@@ -2,8 +2,8 @@
 // tokens and its settings. With those, and with the master key of its root, a book can be restored
 // or followed without a backup.
 //
-// Read master_key.go first, then names.go and tokens.go. docs/internals/FORMATS.md describes the
-// files.
+// Read master_key.go first, then names.go, creation.go and tokens.go. docs/internals/FORMATS.md
+// describes the files.
 //
 // # Terms
 //
@@ -116,12 +116,19 @@ func (k MasterKey) clientSeed(nonce [32]byte, name string) [32]byte {
 // Create makes a ledger with one client, whose keys are derived. The salt is from the random nonce
 // of the genesis, so no two books have the same keys. A nil key makes a ledger with random keys.
 func (k MasterKey) Create(path, client string) (*datadir.Directory, error) {
-	o := datadir.Options{Clients: []string{client}}
 	if k == nil {
-		return datadir.Create(path, o)
+		return datadir.Create(path, datadir.Options{Clients: []string{client}})
 	}
 	var nonce [32]byte
 	_, _ = rand.Read(nonce[:]) // it never fails
+	return k.create(path, client, nonce, 0)
+}
+
+// create is Create with the given nonce and time of the genesis. A time of 0 means now.
+func (k MasterKey) create(
+	path, client string, nonce [32]byte, created juno.Millis,
+) (*datadir.Directory, error) {
+	o := datadir.Options{Clients: []string{client}, Created: created}
 	// datadir.Create draws its secrets in this order.
 	secrets := [][32]byte{k.nodeSeed(nonce), nonce, k.clientSeed(nonce, client)}
 	o.Entropy = func() (next [32]byte, _ error) {

@@ -87,15 +87,6 @@ func (k MasterKey) Check(ctx context.Context, store objects.Store) error {
 	return err
 }
 
-// CheckFree returns an ErrNameTaken if an archive has a book with a name.
-func CheckFree(ctx context.Context, store objects.Store, name string) error {
-	has, err := readName(ctx, store, name)
-	if err == nil && has != "" {
-		return nameTaken(store, name, has)
-	}
-	return err
-}
-
 // ClaimFirst gives one root the right to create the first book of an archive. For every other root
 // it returns an ErrNotFirst. A root is recognized by its host and its path.
 func ClaimFirst(ctx context.Context, store objects.Store, root string) error {
@@ -118,20 +109,36 @@ func nameTaken(store objects.Store, name, ledger string) error {
 		name)
 }
 
-// register makes the archive name a derived book, and remember its master key.
-func (b *Book) register(ctx context.Context, store objects.Store) error {
-	has, err := claimName(ctx, store, keyCheckName, b.key.checkValue(), b.hasTail(store))
-	if err != nil {
-		return err
-	} else if has != b.key.checkValue() {
+// register makes an archive remember the master key.
+func (k MasterKey) register(ctx context.Context, store objects.Store, hasTail bool) error {
+	has, err := claimName(ctx, store, keyCheckName, k.checkValue(), hasTail)
+	if err == nil && has != k.checkValue() {
 		return ErrOtherKey
 	}
+	return err
+}
+
+// register makes the archive name a derived book. A book that was created in this archive has its
+// name already, but one that was renamed or moved there has not.
+func (b *Book) register(ctx context.Context, store objects.Store) error {
+	if err := b.key.register(ctx, store, b.hasTail(store)); err != nil {
+		return err
+	}
 	ledger := b.genesis.ID().String()
-	has, err = claimName(ctx, store, b.name, ledger, b.hasTail(store))
+	has, err := claimName(ctx, store, b.name, ledger, b.hasTail(store))
 	if err == nil && has != ledger {
 		return nameTaken(store, b.name, has)
 	}
 	return err
+}
+
+// parseName returns the ledger that the text of a book's file in namesFolder stands for.
+func parseName(store objects.Store, name, text string) (juno.ClusterID, error) {
+	ledger, err := juno.ParseHash(text)
+	if err != nil {
+		return ledger, fmt.Errorf("%s/%s/%s is damaged: %w", store, namesFolder, name, err)
+	}
+	return ledger, nil
 }
 
 // Archived is a derived book as its archive has it.
@@ -141,15 +148,19 @@ type Archived struct {
 	Record
 }
 
-// Find returns the derived book of a name, or nil if that book has since got another name.
+// Find returns the derived book of a name, or nil if that book has since got another name, or if
+// its creation is not finished.
 func (k MasterKey) Find(ctx context.Context, store objects.Store, name string) (*Archived, error) {
 	text, err := readName(ctx, store, name)
 	if err != nil {
 		return nil, err
 	}
-	ledger, err := juno.ParseHash(text)
+	ledger, err := parseName(store, name, text)
 	if err != nil {
-		return nil, fmt.Errorf("%s/%s/%s is damaged: %w", store, namesFolder, name, err)
+		return nil, err
+	}
+	if g, err := Unfinished(ctx, store, ledger); g != nil || err != nil {
+		return nil, err
 	}
 	r, err := k.newestRecord(ctx, store, ledger)
 	if err != nil {

@@ -94,7 +94,7 @@ func (b *Book) Push(ctx context.Context, store objects.Store) error {
 	if err = cmp.Or(err, b.errKey); err != nil || b.lacksFile() || !b.key.Derives(b.genesis) {
 		return err
 	}
-	// The name comes last, so that the archive has the whole book as soon as it names it.
+	// A new name comes last, so that the archive has the whole book as soon as it names it.
 	return b.register(ctx, store)
 }
 
