@@ -105,6 +105,14 @@ var goals = []goal{
 		"juno/PendingCost/posts", "", atMost, 2.5, nil,
 	},
 	{
+		"Wait of one payer in ms, if uploads to the archive take 30 ms", "archive",
+		"juno/CommitInArchive/1-payer/wait-ms", "", atMost, 40, nil,
+	},
+	{
+		"Payments/s of 512 payers with that archive over without", "archive",
+		"juno/CommitInArchive/512-payers/of-rate", "", atLeast, 0.8, nil,
+	},
+	{
 		"Confirmed reads/s at one of four nodes over local ones, 32 readers", "reads",
 		"juno/read-confirmed 4×32", "juno/read-local 4×32", atLeast, 0.5, nil,
 	},

@@ -28,6 +28,7 @@ var parts = []part{
 	{Name: "comet", Minutes: 4, measure: comet},
 	{Name: "growth", Minutes: 15, measure: results(ofScale("growth"))},
 	{Name: "holds", Minutes: 1, measure: holds},
+	{Name: "archive", Minutes: 2, measure: archive},
 	{Name: "reads", Minutes: 0.5, measure: results(ofJuno("reads"))},
 	{Name: "latency", Minutes: 0.5, measure: results(ofJuno("many" + briefly))},
 	{Name: "cluster", Minutes: 2.5, measure: results(step{
@@ -184,6 +185,17 @@ func comet(j *job) error {
 }
 
 // holds measures pending entries, and the wait behind an atomic batch.
+// archive measures a gateway that commits in a slow bucket. The loads report the same units, so
+// each gets a run of its own.
+func archive(j *job) (failed error) {
+	for _, name := range []string{"CommitInArchive/1-payer", "CommitInArchive/512-payers"} {
+		text, err := j.output(goTest+"./cmd/juno -run ^$ -bench "+name+"$ -benchtime 1x -count 3",
+			"-count 1")
+		failed = errors.Join(failed, err, j.addMetrics(name, string(text)))
+	}
+	return failed
+}
+
 func holds(j *job) error {
 	metrics := func(name, flags string) error {
 		text, err := j.output(goTest+"./internal/node -run ^$ -bench "+name+"$ -count 3 "+flags,

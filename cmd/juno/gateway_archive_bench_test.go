@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"regexp"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -20,27 +21,38 @@ import (
 const benchUpload = 30 * time.Millisecond
 
 // BenchmarkCommitInArchive compares a gateway that commits in a slow bucket with one that has no
-// archive. The goals are that one payer waits for one upload and at most 10 ms more, and that many
-// payers, and batches, reach 0.8 of their rate.
+// archive. The goals are that one payer waits at most 40 ms, and that many payers, and batches,
+// reach 0.8 of their rate.
 func BenchmarkCommitInArchive(b *testing.B) {
 	for _, load := range []benchLoad{
-		{"1 payer", 1, 200, 1}, {"512 payers", 512, 20_000, 1}, {"4 batches", 4, 200, 1000},
+		{"1-payer", 1, 200, 1}, {"512-payers", 512, 20_000, 1}, {"4-batches", 4, 200, 1000},
 	} {
 		b.Run(load.name, func(b *testing.B) {
-			var with, without time.Duration
+			var with, without benchTotals
 			for b.Loop() {
 				// This order cancels a steady change in the speed of the machine.
-				with += load.run(b, true)
-				without += load.run(b, false) + load.run(b, false)
-				with += load.run(b, true)
+				load.run(b, true, &with)
+				load.run(b, false, &without)
+				load.run(b, false, &without)
+				load.run(b, true, &with)
 			}
-			b.ReportMetric(float64(without)/float64(with), "of-rate")
-			if each := with / time.Duration(2*b.N*load.writes); load.payers == 1 {
-				b.ReportMetric((each-benchUpload).Seconds()*1000, "ms-beyond-upload")
-			}
+			writes := float64(2 * b.N * load.writes)
+			b.ReportMetric(float64(without.took)/float64(with.took), "of-rate")
+			b.ReportMetric(with.took.Seconds()*1000*float64(load.payers)/writes, "wait-ms")
+			b.ReportMetric(writes/without.took.Seconds(), "writes/s-without")
+			b.ReportMetric(writes/float64(with.uploads.Load()), "writes/upload")
+			b.ReportMetric(with.took.Seconds()*1000/float64(with.uploads.Load()), "cycle-ms")
 		})
 	}
 }
+
+// benchTotals adds up the runs of a load. uploads counts the objects of the tail.
+type benchTotals struct {
+	took    time.Duration
+	uploads atomic.Int64
+}
+
+var tailObject = regexp.MustCompile(`/tail/\w+/\d+$`)
 
 // benchLoad is some callers, who together send a number of writes with so many payments each.
 type benchLoad struct {
@@ -48,14 +60,17 @@ type benchLoad struct {
 	payers, writes, payments int
 }
 
-// run returns how long the load takes in a new ledger.
-func (load benchLoad) run(b *testing.B, archives bool) time.Duration {
+// run sends the load to a new ledger.
+func (load benchLoad) run(b *testing.B, archives bool, totals *benchTotals) {
 	s, memory := site{t: b, dir: b.TempDir()}, s3mem.New()
 	s.must(memory.CreateBucket("vault"))
 	bucket := gofakes3.New(memory).Server()
 	s = s.withEndpoint(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method == http.MethodPut {
 			<-time.After(benchUpload)
+			if tailObject.MatchString(r.URL.Path) {
+				totals.uploads.Add(1)
+			}
 		}
 		bucket.ServeHTTP(w, r)
 	}))
@@ -81,7 +96,7 @@ func (load benchLoad) run(b *testing.B, archives bool) time.Duration {
 		})
 	}
 	paying.Wait()
-	return time.Since(began)
+	totals.took += time.Since(began)
 }
 
 // payer returns the function with which one caller writes, over a connection of its own.
