@@ -70,9 +70,6 @@ var (
 	// ErrAbandoned refuses evidence of entries that a takeover has replaced.
 	ErrAbandoned = New("another copy has taken over, and this one signs nothing about the " +
 		"entries that it has written since: ask the new primary")
-	// ErrStandby refuses a quorum read of a standby.
-	ErrStandby = New("this is a standby, which may lack the newest entries: ask the primary",
-		juno.ErrReadOnly)
 	// ErrArchive refuses a write to a node that reports ArchiveDown.
 	ErrArchive = New(ArchiveDown, juno.ErrBusy)
 	// ErrStopped refuses requests to a node that has failed.

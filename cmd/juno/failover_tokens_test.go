@@ -2,6 +2,7 @@ package main
 
 import (
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"net/http"
 	"os"
@@ -10,6 +11,8 @@ import (
 	"strings"
 	"testing"
 
+	"juno/datadir"
+	"juno/internal/sys/launch"
 	"juno/internal/test/testenv"
 )
 
@@ -33,6 +36,64 @@ func (s site) wantRevoked(p served, token string) {
 	if status := p.with(token).pay("stolen"); status != http.StatusUnauthorized {
 		s.t.Errorf("the revoked token %s gets status %d", token, status)
 	}
+}
+
+// storeRevocation runs juno token NAME revoke until the archive has the revocation. It spares a
+// test the wait for gateways that cannot read the archive.
+func (s site) storeRevocation(words ...string) {
+	s.t.Helper()
+	p, err := launch.Start(s.command(words...), "")
+	s.must(err)
+	defer p.Kill()
+	s.awaitOutput(p, "note: waiting for")
+}
+
+// TestRevokedTokenWorksNowhere cuts off a primary, which is then replaced, and a standby.
+func TestRevokedTokenWorksNowhere(t *testing.T) {
+	testenv.Long(t)
+	s := newSite(t)
+	s.create("east")
+	s.must(errors.Join(os.Mkdir(s.path("vault"), 0o700), os.Symlink("vault", s.path("mount"))))
+	serve := func(dir, archive string, flags ...string) served {
+		if dir != "east" {
+			s.run("restore", archive, dir, "--keys", "east")
+			s.setArchive(dir, archive)
+		}
+		s.writeTokens(dir+".tokens", "app", "leaked")
+		return s.serve("gateway", append(flags, dir, "--archive", archive, "--standby", "--tokens",
+			dir+".tokens")...)
+	}
+	east, north, west := serve("east", "mount"), serve("north", "mount"), serve("west", "vault")
+	lenient := serve("south", "mount", "--accept-old-tokens")
+	const local = "/v1/accounts/shop?read=local"
+	want := func(p served, token string, want int) {
+		t.Helper()
+		if got, body := p.with(token).call(http.MethodGet, local, ""); got != want {
+			t.Errorf("the token %s gets status %d, want %d: %s", token, got, want, body)
+		}
+	}
+	s.must(os.Remove(s.path("mount")))
+	want(east, "app", http.StatusOK)
+	s.run("promote", "west")
+	s.run("token", "leaked", "revoke", "--tokens", "west.tokens", "--dir", "west")
+	want(west, "leaked", http.StatusUnauthorized)
+	want(west, "app", http.StatusOK)
+	want(east, "leaked", http.StatusServiceUnavailable)
+	want(north, "leaked", http.StatusServiceUnavailable)
+	want(lenient, "app", http.StatusOK)
+
+	s.must(os.Symlink("vault", s.path("mount")))
+	for _, p := range []served{east, north} {
+		s.awaitStatus(p.with("app"), "/v1/accounts/shop", http.StatusOK)
+		want(p, "leaked", http.StatusUnauthorized)
+	}
+}
+
+// setArchive gives a stopped directory another way to its archive.
+func (s site) setArchive(name, archive string) {
+	dir, err := datadir.Open(s.path(name))
+	s.must(err)
+	s.must(dir.SetArchive(s.path(archive)))
 }
 
 func TestTokenThatThePrimaryHasRevokedStaysRevoked(t *testing.T) {
@@ -111,15 +172,16 @@ func TestStandbyWithoutItsArchiveAdmitsNobody(t *testing.T) {
 	s.awaitStatus(east.with("leaked"), "/v1/head", http.StatusUnauthorized)
 	west := serve("west")
 	s.awaitStatus(west.with("leaked"), "/v1/head", http.StatusServiceUnavailable)
-	s.awaitStatus(serve("north", "--accept-old-tokens").with("app"), "/v1/head", http.StatusOK)
+	s.awaitStatus(serve("north", "--accept-old-tokens").with("app"), "/v1/head?read=local",
+		http.StatusOK)
 
 	s.must(os.Rename(s.path("away"), s.path("vault")))
-	s.run(revoke("leaked", "east.tokens", "east")...)
+	s.storeRevocation(revoke("leaked", "east.tokens", "east")...)
 	s.awaitStatus(west.with("app"), "/v1/head", http.StatusOK)
 
 	// The command needs no gateway, so its success does not depend on the machine's survival.
 	east.Kill()
-	s.run(revoke("late", "east.tokens", "east")...)
+	s.storeRevocation(revoke("late", "east.tokens", "east")...)
 	s.run("promote", "west")
 	s.awaitStatus(west, "/readyz", http.StatusOK)
 	s.wantRevoked(west, "leaked")
@@ -137,7 +199,7 @@ func TestCopiesInheritRevocations(t *testing.T) {
 	s.run("restore", "early", "updated")
 	s.run("restore", "vault", "beside", "--keys", "east")
 	s.writeTokens("tokens", "app", "leaked")
-	s.run("token", "leaked", "revoke", "--tokens", "tokens", "--dir", "east")
+	s.storeRevocation("token", "leaked", "revoke", "--tokens", "tokens", "--dir", "east")
 	s.must(east.Stop())
 	s.run("backup", "east", "backup")
 	s.run("restore", "vault", "archived", "--keys", "early")
@@ -182,7 +244,7 @@ func TestRevokeCorrectsTheFileAndCanBeRepeated(t *testing.T) {
 	revoke := func(name string) []string {
 		return []string{"token", name, "revoke", "--tokens", "tokens", "--dir", "east"}
 	}
-	s.run(revoke("leaked")...)
+	s.storeRevocation(revoke("leaked")...)
 	valid, err := readLogins(s.path("tokens"))
 	s.must(err)
 	if info, _ := os.Stat(s.path("tokens")); len(valid) != 2 || info.Mode().Perm() != 0o640 {
@@ -190,7 +252,7 @@ func TestRevokeCorrectsTheFileAndCanBeRepeated(t *testing.T) {
 	}
 	s.writeTokens("tokens", "app")
 	for _, name := range []string{"leaked", "deleted", "app", "app"} {
-		s.run(revoke(name)...)
+		s.storeRevocation(revoke(name)...)
 	}
 	s.fails(1, "no token of leked", revoke("leked")...)
 }
@@ -202,7 +264,7 @@ func TestRevocationInTheShellOfABook(t *testing.T) {
 	s.signUp(p, "acme")
 	p.Kill()
 	for range 2 {
-		s.run("token", "web", "revoke", "--tokens", "tenants/acme/tokens")
+		s.storeRevocation("token", "web", "revoke", "--tokens", "tenants/acme/tokens")
 	}
 	s.run("restore", "--books", "vault", "new", "--master-key", "saved.key")
 	for _, root := range []string{"tenants", "new"} {

@@ -67,7 +67,7 @@ func setupGateway(set *flag.FlagSet) cli.Action {
 	books := set.String("books", "", "serve each ledger in this `directory`")
 	o.Add(set)
 	set.BoolVar(&o.AcceptOldTokens, "accept-old-tokens", false,
-		"let a standby admit tokens while it cannot read in its archive which were revoked")
+		"admit tokens even while the gateway cannot read in its archive which were revoked")
 	archive := archiver.AddFlags(set)
 	archive.AddStandby()
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {

@@ -46,13 +46,9 @@ func TestReplacedPrimaryBecomesAStandby(t *testing.T) {
 	s.run("promote", "west")
 	s.awaitStatus(west, "/readyz", http.StatusOK)
 	west.mustPay(t, "second")
-	// A standby may lag, so only an answer that precedes the change of role must be up to date.
-	status, body := east.call(http.MethodGet, "/v1/accounts/shop", "")
-	if status == 200 && !strings.Contains(s.output(east), "changes its role") {
+	if status, body := east.call(http.MethodGet, "/v1/accounts/shop", ""); status == 200 &&
+		!strings.Contains(body, `["shop","USD","2"`) {
 		t.Errorf("the replaced primary answers a read with %s", body)
-	}
-	if status, _ := east.call(http.MethodGet, "/v1/accounts/shop?read=quorum", ""); status == 200 {
-		t.Error("the replaced primary answers a quorum read")
 	}
 	s.run("promote", "west")
 	s.until("the old primary to follow", func() bool {
@@ -69,23 +65,26 @@ func TestOutageOfTheArchive(t *testing.T) {
 	testenv.Slow(t)
 	s := newSite(t)
 	s.create("east")
-	east := s.serve("gateway", "east", "--archive", "vault", "--write-timeout", "1s")
+	east := s.serve("gateway", "east", "--archive", "vault", "--write-timeout", "1s", "--pg",
+		"127.0.0.1:0")
 	east.mustPay(t, "before")
 	for _, restarts := range []bool{false, true} {
 		s.must(os.Rename(s.path("vault"), s.path("share")))
 		s.must(os.Mkdir(s.path("vault"), 0o700))
 		if restarts {
 			east.Kill()
-			east = s.serve("gateway", "east")
+			east = s.serve("gateway", "east", "--pg", "127.0.0.1:0")
 		}
 		reference := fmt.Sprint("during-", restarts)
-		if status := east.pay(reference); status/100 == 2 || s.references("east")[reference] {
+		status := east.pay(reference)
+		const references = "SELECT reference FROM journal"
+		s.fails(1, "may have replaced it; --read local", "shell", "east", "-c", references)
+		shown := s.run("shell", "east", "--read", "local", "-c", references)
+		if status/100 == 2 || strings.Contains(shown, reference) {
 			t.Errorf("a payment without the archive has status %d, or is shown", status)
 		}
 		s.awaitStatus(east, "/readyz", http.StatusServiceUnavailable)
-		if status, body := east.call(http.MethodGet, "/v1/accounts/shop", ""); status != 200 {
-			t.Errorf("a read has status %d: %s", status, body)
-		}
+		s.wantOnlyLocalReads(east)
 		s.must(errors.Join(os.Remove(s.path("vault")), os.Rename(s.path("share"), s.path("vault"))))
 		s.awaitStatus(east, "/readyz", http.StatusOK)
 		east.mustPay(t, reference)

@@ -33,9 +33,9 @@ the user name and the token is the password. To rotate a token, add a second one
 and rights, and delete the first line once no program uses it.
 
 To revoke a token, delete its line. If the ledger has a standby, use revoke on the primary instead.
-It exits with 0 only when the archive has the revocation, so that no failover can undo it, and
-may be repeated. It turns the token's lines into comments. --dir is the ledger's directory, unless
-the file is in there.
+It stores the revocation in the archive, waits about 30 seconds, and exits with 0 only when the
+token works nowhere. It may be repeated. It turns the token's lines into comments. --dir is the
+ledger's directory, unless the file is in there.
 
 With --accounts, the token sees only the accounts with that name and those below it: shop covers
 shop and shop:eu, but not shop2. With --client it also sees all commands of that client, and

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"time"
 
 	"juno/datadir"
 	"juno/internal/admin/bookroot"
@@ -19,6 +20,10 @@ import (
 	"juno/internal/sys/vfs"
 )
 
+// reloadWithin is how long a gateway may take to notice a revocation in its own directory, and to
+// end the reads of the token.
+const reloadWithin = 2 * time.Second
+
 // revocation is one run of juno token NAME revoke. Unlike an editor, it can wait for the archive.
 type revocation struct {
 	c    cli.Console
@@ -28,7 +33,8 @@ type revocation struct {
 	isBook bool
 }
 
-// revoke revokes the tokens of a name, and returns nil only if no failover can undo that.
+// revoke revokes the tokens of a name, and returns nil only when no gateway admits them, and no
+// failover can undo that.
 func (t *tokenFlags) revoke(ctx context.Context, c cli.Console) error {
 	if t.file == "" {
 		return cli.Usagef("revoke needs --tokens FILE")
@@ -65,8 +71,28 @@ func (t *tokenFlags) revoke(ctx context.Context, c cli.Console) error {
 		return fmt.Errorf("%s has no token of %s, and none was revoked before: check the name",
 			t.file, t.Name)
 	}
+	if err := r.awaitGateways(ctx, t.Name); err != nil {
+		return err
+	}
 	fmt.Fprintf(c.Out, "revoked the tokens of %s, and stored that in %s\n", t.Name, archive)
 	return nil
+}
+
+// awaitGateways waits until every gateway has either applied the revocation, or admits no token.
+func (r *revocation) awaitGateways(ctx context.Context, name string) error {
+	wait := reloadWithin
+	if takeover.IsBound(vfs.OS{}, r.dir.Path) {
+		wait += revocations.TrustFor
+		fmt.Fprintf(r.c.Err, "note: waiting for %s, until a gateway that cannot read the archive "+
+			"refuses the tokens of %s too\n", wait, name)
+	}
+	select {
+	case <-time.After(wait):
+		return nil
+	case <-ctx.Done():
+		return fmt.Errorf("the revocation is stored, but a gateway may admit the tokens of %s for "+
+			"up to %s: %w", name, wait, ctx.Err())
+	}
 }
 
 // check refuses a directory whose record would not reach every gateway that admits the tokens.

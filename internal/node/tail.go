@@ -12,6 +12,7 @@ import (
 	"juno/cluster/unfit"
 	"juno/internal/archive/objects"
 	"juno/internal/archive/tail"
+	"juno/internal/query/nearby"
 	"juno/internal/recovery/takeover"
 )
 
@@ -209,34 +210,54 @@ func (l *Ledger) unavailable(err error) error {
 // CommitsInArchive reports whether the node commits its entries through the tail of its archive.
 func (i internals) CommitsInArchive() bool { return i.l.tail.session() != nil }
 
-// ConfirmPrimary returns nil unless a standby may have replaced the node before the call.
+// errUnreached is why a primary cannot vouch for a read. Only the log may name the archive.
+var errUnreached = errors.New("it " + unfit.MayBeReplaced)
+
+// ConfirmPrimary returns nil unless a standby may have replaced the node, and committed an entry,
+// before the call.
 func (i internals) ConfirmPrimary(ctx context.Context) error {
 	w := i.l.tail.session()
 	if w == nil {
 		return nil
 	}
-	switch err := w.Confirm(ctx); {
+	switch err := w.CheckLease(ctx); {
 	case err == nil:
 		return nil
 	case errors.Is(err, tail.ErrTaken):
 		i.l.fatal(i.l.unavailable(err))
 		return unfit.ErrReplaced
+	case ctx.Err() != nil:
+		return context.Cause(ctx)
 	}
-	return unfit.ErrArchive
+	return errUnreached
 }
 
-// checkLease refuses a read of a primary that a standby has replaced.
+type localReadsKey struct{}
+
+// WithLocalReads returns a context whose queries go on while a primary cannot reach its archive. It
+// is for a caller that offers local reads, and calls ConfirmPrimary before all others. A query that
+// decides a write is still refused.
+func WithLocalReads(ctx context.Context) context.Context {
+	return context.WithValue(ctx, localReadsKey{}, true)
+}
+
+// checkLease refuses a read of a primary that a standby has replaced, or may have.
 func (l *Ledger) checkLease(ctx context.Context) error {
 	w := l.tail.session()
 	if w == nil {
 		return nil
 	}
-	err := w.CheckLease(ctx)
-	if errors.Is(err, tail.ErrTaken) {
-		l.fatal(l.unavailable(err))
-		return unfit.ErrReplaced
+	local := ctx.Value(localReadsKey{}) != nil && !nearby.Decides(ctx)
+	if local && w.Problem() != nil {
+		return nil
 	}
-	return err
+	switch err := l.Internal().ConfirmPrimary(ctx); {
+	case !errors.Is(err, errUnreached):
+		return err
+	case local:
+		return nil
+	}
+	return unfit.Unconfirmed(errUnreached)
 }
 
 // TrimTail deletes the objects of the tail that parts have made needless. covered reads the parts

@@ -54,6 +54,8 @@ type Standby struct {
 	snapshot juno.Index
 	// signer is the last result of checkSigner.
 	signer error
+	// news says that the primary has written something since the last poll.
+	news bool
 
 	mu sync.Mutex
 	// current is when the last poll began that has reached the end of the archive.
@@ -81,6 +83,7 @@ func (s *Standby) Poll(ctx context.Context) (silent bool, _ error) {
 	began := time.Now()
 	s.l.backfill.ensureStarted()
 	news, err := s.follower.Follow(ctx)
+	news, s.news = news || s.news, false
 	problem := err
 	if lacksPrimary(err) && time.Since(s.readParts) < partsEvery {
 		return false, nil
@@ -102,6 +105,26 @@ func (s *Standby) Poll(ctx context.Context) (silent bool, _ error) {
 	s.note(began, err, cmp.Or(s.l.backfill.historyRefusal(), problem,
 		s.l.Internal().CheckVoterKey(), s.signer))
 	return silent, err
+}
+
+// These say why a standby cannot vouch for a read. Only the log may name the archive.
+var (
+	errNoPrimary = errors.New("it is a standby, and no primary commits its entries in the archive")
+	// ErrLagging is also for a caller that has stopped waiting for Confirm.
+	ErrLagging = errors.New("it cannot get the newest entries from its archive")
+)
+
+// Confirm appends and executes every entry that was committed before the call.
+func (s *Standby) Confirm(ctx context.Context) error {
+	news, err := s.follower.CatchUp(ctx)
+	s.news = s.news || news
+	switch {
+	case lacksPrimary(err):
+		return errNoPrimary
+	case err != nil:
+		return ErrLagging // Poll warns of the cause.
+	}
+	return nil
 }
 
 // noteHalt records the archive's halt in a copy, which then keeps it if the archive is lost. A halt

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net/http"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -18,6 +19,7 @@ import (
 	"juno/internal/access/budget"
 	"juno/internal/access/caller"
 	"juno/internal/books/dataset"
+	"juno/internal/node"
 	"juno/internal/serve/backend"
 	"juno/internal/serve/gateway"
 	"juno/internal/serve/postgres"
@@ -44,6 +46,7 @@ type book struct {
 	coordinator transaction.Coordinator // shared by the writes of both ports; see coordinate.go
 	registry    activity.Registry       // lists the sessions of both ports
 	keyCheck    backend.KeyCheck        // checks the key of signer; may be nil
+	tokens      *tokenFile              // nil if callers need no token
 
 	// gateway is nil without an HTTP port. It is also nil in the server's own book under
 	// StartBooks, where a router handles the requests.
@@ -83,6 +86,7 @@ func newBook(name string, ledger backend.Backend, o Options) *book {
 // may be nil.
 func (b *book) prepare(tokens *tokenFile, config *tls.Config) error {
 	o := &b.options
+	b.tokens = tokens
 	if node, ok := b.backend.(*backend.Local); ok && o.WriteTimeout > 0 {
 		node.QuorumWithin = o.WriteTimeout
 	}
@@ -115,8 +119,9 @@ func (b *book) prepare(tokens *tokenFile, config *tls.Config) error {
 }
 
 // context returns the context of the book's callers: ctx with the access log, and with the share
-// and the tenant if the book has them.
+// and the tenant if the book has them. The ports confirm each read that is not local themselves.
 func (b *book) context(ctx context.Context) context.Context {
+	ctx = node.WithLocalReads(ctx)
 	if b.options.AccessLog {
 		ctx = caller.WithLog(ctx, b.options.Log)
 	}
@@ -124,6 +129,12 @@ func (b *book) context(ctx context.Context) context.Context {
 		ctx = backend.WithTenant(budget.WithClient(ctx, b.share), b.tenant)
 	}
 	return ctx
+}
+
+// serveHTTP answers a request of one of the book's callers.
+func (b *book) serveHTTP(w http.ResponseWriter, r *http.Request) {
+	b.tokens.checkAge()
+	b.drain.guard(b.gateway).ServeHTTP(w, r)
 }
 
 // newGateway returns the HTTP handler of the book. If tokens is nil, callers need no token. If the
@@ -169,8 +180,9 @@ func (b *book) newSessions(config *tls.Config) *postgres.Server {
 		Traffic:  &b.traffic,
 		Warn:     b.warn,
 
-		RequireTLS:   b.options.Cert != "" && !b.options.Plaintext,
-		Transactions: string(b.options.Transactions),
+		BeforeMessage: b.tokens.checkAge,
+		RequireTLS:    b.options.Cert != "" && !b.options.Plaintext,
+		Transactions:  string(b.options.Transactions),
 	})
 	sessions.UseRegistry(&b.registry)
 	sessions.UseBudget(b.budget)

@@ -104,5 +104,5 @@ func (t router) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		t.unknown.ServeHTTP(w, r)
 		return
 	}
-	b.drain.guard(b.gateway).ServeHTTP(w, r)
+	b.serveHTTP(w, r)
 }

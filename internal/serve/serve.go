@@ -114,7 +114,7 @@ func Start(b backend.Backend, o Options) (*Server, error) {
 		return nil, err
 	}
 	if err = s.prepare(s.access.tokens, s.access.postgresTLS()); err == nil {
-		err = s.openPorts(s.drain.guard(s.gateway))
+		err = s.openPorts(http.HandlerFunc(s.serveHTTP))
 	}
 	if err != nil {
 		unshare()

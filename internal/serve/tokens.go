@@ -15,7 +15,7 @@ import (
 )
 
 // tokenFile is the tokens of one ledger, for both ports. Once they are served, only the goroutine
-// that watches the file uses it.
+// that watches the file uses it, except for checkAge.
 type tokenFile struct {
 	watched
 	options  Options
@@ -31,8 +31,7 @@ type tokenFile struct {
 	// applied is the content that was last put into effect, and refused names its revoked tokens.
 	applied []byte
 	refused string
-	// suspended is why no token is admitted, or nil.
-	suspended error
+	age     tokensAge
 	// binding has the ledger hashes that the file named when its tokens were put into effect.
 	binding bookroot.Binding
 	// ledger is the genesis that was passed to bind. While it is nil, no binding is checked.
@@ -84,15 +83,6 @@ func (f *tokenFile) setTokens(contents [][]byte) error {
 func (f *tokenFile) applyAgain() {
 	if f.revocations != nil && f.revocations.Changed() && f.handled.contents != nil {
 		_ = f.setTokens(f.handled.contents) // the reload has reported an invalid line
-	}
-}
-
-// suspend makes both ports refuse every token for a cause, or ends that if cause is nil.
-func (f *tokenFile) suspend(cause error) {
-	f.suspended = cause
-	f.tokens.Suspend(cause)
-	if f.sessions != nil {
-		f.sessions.Suspend(cause)
 	}
 }
 
@@ -155,16 +145,17 @@ func (f *tokenFile) admit(tokens *gateway.Tokens) {
 
 // attach makes the tokens the users of a PostgreSQL server, from now on.
 func (f *tokenFile) attach(sessions *postgres.Server) {
+	f.age.mu.Lock()
+	defer f.age.mu.Unlock()
 	f.sessions = sessions
 	f.admit(f.tokens)
-	f.suspend(f.suspended)
+	f.suspend(f.age.suspended.Load())
 }
 
 // poll runs after every check of the file. It records for the metrics whether the last reload has
 // failed, and revokes the tokens that have expired or that another machine has revoked.
 func (f *tokenFile) poll(log *slog.Logger) {
-	f.applyAgain()
-	f.checkShared()
+	f.applyShared()
 	f.tokens.NoteInvalid(f.failed)
 	if expiry := f.expiry; !expiry.IsZero() && !time.Now().Before(expiry) {
 		f.admit(f.tokens)

@@ -22,23 +22,14 @@ import (
 )
 
 const (
-	// A copy looks for a new list of tokens with one read. A gateway may have thousands of books,
-	// and a primary expects only the last list of the one that it has replaced.
+	// A gateway looks for a new list of tokens with one read. It may have thousands of books, and a
+	// primary expects a list only from a directory that it has replaced, or that has replaced it.
 	lookEvery, lookSlowlyEvery = time.Second, 5 * time.Second
 	// listEvery is how often a look is a listing, which also notices lists that were lost.
 	listEvery = time.Minute
 	// exchangeWithin is how long a start or a stop waits for the archive.
 	exchangeWithin = 10 * time.Second
-	// uncheckedMax is how long a copy admits tokens while it cannot read its archive. That outlasts
-	// a restart of the store. The copy gets no entries from there meanwhile, so a revoked token can
-	// read only what it could read before.
-	uncheckedMax = 5 * time.Minute
 )
-
-// errUnchecked is what the callers of a copy are told. Only the log may name the archive.
-var errUnchecked = errors.New("this standby admits no token, because it cannot read from its " +
-	"archive which tokens the primary has revoked. Call the primary. An operator can bring the " +
-	"archive back, or start this gateway with --accept-old-tokens")
 
 // sharedTokens is the goroutine that exchanges the lists of a token file with the archive. It is
 // apart from the one that watches the file, which an archive that hangs must not delay.
@@ -52,7 +43,7 @@ type sharedTokens struct {
 
 	// content is the token file, as it was last put into effect.
 	content atomic.Pointer[[]byte]
-	// checked is when the last exchange began that has read the newest list, or nil.
+	// checked is when the last exchange began that has read the newest list, or the zero time.
 	checked atomic.Pointer[time.Time]
 	// wake asks for an exchange. If its value is not nil, that receives the result.
 	wake chan chan error
@@ -91,18 +82,15 @@ func (f *tokenFile) share(b backend.Backend) (stop func(), _ error) {
 		}
 	}
 	s.content.Store(new(f.applied))
+	s.checked.Store(new(time.Time))
 	cancel := s.start()
-	// A standby starts while its archive is down, and checkShared then refuses its callers.
+	// A gateway starts while its archive is down, and checkAge then refuses its callers.
+	_ = s.await() // run logs a failure
 	_, passive := b.(*backend.Standby)
-	if err := s.await(); errors.Is(err, revocations.ErrUnread) && !passive {
-		cancel()
-		return nil, err
-	}
 	// The exchange may have changed the file of a book, or the revocations.
 	f.shared = s
 	f.checkNow(f.options.Log)
-	f.applyAgain()
-	f.checkShared()
+	f.applyShared()
 	return sync.OnceFunc(func() {
 		defer cancel()
 		// A switch-over may follow a revocation sooner than the next check of the file. The last
@@ -112,6 +100,7 @@ func (f *tokenFile) share(b backend.Backend) (stop func(), _ error) {
 			_ = s.await() // run has logged a failure
 		}
 		f.shared = nil
+		f.age.checked.Store(nil)
 	}), nil
 }
 
@@ -143,31 +132,6 @@ func (s *sharedTokens) noteContent(content []byte) {
 	}
 }
 
-// checkShared suspends the tokens of a copy that has not read its archive for too long.
-func (f *tokenFile) checkShared() {
-	var cause error
-	if s := f.shared; s != nil && !f.options.AcceptOldTokens && isOutdated(s.checked.Load()) &&
-		backend.IsCopy(s.dir.Path) {
-		cause = errUnchecked
-	}
-	if (cause == nil) == (f.suspended == nil) {
-		return
-	}
-	f.suspend(cause)
-	if cause != nil {
-		f.warn(cause.Error())
-	} else {
-		f.options.Log.Info("tokens are admitted again", "event", "message")
-	}
-}
-
-// isOutdated reports whether a check of the tokens, which may be nil, is too old. The monotonic
-// clock stands still while a machine is suspended, so the other one counts too.
-func isOutdated(checked *time.Time) bool {
-	return checked == nil ||
-		max(time.Since(*checked), time.Since(checked.Round(0))) > uncheckedMax
-}
-
 func (f *tokenFile) warn(text string) { f.options.Log.Warn(juno.Clean(text), "event", "warning") }
 
 // start runs the exchanges until stop is called, after which they do not change the directory.
@@ -191,7 +155,7 @@ func (s *sharedTokens) start() (stop func()) {
 func (s *sharedTokens) run(ctx context.Context) {
 	for failing := false; ; {
 		pause := lookSlowlyEvery
-		if !s.isBook && backend.IsCopy(s.dir.Path) {
+		if !s.isBook && (failing || backend.IsCopy(s.dir.Path)) {
 			pause = lookEvery
 		}
 		var result chan error
@@ -221,44 +185,48 @@ func (s *sharedTokens) run(ctx context.Context) {
 }
 
 // exchange merges the newest list. The primary also stores a new one if its file has changed.
+// Unless the error is an ErrUnread, the directory has every revocation from before the call.
 func (s *sharedTokens) exchange(ctx context.Context, changed bool) error {
 	isCopy, content := backend.IsCopy(s.dir.Path), *s.content.Load()
-	// An archive that is only a backup gets no lists from a gateway. Nobody but the primary of a
-	// book adds one, so that has nothing to look for.
-	if !isCopy && (!takeover.IsBound(vfs.OS{}, s.dir.Path) || s.isBook && !changed) {
+	// An archive that is only a backup gets no lists from a gateway.
+	if !isCopy && !takeover.IsBound(vfs.OS{}, s.dir.Path) {
 		return nil
 	}
 	lists := revocations.Archive{Store: s.store, Ledger: s.dir.Genesis.ID()}
-	if !changed && time.Since(s.listed) < listEvery && s.IsCurrent(ctx, lists) {
+	// A listing costs too much for each of the books that a gateway has as their primary.
+	listingDue := time.Since(s.listed) >= listEvery && (isCopy || !s.isBook)
+	if !changed && !listingDue && s.IsCurrent(ctx, lists) {
 		return nil
 	}
 	opens := s.listed.IsZero()
 	s.listed, s.wasPrimary = time.Now(), s.wasPrimary || !isCopy
 	if s.isBook {
-		return s.exchangeOfBook(ctx, isCopy || opens)
+		return s.exchangeOfBook(ctx, changed && !isCopy && !opens)
 	}
 	errNote := s.Note(content)
-	if !s.wasPrimary {
-		_, err := s.Pull(ctx, lists)
-		return errors.Join(err, errNote)
+	// The primary pulls too, because a failed Push does not show whether it has read the archive.
+	_, err := s.Pull(ctx, lists)
+	if s.wasPrimary && !errors.Is(err, revocations.ErrUnread) {
+		err = s.Push(ctx, lists,
+			func() (revocations.File, error) { return revocations.File{Tokens: content}, nil })
 	}
-	err := s.Push(ctx, lists,
-		func() (revocations.File, error) { return revocations.File{Tokens: content}, nil })
-	if changed {
+	if s.wasPrimary && changed {
 		err = unarchived(err)
 	}
 	return errors.Join(err, errNote)
 }
 
 // exchangeOfBook is exchange for a book. The archiver stores the first list of a primary.
-func (s *sharedTokens) exchangeOfBook(ctx context.Context, onlyPull bool) error {
+func (s *sharedTokens) exchangeOfBook(ctx context.Context, pushes bool) error {
 	book := bookarchive.Open(s.dir)
-	if onlyPull {
-		revoked, err := book.Pull(ctx, s.store)
-		if revoked != nil {
-			s.warn("the archive no longer lists these tokens: " + strings.Join(revoked, ", "))
-		}
+	revoked, err := book.Pull(ctx, s.store)
+	if revoked != nil {
+		s.warn("the archive no longer lists these tokens: " + strings.Join(revoked, ", "))
+	}
+	if !pushes {
 		return err
+	} else if errors.Is(err, revocations.ErrUnread) {
+		return unarchived(err)
 	}
 	// An idle book may not know yet that it was replaced. Its list would revoke the new tokens.
 	if err := checkPrimary(ctx, s.ledger, s.dir.Path); err != nil {

@@ -10,36 +10,49 @@ import (
 	"testing/synctest"
 	"time"
 
-	"juno/datadir"
-	"juno/internal/directory/copymark"
-	"juno/internal/sys/vfs"
+	"juno/internal/admin/revocations"
 )
 
 func TestUncheckedTokensBoundary(t *testing.T) {
-	dir := &datadir.Directory{Path: t.TempDir()}
-	if err := copymark.Set(vfs.OS{}, dir.Path); err != nil {
-		t.Fatal(err)
-	}
 	synctest.Test(t, func(t *testing.T) {
 		f := newTokenFile(Options{Log: slog.New(slog.DiscardHandler)})
-		f.shared = &sharedTokens{dir: dir}
-		for age, want := range map[time.Duration]error{
-			uncheckedMax: nil, uncheckedMax + 1: errUnchecked,
+		f.shared = &sharedTokens{}
+		for age, want := range map[time.Duration]bool{
+			revocations.TrustFor: false, revocations.TrustFor + 1: true,
 		} {
 			f.shared.checked.Store(new(time.Now().Add(-age)))
 			f.poll(f.options.Log)
-			if !errors.Is(f.suspended, want) {
-				t.Errorf("after %s, the tokens are suspended with %v", age, f.suspended)
+			if got := f.age.suspended.Load(); got != want {
+				t.Errorf("after %s, the tokens are suspended: %t", age, got)
 			}
 		}
 	})
+}
+
+// No poll runs here, as after a process was frozen. The first request to either port must notice.
+func TestRequestsNoticeOldTokens(t *testing.T) {
+	w := newWorld(t, false, "shop submit")
+	w.unwatch()
+	age, session := &w.access.tokens.age, w.session("shop")
+	age.checked.Store(new(time.Time))
+	w.wantSQL(session, "SELECT 1", "57P03")
+	for _, step := range []struct {
+		checked time.Time
+		want    int
+	}{{time.Now(), http.StatusOK}, {time.Time{}, http.StatusServiceUnavailable}} {
+		age.checked.Store(&step.checked)
+		if got := w.request("shop", "/v1/head", nil).StatusCode; got != step.want {
+			t.Errorf("after a check at %s, a read has status %d", step.checked, got)
+		}
+	}
 }
 
 func TestSuspensionEndsReadsOnBothPorts(t *testing.T) {
 	w := newWorld(t, false, "shop submit")
 	session, feed := w.session("shop"), w.request("shop", "/v1/entries?follow=1", nil)
 	w.unwatch()
-	w.access.tokens.suspend(errUnchecked)
+	w.access.tokens.age.checked.Store(new(time.Time))
+	w.access.tokens.checkAge()
 	if _, err := io.ReadAll(feed.Body); !errors.Is(err, io.ErrUnexpectedEOF) {
 		t.Errorf("the feed ends with %v", err)
 	}
@@ -57,6 +70,6 @@ func TestSuspensionEndsReadsOnBothPorts(t *testing.T) {
 			t.Errorf("%s gives %s: %s", path, refusal.Status, body)
 		}
 	}
-	w.access.tokens.suspend(nil)
+	w.access.tokens.poll(w.options.Log)
 	w.wantSQL(w.session("shop"), "SELECT 1", "")
 }

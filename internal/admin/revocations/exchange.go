@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"sync"
+	"time"
 
 	"juno"
 	"juno/internal/admin/bookroot"
@@ -15,6 +16,10 @@ import (
 	"juno/internal/recovery/takeover"
 	"juno/internal/sys/vfs"
 )
+
+// TrustFor is how long a gateway admits tokens after it has last read the archive's lists. That
+// outlasts a restart of the store. So a revocation counts everywhere this long after its upload.
+const TrustFor = 30 * time.Second
 
 var (
 	// ErrUnread is wrapped by an error after which a revoked line may still be valid.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -26,7 +27,7 @@ const (
 type lease struct {
 	// since is a time at which no other directory had claimed the tail.
 	since atomic.Pointer[time.Time]
-	// failure is why the lease could not be renewed, or nil. The next upload clears it.
+	// failure is why the lease could not be renewed, or nil. The next renewal or upload clears it.
 	failure atomic.Pointer[error]
 
 	mu sync.Mutex
@@ -47,29 +48,28 @@ func elapsed(from, to time.Time) time.Duration {
 }
 
 // CheckLease returns nil if no other directory had committed an entry before the call, and ErrTaken
-// if one has claimed the tail. Concurrent calls share one request. If the archive does not answer,
-// CheckLease returns nil too, because reads go on then, and Problem reports the outage.
+// if one has claimed the tail. Any other error means that the archive has not answered, which
+// Problem then reports too. Concurrent calls share one request.
 func (w *Writer) CheckLease(ctx context.Context) error {
 	for called := time.Now(); elapsed(*w.lease.since.Load(), called) >= LeaseFor; {
-		if w.Problem() != nil {
-			return nil
+		within := slowAfter
+		if w.lease.failure.Load() != nil {
+			// The reads of an outage must not pile up.
+			within = LeaseFor
 		}
-		var err error
 		shared := w.renewLease()
 		select {
 		case <-shared.done:
-			err = shared.err
+			if shared.err != nil {
+				return shared.err
+			}
 		// A read of a folder that hangs does not end with its context.
-		case <-time.After(slowAfter):
-			err = fmt.Errorf("a read has been pending for %d s", int(slowAfter.Seconds()))
+		case <-time.After(within):
+			err := fmt.Errorf("a read has been pending for %s", within)
+			w.lease.failure.CompareAndSwap(nil, &err)
+			return err
 		case <-ctx.Done():
 			return context.Cause(ctx)
-		}
-		if errors.Is(err, ErrTaken) {
-			return err
-		} else if err != nil {
-			w.lease.failure.Store(&err)
-			return nil
 		}
 	}
 	return nil
@@ -93,9 +93,31 @@ func (w *Writer) renew(r *renewal) {
 	defer cancel()
 	if r.err = w.Confirm(ctx); r.err == nil {
 		w.lease.since.Store(&began)
+		w.lease.failure.Store(nil)
+	} else if !errors.Is(r.err, ErrTaken) {
+		w.lease.failure.Store(&r.err)
 	}
 	w.lease.mu.Lock()
 	defer w.lease.mu.Unlock()
 	w.lease.renewal = nil
 	close(r.done)
+}
+
+// CatchUp is Follow for a read of a standby, which has no lease. After a nil error, the log has
+// every entry that was committed before the call.
+func (f *Follower) CatchUp(ctx context.Context) (news bool, err error) {
+	if news, err = f.Follow(ctx); err != nil {
+		return news, err
+	}
+	// Follow has found the next name free, but the primary may have deleted that object. It does so
+	// only after it has created the next of the objects that are never deleted.
+	_, err = f.read(ctx, (f.Number()/keptEvery+1)*keptEvery)
+	if errors.Is(err, fs.ErrNotExist) {
+		return news, nil
+	} else if err != nil {
+		return news, err
+	}
+	f.heard = time.Time{} // Follow then lists the tail.
+	_, err = f.Follow(ctx)
+	return true, err
 }

@@ -21,19 +21,40 @@ func TestLeaseEndsBeforeTheSuccessorCommits(t *testing.T) {
 	}
 }
 
-func TestReadsGoOnWithoutALease(t *testing.T) {
+func TestReadsAreRefusedWithoutALease(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d, w := begin(t)
-		go func() { _ = w.Keep(t.Context(), t.Context().Done()) }()
 		must(t, w.CheckLease(t.Context()))
 		d.link.edit(func() { d.link.down = true })
 		must(t, w.CheckLease(t.Context()))
 		must(t, w.Problem()) // The lease has spared the second call a request.
 		<-time.After(LeaseFor)
-		must(t, w.CheckLease(t.Context()))
+		for range 2 {
+			wantError(t, w.CheckLease(t.Context()), errDown)
+		}
 		wantError(t, w.Problem(), errDown)
 		d.link.edit(func() { d.link.down = false })
-		<-time.After(keepEvery)
+		must(t, w.CheckLease(t.Context()))
 		must(t, w.Problem())
+	})
+}
+
+// A free name does not show the end of the tail, because the primary deletes old objects.
+func TestCatchUpPassesDeletedObjects(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		east, w := begin(t)
+		west := newDirectory(east.link.archive)
+		standby := west.start()
+		for _, count := range []int{1, 0, keptEvery, 3} {
+			east.mustPay(t, w, count)
+			must(t, w.note())
+			east.link.parts = east.entries
+			must(t, w.Trim(t.Context(), east.Tip().Index))
+			news, err := standby.CatchUp(t.Context())
+			if err != nil || west.Tip() != east.Tip() || news != (count > 0) {
+				t.Errorf("after %d entries the standby is at %s, want %s; news: %t, error: %v",
+					count, west.Tip(), east.Tip(), news, err)
+			}
+		}
 	})
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"path/filepath"
+	"time"
 
 	"juno"
 	"juno/datadir"
@@ -32,7 +33,8 @@ type directory struct {
 	node     *nodeConn
 	writer   *nodeWriter
 	byQuorum bool // see ReadByQuorum
-	primary  primaryCheck
+	// primaryUntil is when checkPrimary must ask the archive again.
+	primaryUntil time.Time
 	// released is the newest entry when the lock was last released.
 	released juno.Head
 	// overdueAt is the newest head at which pending entries were found to be past their deadlines,

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/cluster/unfit"
 	"juno/internal/admin/inventory"
 	"juno/internal/archive/objects"
 	"juno/internal/archive/tail"
@@ -37,8 +38,12 @@ func MustFollow(path string, err error) bool {
 		errors.Is(err, outcome.ErrReplaced) && IsCopy(path) && takeover.IsBound(vfs.OS{}, path)
 }
 
-// promoteWithin bounds a promotion that loses one race after another, or whose archive hangs.
-const promoteWithin = 5 * time.Minute
+const (
+	// promoteWithin bounds a promotion that loses one race after another, or whose archive hangs.
+	promoteWithin = 5 * time.Minute
+	// catchUpWithin is how long a read waits for a standby to catch up.
+	catchUpWithin = 5 * time.Second
+)
 
 // follower is the goroutine that updates the ledger of a Standby.
 type follower struct {
@@ -63,6 +68,7 @@ func OpenFollower(
 		return nil, err
 	}
 	s := &Standby{options: o, dir: ledger.Directory(), follows: true, failed: make(chan struct{})}
+	s.reads = make(chan chan<- error)
 	f := &follower{
 		Standby: s, log: log, promoteAfter: promoteAfter, requests: make(chan promotionRequest),
 	}
@@ -98,14 +104,27 @@ func (f *follower) publish(local *Local) error {
 	return err
 }
 
+// publishNew is publish after a read of the tail, which may have appended entries.
+func (f *follower) publishNew() {
+	if o := f.current.Load(); o.Head().Index != o.prefix.Last() {
+		_ = f.publish(o.Local) // only a failed state causes an error
+	}
+}
+
 // run follows the tail. It reports true once the role is over, and false when ctx has ended.
 func (f *follower) run(ctx context.Context) bool {
 	f.silence.Poll = f.standby.Timing().Poll
-	for !f.poll(ctx) {
+	for due := time.After(0); ; {
 		select {
 		case <-ctx.Done():
 			return false
-		case <-time.After(f.silence.Poll):
+		case <-due:
+			if f.poll(ctx) {
+				return true
+			}
+			due = time.After(f.silence.Poll)
+		case read := <-f.reads:
+			f.answerReads(ctx, read)
 		case request := <-f.requests:
 			err := Promote(ctx, f.current.Load().Ledger, f.standby, request.acceptKeys)
 			request.reply(err)
@@ -115,17 +134,57 @@ func (f *follower) run(ctx context.Context) bool {
 			}
 		}
 	}
-	return true
+}
+
+// answerReads catches up once for all reads that are waiting. A read that arrives meanwhile waits
+// for the next call, because this one could miss a write that was acknowledged before that read.
+func (f *follower) answerReads(ctx context.Context, first chan<- error) {
+	waiting := []chan<- error{first}
+	for more := true; more; {
+		select {
+		case read := <-f.reads:
+			waiting = append(waiting, read)
+		default:
+			more = false
+		}
+	}
+	err := f.standby.Confirm(ctx)
+	f.publishNew()
+	for _, read := range waiting {
+		read <- err
+	}
+}
+
+// catchUp is Confirm for a Standby from OpenFollower.
+func (s *Standby) catchUp(ctx context.Context) (context.Context, error) {
+	if ctx.Value(confirmedKey{}) != nil {
+		return ctx, nil
+	}
+	result, late := make(chan error, 1), time.After(catchUpWithin)
+	for reads := s.reads; ; {
+		select {
+		case reads <- result:
+			reads = nil
+		case err := <-result:
+			if err != nil {
+				return ctx, unfit.Unconfirmed(err)
+			}
+			return context.WithValue(ctx, confirmedKey{}, true), nil
+		case <-late:
+			return ctx, unfit.Unconfirmed(node.ErrLagging)
+		case <-s.failed:
+			return ctx, unfit.Unconfirmed(ErrPromoted)
+		case <-ctx.Done():
+			return ctx, context.Cause(ctx)
+		}
+	}
 }
 
 // poll reads the tail once, and reports whether the role is over.
 func (f *follower) poll(ctx context.Context) bool {
 	silent, _ := f.standby.Poll(ctx) // it warns by itself
-	o := f.current.Load()
-	if o.Head().Index != o.prefix.Last() {
-		_ = f.publish(o.Local) // only a failed state causes an error
-	}
-	if o.Err() != nil || f.standby.Reclaim(ctx) {
+	f.publishNew()
+	if f.current.Load().Err() != nil || f.standby.Reclaim(ctx) {
 		return true
 	}
 	quiet := f.silence.Observe(time.Now(), silent)

@@ -8,39 +8,26 @@ import (
 
 	"juno/cluster/unfit"
 	"juno/internal/archive/tail"
-	"juno/internal/node/nodeport"
 )
 
-// archiveAgain is how long a reader goes on without asking an archive that has not answered.
-const archiveAgain = 30 * time.Second
-
-// primaryCheck is what a reader of a single node's directory has last learned from its archive.
-type primaryCheck struct {
-	// until is when the archive must be asked again.
-	until time.Time
-	// warning says that the archive has not answered, or is "".
-	warning string
-}
-
-// checkPrimary refuses the read of a directory that a standby has replaced. A running primary
-// checks that by itself, but the session reads the files, and the primary may be stopped. If the
-// archive does not answer, the read goes on with a warning.
-func (d *directory) checkPrimary(ctx context.Context) (warning string, _ error) {
+// checkPrimary refuses the read of a directory that a standby has replaced, or may have. A running
+// primary checks that by itself, but the session reads the files, and the primary may be stopped.
+func (d *directory) checkPrimary(ctx context.Context) error {
 	began := time.Now()
-	if began.Before(d.primary.until) {
-		return d.primary.warning, nil
+	if began.Before(d.primaryUntil) {
+		return nil
 	}
-	switch err := d.ledger.Internal().Guard().CheckTail(ctx); {
+	err := d.ledger.Internal().Guard().CheckTail(ctx)
+	switch {
 	case ctx.Err() != nil:
-		return "", context.Cause(ctx)
+		return context.Cause(ctx)
+	case err == nil:
+		d.primaryUntil = began.Add(tail.LeaseFor)
+		return nil
 	case errors.Is(err, tail.ErrTaken):
-		return "", fmt.Errorf("%w; --read local accepts a result that may be stale",
-			unfit.ErrReplaced)
-	case err != nil:
-		warning = nodeport.StaleBecause(d.ledger.NodeID(), unfit.MayBeReplaced)
-		d.primary = primaryCheck{time.Now().Add(archiveAgain), warning}
+		err = unfit.ErrReplaced
 	default:
-		d.primary = primaryCheck{until: began.Add(tail.LeaseFor)}
+		err = unfit.New(d.path + " " + unfit.MayBeReplaced)
 	}
-	return warning, nil
+	return fmt.Errorf("%w; --read local accepts a result that may be stale", err)
 }

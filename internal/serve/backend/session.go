@@ -147,6 +147,9 @@ func (s *Session) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if err := s.startForWrite(ctx, &q); err != nil {
 		return nil, err
 	}
+	if s.dir != nil && !s.dir.byQuorum {
+		ctx = node.WithLocalReads(ctx)
+	}
 	rows, err := s.queryRecent(s.dir.withDeadlines(ctx, &q), q)
 	if err != nil {
 		return nil, err

@@ -26,6 +26,12 @@ func (s *Standby) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 			return nil, err
 		}
 	}
+	if s.follows && nearby.Decides(ctx) {
+		var err error
+		if ctx, err = s.Confirm(ctx); err != nil {
+			return nil, err
+		}
+	}
 	o, done := s.use()
 	rows, err := o.Query(ctx, q)
 	if err != nil {
@@ -185,13 +191,14 @@ func (s *Standby) Status(ctx context.Context) ([]juno.Fact, error) {
 }
 
 // ConfirmsByDefault implements Backend.
-func (s *Standby) ConfirmsByDefault() bool { return s.current.Load().ConfirmsByDefault() }
+func (s *Standby) ConfirmsByDefault() bool {
+	return s.follows || s.current.Load().ConfirmsByDefault()
+}
 
 // Confirm implements Backend.
 func (s *Standby) Confirm(ctx context.Context) (context.Context, error) {
 	if s.follows {
-		// The primary may have acknowledged entries since the last poll.
-		return ctx, unfit.ErrStandby
+		return s.catchUp(ctx)
 	}
 	o, done := s.use()
 	defer done()
@@ -202,7 +209,7 @@ func (s *Standby) Confirm(ctx context.Context) (context.Context, error) {
 func (s *Standby) Stale(ctx context.Context) string {
 	o, done := s.use()
 	defer done()
-	if o.ReadOnly() {
+	if o.ReadOnly() && ctx.Value(confirmedKey{}) == nil {
 		return "the answer may be stale: this is a passive copy, in which no deadline passes"
 	}
 	return o.Stale(ctx)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/internal/query/nearby"
 	"juno/internal/write/submit"
 )
 
@@ -17,7 +18,7 @@ func (s *Standby) Carry(ctx context.Context, payload []byte) (juno.Outcome, erro
 			return juno.Outcome{}, fmt.Errorf("%w: %w", juno.ErrRefused, err)
 		}
 		if onlyObserves(text) {
-			return observe(ctx, s, signer, text)
+			return observe(nearby.Deciding(ctx), s, signer, text)
 		}
 	}
 	l, err := s.node()
@@ -123,7 +124,7 @@ func (s standbySigner) submit(
 	ctx context.Context, texts []string, send func(Signer) ([]juno.Outcome, error),
 ) ([]juno.Outcome, error) {
 	if s.standby.passive() && onlyObserves(texts...) {
-		return observeAll(ctx, s.standby, s.name, texts)
+		return observeAll(nearby.Deciding(ctx), s.standby, s.name, texts)
 	}
 	signer, err := s.node()
 	if err != nil {

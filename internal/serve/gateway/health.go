@@ -105,7 +105,7 @@ func (g *Gateway) ready(w http.ResponseWriter, r *http.Request) error {
 		reasons = append(reasons, unfit.ErrCopy.Error())
 	case want.writes && g.isReplacedBook(r.Context()):
 		reasons = append(reasons, unfit.ErrReplaced.Error())
-	case want.reads && suspended != nil:
+	case (want.reads || want.writes) && suspended != nil:
 		reasons = append(reasons, suspended.Error())
 	case want.reads && verdict.Reads != nil:
 		reasons = append(reasons, verdict.Reads.Error())
@@ -114,6 +114,11 @@ func (g *Gateway) ready(w http.ResponseWriter, r *http.Request) error {
 			reasons = append(reasons, "the node cannot report its state: "+err.Error())
 		} else {
 			reasons = append(reasons, want.unmet(report)...)
+			if want.reads && report.Voters <= 1 {
+				if err := g.checkCurrent(r.Context()); err != nil {
+					reasons = append(reasons, err.Error())
+				}
+			}
 		}
 	}
 	// The signer is checked only if nothing has failed yet. The result could not change, and a
@@ -129,14 +134,19 @@ func (g *Gateway) ready(w http.ResponseWriter, r *http.Request) error {
 // isReplacedBook asks the archive whether a standby has replaced the gateway's book. An idle book
 // would notice that by itself only after a minute.
 func (g *Gateway) isReplacedBook(ctx context.Context) bool {
+	return g.book != "" && errors.Is(g.checkCurrent(ctx), unfit.ErrReplaced)
+}
+
+// checkCurrent returns the error with which a single node would refuse a default read.
+func (g *Gateway) checkCurrent(ctx context.Context) error {
 	replica := g.replica()
-	if g.book == "" || replica == nil || replica.ConfirmsByDefault() {
-		return false
+	if replica == nil || !replica.ConfirmsByDefault() {
+		return nil
 	}
-	return errors.Is(g.inTime(ctx, func(ctx context.Context) error {
+	return g.inTime(ctx, func(ctx context.Context) error {
 		_, err := replica.Confirm(ctx)
 		return err
-	}), unfit.ErrReplaced)
+	})
 }
 
 func answerReadiness(w http.ResponseWriter, reasons []string) error {

@@ -43,9 +43,8 @@ type Ledger interface {
 	Report(ctx context.Context) (*juno.NodeReport, error)
 
 	// ConfirmsByDefault reports whether a read of a single node calls Confirm unless it asks to be
-	// local. That is not so for a copy, whose readers have chosen the state that it has. Nor is it
-	// for a primary that commits in its archive. Its queries check a lease, and go on while the
-	// archive is down.
+	// local. That is not so for a copy, whose readers have chosen the state that it has, unless
+	// that copy follows a primary.
 	ConfirmsByDefault() bool
 
 	// Confirm waits until queries see every write that any node had acknowledged before the call.

@@ -30,6 +30,9 @@ type Options struct {
 	// Idle, if not nil, is called with true when a connection begins to wait for its client's next
 	// message, and with false when that wait ends.
 	Idle func(conn net.Conn, idle bool)
+	// BeforeMessage, if not nil, is called before a session answers a message. It may end the
+	// session with Server.Suspend.
+	BeforeMessage func()
 	// Traffic, if not nil, counts what clients do.
 	Traffic *Traffic
 	// Warn, if not nil, receives warnings for the operator.

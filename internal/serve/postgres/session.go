@@ -195,6 +195,9 @@ func (s *session) serve() {
 		if waits && idle != nil {
 			idle(s.raw, false)
 		}
+		if before := s.server.options.BeforeMessage; before != nil {
+			before()
+		}
 		// A session that was terminated still answers a Sync. Without that answer, a driver would
 		// report an applied write as failed.
 		if ended := s.caller.BeginRequest(); ended != nil && (err != nil || kind != 'S') {
@@ -355,7 +358,7 @@ func (s *session) ledger() Ledger {
 	if cluster, several := s.server.ledger.(Cluster); several {
 		return cluster.Reading(Reading(s.settings.get(settingRead)))
 	}
-	if Reading(s.settings.get(settingRead)) == ReadQuorum {
+	if Reading(s.settings.get(settingRead)) != ReadLocal {
 		return confirmed{s.server.ledger}
 	}
 	return s.server.ledger
