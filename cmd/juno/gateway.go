@@ -8,9 +8,7 @@ import (
 	"fmt"
 	"log/slog"
 	"strings"
-	"time"
 
-	"juno/datadir"
 	"juno/internal/cli"
 	"juno/internal/serve"
 	"juno/internal/serve/archiver"
@@ -115,49 +113,6 @@ func setupGateway(set *flag.FlagSet) cli.Action {
 	}
 }
 
-// gatewayToDirectory serves an embedded ledger. If the directory changes its role between primary
-// and standby, it is opened again, and the ports are closed for that moment.
-func gatewayToDirectory(
-	ctx context.Context, c cli.Console, path string, o serve.Options, flags *archiver.Flags,
-) error {
-	options := backendOptions(c)
-	options.SignAs = o.SignAs
-	for reopens := false; ; reopens = true {
-		archive, err := flags.Prepare(ctx, path)
-		if err != nil {
-			return err
-		}
-		// Ask any shell that has the directory open to release it. That shell then writes through
-		// the gateway. A shell never holds the lock of a copy.
-		if !backend.IsPassive(path) {
-			backend.AskForLock(path)
-		}
-		ledger, closeLedger, err := openServed(ctx, path, options, o.Log, archive)
-		if reopens && errors.Is(err, datadir.ErrLocked) && ctx.Err() == nil {
-			// juno promote has found the directory closed, and has opened it for a moment.
-			<-time.After(lockPoll)
-			continue
-		} else if err != nil {
-			return err
-		}
-		ended := runGateway(ctx, c, ledger, &o)
-		if err := closeLedger(); !backend.ChangesRole(ended) && !backend.ChangesRole(err) {
-			return errors.Join(ended, withoutRepeat(ended, err))
-		} else if ctx.Err() != nil {
-			return nil
-		}
-		o.Log.Info("the gateway changes its role", "event", "role_changed", "why", ended)
-	}
-}
-
-// withoutRepeat returns the error of closing a ledger, unless that only repeats its failure.
-func withoutRepeat(failure, closing error) error {
-	if failure != nil && closing != nil && failure.Error() == closing.Error() {
-		return nil
-	}
-	return closing
-}
-
 // gatewayToBooks serves the embedded ledgers in a directory.
 func gatewayToBooks(
 	ctx context.Context, c cli.Console, root string, o serve.Options, archive *archiver.Flags,
@@ -180,8 +135,7 @@ func gatewayToBooks(
 	if address := archive.Follows(); address != "" {
 		defer followNewBooks(ctx, root, address, archive.Store(), o.Log)()
 	}
-	// A book that hangs must not end the others, so the watchdog covers only the process itself.
-	return runPorts(ctx, c, ports, "each book in "+root, func(context.Context) error { return nil })
+	return runPorts(ctx, c, ports, "each book in "+root)
 }
 
 // gatewayToCluster serves the cluster of a clients' directory. If the cluster is temporarily
@@ -200,35 +154,29 @@ func gatewayToCluster(ctx context.Context, c cli.Console, path string, o serve.O
 	} else if err != nil {
 		return err
 	}
-	return runGateway(ctx, c, k, &o)
-}
-
-// runGateway serves a ledger until ctx ends, or the ledger or a port fails. It stores the
-// addresses of the ports in o, so that another call gets the same ones.
-func runGateway(ctx context.Context, c cli.Console, b backend.Backend, o *serve.Options) error {
-	ports, err := serve.Start(b, *o)
+	ports, err := serve.Start(k, o)
 	if err != nil {
 		return err
 	}
-	ports.Pin(o)
-	alive := func(ctx context.Context) error {
-		// Only a hang counts. A copy has no node but serves reads, and a failure ends the gateway.
-		_ = b.Alive(ctx)
-		return nil
-	}
-	return runPorts(ctx, c, ports, "ledger "+b.Genesis().ID().Short(), alive)
+	return runPorts(ctx, c, ports, "ledger "+k.Genesis().ID().Short())
 }
 
-// runPorts prints the addresses at which subject is served, and tells the service manager that the
-// program is ready. It pings the watchdog as long as alive returns nil, and shuts the ports down
-// when ctx ends or serving fails.
-func runPorts(
-	ctx context.Context, c cli.Console, ports *serve.Server, subject string,
-	alive func(context.Context) error,
-) error {
-	ports.Announce(c.Out, subject)
-	stop := service.Supervise(ctx, alive)
+// runPorts announces the ports, and shuts them down when ctx ends or serving fails.
+func runPorts(ctx context.Context, c cli.Console, ports *serve.Server, subject string) error {
+	stop := announce(ctx, c, ports, subject)
 	err := ports.Wait(ctx)
 	stop()
 	return errors.Join(err, ports.ShutdownUntilInterrupt())
+}
+
+// announce prints the addresses at which subject is served, and tells the service manager that the
+// program is ready. It pings the watchdog until stop is called, unless the only ledger hangs.
+func announce(
+	ctx context.Context, c cli.Console, ports *serve.Server, subject string,
+) (stop func()) {
+	ports.Announce(c.Out, subject)
+	return service.Supervise(ctx, func(ctx context.Context) error {
+		ports.Alive(ctx)
+		return nil
+	})
 }

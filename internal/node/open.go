@@ -101,6 +101,10 @@ type Options struct {
 	// DeferDeadlines keeps the node from ending pending entries at their deadlines. The next start
 	// without it ends them. It is for a program that logs something urgent, and closes the ledger.
 	DeferDeadlines bool
+	// BeforeClaim, if not nil, is called before a primary claims the tail of its archive, when its
+	// state is open. An error ends Open. A standby takes a claim for a sign of life, so a program
+	// first opens here whatever else it needs.
+	BeforeClaim func() error
 }
 
 // setDefaults fills in the options that are nil and have a default.
@@ -277,6 +281,15 @@ func (l *Ledger) start(o *Options) error {
 	l.snapshots.prepare(l)
 	l.loadDenied()
 	l.check.loadRejection()
+	// Replay up to the newest checkpoint among the proven entries here. The engine replays the
+	// rest, but makes no sync points while it does.
+	k, _ := l.log.newestBefore(juno.RecordCheckpoint, l.proven()+1)
+	if err := l.executeUpTo(k.Index, o); err != nil {
+		return err
+	}
+	if err := l.claimTail(o); err != nil {
+		return err
+	}
 	return l.startNode(o)
 }
 
@@ -383,12 +396,6 @@ func (l *Ledger) newClusterLog(log *wal.Log, o wal.Options) *clusterLog {
 // startNode brings the validator up to the end of the log, and starts the consensus engine. With
 // Juno's own engine, it then waits in awaitLead.
 func (l *Ledger) startNode(o *Options) error {
-	// Replay up to the newest checkpoint among the proven entries here. The engine replays the
-	// rest, but makes no sync points while it does.
-	k, _ := l.log.newestBefore(juno.RecordCheckpoint, l.proven()+1)
-	if err := l.executeUpTo(k.Index, o); err != nil {
-		return err
-	}
 	peers := l.hasPeers(o)
 	prefix, unread, err := l.replayValidator(peers)
 	if err != nil {

@@ -47,6 +47,8 @@ type archiveTail struct {
 	committing sync.Mutex
 	// auditing keeps an audit from running beside a trim.
 	auditing sync.Mutex
+	// unclaimed has followed the tail for a start, until claimTail takes it. Otherwise it is nil.
+	unclaimed *tail.Follower
 	// standby is set once internals.Standby was called.
 	standby atomic.Pointer[Standby]
 }

@@ -55,7 +55,8 @@ type Standby struct {
 	// signer is the last result of checkSigner.
 	signer error
 	// news says that the primary has written something since the last poll.
-	news bool
+	news   bool
+	starts tail.Starts
 
 	mu sync.Mutex
 	// current is when the last poll began that has reached the end of the archive.
@@ -78,12 +79,13 @@ func (i internals) Standby() (_ *Standby, err error) {
 func (s *Standby) Timing() tail.Timing { return s.l.tail.timing }
 
 // Poll appends and executes the new entries of the archive. silent says that the archive has a
-// primary, and that it has written nothing since the last poll.
+// primary, and that it has shown no life since the last poll.
 func (s *Standby) Poll(ctx context.Context) (silent bool, _ error) {
 	began := time.Now()
 	s.l.backfill.ensureStarted()
 	news, err := s.follower.Follow(ctx)
-	news, s.news = news || s.news, false
+	lives := (news || s.news) && s.starts.ShowsLife(s.follower, time.Now())
+	s.news = false
 	problem := err
 	if lacksPrimary(err) && time.Since(s.readParts) < partsEvery {
 		return false, nil
@@ -101,7 +103,7 @@ func (s *Standby) Poll(ctx context.Context) (silent bool, _ error) {
 	if time.Since(s.readHalts) >= haltsEvery && err == nil {
 		s.noteHalt(ctx)
 	}
-	silent = problem == nil && !news
+	silent = problem == nil && !lives
 	s.note(began, err, cmp.Or(s.l.backfill.historyRefusal(), problem,
 		s.l.Internal().CheckVoterKey(), s.signer))
 	return silent, err
@@ -275,7 +277,7 @@ func (s *Standby) Reclaim(ctx context.Context) bool {
 	if copymark.IsSet(s.l.fsys, s.l.dir.Path) {
 		return false
 	}
-	_, err := s.l.reclaim(ctx, s.follower)
+	_, err := s.l.reclaim(ctx, s.follower, nil)
 	return err == nil || errors.Is(err, tail.ErrEnded) && s.follower.Owns()
 }
 
@@ -295,6 +297,7 @@ func (s *Standby) TakeOver(ctx context.Context) error {
 		return s.prepareClaim()
 	})
 	if err != nil {
+		s.news = s.follower.Number() != polled
 		return err
 	}
 	return s.l.guard.Settle()

@@ -17,8 +17,8 @@ import (
 )
 
 // admit decides whether a directory with an open log may start. compare is the decision of the
-// guard, which a directory that is bound to a tail does not need. Unless the ledger is read-only,
-// admit also claims that tail.
+// guard, which a directory that is bound to a tail does not need. Such a directory follows the
+// tail to its end instead, and claimTail claims it later.
 func (l *Ledger) admit(ctx context.Context, o *Options, compare func() error) error {
 	if !l.willWrite(o) || copymark.IsSet(l.fsys, l.dir.Path) {
 		return compare()
@@ -50,34 +50,62 @@ func (l *Ledger) rejoinTail(ctx context.Context, o *Options) (ended bool, _ erro
 	if err != nil {
 		return false, err
 	}
-	var w *tail.Writer
 	if l.readOnly {
 		_, err = f.Follow(ctx)
-	} else {
-		w, err = l.reclaim(ctx, f)
+	} else if _, err = l.reclaim(ctx, f, errNotYet); errors.Is(err, errNotYet) {
+		l.tail.unclaimed = f
+		return false, nil
 	}
-	switch {
-	case copymark.IsSet(l.fsys, l.dir.Path):
-		return false, l.guard.RefuseReplaced()
-	case errors.Is(err, tail.ErrEnded) && f.Owns():
+	if errors.Is(err, tail.ErrEnded) && f.Owns() && !copymark.IsSet(l.fsys, l.dir.Path) {
 		err = f.Settle()
 		return err == nil, err
-	case errors.Is(err, wal.ErrCorrupt), errors.Is(err, wal.ErrFailed):
-		return false, err
-	case err != nil:
-		return false, cmp.Or(ctx.Err(), l.unavailable(err))
-	case w != nil:
-		l.keepSession(w)
 	}
-	return false, nil
+	return false, l.explainRejoin(ctx, err)
 }
 
-// errReplaced ends the claim of a directory whose session is not the newest one.
-var errReplaced = fmt.Errorf("%w, or has been", tail.ErrTaken)
+// claimTail begins the session of a bound directory that admit has let start. It comes as late as
+// possible, because a start that claims and then fails delays the takeover of a standby.
+func (l *Ledger) claimTail(o *Options) error {
+	f, ctx := l.tail.unclaimed, cmp.Or(o.Context, context.Background())
+	if f == nil {
+		return nil
+	}
+	if o.BeforeClaim != nil {
+		if err := o.BeforeClaim(); err != nil {
+			return err
+		}
+	}
+	w, err := l.reclaim(ctx, f, nil)
+	if err = l.explainRejoin(ctx, err); err != nil {
+		return err
+	}
+	l.tail.unclaimed = nil
+	l.keepSession(w)
+	return nil
+}
+
+// explainRejoin returns the error of a start that has followed or claimed the tail with the result
+// err, which may be nil.
+func (l *Ledger) explainRejoin(ctx context.Context, err error) error {
+	switch {
+	case copymark.IsSet(l.fsys, l.dir.Path):
+		return l.guard.RefuseReplaced()
+	case err == nil, errors.Is(err, wal.ErrCorrupt), errors.Is(err, wal.ErrFailed):
+		return err
+	}
+	return cmp.Or(ctx.Err(), l.unavailable(err))
+}
+
+var (
+	// errReplaced ends the claim of a directory whose session is not the newest one.
+	errReplaced = fmt.Errorf("%w, or has been", tail.ErrTaken)
+	// errNotYet ends a claim that could go ahead, before it creates anything.
+	errNotYet = errors.New("the tail is claimed later")
+)
 
 // reclaim begins a new session for the directory that has had the newest one, and demotes any
-// other.
-func (l *Ledger) reclaim(ctx context.Context, f *tail.Follower) (*tail.Writer, error) {
+// other. Unless stop is nil, it returns that error in place of a new session.
+func (l *Ledger) reclaim(ctx context.Context, f *tail.Follower, stop error) (*tail.Writer, error) {
 	// A race can also be lost against a late upload of the directory's previous process.
 	const triesMax = 3
 	for tries := 1; ; tries++ {
@@ -85,7 +113,7 @@ func (l *Ledger) reclaim(ctx context.Context, f *tail.Follower) (*tail.Writer, e
 			if !f.Owns() || copymark.IsSet(l.fsys, l.dir.Path) {
 				return cmp.Or(l.guard.Demote(), errReplaced)
 			}
-			return nil
+			return stop
 		})
 		if !errors.Is(err, tail.ErrTaken) || errors.Is(err, errReplaced) || tries == triesMax {
 			return w, err

@@ -92,11 +92,8 @@ func (b *book) prepare(tokens *tokenFile, config *tls.Config) error {
 	}
 	if b.backend != nil && o.SignAs != "" {
 		signer, err := backend.Guard(b.backend).Signer(o.SignAs)
-		if errors.Is(err, datadir.ErrNoKey) {
-			return fmt.Errorf("%w; to sign as this client, bring its key into this directory: "+
-				"juno join DIR --key CLIENTDIR/keys/%s.key", err, o.SignAs)
-		} else if err != nil {
-			return err
+		if err != nil {
+			return explainSigner(err, o.SignAs)
 		}
 		if b.keyCheck, err = backend.NewKeyCheck(b.backend, o.SignAs); err != nil {
 			return err
@@ -116,6 +113,25 @@ func (b *book) prepare(tokens *tokenFile, config *tls.Config) error {
 		}
 	}
 	return nil
+}
+
+// CheckSigner fails if a directory lacks a usable key file for --sign-as, which may be empty.
+func CheckSigner(path, signAs string) error {
+	dir, err := datadir.Open(path)
+	if err != nil || signAs == "" {
+		return err
+	}
+	_, err = dir.ClientKey(signAs)
+	return explainSigner(err, signAs)
+}
+
+// explainSigner adds the remedy for a missing key to an error, which may be nil.
+func explainSigner(err error, signAs string) error {
+	if !errors.Is(err, datadir.ErrNoKey) {
+		return err
+	}
+	return fmt.Errorf("%w; to sign as this client, bring its key into this directory: juno join "+
+		"DIR --key CLIENTDIR/keys/%s.key", err, signAs)
 }
 
 // context returns the context of the book's callers: ctx with the access log, and with the share

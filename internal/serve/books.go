@@ -87,6 +87,7 @@ func StartBooks(root string, open Opener, o Options) (*Server, error) {
 	if err := s.openPorts(s.prepareRoutes()); err != nil {
 		return nil, err
 	}
+	s.serveSessions()
 	first := s.books.scan(false)
 	s.unwatch = poll(o.Reload, func(forced bool) {
 		checkAll(s.access.files, s.options.Log, forced)

@@ -155,7 +155,7 @@ func (d *drain) guard(next http.Handler) http.Handler {
 		d.requests.Add(1)
 		defer d.requests.Add(-1)
 		if d.begun.Load() && r.URL.Path != "/livez" {
-			refuseStopping(w, r)
+			refuseUnserved(w, r, "stopping")
 			return
 		}
 		if r.Method != http.MethodGet && !strings.HasPrefix(r.URL.Path, "/v1/query") {
@@ -166,12 +166,13 @@ func (d *drain) guard(next http.Handler) http.Handler {
 	})
 }
 
-// refuseStopping sends status 503, and has the connection closed after the response.
-func refuseStopping(w http.ResponseWriter, r *http.Request) {
+// refuseUnserved sends status 503, and has the connection closed after the response. state
+// completes the sentence "the server is …".
+func refuseUnserved(w http.ResponseWriter, r *http.Request, state string) {
 	kind := "application/problem+json"
-	body := `{"status":503,"title":"The server is stopping","hint":"Nothing was sent."}`
+	body := `{"status":503,"title":"The server is ` + state + `","hint":"Nothing was sent."}`
 	if r.URL.Path == "/readyz" {
-		kind, body = "application/json", `{"ready":false,"reasons":["the server is stopping"]}`
+		kind, body = "application/json", `{"ready":false,"reasons":["the server is `+state+`"]}`
 	}
 	_, _ = io.Copy(io.Discard, r.Body) // unread data would make the close a reset
 	w.Header().Set("Content-Type", kind)

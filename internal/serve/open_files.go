@@ -30,9 +30,9 @@ func (s *Server) followOpenFiles() (stop func()) {
 			listeners = append(listeners, p.listener)
 		}
 	}
-	limit := int(min(filesMax(), 1<<30))
+	limit, log := int(min(filesMax(), 1<<30)), s.options.Log
 	warn := sync.OnceFunc(func() {
-		s.options.Log.Warn(fmt.Sprintf("the ports take fewer connections, because other files "+
+		log.Warn(fmt.Sprintf("the ports take fewer connections, because other files "+
 			"need most of the limit of %d open files: raise ulimit -n", limit), "event", "warning")
 	})
 	return poll(nil, func(bool) {

@@ -10,7 +10,6 @@ import (
 	"net/http"
 	"os"
 	"slices"
-	"strconv"
 	"sync"
 	"sync/atomic"
 
@@ -67,8 +66,8 @@ func (o *Options) authenticates() bool { return o.Tokens != "" || o.books }
 
 // Server is the ports of one ledger, or of the ledgers in a directory.
 type Server struct {
-	// book is the only ledger. With StartBooks it has no ledger, and handles the requests that
-	// belong to no other book.
+	// book has the ledger of the last Serve. With StartBooks it has no ledger, and handles the
+	// requests that belong to no other book.
 	*book
 	access *access  // nil if Start has opened no port
 	books  *bookSet // nil with one ledger
@@ -78,11 +77,16 @@ type Server struct {
 	closing atomic.Bool
 	// unwatch stops the goroutine that polls the tokens, the certificate and the root of the books.
 	unwatch func()
+	// unserve keeps new PostgreSQL connections from the book of the last Serve.
+	unserve func()
 	// unfollow stops the goroutine of followOpenFiles.
 	unfollow func()
 
 	http, postgres *port        // nil if that port is not served
 	web            *http.Server // the server of the HTTP port
+	// role and handover pass the callers of the two ports on; see handover.go.
+	role     atomic.Pointer[role]
+	handover *handover
 }
 
 // port is a listener, and the server that accepts from it.
@@ -92,14 +96,27 @@ type port struct {
 	close    func() error
 }
 
-// Start opens the ports that o names, which may be none. If it fails, none stays open.
+// Start is Listen and Serve. o may name no port. If Start fails, no port stays open.
 func Start(b backend.Backend, o Options) (*Server, error) {
-	s, err := newServer(b, o)
-	if err != nil || o.HTTP == "" && o.Postgres == "" {
-		return s, err
+	if o.HTTP == "" && o.Postgres == "" {
+		return newServer(b, o)
 	}
-	if k, remote := b.(*backend.Remote); remote {
-		k.LimitQuorumWait(backend.ConfirmWithin)
+	s, err := Listen(o)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.Serve(b); err != nil {
+		return nil, errors.Join(err, s.Close())
+	}
+	return s, nil
+}
+
+// Listen loads the tokens and the certificate, and opens the ports. Their callers wait for Serve.
+// One goroutine calls Serve, Release, Wait and Shutdown.
+func Listen(o Options) (*Server, error) {
+	s, err := newServer(nil, o)
+	if err != nil {
+		return nil, err
 	}
 	if s.access, err = newAccess(s.options); err != nil {
 		return nil, err
@@ -109,24 +126,60 @@ func Start(b backend.Backend, o Options) (*Server, error) {
 			return nil, err
 		}
 	}
+	if err := s.openPorts(http.HandlerFunc(s.serveRole)); err != nil {
+		return nil, err
+	}
+	return s, nil
+}
+
+// Serve gives the callers of the ports to a backend, until Release or Close.
+func (s *Server) Serve(b backend.Backend) error {
+	if k, remote := b.(*backend.Remote); remote {
+		k.LimitQuorumWait(backend.ConfirmWithin)
+	}
 	unshare, err := s.access.tokens.share(b)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	if err = s.prepare(s.access.tokens, s.access.postgresTLS()); err == nil {
-		err = s.openPorts(http.HandlerFunc(s.serveHTTP))
-	}
-	if err != nil {
+	next := newBook("", b, s.options)
+	next.budget = s.budget // The listeners count their connections there.
+	if err := next.prepare(s.access.tokens, s.access.postgresTLS()); err != nil {
 		unshare()
-		return nil, err
+		return errors.Join(err, next.close())
 	}
+	s.book = next
+	now := s.role.Load()
+	now.book = next
+	close(now.begun)
+	s.unserve = s.serveSessions()
 	s.warnOfLimitedKey()
-	unwatch := watch(s.access.files, o.Reload, s.options.Log)
+	unwatch := watch(s.access.files, s.options.Reload, s.options.Log)
 	s.unwatch = sync.OnceFunc(func() {
 		unwatch()
 		unshare()
 	})
-	return s, nil
+	return nil
+}
+
+// Release drains the callers of the backend, which the caller can then close. The ports stay open,
+// and new callers wait for the next Serve.
+func (s *Server) Release() {
+	over := s.role.Swap(newRole())
+	s.unserve()
+	s.retire()
+	over.cancel()
+	s.unwatch()
+}
+
+// Alive blocks while the node of the present backend hangs. Any goroutine may call it. It
+// ignores the books of StartBooks, because one that hangs must not end the others.
+func (s *Server) Alive(ctx context.Context) {
+	now := s.role.Load()
+	select {
+	case <-now.begun:
+		_ = now.book.backend.Alive(ctx) // A copy has no node, and a failure ends Wait.
+	default:
+	}
 }
 
 // newServer checks the options, fills in their defaults, and returns a server without ports.
@@ -149,10 +202,12 @@ func newServer(b backend.Backend, o Options) (*Server, error) {
 	if o.buffers == nil {
 		o.buffers = budget.NewBuffers(budget.BufferBytesMax)
 	}
-	return &Server{
+	s := &Server{
 		book: newBook("", b, o), unwatch: func() {}, unfollow: func() {},
 		failed: make(chan error, 2),
-	}, nil
+	}
+	s.role.Store(newRole())
+	return s, nil
 }
 
 // openPorts starts the ports that have an address. If one fails, it closes the server.
@@ -206,16 +261,6 @@ func (s *Server) listen(address string, check func(net.Addr) error) (net.Listene
 		}
 	}
 	return listener, nil
-}
-
-// Pin stores the numbers of the open ports in o, where they may have been 0.
-func (s *Server) Pin(o *Options) {
-	for address, p := range map[*string]*port{&o.HTTP: s.http, &o.Postgres: s.postgres} {
-		if host, _, err := net.SplitHostPort(*address); err == nil && p != nil {
-			number := p.listener.Addr().(*net.TCPAddr).Port
-			*address = net.JoinHostPort(host, strconv.Itoa(number))
-		}
-	}
 }
 
 // URL returns the address of the HTTP port, which must be served.

@@ -18,8 +18,8 @@ import (
 	"juno/internal/sys/vfs"
 )
 
-// A gateway changes its role by opening its directory again: as a primary with OpenLedger, or as a
-// standby with OpenFollower. The backend of either role fails when the role is over.
+// A gateway has one backend for each period in a role: a primary from OpenLedger, or a standby from
+// OpenFollower. The backend of either role fails when the role is over. The ports stay open.
 
 // ErrPromoted is the failure of a standby whose directory has become the primary.
 var ErrPromoted = errors.New("the standby has become the primary")
@@ -191,8 +191,10 @@ func (f *follower) poll(ctx context.Context) bool {
 	if f.promoteAfter == 0 || quiet < f.promoteAfter {
 		return false
 	}
-	f.silence.Observe(time.Now(), false)
-	if err := f.standby.TakeOver(ctx); err != nil {
+	if err := f.standby.TakeOver(ctx); errors.Is(err, tail.ErrTaken) {
+		return false // The next poll decides whether the new objects are a sign of life.
+	} else if err != nil {
+		f.silence.Observe(time.Now(), false)
 		f.log.Warn("the standby has not taken over: "+juno.Clean(err.Error()), "event", "warning")
 		return false
 	}
