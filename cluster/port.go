@@ -90,7 +90,7 @@ type Machine interface {
 	// Result returns the result of an entry that was executed, also before the last restart.
 	Result(index juno.Index) (juno.Result, error)
 	// Find returns the index of a client's request among the executed entries, for requests whose
-	// index the Validator no longer knows.
+	// index the Validator no longer knows. It fails if the request may be in history that it lacks.
 	Find(client string, request juno.RequestID) (juno.Index, bool, error)
 	// OverQuota reports whether a client's storage quota is exhausted.
 	OverQuota(client string) bool

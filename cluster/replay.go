@@ -131,12 +131,6 @@ func (a *applier) locate(j job, i int) (juno.Index, error) {
 	if err != nil {
 		return 0, fmt.Errorf("%w: %w", juno.ErrUnknown, err)
 	}
-	// A node whose log does not begin with entry 1 may lack that part of the history, so it cannot
-	// say that the request was never executed.
-	if !ok && a.log.First() > 1 {
-		return 0, fmt.Errorf("request %d of %s: %w, or another node: this one does not hold the "+
-			"history of that time", request, j.client, juno.ErrUnknown)
-	}
 	if !ok {
 		return 0, fmt.Errorf("request %d of %s: %w", request, j.client, juno.ErrTooOld)
 	}

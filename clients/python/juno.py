@@ -5359,12 +5359,14 @@ class RequestNumbers:
         self.next = 0  # 0 until the gateway has been asked
         self.explicit = False  # whether the caller has set next
         self.free_at_open = 0  # the number of a first write that cannot reach the gateway
+        self.doubted = False  # whether an outcome was unknown since the gateway was last asked
 
     def skip_used(self, known: Mapping[str, Any], lag: int) -> None:
         """Continues after the client's highest number, if that is at least lag ahead."""
         free = int(known["next_request"])  # may be up to 1,024 further, to separate new workers
         highest = int(known["highest_request"])
         with self._lock:
+            self.doubted = False
             if not self.next:
                 self.next = free
             elif highest - self.next >= lag:
@@ -5442,7 +5444,7 @@ def fetch_query_receipt(
 NUMBERS_WINDOW = 4096  # how far a usable number may lie below the client's highest one
 PASSED_SQL = (
     "SELECT subject FROM keys WHERE key_id = ?1 AND subject = ?2"
-    " AND EXISTS (SELECT 1 FROM commands WHERE client = ?2 AND request_id = ?3)"
+    " AND EXISTS (SELECT 1 FROM commands WHERE client = ?2 AND request_id > ?3)"
     " AND NOT EXISTS (SELECT 1 FROM commands WHERE client = ?2 AND request_id = ?4)"
 )
 
@@ -5454,10 +5456,11 @@ def is_passed(gateway: Gateway, ledger: bytes, payload: bytes) -> bool:
     try:
         sent = whole(payload, read_command)
         known = gateway.ask(f"/v1/keys/{sent.key.hex()}")
-        highest = int(known["highest_request"])
-        if highest <= sent.request + NUMBERS_WINDOW:
+        # Any later number will do. The command of the highest one may not be committed yet.
+        window_end = sent.request + NUMBERS_WINDOW
+        if int(known["highest_request"]) <= window_end:
             return False
-        args = [sent.key.hex(), known["client"], highest, sent.request]
+        args = [sent.key.hex(), known["client"], window_end, sent.request]
         text = fetch_query_receipt(gateway, ledger, {"sql": PASSED_SQL, "args": args}, False)
         return bool(verify_query(text, ledger).rows)
     except (Problem, Refused, *LOST):
@@ -5923,7 +5926,7 @@ class Ledger(Gateway, Commands[Outcome]):
     def _send(self, text: str, tries: int | None = None) -> Outcome:
         with deadline_after(self._timeout), self._turns.take(alone=False):
             # A reference makes it safe to sign again, so it can risk a number that is too old.
-            asks = not (self.next and is_idempotent(text))
+            asks = self._numbers.doubted or not (self.next and is_idempotent(text))
             return self._renumbering(text, lambda: self._submit(self.sign(text), tries), asks)
 
     def _renumbering(self, text: str, attempt: Callable[[], Fetched], asks: bool = True) -> Fetched:
@@ -5942,6 +5945,9 @@ class Ledger(Gateway, Commands[Outcome]):
                 safe = isinstance(err, NumberUsed) or is_idempotent(text)
                 if not safe or signed == RENUMBERINGS_MAX:
                     raise
+            except Unknown:
+                self._numbers.doubted = True  # a new primary may have skipped these numbers
+                raise
 
     def _send_batch(self, signer: tuple[Any, bytes], texts: list[str], key: str | None) -> Outcome:
         """Is send for an atomic batch."""

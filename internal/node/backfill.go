@@ -38,6 +38,9 @@ const (
 	// checkpointsKept is the number of this run's checkpoints at which the backfill makes a sync
 	// point too. Only the newest ones can still become snapshots, or be requested by peers.
 	checkpointsKept = 2 * snapshotsWaiting
+	// backfillFreeBytesMin is the free disk space below which the backfill pauses. The state that
+	// serves requests fails at 128 MiB, and must not get there because of the history.
+	backfillFreeBytesMin = 192 << 20
 )
 
 // backfill rebuilds the history of a ledger from its archive or its log.
@@ -350,7 +353,8 @@ func (b *backfill) damage() string {
 func (b *backfill) withGivingUp(problem error) string {
 	// A primary can run that command only if its archive still has the tail. The remedy for an
 	// emptied archive is in the report of the coverage. A restored ledger needs no archive.
-	if b.lacksHistory() || takeover.IsBound(b.fsys, b.dir.Path) && !b.guard.Last().HasFiles() {
+	if b.lacksHistory() || errors.Is(problem, errNoSpace) ||
+		takeover.IsBound(b.fsys, b.dir.Path) && !b.guard.Last().HasFiles() {
 		return problem.Error()
 	}
 	return fmt.Sprintf("%v. If no copy of some entries is left, give them up with %s", problem,
@@ -359,6 +363,9 @@ func (b *backfill) withGivingUp(problem error) string {
 
 // attempt executes the history into state/, and then lets that state replace the interim state.
 func (b *backfill) attempt(ctx context.Context, progress juno.Progress) (err error) {
+	if b.lacksSpace() {
+		return errNoSpace
+	}
 	log := &backfillLog{b.history(ctx)}
 	whole, err := b.openWhole(b.wholePath, log)
 	if err != nil {
@@ -376,7 +383,7 @@ func (b *backfill) attempt(ctx context.Context, progress juno.Progress) (err err
 		// entries of it, and only then try to take over.
 		to := b.db().Applied()
 		last := to <= whole.Applied()+backfillStep
-		if err := b.replayComparing(ctx, whole, to, b.noteReached(whole, progress)); err != nil {
+		if err := b.replayWhileSpace(ctx, whole, to, b.noteReached(whole, progress)); err != nil {
 			return err
 		}
 		if !last {
@@ -400,6 +407,33 @@ func (b *backfill) attempt(ctx context.Context, progress juno.Progress) (err err
 			return ctx.Err()
 		}
 	}
+}
+
+// errNoSpace has no present size in it, so that noteOutcome reports it only once.
+var errNoSpace = fmt.Errorf("it waits until the disk has %d MiB of free space",
+	backfillFreeBytesMin>>20)
+
+func (b *backfill) lacksSpace() bool {
+	free, err := b.fsys.FreeBytes(b.dir.Path)
+	return err == nil && free < backfillFreeBytesMin
+}
+
+// replayWhileSpace is replayComparing that ends with errNoSpace before it fills the disk.
+func (b *backfill) replayWhileSpace(
+	ctx context.Context, whole *db.Ledger, to juno.Index, progress juno.Progress,
+) error {
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	err := b.replayComparing(ctx, whole, to, func(done, total int) {
+		progress(done, total)
+		if b.lacksSpace() {
+			cancel(errNoSpace)
+		}
+	})
+	if errors.Is(err, context.Canceled) {
+		return cmp.Or(context.Cause(ctx), err)
+	}
+	return err
 }
 
 // noteReached returns a progress function that records how far the state whole has been rebuilt,

@@ -245,7 +245,18 @@ func (m machine) Find(
 	client string, request juno.RequestID,
 ) (index juno.Index, found bool, err error) {
 	err = m.withSoundState(func() error {
+		// The search waits for the history of a restored ledger, but not of any other.
+		s := m.db()
+		partial := s.FirstEntry() > 1 && !m.backfill.isRestored(s)
 		index, found, err = m.backfill.findRequest(m.derived.ctx, client, request)
+		if found || err != nil || !partial {
+			return err
+		}
+		highest, err := s.HighestAtBase(client)
+		if err == nil && request <= highest {
+			err = fmt.Errorf("request %d of %s may be in history that this node does not hold: "+
+				"ask again later, or ask another node", request, client)
+		}
 		return err
 	})
 	return index, found, err

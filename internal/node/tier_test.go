@@ -331,17 +331,7 @@ func TestTierResumesAfterARestart(t *testing.T) {
 	testenv.Slow(t)
 	vault := filepath.Join(t.TempDir(), "vault")
 	l, qs, _ := shortened(t, vault)
-	err := errors.Join(l.Close(), os.RemoveAll(l.dir.StatePath()), os.Rename(vault, vault+".away"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	l = openWith(t, l.dir.Path, tiered(t, vault))
-	l.backfill.control.Lock()
-	l.backfill.stop()
-	l.backfill.control.Unlock()
-	if err := os.Rename(vault+".away", vault); err != nil {
-		t.Fatal(err)
-	}
+	l = withoutHistory(t, l, vault, tiered(t, vault))
 	ctx, cancel := context.WithCancel(t.Context())
 	if err := l.backfill.attempt(ctx, func(int, int) { cancel() }); !errors.Is(err, ctx.Err()) {
 		t.Fatalf("the first attempt: %v", err)

@@ -16,12 +16,14 @@ class RequestNumbers:
         self.next = 0  # 0 until the gateway has been asked
         self.explicit = False  # whether the caller has set next
         self.free_at_open = 0  # the number of a first write that cannot reach the gateway
+        self.doubted = False  # whether an outcome was unknown since the gateway was last asked
 
     def skip_used(self, known: Mapping[str, Any], lag: int) -> None:
         """Continues after the client's highest number, if that is at least lag ahead."""
         free = int(known["next_request"])  # may be up to 1,024 further, to separate new workers
         highest = int(known["highest_request"])
         with self._lock:
+            self.doubted = False
             if not self.next:
                 self.next = free
             elif highest - self.next >= lag:

@@ -11,7 +11,7 @@ from .retries import LOST
 NUMBERS_WINDOW = 4096  # how far a usable number may lie below the client's highest one
 PASSED_SQL = (
     "SELECT subject FROM keys WHERE key_id = ?1 AND subject = ?2"
-    " AND EXISTS (SELECT 1 FROM commands WHERE client = ?2 AND request_id = ?3)"
+    " AND EXISTS (SELECT 1 FROM commands WHERE client = ?2 AND request_id > ?3)"
     " AND NOT EXISTS (SELECT 1 FROM commands WHERE client = ?2 AND request_id = ?4)"
 )
 
@@ -23,10 +23,11 @@ def is_passed(gateway: Gateway, ledger: bytes, payload: bytes) -> bool:
     try:
         sent = whole(payload, read_command)
         known = gateway.ask(f"/v1/keys/{sent.key.hex()}")
-        highest = int(known["highest_request"])
-        if highest <= sent.request + NUMBERS_WINDOW:
+        # Any later number will do. The command of the highest one may not be committed yet.
+        window_end = sent.request + NUMBERS_WINDOW
+        if int(known["highest_request"]) <= window_end:
             return False
-        args = [sent.key.hex(), known["client"], highest, sent.request]
+        args = [sent.key.hex(), known["client"], window_end, sent.request]
         text = fetch_query_receipt(gateway, ledger, {"sql": PASSED_SQL, "args": args}, False)
         return bool(verify_query(text, ledger).rows)
     except (Problem, Refused, *LOST):

@@ -2,11 +2,11 @@
 var Ms=Object.defineProperty;var a=(t,e)=>Ms(t,"name",{value:e,configurable:!0});var Bc=(t,e)=>{for(var n in e)Ms(t,n,{get:e[n],enumerable:!0})};var Nc=a(t=>t/2**32|0,"fromNumH"),Pc=a(t=>t>>>0,"fromNumL");function Hs(t,e,n,r){let o=Nc(n),s=Pc(n);
 t.setUint32(e,r?s:o,r),t.setUint32(e+4,r?o:s,r)}a(Hs,"setU64FromNum");function Un(t){return t instanceof Uint8Array||ArrayBuffer.isView(t)&&t.constructor.name==="Uint8Arr\
 ay"&&"BYTES_PER_ELEMENT"in t&&t.BYTES_PER_ELEMENT===1}a(Un,"isBytes");var Mn=a(t=>t?`"${t}" `:"","at\
-itle");function qe(t,e=""){if(typeof t!="number")throw new TypeError(Mn(e)+"expected number, got "+typeof t);
+itle");function Fe(t,e=""){if(typeof t!="number")throw new TypeError(Mn(e)+"expected number, got "+typeof t);
 if(!Number.isSafeInteger(t)||t<0)throw new RangeError(Mn(e)+"expected integer >= 0, got "+t);return t}
-a(qe,"anumber");function Ds(t,e=""){if(typeof t!="boolean")throw new TypeError(Mn(e)+"expected boolean, got type="+typeof t);
+a(Fe,"anumber");function Ds(t,e=""){if(typeof t!="boolean")throw new TypeError(Mn(e)+"expected boolean, got type="+typeof t);
 return t}a(Ds,"abool");function Pe(t,e,n=""){if(Un(t)&&(e===void 0||t.length===e))return t;e!==void 0&&
-qe(e,"length");let r=Un(t),o=e!==void 0?` of length ${e}`:"",s=r?`length=${t.length}`:`type=${typeof t}`,
+Fe(e,"length");let r=Un(t),o=e!==void 0?` of length ${e}`:"",s=r?`length=${t.length}`:`type=${typeof t}`,
 i=Mn(n)+"expected Uint8Array"+o+", got "+s;throw r?new RangeError(i):new TypeError(i)}a(Pe,"abytes");function ro(t,e=!0){if(e!==!0&&e!==!1)throw new TypeError('"checkFinished" expected boolean, got typ\
 e='+typeof e);if(t.destroyed)throw new Error("hash was destroyed");if(e&&t.finished)throw new Error(
 "digest() was already called")}a(ro,"aexists");function Ls(t,e){Pe(t,void 0,"output");let n=e.outputLen;
@@ -28,11 +28,11 @@ ngth")||c.call(f,"buffer")||c.call(f,"byteOffset")||c.call(f,"byteLength")||f.le
 length),"oneShot"),t))}a(so,"_wrapShortHash");function Cc(t,e,n){let r=e(void 0);return t.outputLen=
 r.outputLen,t.blockLen=r.blockLen,t.canXOF=r.canXOF,t.create=o=>e(o),n&&Object.assign(t,n),Object.freeze(
 t)}a(Cc,"_initHasher");function io(t,e){return Cc(a((r,o)=>{let s=t(o);try{return s.update(r).digest()}catch(i){
-throw s.destroy(),i}},"hashC"),t,e)}a(io,"_createHasher");function Fs(t=32){qe(t,"bytesLength");let e=typeof globalThis=="object"?globalThis.crypto:null;if(typeof e?.
+throw s.destroy(),i}},"hashC"),t,e)}a(io,"_createHasher");function Fs(t=32){Fe(t,"bytesLength");let e=typeof globalThis=="object"?globalThis.crypto:null;if(typeof e?.
 getRandomValues!="function")throw new Error("crypto.getRandomValues must be defined");if(t>65536)throw new RangeError(
 `"bytesLength" expected <= 65536, got ${t}`);return e.getRandomValues(new Uint8Array(t))}a(Fs,"rando\
 mBytes");var ao=a(t=>({oid:Uint8Array.from([6,9,96,134,72,1,101,3,4,2,t])}),"oidNist");var Wt=class{static{a(this,"HashMD")}blockLen;outputLen;canXOF=!1;padOffset;isLE;buffer;view;finished=!1;length=0;pos=0;destroyed=!1;constructor(e,n,r,o){
-qe(e,"blockLen"),qe(n,"outputLen"),qe(r,"padOffset"),Ds(o,"isLE"),this.blockLen=e,this.outputLen=n,this.
+Fe(e,"blockLen"),Fe(n,"outputLen"),Fe(r,"padOffset"),Ds(o,"isLE"),this.blockLen=e,this.outputLen=n,this.
 padOffset=r,this.isLE=o,this.buffer=new Uint8Array(e),this.view=oo(this.buffer)}update(e){ro(this),Pe(
 e);let{view:n,buffer:r,blockLen:o}=this,s=e.length,i=!1;for(let c=0;c<s;){let u=Math.min(o-this.pos,
 s-c);if(u===o){if(s-c<2*o&&e.byteLength-c>=o){r.set(s===o?e:e.subarray(c,c+o)),this.process(n,0),r.fill(
@@ -100,9 +100,9 @@ return so(t,239,(r,o)=>qc(r,o,e,n))}a(Fc,"sha512Wrap");var go=class extends Wt{s
 return(e||=new this.constructor).S.set(this.S),this._cloneIntoMeta(e)}process(e,n){for(let r=0;r<16;r++,
 n+=8)Dn[r]=e.getUint32(n),Ln[r]=e.getUint32(n+4);Ys(this.S,Dn,Ln)}roundClean(){Hn(Dn,Ln)}destroy(){this.
 destroyed=!0,Hn(this.buffer,this.S)}},yo=class extends go{static{a(this,"_SHA512")}constructor(){super(
-64,fo)}};var Kt=jc(io(()=>new mo,ao(1)),uo);var wo=Fc(io(()=>new yo,ao(3)),fo);var Y=class extends Error{static{a(this,"Refused")}constructor(e,n){super(e&&Ie(e),n)}},Fe=class extends Y{static{
+64,fo)}};var Kt=jc(io(()=>new mo,ao(1)),uo);var wo=Fc(io(()=>new yo,ao(3)),fo);var Y=class extends Error{static{a(this,"Refused")}constructor(e,n){super(e&&Ie(e),n)}},Ge=class extends Y{static{
 a(this,"Newer")}constructor(e){super(`${e} is newer than this program: upgrade it`)}};function kt(t,e,n){
-let r=typeof t=="string"&&new RegExp(`^${e} ([1-9]\\d{0,8})$`).exec(t);if(r&&Number(r[1])>n)throw new Fe(
+let r=typeof t=="string"&&new RegExp(`^${e} ([1-9]\\d{0,8})$`).exec(t);if(r&&Number(r[1])>n)throw new Ge(
 `the format "${t}"`)}a(kt,"refuseNewerFormat");var Gc=" -~\xA3\xA5\xA7\xB0\u20AC\xC0-\xD6\xD8-\xF6\xF8-\u0130\u0134-\u0137\u0139-\u013E\u0141-\u0148\u014A-\u017E\u0218-\u021B\u3041-\u3096\u30A1-\u30FA\u4E00-\u9FFF\uAC00-\uD7A3",
 Zs="\u0386\u0388-\u038A\u038C\u038E-\u03A1\u03A3-\u03CE\u0400-\u045F\u0490\u0491",Wc=/[ΔΘΛΞΣΨΩάέήίδζθλξπςφψωόύώБГДЖИЙЛПФЦЧШЩЪЫЭЮЯбвджзийлмнтфцчшщъыэюя]/,
 Kc=new RegExp(`[A-Za-z${Zs}]+|[^${Gc}]`,"g"),zc=new RegExp(`^[${Zs}]+$`);function Ie(t){let e=a(n=>"\
@@ -120,7 +120,7 @@ a(this,"Reader")}at=0;bytes(e){return h(e<=this.data.length-this.at,`${e} bytes 
 , fewer are left`),this.at+=e,this.data.subarray(this.at-e,this.at)}hex(e){return M(this.bytes(e))}u64(e=me){
 let n=BigInt("0x"+this.hex(8));return h(n<=e,`${n} at ${this.at}, at most ${e}`),n}u32(){return parseInt(
 this.hex(4),16)}byte(...e){let n=this.bytes(1)[0];return h(e.includes(n),`${n} at ${this.at}, this p\
-rogram knows ${e}`),n}version(...e){let[n,r]=[this.data[this.at]??0,Math.max(...e)];if(n>r)throw new Fe(
+rogram knows ${e}`),n}version(...e){let[n,r]=[this.data[this.at]??0,Math.max(...e)];if(n>r)throw new Ge(
 `version ${n} at ${this.at+1}, after ${r},`);return this.byte(...e)}uvarint(e=me){let n=0n;for(let r=0n;;r+=
 7n){h(r<70n,"a number that never ends");let o=this.bytes(1)[0];if(n|=BigInt(o&127)<<r,!(o>127))return h(
 n<=e,`${n} at ${this.at}, at most ${e}`),h(o>0||r===0n,"a number that is longer than it has to be"),
@@ -173,7 +173,7 @@ St=a(t=>ou.test(t.replace(Oo,"$1$3"))&&Re(t)===3,"isIdempotent");var q=class ext
 super(`${n.code} ${n.message??n.title??""}`);this.details=n;this.code=String(n.code)}details;static{
 a(this,"Declined")}status=422;code},ne=class extends q{static{a(this,"Unavailable")}},Ce=class extends q{static{
 a(this,"NumberUsed")}status=409},Se=class extends q{static{a(this,"NumberTooOld")}status=409},Yt=class extends q{static{
-a(this,"PendingReference")}status=409},Ge=class extends Error{constructor(n,r,o){let i=`call again w\
+a(this,"PendingReference")}status=409},Ue=class extends Error{constructor(n,r,o){let i=`call again w\
 ith the same reference, or if it has none, ${o?`repeat the call with the idempotency key ${JSON.stringify(
 o)}`:"submit the same payload again"}`;super(`the command may be in the ledger: ${i}`,{cause:r});this.
 payload=n;this.idempotencyKey=o}payload;idempotencyKey;static{a(this,"Unknown")}};function ei(t,e){let n=[
@@ -184,7 +184,7 @@ a(Zt,"codedProblem");function Ee(t){return t instanceof DOMException&&t.name==="
 TypeError||t instanceof ne}a(Ee,"isLost");var Kn=3,ti=4,_t=5,ut=6,Xt=7,ni=Xt,ri=Array.from({length:ni-Kn+1},(t,e)=>Kn+e);async function oi(t){
 let e="SELECT value FROM settings WHERE name = 'rules_version'";try{let[n]=(await t.run(e,[])).rows;
 return n&&Number(n[0])}catch{return}}a(oi,"rulesOf");async function si(t,e){let n=await oi(t);if(n&&
-n>ni)throw new Fe(`entry ${e} cannot be checked: rules version ${n}`)}a(si,"refuseNewerRules");async function ii(t,e,n){
+n>ni)throw new Ge(`entry ${e} cannot be checked: rules version ${n}`)}a(si,"refuseNewerRules");async function ii(t,e,n){
 let r=await oi(t);if(r===void 0||r>=n)return r!==void 0;throw Zt(422,"E-LANG",`${e} needs rules vers\
 ion ${n}: run juno upgrade`)}a(ii,"requireRules");var We="[A-Z][A-Z0-9]{0,31}",Vn="asset|liability|equity|income|expense",Yn="open|blocked|frozen|clos\
 ed",su={'"':'\\"',"\\":"\\\\","\n":"\\n"};function W(t){if(typeof t!="string")throw new TypeError(`w\
@@ -201,9 +201,9 @@ t,[...e,"idempotencyKey"]),"checkOptions");function Jt(t,e){let n=t.idempotencyK
 paysAgain&&(i.unset||"idempotencyKey"in t));if(!o)return;let s=o.unset??"idempotencyKey";throw new TypeError(
 `${s} has no value, so a retry would pay again: set it, or leave it out`)}a(Jt,"keyOf");function $e(t,e,n){
 let r=t[e];if(e in t&&r==null)throw new TypeError(`${e} is ${r}: set it, or leave it out ${n}`)}a($e,
-"refuseUnset");var ai=256;function Ue(t,e){let n=W(t);if(t==="")throw new RangeError(`${e} is empty`);
+"refuseUnset");var ai=256;function Me(t,e){let n=W(t);if(t==="")throw new RangeError(`${e} is empty`);
 if(N(t).length>ai)throw new RangeError(`${e} has more than ${ai} bytes`);if(/\p{Cc}/u.test(t))throw new RangeError(
-`${e} has a control character`);return n}a(Ue,"quoteName");function ce(t,e,n){if(typeof t=="string"&&
+`${e} has a control character`);return n}a(Me,"quoteName");function ce(t,e,n){if(typeof t=="string"&&
 new RegExp(`^(${e})$`).test(t))return t;throw new RangeError(`"${String(t).slice(0,80)}" is not ${n}`)}
 a(ce,"bareWord");function Qt(t){if(ce(t,"(?!0000)\\d{4}-\\d\\d-\\d\\d","a date such as 2026-01-31"),
 new Date(t).toJSON()?.startsWith(t))return t;throw new RangeError(`there is no day ${t}`)}a(Qt,"date\
@@ -220,17 +220,17 @@ this.laterFlag("force","force",e,n)}index(e){if(typeof e!="number"||"payment_id"
 let[o,s]=[typeof n=="object",r.of!==void 0];if(o&&s)throw new TypeError("a payment id names an entry\
  without of");(o||s)&&this.require("Reverse with of or a payment id",_t),typeof n=="object"?(se(n,["\
 paymentId"]),this.name("id","payment_id",n.paymentId)):this.name("",e,n),this.amendment(r)}name(e,n,r){
-this.words.push(`${e} ${Ue(r,n)}`.trimStart()),this.body[n]=r}choice(e,n,r){n!==void 0&&(this.words.
+this.words.push(`${e} ${Me(r,n)}`.trimStart()),this.body[n]=r}choice(e,n,r){n!==void 0&&(this.words.
 push(e,ce(n,r,`one of ${r}`)),this.body[e]=n)}money(e,n){let r=ke(e);return this.words.push(r,ce(n,We,
 "a currency such as USD")),r}limit(e,n,r){if(n===void 0||typeof n=="string")return this.choice(e,n,r);
 let o={};for(let[s,i]of ci(n))this.words.push(e),o[s]=this.money(i,s),this.body[e]=o}tags(e={}){for(let[
-n,r]of ci(e))this.words.push("tag",Ue(n,"the key of a tag"),W(r)),this.body.tags={...e}}header({id:e,
+n,r]of ci(e))this.words.push("tag",Me(n,"the key of a tag"),W(r)),this.body.tags={...e}}header({id:e,
 reference:n,date:r,memo:o,tags:s}){e!==void 0&&this.name("id","id",e),n!==void 0&&this.name("ref","r\
 eference",n),r!==void 0&&this.words.push("date",this.body.date=Qt(r)),o!==void 0&&o!==""&&this.words.
 push("memo",W(this.body.memo=o)),this.tags(s)}postings(e){if(!e.length)throw new RangeError("an entr\
 y has no postings");this.body.postings=e.map(({account:n,side:r,amount:o,currency:s},i)=>{if(i&&this.
 words.push(`${this.words.pop()},`),this.words.push(ce(r,"debit|credit","debit or credit")),this.words.
-push(Ue(n,"account")),o===Vt[r])return this.words.push(o,ce(s,We,"a currency such as USD")),this.require(
+push(Me(n,"account")),o===Vt[r])return this.words.push(o,ce(s,We,"a currency such as USD")),this.require(
 "all",Xt),{account:n,[r]:o,currency:s};let c=this.money(o,s);if(c[0]!=="-")return{account:n,[r]:c,currency:s};
 throw new RangeError(`${c}: a posting has no sign; swap debit and credit instead`)})}word(e){this.words.
 push(e)}flag(e,n,r=!1){if(typeof r!="boolean")throw new TypeError(`${n} is true or false, not ${r}`);
@@ -280,7 +280,7 @@ t"]);return n.amendment(e),n.write("POST","/v1/pending/voids")}a(gi,"voidEntry")
 "Open",e,[...ui,"owner","ifNotExists"]);return n.name("","name",t),e.owner!==void 0&&n.name("owner",
 "owner",e.owner),$e(e,"ceiling","for an account without one"),$e(e,"currencies","for an account that\
  takes any"),n.settings(e),n.laterFlag("if not exists","if_not_exists",e.ifNotExists,ut),n.write("PO\
-ST","/v1/accounts")}a(yi,"openAccount");function wi(t,e){let n=`SetAccount ${Ue(t,"name")}`,r=new Ke(
+ST","/v1/accounts")}a(yi,"openAccount");function wi(t,e){let n=`SetAccount ${Me(t,"name")}`,r=new Ke(
 n,e,[...ui,"status"]);if(r.choice("status",e.status,Yn),e.status==="blocked"&&(r.needs="the status b\
 locked"),r.settings(e),!Object.keys(r.body).length)throw new RangeError("no setting to change");let o=r.
 write("PATCH",`/v1/accounts/${encodeURIComponent(t)}`);return t!=="."&&t!==".."?o:{...o,method:"POST",
@@ -321,7 +321,7 @@ ce(r,"[KMGT]iB","KiB, MiB, GiB or TiB"):W(r)}a(du,"fieldText");function fu(t){re
 typeof t=="boolean"?String(t):t instanceof Uint8Array?`0h${M(t)}`:t instanceof Date?`@${t.toISOString()}`:
 typeof t!="string"?Bo(t):(W(t),`"${t.replace(/["\\\n#]/g,e=>uu[e]??`\\${e}`)}"`)}a(fu,"programText");var vi=[["balanceMin","balance_min",">= (balance","less than",""],["balanceMax","balance_max","<= (b\
 alance","more than",""],["availableMin","available_min",">= (available","less than"," available"]];function hu(t,e){
-se(t,["account","currency","version",...vi.map(([s])=>s)]);let n=Ue(t.account,"account"),r=ce(t.currency,
+se(t,["account","currency","version",...vi.map(([s])=>s)]);let n=Me(t.account,"account"),r=ce(t.currency,
 We,"a currency such as USD"),o={json:{account:t.account,currency:r},precondition:"",forms:[]};if("ve\
 rsion"in t){if(!Number.isSafeInteger(t.version)||t.version<0)throw new RangeError(`version is a whol\
 e number from 0, not ${t.version}`);o.json.version=t.version,o.precondition=` expect ${n} ${r} versi\
@@ -329,7 +329,7 @@ on ${t.version}`}for(let[s,i,c,u,d]of vi){if(!(s in t))continue;let f=ke(t[s]),l
  would have ${u} ${f} ${r}${d}`;o.json[i]=f,o.forms.push(`(require (${c} ${n} "${r}") ${f}) ${W(l)})`)}
 if(o.precondition||o.forms.length)return o;throw new RangeError("want version, balanceMin, balanceMa\
 x or availableMin")}a(hu,"check");function lu(t){let e=j("juno1/key-state",ae(N(`id	${t}`)),ae(N("fa\
-lse")));return` expect ${W(t)} state "id:${e.slice(0,40)}"`}a(lu,"unusedID");function Me(t,e){$e(e,"\
+lse")));return` expect ${W(t)} state "id:${e.slice(0,40)}"`}a(lu,"unusedID");function He(t,e){$e(e,"\
 expect","for a write without conditions");let{expect:n=[]}=e;if(!Array.isArray(n))throw new TypeError(
 "expect is a list of conditions");let r=Array.from(n,(f,l)=>{try{return hu(f,`expect[${l}]`)}catch(p){
 throw p instanceof Error&&(p.message=`expect[${l}]: ${p.message}`),p}});if(!r.length)return t;let o=r.
@@ -337,17 +337,17 @@ flatMap(f=>f.forms),s=o.length?`; Do ${W(o.join(`
 `))}`:"",i=r.map(f=>f.precondition).join("");i&&"id"in t.body&&(i=lu(String(t.body.id))+i,(t.rules??
 0)<_t&&(t={...t,needs:"an id beside a version",rules:_t}));let c=`Group${i} { ${t.text}${s} }`,u=r.some(
 f=>"available_min"in f.json)?"available_min":void 0,d={...t.body,expect:r.map(f=>f.json)};return{...t,
-text:c,body:d,needs:t.needs??u}}a(Me,"withConditions");var ft=class{static{a(this,"Commands")}post(e,n={}){return this.write(n,()=>Me(Jn(e,n),n))}call(e,...n){
+text:c,body:d,needs:t.needs??u}}a(He,"withConditions");var ft=class{static{a(this,"Commands")}post(e,n={}){return this.write(n,()=>He(Jn(e,n),n))}call(e,...n){
 let r=typeof e=="string"?{text:e}:e;return this.write(r,()=>(dt(r,["text"]),bi(r.text,n)))}command(e,n={}){
 return this.write(n,()=>(dt(n,[]),W(e),Qn(Gn(e)===3?e.trimStart():e)))}reverse(e,n={}){return this.write(
-n,()=>Me(di(e,n),n))}refund(e,n){return this.write(n,()=>Me(fi(e,n),n))}tag(e,n,r,o={}){return this.
-write(o,()=>hi(e,n,r,o))}postPending(e,n){return this.write(n,()=>Me(li(e,n),n))}capture(e,n={}){return this.
-write(n,()=>Me(pi(e,n),n))}adjust(e,n){return this.write(n,()=>Me(mi(e,n),n))}void(e,n={}){return this.
-write(n,()=>Me(gi(e,n),n))}openAccount(e,n={}){return this.write(n,()=>yi(e,n))}setAccount(e,n){return this.
+n,()=>He(di(e,n),n))}refund(e,n){return this.write(n,()=>He(fi(e,n),n))}tag(e,n,r,o={}){return this.
+write(o,()=>hi(e,n,r,o))}postPending(e,n){return this.write(n,()=>He(li(e,n),n))}capture(e,n={}){return this.
+write(n,()=>He(pi(e,n),n))}adjust(e,n){return this.write(n,()=>He(mi(e,n),n))}void(e,n={}){return this.
+write(n,()=>He(gi(e,n),n))}openAccount(e,n={}){return this.write(n,()=>yi(e,n))}setAccount(e,n){return this.
 write(n,()=>wi(e,n))}},nr=class extends ft{constructor(n){super();this.write=n}write;static{a(this,"\
 ForwardedCommands")}};var Ei=11e4,No=1e4,pu=15<<20,mu=65e3;function gu(t,e){try{let{postings:n,...r}=t;if(!n)throw new TypeError(
 "want an object with postings");if("idempotencyKey"in r)throw new TypeError("only the batch has an i\
-dempotencyKey");return Me(Jn(n,r),r)}catch(n){throw n instanceof Error&&(n.message=`entries[${e}]: ${n.
+dempotencyKey");return He(Jn(n,r),r)}catch(n){throw n instanceof Error&&(n.message=`entries[${e}]: ${n.
 message}`),n}}a(gu,"entryWrite");var rr=class{static{a(this,"WriteList")}all=[];size=0;add(e){let n=this.
 size+N(e.text).length;if(this.all.length===Ei||n>pu)throw new RangeError(`a batch holds at most ${Ei}\
  entries, 15 MiB of text`);this.all.push(e),this.size=n}},or=class extends ft{static{a(this,"Batch")}list=new rr;get length(){
@@ -511,12 +511,12 @@ O=(t[o++]|t[o++]<<8)+32512:O>127&&(O=O-128<<8|t[o++]);var E=t[o++];E&3&&X(0);for
 0,1),t:new cr($.buffer,0,1),b:0}}else I==2?(r=cn(t,o,9-(b&1)),o=r[0],v[b]=r[1]):I==3&&(e.t||X(0),v[b]=
 e.t[b])}var L=e.t=v,U=L[0],P=L[1],G=L[2],F=t[u-1];F||X(0);var C=(u<<3)-8+lt(F)-G.b,k=C>>3,A=0,B=(t[k]|
 t[k+1]<<8)>>(C&7)&(1<<G.b)-1;k=(C-=P.b)>>3;var H=(t[k]|t[k+1]<<8)>>(C&7)&(1<<P.b)-1;k=(C-=U.b)>>3;var D=(t[k]|
-t[k+1]<<8)>>(C&7)&(1<<U.b)-1;for(++O;--O;){var oe=G.s[B],fe=G.n[B],le=U.s[D],ge=U.n[D],ye=P.s[H],Le=P.
+t[k+1]<<8)>>(C&7)&(1<<U.b)-1;for(++O;--O;){var oe=G.s[B],fe=G.n[B],le=U.s[D],ge=U.n[D],ye=P.s[H],qe=P.
 n[H];k=(C-=ye)>>3;var it=1<<ye,we=it+((t[k]|t[k+1]<<8|t[k+2]<<16|t[k+3]<<24)>>>(C&7)&it-1);k=(C-=jo[le])>>
 3;var Xe=Uu[le]+((t[k]|t[k+1]<<8|t[k+2]<<16)>>(C&7)&(1<<jo[le])-1);k=(C-=Ho[oe])>>3;var at=Cu[oe]+((t[k]|
 t[k+1]<<8|t[k+2]<<16)>>(C&7)&(1<<Ho[oe])-1);if(k=(C-=fe)>>3,B=G.t[B]+((t[k]|t[k+1]<<8)>>(C&7)&(1<<fe)-
-1),k=(C-=ge)>>3,D=U.t[D]+((t[k]|t[k+1]<<8)>>(C&7)&(1<<ge)-1),k=(C-=Le)>>3,H=P.t[H]+((t[k]|t[k+1]<<8)>>
-(C&7)&(1<<Le)-1),we>3)e.o[2]=e.o[1],e.o[1]=e.o[0],e.o[0]=we-=3;else{var Ot=we-(at!=0);Ot?(we=Ot==3?e.
+1),k=(C-=ge)>>3,D=U.t[D]+((t[k]|t[k+1]<<8)>>(C&7)&(1<<ge)-1),k=(C-=qe)>>3,H=P.t[H]+((t[k]|t[k+1]<<8)>>
+(C&7)&(1<<qe)-1),we>3)e.o[2]=e.o[1],e.o[1]=e.o[0],e.o[0]=we-=3;else{var Ot=we-(at!=0);Ot?(we=Ot==3?e.
 o[0]-1:e.o[Ot],Ot>1&&(e.o[2]=e.o[1]),e.o[1]=e.o[0],e.o[0]=we):we=e.o[0]}for(var b=0;b<at;++b)g[A+b]=
 g[x+b];A+=at,x+=at;var At=A-we;if(At<0){var Tt=-At,_c=e.e+At;Tt>Xe&&(Tt=Xe);for(var b=0;b<Tt;++b)g[A+
 b]=e.w[_c+b];A+=Tt,Xe-=Tt,At=0}for(var b=0;b<Xe;++b)g[A+b]=g[At+b];A+=Xe}if(A!=x)for(;x<g.length;)g[A++]=
@@ -533,11 +533,11 @@ l=0),!this.z&&s<(this.z=e[this.s.b]&2?4:3+(e[this.s.b]>>3|e[this.s.b+1]<<5|e[thi
 this.s.w,0,i.length),this.s.w.set(i,this.s.w.length-i.length);else{n&&X(5);var c=e.subarray(this.s.b);
 this.s.b=0,this.c.push(c),this.l+=c.length;return}if(this.s.l){var u=e.subarray(this.s.b);this.s=this.
 s.c*4,this.push(u,n);return}}}else n&&X(5)},t})();var kr={};Bc(kr,{CONFIG:()=>Be,TYPES:()=>Ae,chainHash:()=>te,readAnswer:()=>is,readBatchHead:()=>rt,
-readCertificate:()=>Ve,readChange:()=>xn,readCommand:()=>de,readEntry:()=>je,readGenesis:()=>Ne,readHeader:()=>wt,
+readCertificate:()=>Ve,readChange:()=>xn,readCommand:()=>de,readEntry:()=>De,readGenesis:()=>Ne,readHeader:()=>wt,
 readKeyChange:()=>bn,readMembership:()=>Or,readModeChange:()=>ss,readProof:()=>Ar,readResult:()=>Tr});var Ut=5n<<48n,un=a(t=>t>Ut&&t-Ut<253402300800000n,"isDealTag");function dn(t,e,n,r){return R(K(258,
 2),_(t),z(e),z(n),r)}a(dn,"cosignedBody");function fr(t,e,n=()=>{}){if(!Array.isArray(t))throw new TypeError(`"${e}" expected array, got type=${typeof t}`);
 for(let r=0;r<t.length;r++)n(t[r],`${e}[${r}]`);return t}a(fr,"aarray");var he=a((t,e,n)=>Pe(t,e,n),
-"abytes"),Mt=qe;function et(t,e="object"){if(t===null||typeof t!="object"||Array.isArray(t)||ArrayBuffer.isView(t)||
+"abytes"),Mt=Fe;function et(t,e="object"){if(t===null||typeof t!="object"||Array.isArray(t)||ArrayBuffer.isView(t)||
 Object.prototype.toString.call(t)!=="[object Object]")throw new TypeError(e==="object"?"expected val\
 id options object":`"${e}" expected object, got type=${typeof t}`);return t}a(et,"aobject");var Hi=a(
 (t,e)=>Object.prototype.hasOwnProperty.call(t,e),"hasOwn");function Z(t,e){let n=t;if(Hi(n,e))return t[e];
@@ -553,17 +553,17 @@ ber");function hn(t,e=""){if(typeof t!="number"){let n=e&&`"${e}" `;throw new Ty
 number, got type="+typeof t)}if(!Number.isSafeInteger(t)){let n=e&&`"${e}" `;throw new RangeError(n+
 "expected safe integer, got "+t)}}a(hn,"asafenumber");function qi(t){if(typeof t!="string")throw new TypeError("hex string expected, got "+typeof t);return t===
 ""?dr:BigInt("0x"+t)}a(qi,"hexToNumber");function hr(t){return qi(M(t))}a(hr,"bytesToNumberBE");function Ht(t){
-return qi(M(nt(Pe(t)).reverse()))}a(Ht,"bytesToNumberLE");function qo(t,e){if(qe(e),e===0)throw new Error(
+return qi(M(nt(Pe(t)).reverse()))}a(Ht,"bytesToNumberLE");function qo(t,e){if(Fe(e),e===0)throw new Error(
 "zero output length is invalid");t=Du(t);let n=e*2,r=t.toString(16);if(r.length>n)throw new RangeError(
 "number is too large");return Je(r.padStart(n,"0"))}a(qo,"numberToBytesBE");function Fi(t,e){return qo(
 t,e).reverse()}a(Fi,"numberToBytesLE");function nt(t){return Uint8Array.from(he(t))}a(nt,"copyBytes");function tt(t){return typeof t=="bigint"&&dr<=t}a(tt,"isPosBig");function Fo(t,e,n){return tt(t)&&tt(
 e)&&tt(n)&&e<=t&&t<n}a(Fo,"inRange");function Go(t,e,n,r){if(!Fo(e,n,r))throw new RangeError("expect\
 ed valid "+t+": "+n+" <= n < "+r+", got "+e)}a(Go,"aInRange");function Wo(t){if(t<dr)throw new Error(
-"expected non-negative bigint, got "+t);return t===dr?0:t.toString(2).length}a(Wo,"bitLen");var Gi=a(t=>(Mt(t,"n"),(ji<<BigInt(t))-ji),"bitMask");function He(t,e={},n={},r="object"){et(t,r),et(e,"fields"),et(n,"optFields");function o(i,c,u){let d=r===
+"expected non-negative bigint, got "+t);return t===dr?0:t.toString(2).length}a(Wo,"bitLen");var Gi=a(t=>(Mt(t,"n"),(ji<<BigInt(t))-ji),"bitMask");function je(t,e={},n={},r="object"){et(t,r),et(e,"fields"),et(n,"optFields");function o(i,c,u){let d=r===
 "object"?`param "${String(i)}"`:`"${r}.${String(i)}"`,f;if(!u&&c==="function")f=t[i];else try{f=Z(t,
 i)}catch{throw new TypeError(`${d} is invalid: expected own property`)}if(u&&f===void 0)return;let l=typeof f;
 if(l!==c||f===null)throw new TypeError(`${d} is invalid: expected ${c}, got ${l}`)}a(o,"checkField");
-let s=a((i,c)=>Object.entries(i).forEach(([u,d])=>o(u,d,c)),"iter");s(e,!1),s(n,!0)}a(He,"validateOb\
+let s=a((i,c)=>Object.entries(i).forEach(([u,d])=>o(u,d,c)),"iter");s(e,!1),s(n,!0)}a(je,"validateOb\
 ject");var ue=BigInt(0),J=BigInt(1),mt=BigInt(2),zi=BigInt(3),Ko=BigInt(4),Vi=BigInt(5),Lu=BigInt(7),Yi=BigInt(
 8),qu=BigInt(9),Fu=BigInt(15),Zi=BigInt(16),Gu=BigInt("0x10000000000000000");function re(t,e){if(e<=
 ue)throw new Error("mod: expected positive modulus, got "+e);let n=t%e;return n>=ue?n:e+n}a(re,"mod");
@@ -609,7 +609,7 @@ got "+t);if(e!==void 0&&e<1)throw new Error("invalid n length: expected positive
 let n=Wo(t);if(e!==void 0&&e<n)throw new Error(`invalid n length: expected nBitLength (${e}) >= bitL\
 en(n) (${n})`);let r=e!==void 0?e:n,o=Math.ceil(r/8);return{nBitLength:r,nByteLength:o}}a(Zu,"nLengt\
 h");var Ki=new WeakMap,lr=class{static{a(this,"_Field")}ORDER;BITS;BYTES;isLE;ZERO=ue;ONE=J;_lengths;_mod;constructor(e,n={}){
-if(e<=J)throw new Error("invalid field: expected ORDER > 1, got "+e);let r;this.isLE=!1,He(n,{},{BITS:"\
+if(e<=J)throw new Error("invalid field: expected ORDER > 1, got "+e);let r;this.isLE=!1,je(n,{},{BITS:"\
 number",sqrt:"function",isLE:"boolean",allowedLengths:"object",modFromBytes:"boolean"});let o=Z(n,"B\
 ITS"),s=Z(n,"sqrt"),i=Z(n,"isLE"),c=Z(n,"allowedLengths"),u=Z(n,"modFromBytes");typeof o=="number"&&
 (r=o),typeof s=="function"&&Object.defineProperty(this,"sqrt",{value:s,enumerable:!0}),typeof i=="bo\
@@ -683,17 +683,17 @@ t.ZERO,o,s)}a(ad,"mulAddUnsafe");function na(t,e,n){if(e){if(e.ORDER!==t)throw n
 = n");return jt(e),e}else return mr(t,{isLE:n})}a(na,"createField");function ia(t,e,n={},r){if(t!=="\
 weierstrass"&&t!=="edwards")throw new Error('expected curve type "weierstrass" or "edwards"');if(r===
 void 0&&(r=t==="edwards"),!e||typeof e!="object")throw new Error(`expected valid ${t} CURVE object`);
-He(n);let o=t==="weierstrass"?"b":"d",s={};for(let u of["p","n","h","Gx","Gy","a",o]){let d=Z(e,u);d!==
+je(n);let o=t==="weierstrass"?"b":"d",s={};for(let u of["p","n","h","Gx","Gy","a",o]){let d=Z(e,u);d!==
 void 0&&(s[u]=d)}for(let u of["p","n","h"]){let d=s[u];if(!(tt(d)&&d!==Xo))throw new Error(`CURVE.${u}\
  must be positive bigint`)}let i=na(s.p,Z(n,"Fp"),r),c=na(s.n,Z(n,"Fn"),r);for(let u of["Gx","Gy","a",
 o])if(!i.isValid(s[u]))throw new Error(`CURVE.${u} must be valid field element of CURVE.Fp`);return e=
 Object.freeze({...e,...s}),{CURVE:e,Fp:i,Fn:c}}a(ia,"createCurveFields");function aa(t,e){return a(function(r){
 let o=t(r);return{secretKey:o,publicKey:e(o)}},"keygen")}a(aa,"createKeygen");var yr=BigInt(0),gn=BigInt(1),wr=BigInt(2),cd=BigInt(4),ca=BigInt(8);function ud(t,e,n,r){let o=t.sqr(
 n),s=t.sqr(r),i=t.add(t.mul(e.a,o),s),c=t.add(t.ONE,t.mul(e.d,t.mul(o,s)));return t.eql(i,c)}a(ud,"i\
-sEdValidXY");function ua(t,e={}){He(e,{},{FpFnLE:"boolean"},"extraOpts");let n=e,r=ia("edwards",t,n,
+sEdValidXY");function ua(t,e={}){je(e,{},{FpFnLE:"boolean"},"extraOpts");let n=e,r=ia("edwards",t,n,
 Z(n,"FpFnLE")),{Fp:o,Fn:s}=r,i=r.CURVE,{h:c}=i;if(ln(o,i.a)!==1)throw new Error("edwards: CURVE.a mu\
 st be a square in Fp for complete addition formulas");if(ln(o,i.d)!==-1)throw new Error("edwards: CU\
-RVE.d must be a non-square in Fp for complete addition formulas");He(n,{},{uvRatio:"function",randomBytes:"\
+RVE.d must be a non-square in Fp for complete addition formulas");je(n,{},{uvRatio:"function",randomBytes:"\
 function"});let u=Z(n,"randomBytes")??Lo,d=Z(n,"uvRatio"),f=wr<<BigInt(o.BYTES*8)-gn;if(!o.isLE)throw new RangeError(
 "edwards: Fp must be little-endian");if(o.ORDER>=f>>gn)throw new RangeError("edwards: Fp needs a spa\
 re top bit for the sign of x, use wider Fp");function l(O){if(!o.isOdd)throw new Error("Field does n\
@@ -724,7 +724,7 @@ v),G=o.sub(o.subN(o.sqr(P),I),$),F=o.addN(U,$),C=o.subN(F,L),k=o.subN(U,$),A=o.m
 H=o.mul(G,k),D=o.mul(C,F);return new x(A,B,D,H)}add(E){g(E);let{d:v}=i,{X:b,Y:I,Z:$,T:L}=this,{X:U,Y:P,
 Z:G,T:F}=E,C=o.mul(b,U),k=o.mul(I,P),A=o.mul(o.mulN(L,v),F),B=o.mul($,G),H=o.sub(o.subN(o.mulN(o.addN(
 b,I),o.addN(U,P)),C),k),D=o.subN(B,A),oe=o.addN(B,A),fe=o.sub(k,m(C)),le=o.mul(H,D),ge=o.mul(oe,fe),
-ye=o.mul(H,fe),Le=o.mul(D,oe);return new x(le,ge,Le,ye)}subtract(E){return g(E),this.add(E.negate())}multiply(E){
+ye=o.mul(H,fe),qe=o.mul(D,oe);return new x(le,ge,qe,ye)}subtract(E){return g(E),this.add(E.negate())}multiply(E){
 if(!s.isValidNot0(E))throw new RangeError("invalid scalar: expected 1 <= sc < curve.n");let{p:v,f:b}=w.
 mulSecret(this,E,c,T);return T([v,b])[0]}multiplyUnsafe(E){if(!s.isValid(E))throw new RangeError("in\
 valid scalar: expected 0 <= sc < curve.n");return E===yr?x.ZERO:this.is0()||E===gn?this:w.mulUnsafe(
@@ -737,7 +737,7 @@ double().double():c===ca?this.double().double().double():this.multiplyUnsafe(c)}
 toAffine(),b=o.toBytes(v);return b[b.length-1]|=l(E)?128:0,b}toHex(){return Di(this.toBytes())}toString(){
 return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let T=a(O=>ra(x,O),"normalize"),w=new gr(x,u);return w.
 bits>=6&&x.BASE.precompute(6),Object.freeze(x.prototype),Object.freeze(x),x}a(ua,"edwards");function da(t,e,n={}){if(mn(t),typeof e!="function")throw new Error('"hash" function param is requir\
-ed');let r=e,o=n;He(o,{},{adjustScalarBytes:"function",randomBytes:"function",domain:"function",prehash:"\
+ed');let r=e,o=n;je(o,{},{adjustScalarBytes:"function",randomBytes:"function",domain:"function",prehash:"\
 function",zip215:"boolean",mapToCurve:"function",toMontgomery:"function",toMontgomerySecret:"functio\
 n"});let s=Z(o,"prehash"),{BASE:i,Fp:c,Fn:u}=t;if(!u.isLE)throw new RangeError("eddsa: Fn must be li\
 ttle-endian");let d=r.outputLen,f=2*c.BYTES;if(d!==void 0&&(hn(d,"hash.outputLen"),d!==f))throw new Error(
@@ -749,16 +749,16 @@ let H=he(r(A),2*B,"hashedSecretKey"),D=g(H.slice(0,B)),oe=H.slice(B,2*B),fe=w(D)
 scalar:fe}}a(O,"getPrivateScalar");function E(A){let{head:B,prefix:H,scalar:D}=O(A),oe=i.multiply(D),
 fe=oe.toBytes();return{head:B,prefix:H,scalar:D,point:oe,pointBytes:fe}}a(E,"getExtendedPublicKey");
 function v(A){return E(A).pointBytes}a(v,"getPublicKey");function b(A=Uint8Array.of(),...B){let H=Do(
-...B);return w(r(T(H,he(A,void 0,"context"),!!s)))}a(b,"hashDomainToScalar");function I(A,B,H={}){He(
+...B);return w(r(T(H,he(A,void 0,"context"),!!s)))}a(b,"hashDomainToScalar");function I(A,B,H={}){je(
 H,{},{},"options"),A=nt(he(A,void 0,"message"));let D=Z(H,"context");D!==void 0&&(D=nt(he(D,void 0,"\
 context"))),s&&(A=s(A));let{prefix:oe,scalar:fe,pointBytes:le}=E(B),ge=b(D,oe,A),ye=i.multiply(ge).toBytes(),
-Le=b(D,ye,le,A),it=u.create(ge+Le*fe);if(!u.isValid(it))throw new Error("sign failed: invalid s");let we=Do(
+qe=b(D,ye,le,A),it=u.create(ge+qe*fe);if(!u.isValid(it))throw new Error("sign failed: invalid s");let we=Do(
 ye,u.toBytes(it));return he(we,P.signature,"result")}a(I,"sign");let $={zip215:Z(o,"zip215")};function L(A,B,H,D=$){
-He(D);let oe=Z(D,"context"),fe=Z(D,"zip215"),le=fe===void 0?!!$.zip215:fe,ge=P.signature;A=nt(he(A,ge,
+je(D);let oe=Z(D,"context"),fe=Z(D,"zip215"),le=fe===void 0?!!$.zip215:fe,ge=P.signature;A=nt(he(A,ge,
 "signature")),B=he(B,void 0,"message"),H=nt(he(H,P.publicKey,"publicKey")),le!==void 0&&Oe(le,"zip21\
 5"),T(Uint8Array.of(),oe===void 0?Uint8Array.of():he(oe,void 0,"context"),!!s),s&&(B=s(B));let ye=ge/
-2,Le=A.subarray(0,ye),it=Ht(A.subarray(ye,ge)),we,Xe,at;try{we=t.fromBytes(H,le),Xe=t.fromBytes(Le,le),
-at=i.multiplyUnsafe(it)}catch{return!1}if(!le&&we.isSmallOrder())return!1;let Ot=b(oe,Le,H,B);return Xe.
+2,qe=A.subarray(0,ye),it=Ht(A.subarray(ye,ge)),we,Xe,at;try{we=t.fromBytes(H,le),Xe=t.fromBytes(qe,le),
+at=i.multiplyUnsafe(it)}catch{return!1}if(!le&&we.isSmallOrder())return!1;let Ot=b(oe,qe,H,B);return Xe.
 add(we.multiplyUnsafe(Ot)).subtract(at).clearCofactor().is0()}a(L,"verify");let U=c.BYTES,P={secretKey:U,
 publicKey:U,signature:2*U,seed:U};function G(A){return A=A===void 0?l(P.seed):A,he(A,P.seed,"seed")}
 a(G,"randomSecretKey");function F(A){return fn(A)&&A.length===P.secretKey}a(F,"isValidSecretKey");function C(A,B){
@@ -800,9 +800,9 @@ t.secret);if(!ts.has(t.secret)){let s=Buffer.from(wd+M(t.secret),"hex");ts.set(t
 {key:s,format:"der",type:"pkcs8"}))}return new Uint8Array(Dt.sign(null,o,ts.get(t.secret)))}a(yt,"si\
 gn");var Ae=["","term-start","command","batch","config","key","mode","noop"],Be=4;function wt(t){let[e,n,
 r]=[t.u64(),t.u64(zt),t.version(1,2,3,4,5,6,7)];return{term:e,time:n,type:r,payloadHash:t.hex(32)}}a(
-wt,"readHeader");function je(t){let[e,n,r]=[t.u64(),t.u64(),t.u64(zt)],[o,s]=[t.version(1,2,3,4,5,6,
+wt,"readHeader");function De(t){let[e,n,r]=[t.u64(),t.u64(),t.u64(zt)],[o,s]=[t.version(1,2,3,4,5,6,
 7),t.sized(524288)];return h(e,"entry 0"),{index:e,term:n,time:r,type:o,payload:s,payloadHash:j("",s)}}
-a(je,"readEntry");function te(t,e,n){let r=R(K(e,8),K(n.term,8),K(n.time,8),K(n.type,1));return j("j\
+a(De,"readEntry");function te(t,e,n){let r=R(K(e,8),K(n.term,8),K(n.time,8),K(n.type,1));return j("j\
 uno1/entry",t,r,n.payloadHash)}a(te,"chainHash");function Or(t){let e=t.at;t.version(1);let n=t.u32(),
 r=a(w=>({node:w.u32(),address:w.line(),key:w.hex(32)}),"member"),[o,s]=[t.list(100,r),t.list(1e3,r)],
 i=t.list(100,w=>({name:w.name(),key:w.hex(32)})),[c,u]=[Number(t.uvarint(100n)),t.u32()];h(t.uvarint(),
@@ -826,7 +826,7 @@ Number(E>>32n)+1===T&&v.epoch===T,"a recovery of another epoch"),x=b.hash;return
 clients:c,upgraded:f,rules:l,protects:p,origin:y,recoveries:g}}a(Ne,"readGenesis");function wa(t){let e=t.
 list(1e4,n=>({name:n.name(),role:n.byte(1,2),key:n.hex(32)}));h(new Set(e.map(n=>n.name)).size===e.length,
 "a client twice");for(let{key:n}of e)xe(n);return e}a(wa,"readClients");function xd(t){let e=a(w=>({
-before:w.hex(32),entry:je(w),certificate:os(w)}),"end"),n=t.list(65536,e),[r,o,s]=[t.u64(),t.u64(zt),
+before:w.hex(32),entry:De(w),certificate:os(w)}),"end"),n=t.list(65536,e),[r,o,s]=[t.u64(),t.u64(zt),
 t.sized(524288)],i=t.byte(0,1)?os(t):void 0,[c,u]=[qt(t,100),qt(t,100)],d=S(s,w=>{let O=w.version(2,
 3)===3,[E,v]=[w.hex(32),Or(w)],[b,I]=[w.hex(32),w.position()],$=O?w.byte(...Array.from({length:15},(G,F)=>F+
 1)):0,[L,U,P]=[!!($&1),!!($&4),!!($&8)];return P&&wa(w),{previous:E,next:v,predecessor:b,head:I,halted:L,
@@ -908,8 +908,8 @@ n.index<s.begin.index||pe(n,s.begin);return h(i,`an entry of epoch ${r} after it
 orce");function _r(t,e,n,r){let[o,s]=[t,0];for(;n>1n;e/=2n,n=(n+1n)/2n){if((e^1n)>=n)continue;let i=r[s++];
 h(i!==void 0,"a path that is too short"),o=e%2n===0n?j("",o,i):j("",i,o)}return h(s===r.length,"a \
 path that is too long"),o}a(_r,"merkleRoot");function Ft(t){if(t!=="unpinned"){if(typeof t!="string"||!t)throw new TypeError('ledger: want the ha\
-sh of the ledger that you mean, or "unpinned" to accept any ledger');return t}}a(Ft,"readPin");function De(t){let e=146097n*86400000n,n=new Date(Number(t%e)).toISOString();return(BigInt(n.slice(0,
-4))+400n*(t/e)).toString().padStart(4,"0")+n.slice(4)}a(De,"timeText");var xt=a(t=>`${t>>32n}.${t&0xffffffffn}`,
+sh of the ledger that you mean, or "unpinned" to accept any ledger');return t}}a(Ft,"readPin");function Le(t){let e=146097n*86400000n,n=new Date(Number(t%e)).toISOString();return(BigInt(n.slice(0,
+4))+400n*(t/e)).toString().padStart(4,"0")+n.slice(4)}a(Le,"timeText");var xt=a(t=>`${t>>32n}.${t&0xffffffffn}`,
 "termText");function cs(t){if(t.threshold)return t;let e=new Map([...t.voters.values()].map(n=>[V(n),n]));return{
 ...t,admins:e,threshold:e.size}}a(cs,"adminsOrVoters");function On(t,e){return t.recoveries.find(r=>ve(
 e)<=ve(r.term))?.predecessor??t.ledger}a(On,"idOf");function bt(t,e=[]){let n=[xa(t)],r=a(s=>te(s.before,
@@ -934,7 +934,7 @@ n=>n.recovery?.sandbox).at(-1)?.recovery;return e?[`proven: ledger ${e.at.hash} 
 anybody can make: a copy for tests of ledger ${e.predecessor} up to entry ${e.head.index}, and not i\
 ts successor`]:[]}a(Ed,"sandboxSentences");function Br(t){let e=ba(t).map(r=>`proven: ledger ${r.at.
 hash} continues ledger ${r.predecessor} after entry ${r.head.index}/${r.head.hash}, by a recovery da\
-ted ${De(r.time)} that `+(r.names.length?`these administrators of epoch ${ve(r.term)} approved: ${Ie(
+ted ${Le(r.time)} that `+(r.names.length?`these administrators of epoch ${ve(r.term)} approved: ${Ie(
 r.names.join(", "))}`:"every voter approved")+(r.rewound?"; a point-in-time restore left any later e\
 ntries behind":""));return e.length&&e.push("not proven: that a recovery lost no entries, or that no\
  other ledger continues the same one"),[...Ed(t),...e]}a(Br,"recoverySentences");function Nr(t,e,n){
@@ -968,8 +968,8 @@ Ir){let p=S(d.data,Ne);h((n??p.ledger)===p.ledger,`it is of ledger ${p.ledger}`)
 if(h(s,"an export without a genesis"),u===fs){let[p,m,y]=[d.u64(),d.u64(),d.hex(32)],g=!p&&m===s.tip.
 index&&d.at===d.data.length;return h(g&&y===j("",t.subarray(0,c)),"an export that was changed"),h(r.
 at===t.length,"something behind the end"),s}if(u===va)s.end(S(d.data,Sd));else if(u===ds)s.record(d,
-e);else for(;d.at<d.data.length;)s.append(je(d))}}a(Rd,"readFrames");function Sd(t){let[e,n]=[t.hex(
-32),je(t)];return{before:e,entry:n,certificate:Ve(t)}}a(Sd,"readEnd");var hs=2,Ea=4096n,ls=class{constructor(e){
+e);else for(;d.at<d.data.length;)s.append(De(d))}}a(Rd,"readFrames");function Sd(t){let[e,n]=[t.hex(
+32),De(t)];return{before:e,entry:n,certificate:Ve(t)}}a(Sd,"readEnd");var hs=2,Ea=4096n,ls=class{constructor(e){
 this.genesis=e;this.ledger=e.ledger,this.signing=e.origin,this.epochs=bt(e),this.tip=this.proven={index:0n,
 hash:e.origin},this.hashes=[e.origin],this.members=e.membership,this.upgraded=e.upgraded,this.rules=
 e.rules,this.protection={on:e.protects,nonce:0n};for(let{name:n,role:r,key:o}of e.clients)this.keys.
@@ -1198,11 +1198,11 @@ Uint8Array.of(0)).update(K(e.length,8)).digest())}a(of,"rowsHash");function sf(t
 query receipt",1),h(t.format===Gr,`this program knows the format "${Gr}"`),h(t.epochs.length<=4096&&
 t.readings.length<=100,"too many epochs or readings");let{index:e,previous_hash:n}=t.position;h(typeof e==
 "bigint","an index that is no number");let r=S(_(t.position.header),wt);return{words:t,genesis:S(_(t.
-genesis),Ne),ends:t.epochs.map(o=>({before:M(_(o.previous_hash,32)),entry:S(_(o.entry),je),certificate:S(
+genesis),Ne),ends:t.epochs.map(o=>({before:M(_(o.previous_hash,32)),entry:S(_(o.entry),De),certificate:S(
 _(o.certificate),Ve)})),header:r,asked:rf(t.query),at:{index:e,hash:te(M(_(n,32)),e,r)},answer:of(t),
 readings:t.readings.map(o=>S(_(o.bytes),nf)),seen:t.witnessed===void 0?void 0:jr(t.witnessed)}}a(sf,
 "readParts");function af(t){let e=t.words,{sql:n,settings:r,args:o,at:s}=e.query,{previous_hash:i,header:c}=e.
-position,[u,d]=[xt(t.header.term),De(t.header.time)];return{format:Gr,cluster:t.genesis.ledger,query:{
+position,[u,d]=[xt(t.header.term),Le(t.header.time)];return{format:Gr,cluster:t.genesis.ledger,query:{
 sql:n,settings:r,args:o,at:s},columns:e.columns.map(({name:f,type:l})=>({name:f,type:l})),rows:e.rows,
 position:{...t.at,term:u,time:d,previous_hash:i,header:c},readings:t.readings.map((f,l)=>({node:`nod\
 e${f.node}`,bytes:e.readings[l].bytes})),epochs:e.epochs.map(({previous_hash:f,entry:l,certificate:p},m)=>({
@@ -1221,7 +1221,7 @@ adings");function vt(t,e,n=[],r=n.length,o,s){let i=Ft(e),c=cf(typeof t=="string
 rows:f,position:l}=c.words,[p,{index:m,hash:y}]=[c.genesis.ledger,c.at],g=Nr(c.genesis,o,i),x=bt(c.genesis,
 c.ends);h(m>=u.at,"a position before the entry that was asked for");let T=m>1n||l.previous_hash===c.
 genesis.origin;h(T,"a first entry that follows no genesis"),h(c.header.time>=st(x,c.header.term,c.at).
-time,"an entry older than its epoch");let[w,O]=[x.at(-1).members,De(c.header.time)],E=uf(c,w),v=Lr(c.
+time,"an entry older than its epoch");let[w,O]=[x.at(-1).members,Le(c.header.time)],E=uf(c,w),v=Lr(c.
 seen,p,c.at,n.map(Dr),r),b={ledger:p,epochs:x,index:m,term:c.header.term,chain:[y],committedIn:me},I=[
 `proven: that is the result at entry ${m} of ${O} in ledger ${p}`,`because that was signed in epoch ${w.
 epoch} by ${E.join(", ")}; it needs ${w.faulty+1} of the voters' signatures`,`proven: the chain hash\
@@ -1240,8 +1240,8 @@ s no number"),i={...i,gas:c,at:t.at||void 0,effects:t.effects},s=R(s,z(c),Kr(t.a
 s=R(K(c?2:1,1),s,Kr(o)),{...S(s,Tr),status:e,words:i}}a(df,"readClaimed");function Kr(t){return h(typeof t==
 "string","a field of the result that is not a string"),ae(N(t))}a(Kr,"text");function ff(t,e){switch(Ae[t]){case"\
 command":return S(e,de);case"batch":return S(e,rt);case"key":return S(e,bn)}}a(ff,"readSigned");function hf(t){
-let{batch:e,answers:n,links:r,certificate:o}=t,s=S(_(t.entry.bytes),je),i=a(c=>({before:Sn(c.previous_hash),
-entry:S(_(c.entry),je),certificate:S(_(c.certificate),Ve)}),"readEnd");return h(r.length<=131072&&t.
+let{batch:e,answers:n,links:r,certificate:o}=t,s=S(_(t.entry.bytes),De),i=a(c=>({before:Sn(c.previous_hash),
+entry:S(_(c.entry),De),certificate:S(_(c.certificate),Ve)}),"readEnd");return h(r.length<=131072&&t.
 epochs.length<=4096,"too many links or epochs"),{entry:s,before:Sn(t.entry.previous_hash),signed:ff(
 s.type,s.payload),signer:t.signer===void 0?void 0:Sn(t.signer),cosigners:(t.cosigners??[]).map(Sn),head:e&&
 S(_(e.head),rt),path:(e?.path??[]).map(Sn),result:t.result&&df(t.result),answers:n.map(c=>S(_(c.bytes),
@@ -1252,7 +1252,7 @@ signed:o,head:s}=t,i;if(o?.kind===ee){let{key:f,request:l,expires:p,language:m,t
 expires:p,language:m,text:y},i={...i,gas:o.gas||void 0,cosigners:Wa(o.cosigners)}}let c=s&&o?.kind===
 ee?o.request-s.first:0n,u=s&&{place:c,count:s.count,head:e.batch.head,path:e.batch.path},d=r.votes.map(
 f=>`node${f.node}`);return{format:`juno receipt ${o?.kind===ee&&o.deal?3:t.seen?2:1}`,cluster:t.genesis.
-ledger,entry:{index:n.index,hash:te(t.before,n.index,n),term:xt(n.term),time:De(n.time),type:Ae[n.type],
+ledger,entry:{index:n.index,hash:te(t.before,n.index,n),term:xt(n.term),time:Le(n.time),type:Ae[n.type],
 command:i,previous_hash:e.entry.previous_hash,bytes:e.entry.bytes},signer:e.signer,cosigners:Wa(t.cosigners),
 batch:u,result:t.result?.words,answers:t.answers.map((f,l)=>({node:`node${f.node}`,bytes:e.answers[l].
 bytes})),links:e.links,certificate:{index:r.at.index,term:xt(r.term),nodes:d,bytes:e.certificate.bytes},
@@ -1272,7 +1272,7 @@ enesis");let x={index:u.index,hash:te(c.before,u.index,u)};st(m,u.term,x);let T=
 h(!f.length,"links that lead nowhere");else{let $=x;for(let U of f){let P=$.index+1n;$={index:P,hash:te(
 $.hash,P,U)},st(m,U.term,$),T.push($.hash)}let L=$.index+1n===d.at.index&&$.hash===d.before;h(L,"a c\
 hain that does not lead to the certificate"),vn([u,...f,d.first]),T.push(d.at.hash)}let w=`entry ${u.
-index} (${Ae[u.type]}) of ${De(u.time)}`,O=mf(c),{result:E,problem:v}=gf(c,x,m.at(-1).members),b={ledger:l,
+index} (${Ae[u.type]}) of ${Le(u.time)}`,O=mf(c),{result:E,problem:v}=gf(c,x,m.at(-1).members),b={ledger:l,
 epochs:m,index:u.index,term:u.term,chain:T,committedIn:d.term},I=[`proven: ${w} is in ledger ${l}`,`\
 proven: its chain hash is ${x.hash}, and with it everything before it`,g.length?`because ${g.length}\
  of the ${y.voters.size} voters of epoch ${y.epoch} signed that entry ${d.at.index} is final: ${g.map(
@@ -1445,8 +1445,8 @@ lformed: ${n}`)}}a(Ss,"refuseMalformed");function Af(t,e,n=t.prev_hash){h(t.inde
 s left out`);let r=(t.prev_hash??(e===1&&n))===n;h(r,`entry ${e} does not follow the one before it`),
 _(n,32),_(t.payload_hash,32);let[o,s]=t.term.split(".").map(BigInt),[i,c]=[o<<32n|s,BigInt(Date.parse(
 t.time))],u={term:i,time:c,type:Ae.indexOf(t.type),payloadHash:t.payload_hash};for(let l=Ae.length;u.
-type<0&&l<256;l++)if(t.hash===te(n,BigInt(e),{...u,type:l}))throw new Fe(`the type of entry ${e}`);let d=t.
-term===xt(i)&&t.time===De(c),f=t.hash===te(n,BigInt(e),u);return h(d&&f,`entry ${e} was altered`),t}
+type<0&&l<256;l++)if(t.hash===te(n,BigInt(e),{...u,type:l}))throw new Ge(`the type of entry ${e}`);let d=t.
+term===xt(i)&&t.time===Le(c),f=t.hash===te(n,BigInt(e),u);return h(d&&f,`entry ${e} was altered`),t}
 a(Af,"checkLink");function Tf(t){let e=`the content of entry ${t.index} was altered`,n=_(t.payload??
 "");if(h(j("",n)===t.payload_hash,e),t.type==="key"&&delete t.command,t.type!=="command"){h(!t.command,
 e);return}let[r,o]=[S(n,de),t.command];h(o.key===r.key&&BigInt(o.request)===r.request,e);let[s,i]=r.
@@ -1471,7 +1471,7 @@ run({sql:$s,at:n},[e]);if(r.rows.length)return r;throw Zt(404,"E-NOACCT",`there 
 stringify(e)}`)}a(_s,"requireAccount");async function gc(t,e,n){let{rows:r}=await t.run({sql:"SELECT\
  1 FROM currencies WHERE name = ?",at:n},[e]);if(!r.length)throw Zt(404,"E-CURRENCY",`there is no cu\
 rrency ${JSON.stringify(e)}`)}a(gc,"requireCurrency");async function*Bs(t,{sql:e,key:n,fields:r},o,s){
-Ue(o,"account");let i=(await _s(t,o,s.at)).head.index,c=r.split(" ");for(let u=[];;){let d=u.length?
+Me(o,"account");let i=(await _s(t,o,s.at)).head.index,c=r.split(" ");for(let u=[];;){let d=u.length?
 `AND (${n}) > (${n.map(()=>"?")})`:"",f={sql:`${e(d)} ORDER BY ${n} LIMIT ${lc}`,at:i},{rows:l}=await t.
 run(f,[o,u[0]??s.start??1,...u]);for(let p of l){let m=Object.fromEntries(c.map((y,g)=>[y,p[g]]));delete m.
 _,yield{...m,side:m.side==="D"?"debit":"credit"}}if(l.length<lc)return;u=l.at(-1).slice(0,n.length)}}
@@ -1492,9 +1492,9 @@ ent");let{headers:o,text:s}=await t.send("/v1/query/receipt",n),i=o.get("Juno-Wa
 c.at===BigInt(n.at),`the receipt was asked at entry ${c.at}`);let y=JSON.parse(JSON.stringify(n.args)).
 map(Sf),g=y.length===c.args.length&&c.args.every((x,T)=>x.name===void 0&&$f(y[T],x));return h(g,"the\
  receipt has other arguments"),s}a(to,"fetchQueryReceipt");var _f=4096n,Bf="SELECT subject FROM keys WHERE key_id = ?1 AND subject = ?2 AND EXISTS (SELECT 1 FR\
-OM commands WHERE client = ?2 AND request_id = ?3) AND NOT EXISTS (SELECT 1 FROM commands WHERE clie\
+OM commands WHERE client = ?2 AND request_id > ?3) AND NOT EXISTS (SELECT 1 FROM commands WHERE clie\
 nt = ?2 AND request_id = ?4)";async function wc(t,e,n){try{let r=S(n,de),o=await t.ask(`/v1/keys/${r.
-key}`),s=BigInt(o.highest_request);if(s<=r.request+_f)return!1;let i=[s,r.request].map(d=>({type:"in\
+key}`),s=r.request+_f;if(BigInt(o.highest_request)<=s)return!1;let i=[s,r.request].map(d=>({type:"in\
 teger",value:`${d}`})),c=[r.key,o.client,...i],u=await to(t,e,{sql:Bf,args:c},!1);return vt(u,e).rows.
 length>0}catch{return!1}}a(wc,"isPassed");var Ns=2,Ps=1,Nf=524288,Is=1025,xc=1n<<22n,bc=a(t=>t+xc+$n()%xc,"farAhead");function vc(t,e){let n=j(
 "juno1/client-batch",N(t.join(`
@@ -1537,7 +1537,7 @@ n.details.code?.startsWith("E-")&&!Ee(n)?new $t(n.details):n});if(e.status!=="ap
 e);return e}a(Et,"declinable");function $c(t,e){return W(t),se(e,["client","at"]),$e(e,"client","to \
 search the references of all clients"),{reference:t,...e}}a($c,"lookupParameters");var Cn=class t extends ft{constructor(n,r,o,s){
 super();this.gateway=n;this.key=r;this.hash=o;this.genesis=s}gateway;key;hash;genesis;static{a(this,
-"Ledger")}numbers={next:1n};rules=new Set;outcomes=[];turns=new no;cosigners=[];static async open(n,r={}){
+"Ledger")}numbers={next:1n,doubted:!1};rules=new Set;outcomes=[];turns=new no;cosigners=[];static async open(n,r={}){
 se(r,["key","token","ledger","timeout"]),$e(r,"ledger","to let the gateway choose the ledger");let o=new Pt(
 new Bt(n),r.token,new ze(r.timeout)),s=o.withLimit(o.limit.started()),{genesis:i}=await s.get("/v1/g\
 enesis"),c=S(rn(i),Ne),u=c.ledger,d=new t(o,r.key,u,c);if(h((r.ledger??u)===u,`${d.url} serves ledge\
@@ -1552,7 +1552,7 @@ throw new RangeError(`want at most ${In} different cosigners besides the sender`
 [...i].sort((d,f)=>d.id<f.id?-1:1),c}withLimit(n,r){let o=this.gateway.withLimit(n,r);return Object.
 assign(Object.create(Object.getPrototypeOf(this)),this,{gateway:o})}started(){return this.withLimit(
 this.gateway.limit.started())}async skipUsedNumbers(n){let{numbers:r}=this,o=await this.gateway.ask(
-`/v1/keys/${this.key.id}`),s=BigInt(o.highest_request);s-r.next>=n&&(r.next=s+1n+$n()%qf)}sign(n,r=Gn(
+`/v1/keys/${this.key.id}`),s=BigInt(o.highest_request);r.doubted=!1,s-r.next>=n&&(r.next=s+1n+$n()%qf)}sign(n,r=Gn(
 n),...o){let[s]=o,{key:i,cosigners:c}=this;if(!i)throw new Error("a command has to be signed: open t\
 he ledger with a key");if(o.length&&$e({expires:s},"expires","for a command without expiry"),s&&!St(
 n))throw new RangeError('a command that expires needs a reference: write Post ref "NAME" \u2026, or Group\
@@ -1560,16 +1560,17 @@ n))throw new RangeError('a command that expires needs a reference: write Post re
 length?258:256,2),_(i.id),u),l=d.length?[z(0),z(d.length),...d]:[],p=R(f,K(r,1),ae(N(n)),...l),m=c.map(
 y=>yt(y,ee,this.hash,p));return R(p,yt(i,ee,this.hash,R(p,...m)),...m)}async submit(n,r){return Et(this.
 sendPayload(n,r))}async sendPayload(n,r){if(Rs(n))return this.started().submitDeal(n,r);let{gateway:o}=this.
-started(),s=a(d=>new Ge(n,d),"unknown"),i=a(()=>Za(o,this.hash,n),"taken"),c=n[0]===Ns?Tc:za,u=a(()=>c(
+started(),s=a(d=>new Ue(n,d),"unknown"),i=a(()=>Za(o,this.hash,n),"taken"),c=n[0]===Ns?Tc:za,u=a(()=>c(
 o,n,i),"attempt");try{return this.remember(await Jr(u,o.limit,s,r))}catch(d){throw!(d instanceof Se)||
 !await wc(o,this.hash,n)?d:new Ce("409: the request number can never be used")}}remember(n){return this.
 outcomes.push({...n})>Gf&&this.outcomes.shift(),n}async send(n,r){ks(n);let o=this.started(),s=o.requireRules(
 [er(n)]).then(()=>o.sendText(n,r));return Et(s)}sendText(n,r){let o=this.started(),s=a(()=>o.sendPayload(
-o.sign(n),r),"attempt"),i=!St(n);return this.turns.take(!1,o.gateway.limit,()=>o.renumbering(n,s,i))}async renumbering(n,r,o=!0){
-for(let s=1;;s++){let i=s===1?Ff:0n;this.key&&(o||s>1)&&await this.skipUsedNumbers(i).catch(()=>{});
-try{return await r()}catch(c){if(!(c instanceof Ce||c instanceof Se&&St(n))||s===Lf)throw c}}}sendBatch(n,r,o){
-let{numbers:s}=this,i=vc(r,o??Zr()),c=i.length>=Is,u=a(async()=>{let d=c?bc(s.next):s.next,f=d+BigInt(
-i.length);c||(s.next=f);let l=await this.sendPayload(Cs(n,this.hash,d,i));return s.next<f&&(s.next=f),
+o.sign(n),r),"attempt"),i=this.numbers.doubted||!St(n);return this.turns.take(!1,o.gateway.limit,()=>o.
+renumbering(n,s,i))}async renumbering(n,r,o=!0){for(let s=1;;s++){let i=s===1?Ff:0n;this.key&&(o||s>
+1)&&await this.skipUsedNumbers(i).catch(()=>{});try{return await r()}catch(c){if(c instanceof Ue&&(this.
+numbers.doubted=!0),!(c instanceof Ce||c instanceof Se&&St(n))||s===Lf)throw c}}}sendBatch(n,r,o){let{
+numbers:s}=this,i=vc(r,o??Zr()),c=i.length>=Is,u=a(async()=>{let d=c?bc(s.next):s.next,f=d+BigInt(i.
+length);c||(s.next=f);let l=await this.sendPayload(Cs(n,this.hash,d,i));return s.next<f&&(s.next=f),
 l},"attempt");return this.turns.take(c,this.gateway.limit,()=>this.renumbering(i[0],u))}get dealer(){
 return new eo(this.gateway,this.genesis,this.key)}async propose(n,r){se(r,["cosigners","until"]);let o=this.
 started(),s=Ts(n);return await o.requireRules([{needs:"a deal",rules:ut},er(s)]),o.dealer.propose(s,
@@ -1580,7 +1581,7 @@ r.sendText(await r.dealer.withdrawal(n,!0)))}submitDeal(n,r){let o=a(async()=>th
 dealer.numbered(n,this.numbers.next++),r).catch(s=>{throw s instanceof q&&s.status===409?new Ce(s.message):
 s}),"attempt");return this.turns.take(!1,this.gateway.limit,()=>this.renumbering("",o))}sendFirst(n,r){
 let{gateway:o,numbers:s}=this,i=a(()=>{let c=Cs(n,this.hash,s.next,r,Ps);return s.next+=BigInt(r.length),
-Jr(a(()=>kc(o,c,r.length),"once"),o.limit,d=>new Ge(new Uint8Array,d))},"attempt");return this.turns.
+Jr(a(()=>kc(o,c,r.length),"once"),o.limit,d=>new Ue(new Uint8Array,d))},"attempt");return this.turns.
 take(!1,o.limit,()=>this.renumbering(r[0],i))}async sendEach(n,r){let o=this.cosigners.length?void 0:
 this.key,s=n.length;for(;o&&r.length<n.length;){let i=await this.sendFirst(o,Ec(n.slice(r.length),s));
 r.push(...i.map(c=>this.remember(c))),s=2*i.length}for(let i of n.slice(r.length))r.push(await this.
@@ -1589,7 +1590,7 @@ o=ti,s]of r)this.rules.has(o)||await ii(this.gateway,s,o)&&this.rules.add(o)}asy
 return ks(o.text),Et(this.started().sendWrite(o,Jt(n,[o])))}async sendWrite(n,r){return await this.requireRules(
 [n]),this.key?this.sendText(r?Zn(n.text,r):n.text):this.haveSigned(n,r??Zr())}async haveSigned({method:n,
 path:r,body:o},s){let{gateway:i}=this;i.addresses.urls.length>1&&await this.requireRules([{needs:"an\
- unsigned write through several gateways",rules:Kn}]);let c=a(u=>new Ge(new Uint8Array,u,s),"unknown");
+ unsigned write through several gateways",rules:Kn}]);let c=a(u=>new Ue(new Uint8Array,u,s),"unknown");
 return Jr(()=>i.askWrite(r,o,n,s),i.limit,c)}get dryRun(){return new nr(async(n,r)=>{let[o,s]=[r(),this.
 started()];if(Jt(n,[]))throw new TypeError("a dry run takes no idempotencyKey");return await s.requireRules(
 [o]),Sc(s.gateway,this.key?[this.key,...this.cosigners]:[],o)})}async postAll(n,r={}){return Et(this.
@@ -1603,8 +1604,8 @@ Zr();if(o.length>No)throw new RangeError(`applyEach takes at most ${No} commands
 o),o.length&&!this.key){let u={method:"POST",path:"/v1/batches/each",body:Po(o)};return(await s.haveSigned(
 u,i)).outcomes}let c=[];try{if(o.length){let d=await s.sendText(Zn("(now)",i));if(d.code==="E-IDEMPO\
 TENCY")return o.map(()=>d)}let u=o.map(({text:d},f)=>Zn(d,`${i} ${f}`));await s.sendEach(u,c)}catch(u){
-throw!c.length&&!(u instanceof Ge)?u:new Ge(new Uint8Array,u,i)}return c}async balance(n,r,o={}){se(
-o,["at"]),Ue(n,"account");let{gateway:s}=this.started(),i=await s.get("/v1/balances",{account:n,...o}),
+throw!c.length&&!(u instanceof Ue)?u:new Ue(new Uint8Array,u,i)}return c}async balance(n,r,o={}){se(
+o,["at"]),Me(n,"account");let{gateway:s}=this.started(),i=await s.get("/v1/balances",{account:n,...o}),
 c=i.balances.find(f=>f.currency===r);if(c)return c;let u=(await _s(s,n,i.index)).rows[0][0];return await gc(
 s,r,i.index),{account:n,kind:u,currency:r,balance:"0",book_balance:"0",...{pending_debits:"0",pending_credits:"\
 0",available:"0",version:0}}}async balances(...n){if(!n.length)return this.allBalances();let[r,o={}]=n;
@@ -1650,8 +1651,8 @@ clients.includes(e))throw new RangeError(`there is no client ${e}: want one of $
 , ")}`);let{readFileSync:n}=process.getBuiltinModule("node:fs");return rs(n(`${this.newest.directory}\
 /keys/${e}.key`,"utf8"))}async ledger(e,n={}){let r=this.token===void 0?{}:{token:this.token};return Cn.
 open(this.url,{...r,...n,key:this.key(e)})}async advance(e){this.gateway.send(`advance ${Fn(e)}`),this.
-newest=await this.gateway.reply()}close(){return this.gateway.stop()}};export{or as Batch,Uo as Books,$t as Declined,Cn as Ledger,Fe as Newer,zr as NotApplied,Se as NumberTooOld,
-Ce as NumberUsed,Yt as PendingReference,q as Problem,Y as Refused,Us as Scratch,ne as Unavailable,Ge as Unknown,
+newest=await this.gateway.reply()}close(){return this.gateway.stop()}};export{or as Batch,Uo as Books,$t as Declined,Cn as Ledger,Ge as Newer,zr as NotApplied,Se as NumberTooOld,
+Ce as NumberUsed,Yt as PendingReference,q as Problem,Y as Refused,Us as Scratch,ne as Unavailable,Ue as Unknown,
 Ye as UnprovenResult,Bd as credit,_d as debit,kr as formats,Lt as goodSignature,Wr as isQueryReceipt,
 Re as languageOf,rs as readKey,pf as verify,Ze as verifyAnyResult,Ad as verifyExport,vt as verifyQuery,
 Ie as visible,S as whole};
