@@ -22,7 +22,7 @@ var gatewayVerb = cli.Verb{
 	Help: `  juno gateway books --sign-as alice
   curl localhost:7180/v1/accounts
   juno gateway books --archive DIR       commit each entry in a directory or S3 too
-  juno gateway west --archive DIR --standby --promote-after 30s
+  juno gateway west --archive DIR --standby --promote-after 15s
   juno gateway --connect town            a cluster; no single node is trusted
   juno gateway --books tenants           each ledger in a directory, below /NAME/
   juno gateway --scratch bank,alice      a temporary ledger for tests

@@ -60,7 +60,7 @@ func TestGatewayUnitRunsAStandby(t *testing.T) {
 	s.must(s.serve("gateway", "east", "--archive", "vault").Stop())
 	s.run("restore", "vault", "west", "--keys", "east")
 	standby, err := launch.Start(s.unitCommand("juno-gateway", "west",
-		"--archive vault --standby --promote-after 30s --listen 127.0.0.1:0"), "")
+		"--archive vault --standby --promote-after 15s --listen 127.0.0.1:0"), "")
 	s.must(err)
 	t.Cleanup(standby.Kill)
 	s.must(standby.Ready())

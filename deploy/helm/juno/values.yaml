@@ -26,7 +26,7 @@ archive: { location: "", every: "" }
 
 # Runs a primary and its standby in place of the cluster and its gateway. It needs archive.location,
 # and the Secret <release>-keys. The standby takes over after promoteAfter without a sign of life.
-pair: { enabled: false, promoteAfter: 30s }
+pair: { enabled: false, promoteAfter: 15s }
 
 # Lets tokens and payments cross the cluster's network without TLS. Set this or gateway.tlsSecret.
 plaintext: false

@@ -9,11 +9,15 @@ import (
 func TestPair(t *testing.T) {
 	n := newNamespace(t)
 	const heading, bucket = "A primary and a standby", "s3://books/shop"
-	local := strings.NewReplacer(bucket, n.path("vault"), "shop-", "town-", "30s", "15s")
+	local := strings.NewReplacer(bucket, n.path("vault"), "shop-", "town-")
 	n.write("pair.yaml", local.Replace(n.manual(heading, "yaml")))
 	n.objects = n.render(chartPath, "-f pair.yaml")
 	if _, has := n.objects["StatefulSet/town-node1"]; has {
 		t.Error("the chart also runs a cluster")
+	}
+	for _, name := range []string{"town-pair-0", "town-pair-1"} {
+		n.contains(n.objects["Service/"+name].json, `"publishNotReadyAddresses":true`,
+			`"statefulset.kubernetes.io/pod-name":"`+name+`"`)
 	}
 	n.noteToken(n.sh("juno token app submit > tokens"))
 	for line := range strings.Lines(local.Replace(n.manual(heading, "sh"))) {
@@ -36,6 +40,7 @@ func TestPair(t *testing.T) {
 	n.until("503", func() string { return second.probe(second.main.ReadinessProbe) })
 	n.contains(first.request("/v1/accounts", `{"name":"kept"}`), "20")
 	first.process.Kill()
+	n.contains(second.request("/v1/accounts/kept", ""), "200 OK") // A read needs no primary.
 	second.awaitReady()
 	n.contains(second.request("/v1/accounts/kept", ""), "200 OK")
 }

@@ -58,7 +58,7 @@ securityContext:
 {{- include "juno.fields" (pick .values "resources") }}
 {{- end }}
 
-{{/* "checks" are those of /readyz, and "scheme" is HTTP or HTTPS. */}}
+{{/* "checks" are those of /readyz, "period" their optional interval, and "scheme" is HTTP or HTTPS. */}}
 {{- define "juno.probes" -}}
 # A node that was away for long executes what it missed before it answers.
 startupProbe:
@@ -72,6 +72,9 @@ livenessProbe:
 readinessProbe:
   httpGet: { path: "/readyz?check={{ .checks }}", port: http, scheme: {{ .scheme }} }
   timeoutSeconds: 5
+  {{- with .period }}
+  periodSeconds: {{ . }}
+  {{- end }}
 {{- end }}
 
 {{/* The flags that say how tokens cross the network. With "proxied", a proxy has the certificate. */}}

@@ -6,7 +6,7 @@
 {{- $service := $gateway.service | default dict }}
 {{- $pod := dict "root" . "values" .Values "labels" (dict "juno/part" "pair") }}
 {{- $selector := dict "app.kubernetes.io/instance" .Release.Name "juno/part" "pair" | toJson }}
-# Only the primary is ready, so only it gets requests.
+# Only the primary is ready, so only it gets the requests to this Service.
 apiVersion: v1
 kind: Service
 metadata:
@@ -21,6 +21,23 @@ spec:
     {{- if $gateway.postgres }}
     - { name: postgres, port: 7132 }
     {{- end }}
+{{- range $i := until 2 }}
+---
+# This Service leads to one pod in any role, so that a client with both addresses finds the standby.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $name }}-{{ $i }}
+  labels: {{- include "juno.labels" $ | nindent 4 }}
+spec:
+  publishNotReadyAddresses: true
+  selector: { statefulset.kubernetes.io/pod-name: {{ $name }}-{{ $i }} }
+  ports:
+    - { name: http, port: 7180 }
+    {{- if $gateway.postgres }}
+    - { name: postgres, port: 7132 }
+    {{- end }}
+{{- end }}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -65,7 +82,7 @@ spec:
             - --tokens=/tokens/tokens
             - {{ print "--archive=" $location | quote }}
             - --standby
-            - --promote-after={{ .Values.pair.promoteAfter | default "30s" }}
+            - --promote-after={{ .Values.pair.promoteAfter | default "15s" }}
             {{- with $archive.every }}
             - --archive-every={{ . }}
             {{- end }}
@@ -77,7 +94,7 @@ spec:
             {{- if $gateway.postgres }}
             - { name: postgres, containerPort: 7132 }
             {{- end }}
-          {{- include "juno.probes" (dict "checks" "writes,signer" "scheme" (empty $gateway.tlsSecret | ternary "HTTP" "HTTPS")) | nindent 10 }}
+          {{- include "juno.probes" (dict "checks" "writes,signer" "period" 2 "scheme" (empty $gateway.tlsSecret | ternary "HTTP" "HTTPS")) | nindent 10 }}
           volumeMounts:
             - { name: data, mountPath: /var/lib/juno }
             - { name: tokens, mountPath: /tokens, readOnly: true }
