@@ -113,6 +113,14 @@ var goals = []goal{
 		"juno/CommitInArchive/512-payers/of-rate", "", atLeast, 0.8, nil,
 	},
 	{
+		"Current reads/s of a standby over local ones, 32 readers", "standby",
+		"juno/StandbyReads/of-rate", "", atLeast, 0.5, nil,
+	},
+	{
+		"Longest pause of payments in s after a failure of the primary", "standby",
+		"juno/Takeover/paused-s", "", atMost, 25, nil,
+	},
+	{
 		"Confirmed reads/s at one of four nodes over local ones, 32 readers", "reads",
 		"juno/read-confirmed 4×32", "juno/read-local 4×32", atLeast, 0.5, nil,
 	},

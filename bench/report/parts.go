@@ -29,6 +29,7 @@ var parts = []part{
 	{Name: "growth", Minutes: 15, measure: results(ofScale("growth"))},
 	{Name: "holds", Minutes: 1, measure: holds},
 	{Name: "archive", Minutes: 2, measure: archive},
+	{Name: "standby", Minutes: 4, measure: standby},
 	{Name: "reads", Minutes: 0.5, measure: results(ofJuno("reads"))},
 	{Name: "latency", Minutes: 0.5, measure: results(ofJuno("many" + briefly))},
 	{Name: "cluster", Minutes: 2.5, measure: results(step{
@@ -184,11 +185,18 @@ func comet(j *job) error {
 	})
 }
 
-// holds measures pending entries, and the wait behind an atomic batch.
 // archive measures a gateway that commits in a slow bucket. The loads report the same units, so
 // each gets a run of its own.
-func archive(j *job) (failed error) {
-	for _, name := range []string{"CommitInArchive/1-payer", "CommitInArchive/512-payers"} {
+func archive(j *job) error {
+	return gatewayMetrics(j, "CommitInArchive/1-payer", "CommitInArchive/512-payers")
+}
+
+// standby measures the reads of a standby, and its takeover.
+func standby(j *job) error { return gatewayMetrics(j, "StandbyReads", "Takeover") }
+
+// gatewayMetrics runs benchmarks of the program juno, and records the metrics that they report.
+func gatewayMetrics(j *job, names ...string) (failed error) {
+	for _, name := range names {
 		text, err := j.output(goTest+"./cmd/juno -run ^$ -bench "+name+"$ -benchtime 1x -count 3",
 			"-count 1")
 		failed = errors.Join(failed, err, j.addMetrics(name, string(text)))
@@ -196,6 +204,7 @@ func archive(j *job) (failed error) {
 	return failed
 }
 
+// holds measures pending entries, and the wait behind an atomic batch.
 func holds(j *job) error {
 	metrics := func(name, flags string) error {
 		text, err := j.output(goTest+"./internal/node -run ^$ -bench "+name+"$ -count 3 "+flags,
