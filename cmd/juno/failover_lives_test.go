@@ -43,7 +43,8 @@ const (
 )
 
 // TestFailoversInAFolder kills, freezes, cuts off, clones and promotes two gateways under load. No
-// payment that any of them has acknowledged or shown may be lost, doubled or contradicted.
+// payment that any of them has acknowledged or shown may be lost, doubled or contradicted. No
+// default read may lack one, and no revoked token may be admitted.
 func TestFailoversInAFolder(t *testing.T) {
 	testenv.Long(t)
 	liveAll(t, nil)
@@ -87,6 +88,8 @@ type pairLife struct {
 	urls map[*lifeMachine]string
 	// paid has the entry of each acknowledged reference, and shown the hash of each shown entry.
 	paid, shown map[string]string
+	// revoked has the tokens for which juno token revoke has succeeded.
+	revoked []string
 }
 
 // lifeMachine has one directory, and its own way to the archive.
@@ -115,8 +118,10 @@ var pairEvents = map[string]func(*pairLife){
 		l.primary.gateway.Kill()
 		l.must(l.launch(l.primary))
 	},
-	"promote both": (*pairLife).promoteBoth,
-	"clone":        (*pairLife).clone,
+	"fail to start": (*pairLife).failToStart,
+	"revoke":        (*pairLife).revoke,
+	"promote both":  (*pairLife).promoteBoth,
+	"clone":         (*pairLife).clone,
 }
 
 func (l *pairLife) live() {
@@ -166,12 +171,14 @@ func (l *pairLife) newMachine(name string) *lifeMachine {
 	return m
 }
 
-// launch starts a gateway, and does not wait for it. All have the same flags.
-func (l *pairLife) launch(m *lifeMachine) (err error) {
+// launch starts a gateway, and does not wait for it. All have the same flags, except for more.
+func (l *pairLife) launch(m *lifeMachine, more ...string) (err error) {
+	tokens := l.tokenFile(m)
 	m.gateway = served{log: filepath.Join(l.t.TempDir(), "log")}
-	m.gateway.Process, err = launch.Start(m.command("gateway", m.name, "--listen", "127.0.0.1:0",
-		"--sign-as", "bank", "--archive", m.archive, "--archive-every", "300ms", "--standby"),
-		m.gateway.log)
+	m.gateway.Process, err = launch.Start(m.command(append([]string{
+		"gateway", m.name, "--listen", "127.0.0.1:0", "--sign-as", "bank", "--archive", m.archive,
+		"--archive-every", "300ms", "--standby", "--tokens", tokens,
+	}, more...)...), m.gateway.log)
 	if err == nil {
 		l.t.Cleanup(m.gateway.Kill)
 	}
@@ -286,9 +293,8 @@ func (l *pairLife) call(ctx context.Context, payer int) {
 		if l.pay(at, fmt.Sprintf("p-%d-%d", payer, n)) {
 			n++
 		}
-		if head := shownHead.FindStringSubmatch(ask(at+"/v1/accounts/shop", "")); head != nil {
-			l.note(l.shown, head[1], head[2])
-		}
+		l.read(urls[rand.IntN(len(urls))])
+		l.tryRevoked(at)
 	}
 }
 
@@ -298,7 +304,8 @@ var (
 )
 
 func (l *pairLife) pay(gateway, reference string) (acknowledged bool) {
-	entry := paidAt.FindStringSubmatch(ask(gateway+"/v1/journal", paymentBody(reference)))
+	body := ask(lifeToken, gateway+"/v1/journal", paymentBody(reference))
+	entry := paidAt.FindStringSubmatch(body)
 	if entry != nil {
 		l.note(l.paid, reference, entry[1])
 	}
@@ -306,15 +313,18 @@ func (l *pairLife) pay(gateway, reference string) (acknowledged bool) {
 }
 
 // ask returns the body of a successful response, or "". It posts the body, unless that is empty.
-func ask(address, body string) string {
-	client := http.Client{Timeout: lifePatience}
-	var response *http.Response
-	var err error
+func ask(token, address, body string) string {
+	method := http.MethodPost
 	if body == "" {
-		response, err = client.Get(address)
-	} else {
-		response, err = client.Post(address, "application/json", strings.NewReader(body))
+		method = http.MethodGet
 	}
+	request, err := http.NewRequest(method, address, strings.NewReader(body))
+	if err != nil {
+		panic(err)
+	}
+	request.Header.Set("Content-Type", "application/json")
+	request.Header.Set("Authorization", "Bearer "+token)
+	response, err := (&http.Client{Timeout: lifePatience}).Do(request)
 	if err != nil {
 		return ""
 	}
