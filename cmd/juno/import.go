@@ -88,7 +88,6 @@ var importSwitches = [][2]string{
 	{"round-costs", "round an amount that a journal leaves out beside a cost"},
 	{"skip-virtual", "leave out a journal's virtual postings in parentheses"},
 	{"post-opening", "post the opening balance that follows from --balance"},
-	{"strict", "has no effect: every import is strict"},
 	{"recategorize", "move known rows to the accounts that the rules give now"},
 	{"repost", "post rows again whose entries were reversed by hand"},
 }

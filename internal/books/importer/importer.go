@@ -3,7 +3,6 @@ package importer
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -115,12 +114,6 @@ func (o *Options) Set(name, value string) (err error) {
 		o.Create, err = bookfile.Switch(value)
 	case "dry-run":
 		o.DryRun, err = bookfile.Switch(value)
-	case "strict":
-		if on, err := bookfile.Switch(value); on || err != nil {
-			return err
-		}
-		return errors.New("every import is strict: --match none posts doubtful rows, and " +
-			"--columns balance=- leaves the file's balances uncompared")
 	case "post-opening":
 		o.postOpening, err = bookfile.Switch(value)
 	case "recategorize":

@@ -200,10 +200,3 @@ func TestARowThatTheBankHasMovedIsReversedFirst(t *testing.T) {
 	b.wantOn("05", "1000")
 	b.wantOn("31", "595")
 }
-
-func TestStrictCannotBeSwitchedOff(t *testing.T) {
-	var o Options
-	if on, off := o.Set("strict", ""), o.Set("strict", "false"); on != nil || off == nil {
-		t.Errorf("strict gives %v, and strict=false gives %v", on, off)
-	}
-}

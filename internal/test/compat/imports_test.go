@@ -64,6 +64,9 @@ func (j *importJob) run(p program, steps ...string) *importJob {
 }
 
 func (j *importJob) juno(p program, args string) {
+	if p == current(j.T) {
+		args = strings.ReplaceAll(args, " --strict", "")
+	}
 	cmd := exec.CommandContext(j.Context(), string(p), strings.Fields(args)...)
 	cmd.Dir = j.dir
 	r := capture(cmd)

@@ -61,10 +61,9 @@ func TestReconciliation(t *testing.T) {
 				"--currency", "USD",
 			}, flags...)...)
 		}
-		imports("march.csv", "assets:bank", "--strict")
+		imports("march.csv", "assets:bank")
 		now.shell(t, bank, `Assert "assets:bank" 2061.30 USD on 2026-03-31 cleared`)
-		imports("april.csv", "assets:bank", "--strict",
-			"--decisions", filepath.Join(dir, "decisions.csv"))
+		imports("april.csv", "assets:bank", "--decisions", filepath.Join(dir, "decisions.csv"))
 		open := now.shell(t, bank, "SELECT * FROM open_items('assets:bank', '2026-04-30')")[0]
 		if len(open) > 0 {
 			t.Errorf("still open: %v", open)
