@@ -18,7 +18,11 @@ type chain struct {
 	moved   juno.Amount // the sum of all rows so far
 	opening juno.Amount // the balance before the first row, as the first balance implies it
 	known   bool        // opening is set
-	line    int         // the line of the last row that had a balance
+	// last is the last balance that the file states, and trailing has the rows after the last
+	// running balance, unless a closing balance confirms them.
+	last     StatedBalance
+	lastRow  int // the row of the last running balance
+	trailing []int32
 	// balances counts the rows that have a balance. positive is the number of positive balances
 	// less the number of negative ones.
 	balances, positive int
@@ -109,8 +113,17 @@ func (f *File) orderRows() error {
 	if fits, err := f.tryDayEnds(days, asNamed, first); fits || err != nil {
 		return err
 	}
-	if fault, ok := errors.AsType[*Error](first); ok && f.Skipped > 0 {
-		fault.Cause += "; if skipped rows moved money, add their \"post-status\" to --rules"
+	// Balances that fit still decide the order and the fees, even if they are not to be compared.
+	f.feeIncluded = asNamed
+	if f.dropsBalances() {
+		return nil
+	}
+	if fault, ok := errors.AsType[*Error](first); ok {
+		if f.Skipped > 0 {
+			fault.Cause += "; if skipped rows moved money, add their \"post-status\" to --rules"
+		}
+		fault.Cause += "; if the balances are wrong and the rows complete, give " +
+			f.balancesOffFlag()
 	}
 	return f.suggestSubaccounts(first, orders)
 }
@@ -308,6 +321,9 @@ func (f *File) followBalances(how reading) (chains []chain, err error) {
 		}
 		c.moved = plus(c.moved, net)
 		if !balance.present || how.early[i] {
+			if c.known {
+				c.trailing = append(c.trailing, i)
+			}
 			continue
 		}
 		// The first balance cannot be checked. It gives the opening balance for the later ones.
@@ -316,10 +332,21 @@ func (f *File) followBalances(how reading) (chains []chain, err error) {
 		}
 		if want := plus(c.opening, c.moved); !want.Equal(balance.Amount) {
 			return nil, &wrongBalance{f.fault(&r, balance.column, "wrong running balance: the "+
-				"balance on line %d and the amounts since give %s, a difference of %s", c.line,
-				Money(want, c.currency), Money(minus(balance.Amount, want).Abs(), c.currency))}
+				"balance on line %d and the amounts since give %s, a difference of %s",
+				c.last.Line, Money(want, c.currency),
+				Money(minus(balance.Amount, want).Abs(), c.currency))}
 		}
-		c.line, c.balances, c.positive = r.line, c.balances+1, c.positive+balance.Sign()
+		c.balances, c.positive = c.balances+1, c.positive+balance.Sign()
+		c.last, c.trailing = StatedBalance{Line: r.line, Amount: balance.Amount}, c.trailing[:0]
+		c.lastRow = r.index
+	}
+	for i := range chains {
+		if c := &chains[i]; c.known {
+			if err := f.rows.read(c.lastRow, &r); err != nil {
+				return nil, err
+			}
+			c.last.Date = f.date(&r)
+		}
 	}
 	return chains, nil
 }
@@ -349,9 +376,12 @@ func (f *File) checkStatedBalances(c *chain) error {
 		case kind == closingRow && !namesBookedBalance(r.cells, closingWords):
 		case !c.known && kind == openingRow:
 			c.opening, c.known = stated.Amount, true
+			c.last = StatedBalance{Line: r.line, Amount: stated.Amount, Opening: true}
 		case c.known && !stated.Equal(want):
 			return &wrongBalance{f.fault(&r, stated.column, "wrong %s balance: the rows give %s",
 				name, Money(want, c.currency))}
+		case c.known && kind == closingRow:
+			c.last, c.trailing = StatedBalance{Line: r.line, Amount: stated.Amount}, nil
 		}
 	}
 	return nil

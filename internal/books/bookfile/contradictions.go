@@ -300,10 +300,11 @@ func (f *File) findListedBalances() error {
 	if f.options.balanceRows == "post" || f.source == nil && f.has(roleBalance) {
 		return nil
 	}
-	// series follows the rows with one text. first is the first of them, and steps counts how often
-	// their amount has changed. broken says that one of them did not behave like a balance.
+	// series follows the rows with one text. steps counts how often their amount has changed.
+	// broken says that one of them did not behave like a balance.
 	type series struct {
-		first, steps int
+		rows  []unclearRow
+		steps int
 		// the amount of the text's last row, and the sum of all rows through it
 		amount, sum juno.Amount
 		broken      bool
@@ -321,7 +322,7 @@ func (f *File) findListedBalances() error {
 		s := byText[text]
 		switch {
 		case s == nil:
-			s = &series{first: r.index}
+			s = new(series)
 			byText[text], texts = s, append(texts, text)
 		case !minus(a.Amount, s.amount).Equal(minus(sum, s.sum)):
 			s.broken = true
@@ -330,13 +331,23 @@ func (f *File) findListedBalances() error {
 		}
 		sum = plus(sum, a.Amount)
 		s.amount, s.sum = a.Amount, sum
+		s.rows = append(s.rows, unclearRow{at: r.cell(noColumn), text: text})
 	}
 	for _, text := range texts {
-		if s := byText[text]; text != "" && s.steps > 1 && !s.broken {
-			f.Ambiguity = f.Errorf(Cell{s.first, noColumn}, "the rows %.40q follow the others "+
-				"as a balance does: add the line \"skip ^%s$\" to --rules, or give "+
-				"--balance-rows post", text, regexp.QuoteMeta(text))
+		s := byText[text]
+		if text == "" || s.steps < 2 || s.broken {
+			continue
 		}
+		pattern, err := f.patternFor(s.rows...)
+		if err != nil {
+			return err
+		}
+		remedy := "remove them from the file"
+		if pattern != "" {
+			remedy = addRule("skip", pattern)
+		}
+		f.Ambiguity = f.Errorf(s.rows[0].at, "the rows %.40q follow the others as a balance does: "+
+			"%s, or give --balance-rows post", text, remedy)
 	}
 	return nil
 }

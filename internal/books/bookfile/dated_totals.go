@@ -1,8 +1,6 @@
 package bookfile
 
 import (
-	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 )
@@ -68,80 +66,60 @@ func (f *File) settleDatedTotals() error {
 	return nil
 }
 
-// settleUnclear refuses the rows that may be totals as well as transactions, or leaves them to the
-// balances. isChecked reports whether running balances check a row.
+// settleUnclear adds the rows that may be totals as well as transactions to f.unclearRows.
+// isChecked reports whether running balances check a row.
 //
 // --balance-rows skip does not decide about a row with an ordinary text. The option may stand in a
 // rules file, and in some later statement a payment equals a sum by chance.
 func (t *totalSearch) settleUnclear(isChecked func(index int) bool) error {
 	var r row
-	var left []unclearTotal
-	var texts []string
-	skips, ordinary := t.options.balanceRows == "skip", false
 	for _, u := range t.unclear {
 		if err := t.rows.read(u.index, &r); err != nil {
 			return err
 		}
-		text := t.labelCell(&r)
-		isOrdinary := text != "" && t.names[u.index] < maybeTotal
-		switch {
-		case t.kinds[u.index] == skippedRow:
-		case skips && !isOrdinary:
+		d, named := t.unclearRowOf(&r, u.cause), t.names[u.index] >= maybeTotal
+		if t.kinds[u.index] == skippedRow {
+			continue
+		}
+		if t.options.balanceRows == "skip" && (named || d.text == "") {
 			t.kinds[u.index] = textRow
 			t.note("line %d is not posted: --balance-rows skips it", u.line)
-		default:
-			left, texts, ordinary = append(left, u), append(texts, text), ordinary || isOrdinary
+			continue
 		}
-	}
-	remedy := postOrSkip
-	if ordinary {
-		remedy = "give --balance-rows post if it is a transaction, or else " + skipRemedy(texts...)
-		if skips {
-			remedy += "; --balance-rows skip leaves out no row with an ordinary text, and with " +
-				"post, the rows that it does leave out need skip rules too"
+		if !named && !slices.Contains(t.kinds, totalRow) &&
+			(!t.has(roleBalance) || isChecked(u.index)) {
+			d.settledBy = byBalances
 		}
-	}
-	fault := func(u unclearTotal) error {
-		return t.Errorf(Cell{u.index, noColumn}, "%s; %s", u.cause, remedy)
-	}
-	for _, u := range left {
-		if t.names[u.index] >= maybeTotal || slices.Contains(t.kinds, totalRow) ||
-			t.has(roleBalance) && !isChecked(u.index) {
-			return fault(u)
-		} else if t.unlessBalanced == nil {
-			t.unlessBalanced = fault(u)
+		if !named && t.closesFirstRow(&r) {
+			if err := t.rows.read(int(t.order[0]), &r); err != nil {
+				return err
+			}
+			d.opening = new(t.unclearRowOf(&r, ""))
 		}
+		t.unclearRows = append(t.unclearRows, d)
 	}
 	return nil
 }
 
-// labelCell returns the first cell that describes a row, or "".
-func (f *File) labelCell(r *row) string {
+// closesFirstRow reports whether r is the last row of a file without balances, and has the sum of
+// all other rows, as the closing balance has if the first row is the opening balance.
+func (t *totalSearch) closesFirstRow(r *row) bool {
+	return len(t.unclear) == 1 && r.index == int(t.order[len(t.order)-1]) &&
+		!t.has(roleBalance) && len(t.labels) == 0 && !slices.Contains(t.kinds, openingRow) &&
+		t.compareTotal(r, t.money, t.whole, false) == nil
+}
+
+// unclearRowOf describes an unclear row. Its text is the cell that is most like the name of a
+// total, or else the first cell that describes the row.
+func (f *File) unclearRowOf(r *row, cause string) unclearRow {
+	text := ""
 	for _, i := range slices.Concat(f.texts, f.foundTexts, []int{f.at[roleType]}) {
-		if cell := r.raw(i); cell != "" {
-			return cell
+		if cell := r.raw(i); text == "" || totalLabelOf(cell).name > totalLabelOf(text).name {
+			text = cell
 		}
 	}
-	return ""
+	return unclearRow{at: r.cell(noColumn), line: r.line, text: strings.Clone(text), cause: cause}
 }
-
-var digitRun = regexp.MustCompile(`\d+`)
-
-// skipRemedy names the rule that skips the rows with some texts. It fits any number in them, so
-// that it also serves the next statement.
-func skipRemedy(texts ...string) string {
-	var patterns []string
-	for _, text := range texts {
-		if text = strings.ReplaceAll(regexp.QuoteMeta(text), "\n", `\n`); text != "" {
-			patterns = append(patterns, "^"+digitRun.ReplaceAllLiteralString(text, `\d+`)+"$")
-		}
-	}
-	slices.Sort(patterns)
-	pattern := cmp.Or(strings.Join(slices.Compact(patterns), "|"), "PATTERN")
-	return `add the line "skip ` + pattern + `" to --rules`
-}
-
-const postOrSkip = "give --balance-rows post if it is a transaction, or --balance-rows skip"
 
 // noteChecked adds a check to the list that Interpretation shows.
 func (f *File) noteChecked(what string) {

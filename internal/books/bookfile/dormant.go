@@ -33,7 +33,7 @@ func (f *File) adoptDormantBalances() error {
 		if at < 0 {
 			f.chains = append(f.chains, chain{
 				account: account, currency: currency, first: r.index, firstDay: b.Date,
-				opening: b.Amount, known: true, derived: true, through: b.Date,
+				opening: b.Amount, known: true, derived: true, through: b.Date, last: b,
 			})
 			continue
 		}
@@ -41,6 +41,9 @@ func (f *File) adoptDormantBalances() error {
 		if !c.opening.Equal(b.Amount) {
 			return f.Errorf(Cell{r.index, noColumn}, "the balance changes by %s, but the file has "+
 				"no transactions: download it again", Money(minus(b.Amount, c.opening), currency))
+		}
+		if b.Date > c.through {
+			c.last = b
 		}
 		c.firstDay, c.through, c.derived = min(c.firstDay, b.Date), max(c.through, b.Date), false
 	}

@@ -94,6 +94,9 @@ type File struct {
 	stated map[int]amount // by row: the amounts of such rows that are the opening balance
 	// datedOpenings has the same opening balances with their currencies.
 	datedOpenings []datedOpening
+	// lastLabels has, by currency, the last labelled row that is a balance.
+	lastLabels  map[string]StatedBalance
+	unclearRows []unclearRow
 
 	paymentColumn int               // the column payment_id
 	kindColumn    int               // the column account_kind of an export
@@ -216,6 +219,7 @@ func readOne(ctx context.Context, data *io.SectionReader, options Options) (*Fil
 func newFile(ctx context.Context, options Options) *File {
 	f := &File{options: options, rows: spool{ctx: ctx}, headWidths: map[int]int{}, key: noColumn}
 	f.labels, f.stated = map[int]label{}, map[int]amount{}
+	f.lastLabels = map[string]StatedBalance{}
 	f.paymentColumn, f.signsGiven = noColumn, options.unmarked == "in"
 	f.accountKinds, f.repeatedIDs = map[string]string{}, map[string]bool{}
 	return f
@@ -227,9 +231,9 @@ func (f *File) settle(fill func() error) (*File, error) {
 	for _, step := range []func() error{
 		fill, f.checkTableOptions, f.finishRows, f.findLayout, f.alignRows, f.findExport,
 		f.findPaymentIDs, f.findPlaces, f.classifyRows, f.checkRefundsShape, f.vetReading,
-		f.readStatementTitle, f.adoptOpeningRows, f.vetBalanceColumn,
-		f.findNamedUnit, f.adoptBalance, f.dateOpenings, f.findContradictions, f.surveyIDs,
-		f.listOtherWordings, f.noteConversionAccount,
+		f.skipTrailingRows, f.skipNotices, f.readStatementTitle, f.adoptOpeningRows,
+		f.vetBalanceColumn, f.findNamedUnit, f.adoptBalance, f.dateOpenings, f.findContradictions,
+		f.surveyIDs, f.listOtherWordings, f.noteConversionAccount,
 	} {
 		if err := step(); err != nil {
 			return nil, cmp.Or(f.Close(), err)
@@ -243,7 +247,8 @@ func (f *File) settle(fill func() error) (*File, error) {
 // shows, which is the likely cause of any other error.
 func (f *File) classifyRows() (err error) {
 	for _, step := range []func() error{
-		f.survey, f.checkSigns, f.adoptColumns, f.settleDatedTotals, f.settleLabels, f.checkTotals,
+		f.survey, f.checkSigns, f.adoptColumns, f.settleDatedTotals, f.settleLabels,
+		f.refuseUnclearRows, f.checkTotals,
 	} {
 		if err = step(); err != nil {
 			break

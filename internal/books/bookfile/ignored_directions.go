@@ -35,7 +35,9 @@ func (f *File) direction(cell string) side {
 		if f.Shape == Statement && f.hasTargets() && isExchangeMark(cell) {
 			return debitSide
 		}
-		if kreditWords[fold(cell)] {
+		// K is a credit in many languages, and money out in Hungarian. So it yields to a sign.
+		if main := f.at[f.mainAmount()]; kreditWords[fold(cell)] &&
+			(fold(cell) != "k" || main == noColumn || !f.columns[main].numbers.signed()) {
 			return creditSide
 		}
 		return sideOf(cell)
@@ -100,10 +102,13 @@ func (f *File) adoptDirection() error {
 		}
 	}
 	// --directions must find its column, unless it gives a side to the empty cell. The column may
-	// then be empty throughout.
+	// then be empty throughout, and every row has that side.
 	if f.options.directions != nil && f.options.directions[""] == noSide {
 		return f.Errorf(Cell{int(f.order[0]), noColumn}, "no column has the values of "+
 			"--directions: name it with %s", f.ColumnsFlag("NAME=direction"))
+	}
+	if f.options.directions[""] == debitSide {
+		f.options.unmarked = cmp.Or(f.options.unmarked, "out")
 	}
 	return nil
 }

@@ -31,11 +31,16 @@ type label struct {
 	daily  bool // it names the balance of a day, which cannot be a shop's name
 }
 
-// balanceLabel looks for a text in r that names an opening or a closing balance.
+// balanceLabel looks for a cell of r that names an opening or a closing balance. Banks put such a
+// label into any column. A row that a rule balance-label matches is an opening balance if it comes
+// first, and is otherwise checked like the balance of a day.
 func (f *File) balanceLabel(r *row) (label, bool) {
-	for _, of := range [...]role{roleMemo, rolePayee, roleType} {
-		if kind, daily := balanceName(r.raw(f.at[of])); kind == openingRow || kind == closingRow {
-			return label{kind, f.at[of], daily}, true
+	if at := f.options.balanceLabels.find(r); at != noColumn {
+		return label{openingRow, at, true}, true
+	}
+	for i, cell := range r.cells {
+		if kind, daily := balanceName(cell); kind == openingRow || kind == closingRow {
+			return label{kind, i, daily}, true
 		}
 	}
 	return label{}, false
@@ -46,7 +51,7 @@ func (f *File) balanceLabel(r *row) (label, bool) {
 // says that it is the balance of a day.
 func balanceName(s string) (kind rowKind, daily bool) {
 	// Setting the bit of ' ' makes an ASCII letter lower case.
-	if len(s) < 3 || len(s) > 80 ||
+	if len(s) < 3 || len(s) > 80 || isDigit(s[0]) ||
 		isASCII(s[:3]) && !labelStarts[[3]byte{s[0] | ' ', s[1] | ' ', s[2] | ' '}] {
 		return dataRow, false
 	}
@@ -78,7 +83,11 @@ func (f *File) surveyLabelled(r *row, l label) error {
 	for i := range before {
 		c, old := &f.columns[i].numbers, &before[i].numbers
 		c.positive, c.negative, c.sides = old.positive, old.negative, old.sides
-		f.columns[i].values = before[i].values
+		values := before[i].values
+		for s, n := range f.columns[i].values.sides {
+			values.labelled[s] += n - values.sides[s]
+		}
+		f.columns[i].values = values
 	}
 	return err
 }
@@ -87,13 +96,15 @@ func (f *File) surveyLabelled(r *row, l label) error {
 type running struct {
 	base, moved    juno.Amount // the last balance that the file gave, and the sum of the rows since
 	known, started bool        // base is set; a row has been seen
+	rows           int         // the number of rows in moved
 }
 
 // settleLabels decides which of the dated rows that are named like a balance really are balances,
 // and excludes them. The name alone is not proof, since New Balance is also a company that sells
 // shoes.
 func (f *File) settleLabels() error {
-	if len(f.labels) == 0 || f.Shape != Statement {
+	if f.Shape != Statement || len(f.order) == 0 ||
+		len(f.labels) == 0 && !slices.Contains(f.kinds, openingRow) {
 		return nil
 	}
 	var r row
@@ -126,16 +137,16 @@ func (f *File) settleLabels() error {
 		b, isBalance := balances[m.currency], false
 		// A balance is expected at the end of the file or of a day, and just before an opening
 		// balance. A row that is named like an opening balance counts as such a place too.
+		last := n == len(order)-1
 		if l, ok := f.labels[r.index]; ok {
-			last := n == len(order)-1
 			atBreak := last || l.kind == openingRow || days[order[n+1]] != days[i] ||
 				f.labels[int(order[n+1])].kind == openingRow
-			if isBalance, err = f.settleLabel(&r, &m, balance, b, atBreak, last); err != nil {
-				return err
-			}
+			isBalance = f.settleLabel(&r, &m, balance, b, atBreak, last)
+		} else if last && !balance.present {
+			f.vetLastRow(&r, &m, b)
 		}
 		if b.started = true; !isBalance {
-			b.moved = plus(b.moved, m.net())
+			b.moved, b.rows = plus(b.moved, m.net()), b.rows+1
 			if balance.present {
 				*b = running{base: balance.Amount, known: true, started: true}
 			}
@@ -143,6 +154,29 @@ func (f *File) settleLabels() error {
 	}
 	f.order = slices.DeleteFunc(f.order, func(i int32) bool { return f.kinds[i] != dataRow })
 	return nil
+}
+
+// vetLastRow questions a last row without a label whose amount is the balance that the rows give,
+// because it may be the closing balance. A second deposit of 500 equals that balance too, so fewer
+// than two rows are evidence only for a text such as "Balance".
+func (f *File) vetLastRow(r *row, m *movement, b *running) {
+	if !b.known || m.net().Sign() == 0 || !m.net().Equal(plus(b.base, b.moved)) ||
+		f.options.balanceRows == "post" || f.source != nil ||
+		slices.Contains(f.kinds, closingRow) ||
+		slices.ContainsFunc(f.unclearRows, func(d unclearRow) bool { return d.at.row == r.index }) {
+		return
+	}
+	d := f.unclearRowOf(r, "the amount is the balance that the rows give, so the row may be the "+
+		"closing balance")
+	d.settledBy = byLedger
+	switch kind, _ := balanceName(d.text); {
+	case b.rows < 2 && kind == dataRow:
+	case d.text == "" && f.options.balanceRows == "skip":
+		f.kinds[r.index] = textRow
+		f.note("line %d is not posted: --balance-rows skips it", r.line)
+	default:
+		f.unclearRows = append(f.unclearRows, d)
+	}
 }
 
 // inOrderOfBalances returns the rows oldest first. A file can list its opening and its closing
@@ -205,16 +239,17 @@ func (f *File) movementAndBalance(r *row) (m movement, balance amount, err error
 	return m, balance, err
 }
 
-// settleLabel reports whether a row that is named like a balance is one, and fails if that cannot
-// be decided. For a balance, it sets the row's kind, and restarts b at the stated balance unless
-// --balance-rows skips the row.
+// settleLabel reports whether a row that is named like a balance is one. If that cannot be
+// decided, the row counts as a transaction and is added to f.unclearRows. For a balance,
+// settleLabel sets the row's kind, and restarts b at the stated balance unless --balance-rows skips
+// the row.
 //
 // m is the row's money, and balance is its cell in the balance column. atBreak says that the row
 // stands where a balance is expected, such as at the end of a day. last says that it is the last
 // row.
 func (f *File) settleLabel(
 	r *row, m *movement, balance amount, b *running, atBreak, last bool,
-) (bool, error) {
+) bool {
 	l, stated, net := f.labels[r.index], m.gross, m.net()
 	// want is the balance that the rows give. owed is the same for a debt that is written as a
 	// positive number, which falls when money comes in.
@@ -225,7 +260,7 @@ func (f *File) settleLabel(
 	if balance.present {
 		follows := b.known && plus(want, net).Equal(balance.Amount)
 		if net.Sign() != 0 && (follows || !net.Abs().Equal(balance.Abs())) {
-			return false, nil // orderRows checks the amount against the running balance
+			return false // orderRows checks the amount against the running balance
 		}
 		stated = balance
 	}
@@ -250,19 +285,29 @@ func (f *File) settleLabel(
 		f.note("line %d is not posted: it is a balance, and agrees with the rows", r.line)
 	case f.options.balanceRows == "post":
 		f.kinds[r.index] = dataRow
-		return false, nil
+		return false
 	case l.daily && !b.known:
 		f.note("line %d is not posted: it is the balance of its day", r.line)
 	case f.options.balanceRows == "skip":
 		f.note("line %d is not posted: --balance-rows skips it", r.line)
-		return true, nil
+		return true
 	default:
 		cause := "the row is named like a balance, but its place and the rows do not confirm one"
 		if b.known && !fits && (last || l.kind == openingRow) {
-			cause = "wrong balance: the rows give " + Money(want, m.currency)
+			cause = "wrong balance: the rows give " + Money(want, m.currency) +
+				", so one may be missing"
 		}
-		return false, f.fault(r, stated.column, "%s; %s", cause, postOrSkip)
+		d := unclearRow{at: r.cell(stated.column), line: r.line, cause: cause}
+		d.text = strings.Clone(r.raw(l.column))
+		// Releases through 0.10.0 read labels only in these columns, and posted other such rows.
+		if !slices.Contains([]int{f.at[roleMemo], f.at[rolePayee], f.at[roleType]}, l.column) {
+			d.settledBy = byLedger
+		}
+		f.kinds[r.index], f.unclearRows = dataRow, append(f.unclearRows, d)
+		return false
 	}
+	currency := strings.Clone(m.currency)
+	f.lastLabels[currency] = StatedBalance{r.line, f.date(r), stated.Amount, currency, opens}
 	*b = running{base: stated.Amount, known: true}
-	return true, nil
+	return true
 }

@@ -110,6 +110,11 @@ func (f *File) readHeader(head []row, header *row) error {
 			isWrittenDate(head[f.first].raw(i)) {
 			c.meaning = meaning{roleDate, looseRank - 1}
 		}
+		// A name can merely mention the balance, above cells such as "Yes".
+		if c.role == roleBalance && c.rank >= looseRank && f.first < len(head) &&
+			isAnswer(head[f.first].raw(i)) {
+			c.meaning = meaning{}
+		}
 		f.columns = append(f.columns, c)
 	}
 	for _, o := range f.options.columns {
@@ -139,6 +144,8 @@ func (f *File) readHeader(head []row, header *row) error {
 	return nil
 }
 
+func isAnswer(cell string) bool { return answerWords[fold(cell)] || fold(cell) == "nein" }
+
 // isUnitsRow reports whether r has no digit, as a header or a row of units below it.
 func isUnitsRow(r *row) bool {
 	return !slices.ContainsFunc(r.cells, func(cell string) bool {
@@ -164,6 +171,9 @@ func (f *File) placeColumns(head []row, header *row) {
 	if header != nil {
 		f.first, f.header = header.index+1, slices.Clone(header.cells)
 	}
+	if header == nil {
+		f.first = afterUnknownHeader(head, date, money)
+	}
 	// Without a header, the table begins at the first row that has a date, or that has an amount
 	// and a date cell that is empty, begins with a digit or says "pending".
 	for ; header == nil && f.first < len(head); f.first++ {
@@ -188,6 +198,27 @@ func (f *File) placeColumns(head []row, header *row) {
 		}
 		f.columns = append(f.columns, c)
 	}
+}
+
+// afterUnknownHeader returns the index after the last row that has words in the date and the money
+// column, among the rows above the first one with a date and an amount. Such a row is a header with
+// unknown names, so a date above it belongs to a title. The result is 0 if there is no such row.
+func afterUnknownHeader(head []row, date, money int) (first int) {
+	for i := range head {
+		r := &head[i]
+		_, isDate := lexDate(r.raw(date))
+		isAmount := func(cell string) bool {
+			_, isNumber := lexNumber(cell)
+			return isNumber && !isWrittenDate(cell)
+		}
+		switch {
+		case isDate && slices.ContainsFunc(r.cells, isAmount):
+			return first
+		case r.raw(date) != "" && r.raw(money) != "" && isUnitsRow(r):
+			first = i + 1
+		}
+	}
+	return 0
 }
 
 // guessColumns reads a file without a header, if it has one date and one amount in every row.

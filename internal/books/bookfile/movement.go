@@ -1,6 +1,11 @@
 package bookfile
 
-import "juno"
+import (
+	"cmp"
+	"slices"
+
+	"juno"
+)
 
 // movement is the money of one row. In a statement, a positive gross amount comes in. In the other
 // shapes it is a debit.
@@ -56,8 +61,39 @@ func (f *File) signedAmount(r *row) (amount, error) {
 // mayLackAmount reports whether a row without an amount means zero. Journals leave both sides of a
 // zero posting empty, and their entries must balance anyway; spreadsheets show zero as a dash.
 func (f *File) mayLackAmount(r *row) bool {
-	return f.Shape == Journal && f.has(roleDebit) || r.raw(f.at[f.mainAmount()]) != "" ||
-		r.raw(f.at[roleDebit]) != "" || r.raw(f.at[roleCredit]) != ""
+	return f.Shape == Journal && f.has(roleDebit) || f.isNotice(r) ||
+		r.raw(f.at[f.mainAmount()]) != "" || r.raw(f.at[roleDebit]) != "" ||
+		r.raw(f.at[roleCredit]) != ""
+}
+
+// isNotice reports whether a row of a statement with debit and credit columns has no amount at all,
+// such as "Your interest rate has changed". With a single column, the amount is more likely lost.
+func (f *File) isNotice(r *row) bool {
+	return f.Shape == Statement && f.has(roleDebit) && f.has(roleCredit) &&
+		!slices.ContainsFunc(f.money, func(i int) bool {
+			return i != f.at[roleBalance] && r.raw(i) != ""
+		})
+}
+
+// skipNotices leaves out the rows without an amount. Until this step they count as zero, so that
+// their running balances are checked like any other.
+func (f *File) skipNotices() error {
+	if f.Shape != Statement || !f.has(roleDebit) {
+		return nil
+	}
+	err := f.eachRow(func(r *row) error {
+		if f.isNotice(r) {
+			f.skip(r, "it has no amount")
+		}
+		return nil
+	})
+	f.order = slices.DeleteFunc(f.order, func(i int32) bool { return f.kinds[i] != dataRow })
+	for i := range f.chains {
+		if c := &f.chains[i]; len(f.order) == 0 {
+			c.through = cmp.Or(c.last.Date, c.firstDay)
+		}
+	}
+	return err
 }
 
 // agree reports whether a, the cell of the amount column, agrees with sided, the amount from the

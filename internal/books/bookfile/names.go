@@ -218,12 +218,14 @@ var (
 		previous balance, balance brought forward, brought forward, balance forward, anfangssaldo,
 		anfangsbestand, alter kontostand, alter saldo, startsaldo, solde initial, ancien solde,
 		solde précédent, saldo inicial, saldo anterior, beginsaldo, vorig saldo,
+		opening ledger balance, opening book balance, opening booked balance,
 		saldo iniziale, saldo początkowe, ingående saldo, likutis pradžiai, algsaldo,
 		vortrag, saldovortrag, à nouveau, report à nouveau, brought down, balance brought down,
 		balance b/f, balance b/d, bal b/f, bal b/d`)
 	closingWords = keywords(`closing balance, ending balance, end balance, final balance,
 		new balance, balance carried forward, carried forward, endsaldo, endbestand, schlusssaldo,
 		neuer kontostand, neuer saldo, solde final, nouveau solde, saldo final, eindsaldo,
+		closing ledger balance, closing book balance, closing booked balance,
 		nieuw saldo, saldo finale, saldo końcowe, utgående saldo, likutis pabaigai,
 		carried down, balance carried down, balance c/f, balance c/d, bal c/f, bal c/d`)
 	dayBalanceWords = keywords(`daily balance, day end balance, eod balance, tagessaldo,

@@ -19,6 +19,9 @@ type Opening struct {
 	From, Through Date
 	// FirstRow is the day of the account's first row, or From if it has no rows.
 	FirstRow Date
+	// Last is the last balance that the file or --balance states, which is the one that a message
+	// may quote. Its Date is 0 if it has none, and a debt may have either sign.
+	Last StatedBalance
 	// Derived says that Amount was computed by subtracting the rows from a single balance, which
 	// the file or --balance gives. An opening entry of that amount makes the books agree with the
 	// balance whatever the rows are, so that agreement proves nothing.
@@ -48,7 +51,8 @@ type datedOpening struct {
 }
 
 // adoptOpeningRows gives each dated opening balance to the chain of its account and currency. It
-// starts a chain for an account that has no other row.
+// starts a chain for an account that has no other row. A labelled row also becomes the chain's last
+// balance, unless a later one is known.
 func (f *File) adoptOpeningRows() error {
 	var r row
 	for _, o := range f.datedOpenings {
@@ -71,6 +75,23 @@ func (f *File) adoptOpeningRows() error {
 		}
 		c.stated = new(o.row)
 	}
+	for i := range f.chains {
+		c := &f.chains[i]
+		l, ok := f.lastLabels[c.currency]
+		if ok && (c.last.Line == 0 || c.last.Opening ||
+			!l.Opening && !f.has(roleSubaccount) && c.last.Date != 0 && l.Date >= c.last.Date) {
+			c.last = l
+		}
+		// A closing balance after the last row says that nothing else has moved until its day.
+		if ok && c.last.Line == l.Line && !l.Opening && len(f.order) > 0 && f.byDate {
+			if err := f.rows.read(int(f.order[len(f.order)-1]), &r); err != nil {
+				return err
+			}
+			if l.Date > f.date(&r) {
+				c.through = l.Date
+			}
+		}
+	}
 	return nil
 }
 
@@ -87,7 +108,7 @@ func (f *File) Openings() (all []Opening) {
 		o := Opening{
 			Account: c.account, Currency: c.currency, Amount: c.opening, Through: c.through,
 			Derived: c.derived, Late: c.late, Unproven: c.unproven, FirstRow: c.firstDay,
-			first: c.first, stated: noRow, opensOn: c.opensOn,
+			first: c.first, stated: noRow, opensOn: c.opensOn, Last: c.last,
 		}
 		if f.owed {
 			o.Amount = o.Amount.Neg()
@@ -108,23 +129,34 @@ func (f *File) Openings() (all []Opening) {
 			all = append(all, Opening{
 				Account: f.options.account, Currency: b.Currency, Amount: b.Amount, From: b.Date,
 				FirstRow: b.Date, Through: b.Date, Derived: !b.Opening, first: noRow, stated: noRow,
+				Last: b,
 			})
 		}
 		for i := range all {
 			if all[i].Currency == b.Currency && !b.Opening && f.options.balance == nil {
-				all[i].Through = max(all[i].Through, b.Date)
+				all[i].Through, all[i].Last = max(all[i].Through, b.Date), b
 			}
 		}
 	}
 	return all
 }
 
-// ignoresBalances reports whether --columns balance=- switches off all balances of the file. If the
-// file has a column of that name, the flag only ignores that column, and another can take its role.
-func (f *File) ignoresBalances() bool {
-	named := func(c column) bool { return sameName(c.name, roleNames[roleBalance]) }
-	return f.options.ignores(roleNames[roleBalance]) && f.options.balance == nil &&
-		!(f.has(roleBalance) && slices.ContainsFunc(f.columns, named))
+// dropsBalances reports whether --columns balance=- switches off all balances of the file, whatever
+// their names. It does unless --columns also gives another column that role.
+func (f *File) dropsBalances() bool {
+	return f.options.ignores(roleNames[roleBalance]) &&
+		!(f.has(roleBalance) && f.columns[f.at[roleBalance]].given)
+}
+
+// ignoresBalances reports whether neither the file nor --balance gives a balance to compare.
+func (f *File) ignoresBalances() bool { return f.dropsBalances() && f.options.balance == nil }
+
+// balancesOffFlag returns the flag that leaves the file's balances uncompared, for use in advice.
+func (f *File) balancesOffFlag() string {
+	if at := f.at[roleBalance]; at != noColumn && f.columns[at].given && f.source == nil {
+		return f.roleFlag(at, roleNone)
+	}
+	return f.ColumnsFlag("balance=-")
 }
 
 // OpeningEntry returns the entry that posts an opening balance. It has the date that the file gives

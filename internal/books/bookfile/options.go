@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -34,7 +35,8 @@ type Options struct {
 
 	positiveBalance         string
 	skipVirtual, roundCosts bool
-	skips                   []*regexp.Regexp
+	skips, undatedSkips     rowPatterns
+	balanceLabels           rowPatterns
 
 	currency    string
 	unit        Unit
@@ -100,7 +102,9 @@ func (o *Options) Set(name, value string) (err error) {
 		}
 		o.statuses[fold(value)] = name == "post-status"
 	case "skip":
-		err = o.addSkip(value)
+		err = o.skips.add(value)
+	case "skip-undated":
+		err = o.undatedSkips.add(value)
 	case "skip-virtual":
 		o.skipVirtual, err = Switch(value)
 	case "round-costs":
@@ -122,6 +126,8 @@ func (o *Options) Set(name, value string) (err error) {
 // setBalances sets the options that concern the balances of a statement.
 func (o *Options) setBalances(name, value string) (err error) {
 	switch name {
+	case "balance-label":
+		err = o.balanceLabels.add(value)
 	case "balance-rows":
 		o.balanceRows, err = oneOf(value, "post", "skip")
 	case "balance":
@@ -256,7 +262,8 @@ func refuseComment(name, value string) error {
 	if name == "match" || name == "when" || name == "subaccount" {
 		_, value, _ = strings.Cut(value, "->")
 	}
-	if name == "columns" || name == "skip" || !lateComment.MatchString(value) {
+	if slices.Contains([]string{"columns", "skip", "skip-undated", "balance-label"}, name) ||
+		!lateComment.MatchString(value) {
 		return nil
 	}
 	return errors.New("a comment needs a line of its own, and a name with # needs quotation marks")

@@ -77,9 +77,12 @@ func (o *Options) addMatch(value string) error {
 	return err
 }
 
-// addSkip adds a pattern for the rows to leave out. It refuses a pattern that matches the empty
-// text, because most such patterns match every row.
-func (o *Options) addSkip(value string) error {
+// rowPatterns are the patterns of one kind of rule that chooses rows, such as "skip ^Subtotal$".
+type rowPatterns []*regexp.Regexp
+
+// add adds a pattern. It refuses one that matches the empty text, because most such patterns match
+// every row.
+func (p *rowPatterns) add(value string) error {
 	pattern, err := compilePattern(value)
 	switch {
 	case err != nil:
@@ -87,15 +90,24 @@ func (o *Options) addSkip(value string) error {
 	case pattern.MatchString("") || allDigits(value): // in hledger's rules, a number counts lines
 		return errors.New("want a pattern for the text of the rows to leave out")
 	}
-	o.skips = append(o.skips, pattern)
+	*p = append(*p, pattern)
 	return nil
 }
 
-// skipsRow reports whether a line "skip" of the rules matches a cell of a row.
-func (o *Options) skipsRow(r *row) bool {
-	return slices.ContainsFunc(o.skips, func(pattern *regexp.Regexp) bool {
-		return slices.ContainsFunc(r.cells, pattern.MatchString)
-	})
+// find returns the column of a cell of r that a pattern matches, or noColumn.
+func (p rowPatterns) find(r *row) int {
+	for _, pattern := range p {
+		if at := slices.IndexFunc(r.cells, pattern.MatchString); at >= 0 {
+			return at
+		}
+	}
+	return noColumn
+}
+
+// skipsRow reports whether a line "skip" or "skip-undated" of the rules applies to a row.
+func (f *File) skipsRow(r *row) bool {
+	return f.options.skips.find(r) != noColumn ||
+		f.options.undatedSkips.find(r) != noColumn && f.isUndated(r)
 }
 
 // addWhen adds a rule from the text CONDITION [and CONDITION …] -> [ACCOUNT = SHARE, …] ACCOUNT.

@@ -139,6 +139,7 @@ func (f *File) readBank(file *bankfile.File) error {
 	f.source.bank, f.source.proven, f.source.card = true, account.Proven, account.Card
 	f.source.batches, f.source.late = file.Batches, account.Late
 	f.source.itemized = file.Itemized
+	f.period = period{isoDate(account.From), isoDate(account.Through)}
 	f.source.classed = map[string]bool{}
 	f.noteBalances(account)
 	return f.addBankRows(account.Rows, file.Loose)
@@ -170,7 +171,7 @@ func (f *File) noteBalances(account *bankfile.Account) {
 	}
 }
 
-// isoDate converts a valid date of the form YYYY-MM-DD.
+// isoDate converts a valid date of the form YYYY-MM-DD. It returns 0 for "".
 func isoDate(text string) Date {
 	date, _ := strconv.Atoi(strings.ReplaceAll(text, "-", ""))
 	return Date(date)

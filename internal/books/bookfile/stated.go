@@ -90,14 +90,14 @@ func (f *File) openBy(c *chain, b *loneBalance) error {
 		return err
 	case !c.known || given && (c.derived || c.unproven != "") || c.eitherOrder && !b.late:
 		c.opening, c.known, c.derived, c.late, c.through = opening, true, true, b.late, b.Date
-		c.unproven = ""
+		c.unproven, c.last = "", b.StatedBalance
 		if b.late {
 			c.unproven = fmt.Sprintf("the balance on line %d may include later rows; if it "+
 				"includes none, give --balance %s --on %s --post-opening", b.Line, b.Amount,
 				cmp.Or(b.Date, lastDay))
 		}
 	case c.opening.Equal(opening):
-		c.through = b.Date
+		c.through, c.last = b.Date, b.StatedBalance
 	case given:
 		return fmt.Errorf("--balance differs by %s from the balance that the file has for that "+
 			"day: correct it, or leave it out", Money(minus(opening, c.opening).Abs(), c.currency))

@@ -25,6 +25,8 @@ const (
 type valueSurvey struct {
 	sides [creditSide + 1]int // the number of cells that name each side, or none
 	long  bool                // some cell is longer than one letter
+	// labelled counts the same in the rows that may be balances, which sides leaves out.
+	labelled [creditSide + 1]int
 }
 
 // survey classifies every row from f.first on. From the rows of data it then decides the shape of
@@ -100,7 +102,7 @@ func (f *File) noteSkipped(r *row) {
 	}
 	switch {
 	case f.Skipped > notesMax:
-	case f.options.skipsRow(r):
+	case f.skipsRow(r):
 		f.note("%s is skipped by a rule", f.placeOf(r))
 	case status == "":
 		f.note("%s is skipped: it is in a section of pending rows", f.placeOf(r))
@@ -144,7 +146,7 @@ func (f *File) classify(r *row) (rowKind, error) {
 	account := r.raw(f.at[roleAccount])
 	// An empty case takes the row for data; statusKind then decides whether it is posted.
 	switch {
-	case f.options.skipsRow(r):
+	case f.skipsRow(r):
 		return skippedRow, nil
 	case !dated && !money && cardNumber.MatchString(r.text(f.at[roleDate])):
 		return textRow, nil
@@ -246,16 +248,10 @@ func (f *File) surveyData(r *row) error {
 // timeAlone matches a time without a date. Excel saves 2026-11-25 20:42:42.401 as 42:42.4.
 var timeAlone = regexp.MustCompile(`^\d\d?(:\d\d){1,2}([.,]\d+)?$`)
 
-// undatedHint returns the remedies for a row with an amount and without a date.
-func (f *File) undatedHint(r *row) string {
-	// The columns of the description are not chosen yet, so the longest text stands for the row.
-	label := ""
-	for _, cell := range r.cells {
-		if len(cell) > len(label) && kindOfCell(cell) == textCell {
-			label = cell
-		}
-	}
-	return "; give the row a date if it is a transaction, or else " + skipRemedy(label)
+// isUndated reports whether a row's date cell holds no date.
+func (f *File) isUndated(r *row) bool {
+	_, dated := f.dates.lex(r.raw(f.at[roleDate]))
+	return !dated
 }
 
 // surveyRow adds the date, the numbers and the possible directions of a row to the surveys of their
@@ -341,14 +337,19 @@ func (f *File) findDirection() {
 	}
 	for i := range f.columns {
 		c := &f.columns[i]
-		n := c.values.sides
-		// The column must name some debit. If it names no credit, single letters are not enough. It
-		// must name a side in every row, unless it is the type column of a statement. A column such
-		// as "Card funding" only names kinds of card.
-		if n[debitSide] > 0 && (n[creditSide] > 0 || c.values.long) && !c.given &&
+		n, ordinary := c.values.sides, len(f.order)-len(f.labels)
+		// The column must name a side in every row, unless it is the type column of a statement. In
+		// the first case its balances count too, since a month can have payments of one side only.
+		complete := n[debitSide]+n[creditSide] == ordinary
+		if complete {
+			n[debitSide] += c.values.labelled[debitSide]
+			n[creditSide] += c.values.labelled[creditSide]
+		}
+		// It must name some debit. If it names no credit, single letters in ordinary rows are not
+		// enough. A column such as "Card funding" only names kinds of card.
+		if n[debitSide] > 0 && (n[creditSide] > 0 || c.values.long || ordinary == 0) && !c.given &&
 			!(fundingStems.in(c.name) && cardStems.in(c.name)) &&
-			(c.role == roleType && f.Shape == Statement ||
-				n[debitSide]+n[creditSide] == len(f.order)-len(f.labels)) {
+			(c.role == roleType && f.Shape == Statement || complete) {
 			f.drop(c.role)
 			c.role, f.at[roleDirection] = roleDirection, i
 			f.wording.kind = f.at[roleType]

@@ -62,7 +62,8 @@ func (b *builder) addTagsOf(r *row, i int) error {
 	c, cell := &b.columns[i], r.text(i)
 	switch {
 	// PHP writes an empty object as [].
-	case c.tagging == noTags, cell == "", c.tagging == objectTags && (isNull(cell) || cell == "[]"):
+	case c.tagging == noTags, cell == "",
+		c.tagging == objectTags && (isNull(cell) || strings.Join(strings.Fields(cell), "") == "[]"):
 		return nil
 	case c.tagging == oneTag && c.name == "":
 		return b.fault(r, i, "the key of a tag is the name of its column: give the file a header")

@@ -12,9 +12,23 @@ import (
 // A bank's own format states the account and the days of a statement. A table often has the same
 // facts in the rows above its header.
 
-// period is the days that a table says it covers, as in "Period: 01.04.2026 - 30.04.2026". Both are
-// 0 if it does not say.
+// period is the days that a statement says it covers, as in "Period: 01.04.2026 - 30.04.2026", or
+// in DTSTART and DTEND of OFX. A day is 0 if it does not say.
 type period struct{ from, through Date }
+
+// Period returns the first and the last day that a statement says it covers. Each can be 0.
+func (f *File) Period() (from, through Date) {
+	if f.parts != nil {
+		return f.parts[0].period.from, f.period.through
+	}
+	return f.period.from, f.period.through
+}
+
+// periodStarts and periodEnds label the two lines of a period, as in "Von: 01.04.2026".
+var (
+	periodStarts = keywords(`from, from date, date from, start date, von, du, van, desde`)
+	periodEnds   = keywords(`to, to date, date to, end date, bis, au, tot, hasta`)
+)
 
 var (
 	// dateInText matches the usual ways to write a date within a longer text.
@@ -37,15 +51,22 @@ func (f *File) readStatementTitle() error {
 		}
 		first, last = min(cmp.Or(first, f.date(&r)), f.date(&r)), max(last, f.date(&r))
 	}
-	var numbers []string
+	var numbers, starts []string
 	for i := range f.first {
 		if err := f.rows.read(i, &r); err != nil {
 			return err
 		}
 		text := strings.Join(r.cells, "\n")
 		numbers = append(numbers, ibanInText.FindAllString(text, -1)...)
+		dates := dateInText.FindAllString(text, -1)
+		switch name := fold(dateInText.ReplaceAllString(text, "")); {
+		case periodStarts[name]:
+			starts = dates
+		case periodEnds[name]:
+			dates = slices.Concat(starts, dates)
+		}
 		// Two dates that do not enclose the rows mean something else.
-		if dates := dateInText.FindAllString(text, -1); len(dates) == 2 {
+		if len(dates) == 2 {
 			p := period{f.writtenDate(dates[0]), f.writtenDate(dates[1])}
 			if p.from != 0 && p.from <= first && last <= p.through {
 				f.period = p

@@ -230,15 +230,17 @@ func TestAnUndatedRowHasARemedy(t *testing.T) {
 	const options = bank + "; currency EUR"
 	const two = "Date,Payee,Amount\n2026-01-05,A,100\n2026-01-09,B,200\n"
 	for _, c := range [][3]string{
-		{two + ",Kopā,300\n", "", `"skip ^Kopā$"`},
-		{two + "Kopā,,300\n", "", `"skip ^Kopā$"`},
+		{two + ",Kopā,300\n", "", `"skip-undated ^Kopā$"`},
+		{two + "Kopā,,300\n", "", `"skip-undated ^Kopā$"`},
 		{two + "Kopā,,300\n", "; skip ^Kopā$", "line 4 is skipped by a rule"},
-		{two + ",Minimum payment,25\n", "", `"skip ^Minimum payment$"`},
-		{two + ",Due by 25 Feb. (min),25\n", "", `"skip ^Due by \d+ Feb\. \(min\)$"`},
+		{two + ",Minimum payment,25\n", "", `"skip-undated ^Minimum payment$"`},
+		{two + ",Due by 25 Feb. (min),25\n", "", `"skip-undated ^Due by \d+ Feb\. \(min\)$"`},
 		{two + ",Kopā,300\n", "; balance-rows skip", `"B"`},
 		{two + "Kopā,,300\n2026-01-10,C,7\n", "; balance-rows skip", `"C"`},
-		{two + ",Tea,5\n", "; balance-rows skip", `give it a date, or add a line "skip PATTERN"`},
+		{two + ",Tea,5\n", "; balance-rows skip", `"skip-undated ^Tea$"`},
 		{two + ",Tea,5\n", "; skip ^Tea$", "line 4 is skipped by a rule"},
+		{two + ",Tea 1,5\n,Tea 2,5\n", "", `^Tea \d+$" to --rules, which also skips line 5`},
+		{two + ",B,5\n", "; skip-undated ^B$", `2026-01-09 "B"`},
 	} {
 		if got := describe(t, []byte(c[0]), options+c[1]); !strings.Contains(got, c[2]) {
 			t.Errorf("%q%s: %s", c[0], c[1], got)

@@ -95,7 +95,7 @@ func (f *File) checkTotals() error {
 			whole = whole.with(section)
 			if f.checkTotal(&r, section) != nil {
 				if err := f.checkTotal(&r, whole); err != nil {
-					return f.withSkipRemedy(err)
+					return f.withSkipRemedy(&r, err)
 				}
 			}
 			clear(section)
@@ -107,7 +107,7 @@ func (f *File) checkTotals() error {
 			return err
 		}
 		if err := f.checkTotal(&r, whole); err != nil {
-			return f.withSkipRemedy(err)
+			return f.withSkipRemedy(&r, err)
 		}
 	}
 	f.noteChecked("totals")
@@ -116,10 +116,9 @@ func (f *File) checkTotals() error {
 
 // withSkipRemedy completes the error of a wrong total, if --balance-rows skip may be what has made
 // the row a total.
-func (f *File) withSkipRemedy(err error) error {
+func (f *File) withSkipRemedy(r *row, err error) error {
 	if fault, ok := errors.AsType[*Error](err); ok && f.options.balanceRows == "skip" {
-		fault.Cause += `; if the row is no total, give it a date, or add a line "skip PATTERN" ` +
-			"to --rules"
+		fault.Cause += f.undatedHint(r)
 	}
 	return err
 }

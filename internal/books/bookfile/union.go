@@ -183,12 +183,16 @@ func (u *union) joinBalances(p *part, flows map[*span]flow) error {
 		implied := minus(plus(o.Amount, flows[s].moved), s.moved)
 		// A late balance (Opening.Late) may include rows after the end of its part. So it may
 		// differ, unless a statement may be missing between the parts.
-		adjoins := !p.from.Time().After(s.to.Time().AddDate(0, 0, StatementGapDaysMax))
+		from, to := min(cmp.Or(p.period.from, p.from), p.from), s.to
+		if s.source != nil {
+			to = max(to, s.source.period.through)
+		}
+		adjoins := !from.Time().After(to.Time().AddDate(0, 0, StatementGapDaysMax))
 		switch {
 		// The first balance sets the opening balance, and the next one replaces it if it is late.
 		case !s.known || s.late && (adjoins || implied.Equal(s.opening)):
 			s.opening, s.known, s.derived, s.late = implied, true, o.Derived, o.Late
-			s.through, s.source, s.unproven = o.Through, p, o.Unproven
+			s.through, s.source, s.unproven, s.last = o.Through, p, o.Unproven, o.Last
 			if s.to == 0 {
 				s.opensOn = o.opensOn
 			}
@@ -197,7 +201,7 @@ func (u *union) joinBalances(p *part, flows map[*span]flow) error {
 			}
 		case implied.Equal(s.opening):
 			s.through, s.source, s.derived = o.Through, p, s.derived && o.Derived
-			s.confirmedBy = p
+			s.confirmedBy, s.last = p, o.Last
 		case !o.Late || !adjoins:
 			return fmt.Errorf("the balance of %s differs by %s from that of %s and the rows "+
 				"since: add the file that is missing between them, or %s", p.name,

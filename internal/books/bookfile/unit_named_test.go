@@ -29,7 +29,7 @@ func TestNamedUnits(t *testing.T) {
 		{"Thousand Oaks Credit Union\nBranch in Thousand Oaks\n" + header, ""},
 		{"Minor savings\nAnn Lee (minor)\nBranch: 000\nMicro Systems (P) Ltd\n" + header, ""},
 		{"Date,Description,Amount (P&L)\n", ""},
-		{header + sale + ",paid in cents\n", ""},
+		{header + sale + ",paid in cents\n" + sale, ""},
 		{"Account 000-123 of P Smith\n\"Limit 5,000\"\n" + header, ""},
 		{"Date,Description,Amount,Cents per mile\n", ""},
 	} {

@@ -151,12 +151,14 @@ func (f *File) findContinuations() error {
 			return err
 		}
 		// below says that no blank line separates the row from the one above, whose cells may span
-		// lines. After the last row of data, a blank line sets off a footer.
+		// lines.
 		below := r.line <= above.line+1+strings.Count(strings.Join(above.cells, ""), "\n")
+		// Below the last row, a text is a footer, unless it adjoins and earlier rows are continued.
+		isFooter := i > last && (!below || len(f.continued) == 0)
 		switch {
 		// A row with a date, with an amount or without a text continues nothing, and nor do the
 		// text rows after it.
-		case r.raw(f.at[roleDate]) != "" || f.textOf(&r) == "" || i > last && !below,
+		case r.raw(f.at[roleDate]) != "" || f.textOf(&r) == "" || isFooter,
 			slices.ContainsFunc(f.money, func(i int) bool { return !isBlank(r.raw(i)) }):
 			owner = noColumn
 		case owner != noColumn:

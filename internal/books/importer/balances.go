@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -28,8 +29,10 @@ func (c *checker) findLateBalances() map[flowKey]string {
 		if g.balance == nil || !g.balance.Late || g.excess.Sign() == 0 {
 			continue
 		}
+		stated, _ := c.file.Period()
+		begins := min(cmp.Or(journal.Date(stated), g.from), g.from)
 		precedes := func(s imports.Statement) bool {
-			return s.From <= g.from && !c.lacksStatement(s.Through, g.from)
+			return s.From <= g.from && !c.lacksStatement(s.Through, begins)
 		}
 		if g.missing == 0 || c.options.purpose == reconciling ||
 			c.books.wasConfirmed(g.flowKey) && slices.ContainsFunc(g.book.Statements, precedes) {
@@ -306,7 +309,7 @@ func (c *checker) compareBalances() error {
 // differ.
 func (c *checker) compare(g *register) (text string, differs bool) {
 	money := func(a juno.Amount) string { return bookfile.Money(a, g.currency) }
-	text = fmt.Sprintf("the file has %s for %s on %s", money(g.closing), g.account, g.through)
+	text = c.quoteBalance(g)
 	open, apart := g.openItems(), ""
 	if len(open) == 1 {
 		apart = " apart from 1 open item of " + money(sumOf(open))
@@ -328,6 +331,11 @@ func (c *checker) compare(g *register) (text string, differs bool) {
 		since, apart = max(since, twice.entries[0].Day), ""
 		cause = fmt.Sprintf("line %s may be booked twice, also as %s", c.lineOf(twice.rows[0].cell),
 			twice.entries[0].name())
+	// A late balance may be of another day than the books, so its difference has no first day.
+	case g.excess.Sign() != 0 && g.balance.Late && !g.repeats:
+		_, cause = c.likelyCause(g)
+		return fmt.Sprintf("%s, and the books are %s away; %s", text, money(g.excess.Abs()),
+			cause), true
 	case g.excess.Sign() != 0:
 		difference = g.excess
 		since, cause = c.likelyCause(g)
@@ -342,6 +350,28 @@ func (c *checker) compare(g *register) (text string, differs bool) {
 	}
 	return fmt.Sprintf("%s, and the books have %s %s%s; they differ from %s on: %s", text,
 		money(difference.Abs()), way, apart, since, cause), true
+}
+
+// quoteBalance says what the last balance of a file is, with no figure or date that the file lacks.
+// Rows may follow that balance, so it need not be the register's closing balance.
+func (c *checker) quoteBalance(g *register) string {
+	last, source, when := g.balance.Last, "the file has", ""
+	if last.Amount.Abs().Equal(g.closing.Abs()) {
+		last.Amount = g.closing // a debt is negative, however the file writes it
+	}
+	if c.options.givesBalance {
+		source = "--balance gives"
+	}
+	switch {
+	case last.Opening:
+		when = " before its rows"
+	case last.Date != 0:
+		when = " on " + last.Date.String()
+	case !g.balance.Late:
+		when = " on " + g.through.String()
+	}
+	return fmt.Sprintf("%s %s for %s%s", source, bookfile.Money(last.Amount, g.currency),
+		g.account, when)
 }
 
 // firstDoubled returns the first evidence of a row that is posted although it is
@@ -378,13 +408,13 @@ func (c *checker) likelyCause(g *register) (journal.Date, string) {
 	// The remaining causes depend on whether the books explain the opening balance. books is the
 	// opening balance that the books imply.
 	books := plus(g.balance.Amount, g.excess)
-	text := fmt.Sprintf("before that day the file has %s and the books have %s",
+	text := fmt.Sprintf("before that day the file implies %s and the books have %s",
 		bookfile.Money(g.balance.Amount, g.currency), bookfile.Money(books, g.currency))
 	switch {
 	case g.balance.Late:
-		text += ", so a statement or the opening balance may be missing; but " +
-			g.balance.Unproven + "; if it does, give the bank's balance of the last day in those " +
-			"flags, or " + c.file.ColumnsFlag("balance=-") + " to import only the rows"
+		text = g.balance.Unproven + "; if it does, give the bank's balance of the last day in " +
+			"those flags, or " + c.file.ColumnsFlag("balance=-") + " to import only the rows; a " +
+			"statement or the opening balance may be missing too"
 	case g.balance.Unproven != "":
 		text += "; " + g.balance.Unproven
 	case g.opened:

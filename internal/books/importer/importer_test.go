@@ -23,6 +23,8 @@ type bench struct {
 	name string // of the next file
 	// resumes says that an import of known entries may write what an interrupted one has not.
 	resumes bool
+	// verbatim says that no currency is implied, and that run also returns the file's notes.
+	verbatim bool
 	// decisions, if not empty, is the edited plan that imports apply.
 	decisions string
 	// send, if not nil, stands between the importer and the ledger.
@@ -112,6 +114,9 @@ func (b *bench) run(text, options string) string {
 		return err.Error()
 	}
 	plan.Notes = append(plan.Notes, r.Notes...)
+	if b.verbatim {
+		plan.Notes = append(plan.Notes, file.Notes...)
+	}
 	b.last = strings.Join(r.IDs, " ")
 	return fmt.Sprintf("%d added, %d known, %d changed; %s; %d matched, %d moved; %v", r.Added,
 		plan.Known+r.Replayed, plan.Changed, strings.Join(plan.Notes, "; "), plan.Matched,
@@ -315,7 +320,10 @@ func (b *bench) read(text, options string) (*bookfile.File, Options) {
 func (b *bench) open(text, options string) (*bookfile.File, Options, error) {
 	b.t.Helper()
 	o := Options{As: "bank", Name: b.name}
-	for item := range strings.SplitSeq("currency USD; "+options, "; ") {
+	if !b.verbatim {
+		options = "currency USD; " + options
+	}
+	for item := range strings.SplitSeq(options, "; ") {
 		if name, value, _ := strings.Cut(item, " "); name != "" && o.Set(name, value) != nil {
 			b.t.Fatalf("option %q", item)
 		}

@@ -118,8 +118,8 @@ func (c *checker) checkLaterBalance(
 			"or else undo its import"
 	case g.balance == nil:
 	case g.through < from && !g.closing.Equal(opening):
-		remedy = fmt.Sprintf("the file ends with %s: import the missing statements between the "+
-			"two first, newest first, or all of them in one command",
+		remedy = fmt.Sprintf("the file's rows lead to %s: import the missing statements between "+
+			"the two first, newest first, or all of them in one command",
 			bookfile.Money(g.closing, g.currency))
 	default:
 		remedy = "reverse any entry that was booked by hand in place of the file's rows, such as " +

@@ -208,6 +208,10 @@ func (c *checker) readRegisters() error {
 	}
 	for _, o := range c.file.Openings() {
 		g := c.registerOf(o.Account, o.Currency)
+		// A late balance does not show where the statement ends, but its stated period does.
+		if _, end := c.file.Period(); o.Late {
+			g.through = journal.Date(min(end, cmp.Or(o.Through, end)))
+		}
 		if g.uncompared = c.options.uncompared[g.flowKey]; g.uncompared != "" {
 			c.Notes = append(c.Notes, g.uncompared)
 			continue
@@ -234,7 +238,7 @@ func (c *checker) readRegisters() error {
 	})
 	c.findReturns()
 	for _, g := range c.registerList {
-		g.from, g.through = g.first, g.last
+		g.from, g.through = g.first, max(g.through, g.last)
 		// A file in a bank's own format with both balances states its last day, which the dates of
 		// its rows can exceed.
 		if s := c.lastStatement(); g.balance != nil && s.Opening != nil && s.Closing != nil {

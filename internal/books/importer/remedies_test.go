@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"fmt"
 	"testing"
 )
 
@@ -183,7 +184,8 @@ func TestALateBalanceHidesNoMissingMoney(t *testing.T) {
 		return "Balance as of 2025-04-09," + balance + "\n" + march(rows)
 	}
 	b, first := newShop(t), titled("700", "02,Pay,100")
-	b.want(first, ofBank, "opening balance may be missing…line 1 may include later rows…"+
+	b.want(first, ofBank, "the file has 700.00 USD for assets:bank on 2025-04-09…"+
+		"line 1 may include later rows…"+
 		"--balance 700 --on 2025-04-09 --post-opening…--columns balance=-")
 	b.want(first, ofBank+"; balance 600; on 2025-03-02; post-opening", "2 added")
 	b.wantOn("02", "600")
@@ -198,4 +200,28 @@ func TestALateBalanceHidesNoMissingMoney(t *testing.T) {
 	b.want(first, ofBank+"; balance 700; on 2025-04-09; post-opening", "2 added")
 	b.wantOn("02", "700")
 	newShop(t).want(first, ofBank+"; columns balance=-", "1 added")
+}
+
+func TestAStatementCoversItsStatedPeriod(t *testing.T) {
+	// ofx returns a statement of a month of 2025 with one deposit of 500.
+	ofx := func(month, day, balance int, balanceOn string) string {
+		return fmt.Sprintf("<OFX><STMTRS><CURDEF>USD<BANKTRANLIST><DTSTART>2025%02d01"+
+			"<DTEND>2025%02[1]d28<STMTTRN><DTPOSTED>2025%02[1]d%02[2]d<TRNAMT>500<FITID>T%[1]d"+
+			"<NAME>Savings</STMTTRN></BANKTRANLIST><LEDGERBAL><BALAMT>%[3]d<DTASOF>2025%[4]s"+
+			"</LEDGERBAL></STMTRS></OFX>", month, day, balance, balanceOn)
+	}
+	b := newShop(t)
+	b.want(ofx(1, 2, 1500, "0128"), ofBank, "2 added")
+	later := []string{ofx(2, 27, 2100, "0305"), ofx(3, 1, 2600, "0405"), ofx(4, 27, 3100, "0505")}
+	for _, want := range []string{"1 added…is not compared", "0 added"} {
+		for _, text := range later {
+			b.want(text, ofBank, want)
+		}
+	}
+	b.want(ofx(6, 2, 4100, "0705"), ofBank, "a statement or the opening balance may be missing")
+
+	const rows = "Kontostand vom 31.03.2025:;89,00\n\n" +
+		"Buchungstag;Text;Betrag\n14.02.2025;Miete;-6,00\n"
+	newShop(t).want("Von:;01.01.2025\nBis:;31.03.2025\n"+rows, ofBank, "2 added")
+	newShop(t).want("Eröffnet:;01.01.2025\nDruck:;31.03.2025\n"+rows, ofBank, "include later rows")
 }

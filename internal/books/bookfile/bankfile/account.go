@@ -24,6 +24,8 @@ type Account struct {
 	// Late says that the last balance may not be the balance after the last row, so no row carries
 	// it.
 	Late bool
+	// From and Through are the first and the last day that the statements say they cover, or "".
+	From, Through string
 	// Card says that the file calls the account a credit card or a credit line.
 	Card bool
 }
@@ -82,6 +84,7 @@ func (f *File) Select(name string) (*Account, error) {
 	if err := checkSequence(chosen); err != nil {
 		return nil, err
 	}
+	a.From, a.Through = chosen[0].from, chosen[len(chosen)-1].through
 	a.gather(chosen)
 	a.addBalances(chosen)
 	return a, nil

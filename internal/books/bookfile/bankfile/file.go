@@ -98,6 +98,8 @@ type statement struct {
 	// filePlace identifies its file, because several files can have one name. It is the number of
 	// statements in the files that were joined earlier.
 	filePlace int
+	// from and through are the first and the last day that the statement says it covers, or "".
+	from, through string
 	// late says that the closing balance may include rows which the statement does not list.
 	late bool
 	// refusal is the reason why the statement cannot be read, or nil. It is returned only if the

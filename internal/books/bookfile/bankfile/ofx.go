@@ -98,11 +98,15 @@ func (o *ofxReader) step(t ofxTag) (err error) {
 		o.statement.card = t.name == "CCSTMTRS"
 	case t.name == "OFX":
 		o.open = !t.end
-	// The remaining cases are values outside of a record: the currency, the end of the list, and a
+	// The remaining cases are values outside of a record: the currency, the days of the list, and a
 	// misplaced amount.
 	case t.end:
 	case t.name == "CURDEF":
 		o.currency = t.text
+	case t.name == "DTSTART" && o.statement != nil:
+		if from, ok := day(ofxDate, t.text); ok {
+			o.statement.from = min(cmp.Or(o.statement.from, from), from)
+		}
 	case t.name == "DTEND":
 		if _, ok := day(ofxDate, t.text); ok {
 			o.listEnd = max(o.listEnd, t.text)
@@ -285,6 +289,9 @@ func (o *ofxReader) amount(name string) (juno.Amount, error) {
 func (o *ofxReader) endStatement() {
 	s := o.statement
 	o.statement = nil
+	if through, ok := day(ofxDate, o.listEnd); ok {
+		s.through = through
+	}
 	s.late = s.closing != nil && o.isBalanceLate(s)
 	isDebit := func(r Row) bool { return slices.Contains(ofxDebits, strings.ToUpper(r.Type)) }
 	isCredit := func(r Row) bool { return strings.EqualFold(r.Type, "CREDIT") }

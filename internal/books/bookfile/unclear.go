@@ -1,0 +1,193 @@
+package bookfile
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// This file words the refusal of the rows that only the user can classify. A remedy goes into a
+// rules file, where it applies to every row of every later statement. So a refusal names all rows
+// that its remedy changes, and a rule is tried on the file before it is printed.
+
+// unclearRow is a dated row that may be a balance or a total as well as a transaction, such as
+// "2026-01-31, New Balance, -89.00".
+type unclearRow struct {
+	at    Cell
+	line  int
+	text  string // the cell by which a rule can recognize the row, or ""
+	cause string
+	// settledBy says what, other than an option, lets the file pass.
+	settledBy settlement
+	// opening is the first row, if the doubtful row is the last and has the sum of all others. The
+	// two may then be an opening and a closing balance.
+	opening *unclearRow
+}
+
+// settlement is a fact that makes an unclear row harmless. The strictest value comes first.
+type settlement uint8
+
+const (
+	byNothing  settlement = iota
+	byLedger              // the ledger has all rows, because an earlier release has posted them
+	byBalances            // the file's balances confirm that the row moved money
+)
+
+// refuseUnclearRows refuses a file with doubtful rows, or records the refusal for the step that can
+// settle them.
+func (f *File) refuseUnclearRows() error {
+	if len(f.unclearRows) == 0 {
+		return nil
+	}
+	slices.SortStableFunc(f.unclearRows, func(a, b unclearRow) int {
+		return cmp.Or(cmp.Compare(a.settledBy, b.settledBy), cmp.Compare(a.line, b.line))
+	})
+	remedy, err := f.unclearRemedy()
+	if err != nil {
+		return err
+	}
+	first := &f.unclearRows[0]
+	switch fault := f.Errorf(first.at, "%s; %s", first.cause, remedy); first.settledBy {
+	case byBalances:
+		f.unlessBalanced = fault
+	case byLedger:
+		f.recordAmbiguity(fault)
+	default:
+		return fault
+	}
+	return nil
+}
+
+// unclearRemedy returns the ways to decide all of f.unclearRows.
+func (f *File) unclearRemedy() (string, error) {
+	remedy := "give --balance-rows post if it is a transaction"
+	if len(f.unclearRows) > 1 {
+		var lines []int
+		for _, d := range f.unclearRows[1:] {
+			lines = append(lines, d.line)
+		}
+		remedy = fmt.Sprintf("the same applies to %s; give --balance-rows post if all are "+
+			"transactions", spellLines(lines))
+	}
+	if f.options.balanceRows == "skip" {
+		remedy += ", with a skip rule for each row that --balance-rows skip leaves out"
+	}
+	if first := f.unclearRows[0]; first.opening != nil {
+		pattern, err := f.patternFor(*first.opening, first)
+		if err != nil {
+			return "", err
+		}
+		action := "remove both from the file"
+		if pattern != "" {
+			action = addRule("balance-label", pattern)
+		}
+		remedy = fmt.Sprintf("if it is the closing balance and line %d the opening balance, %s; "+
+			"otherwise %s", first.opening.line, action, remedy)
+	}
+	pattern, err := f.patternFor(f.unclearRows...)
+	switch {
+	case pattern != "":
+		return remedy + ", or else " + addRule("skip", pattern), err
+	case !slices.ContainsFunc(f.unclearRows, func(d unclearRow) bool { return d.text != "" }):
+		return remedy + ", or else --balance-rows skip", err
+	}
+	return remedy + ", or else remove what is no transaction from the file", err
+}
+
+// patternFor returns a pattern that matches the texts of some rows. It returns "" if a row has no
+// text, or if the pattern also matches another row that is posted, or an opening balance.
+func (f *File) patternFor(rows ...unclearRow) (string, error) {
+	var texts []string
+	named := map[int]bool{}
+	for _, d := range rows {
+		texts, named[d.at.row] = append(texts, d.text), true
+	}
+	if slices.Contains(texts, "") {
+		return "", nil
+	}
+	pattern := patternOf(texts...)
+	others, err := f.linesMatching(pattern, func(r *row) bool {
+		return !named[r.index] && (f.kinds[r.index] == dataRow || f.kinds[r.index] == openingRow)
+	})
+	if err != nil || len(others) > 0 {
+		return "", err
+	}
+	return pattern, nil
+}
+
+// undatedHint returns the remedies for a row with an amount and without a date. Its rule applies to
+// no dated row, so it cannot drop a payment with the same text from a later statement.
+func (f *File) undatedHint(r *row) string {
+	const hint = "; give the row a date if it is a transaction, or else "
+	// The columns of the description are not chosen yet, so the longest text stands for the row. A
+	// type or a status, which many rows share, is the last resort.
+	label, best := "", 0
+	for i, cell := range r.cells {
+		score := len(cell)
+		if i == f.at[roleDate] || i < len(f.columns) && f.columns[i].role >= rolePayee {
+			score += cellBytesMax
+		}
+		if score > best && kindOfCell(cell) == textCell {
+			label, best = cell, score
+		}
+	}
+	pattern := patternOf(label)
+	others, err := f.linesMatching(pattern, func(other *row) bool {
+		return other.index != r.index && f.isUndated(other)
+	})
+	switch {
+	case label == "" || err != nil:
+		return hint + "remove it from the file"
+	case len(others) > 0:
+		return hint + addRule("skip-undated", pattern) + ", which also skips " + spellLines(others)
+	}
+	return hint + addRule("skip-undated", pattern)
+}
+
+// linesMatching returns the lines of the chosen rows in which a rule's pattern matches a cell.
+func (f *File) linesMatching(text string, chosen func(*row) bool) (lines []int, _ error) {
+	pattern, err := compilePattern(text)
+	var r row
+	for i := f.first; i < f.rows.count() && err == nil; i++ {
+		err = f.rows.read(i, &r)
+		if err == nil && chosen(&r) && slices.ContainsFunc(r.cells, pattern.MatchString) {
+			lines = append(lines, r.line)
+		}
+	}
+	return lines, err
+}
+
+var digitRun = regexp.MustCompile(`\d+`)
+
+// patternOf returns a pattern for cells with some texts. It fits any number in them, so that it
+// also serves the next statement.
+func patternOf(texts ...string) string {
+	var patterns []string
+	for _, text := range texts {
+		text = strings.NewReplacer("\n", `\n`, `"`, `\x22`).Replace(
+			digitRun.ReplaceAllLiteralString(regexp.QuoteMeta(text), `\d+`))
+		patterns = append(patterns, "^"+text+"$")
+	}
+	slices.Sort(patterns)
+	return strings.Join(slices.Compact(patterns), "|")
+}
+
+func addRule(name, pattern string) string {
+	return `add the line "` + name + " " + pattern + `" to --rules`
+}
+
+// spellLines lists the first notesMax of some lines, as in "lines 4, 9", and counts the others.
+func spellLines(lines []int) string {
+	if len(lines) == 1 {
+		return fmt.Sprint("line ", lines[0])
+	}
+	slices.Sort(lines)
+	shown := strings.Trim(fmt.Sprint(lines[:min(len(lines), notesMax)]), "[]")
+	text := "lines " + strings.ReplaceAll(shown, " ", ", ")
+	if len(lines) > notesMax {
+		text += fmt.Sprintf(" and %d more", len(lines)-notesMax)
+	}
+	return text
+}
