@@ -2,6 +2,7 @@ package compat
 
 import (
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -55,6 +56,10 @@ func TestHeldDeadlines(t *testing.T) {
 		now, want := current(t), r.facts(t).Held
 		verifies(t, r.file("held-whole.juno"), want.Ledger, "")
 		dir := r.copyOf(t, "held", want)
+		// The restores of the later releases are copies, which must first take over.
+		if slices.Contains(withShares, r) {
+			now.run(t, "resume", dir, "--accept-loss", "--hold-deadlines")
+		}
 		now.shell(t, []string{dir},
 			`Void "rent"`, `Capture "hotel" ref "checkout"`, `Capture "old" ref "taken"`)
 		now.run(t, "resume", dir, "--accept-loss")

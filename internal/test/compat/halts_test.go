@@ -76,14 +76,15 @@ func TestRememberedArchives(t *testing.T) {
 	})
 }
 
-// From dc40885 on, an archive has a signed order beside each unsigned marker of a halt or resume.
+// From dc40885 on, an archive has a signed order for each halt or resume. Up to 7b9665f it also has
+// an unsigned marker, which the test deletes.
 func TestSignedHalts(t *testing.T) {
 	eachOf(t, withIndexes, func(t *testing.T, r release) {
 		now, top := current(t), r.unpack(t, "halts")
 		at := func(name string) string { return filepath.Join(top, name) }
 		archived := filepath.Dir(onlyFile(t, top, "vault/*/order-halt-3-*"))
 		for _, marker := range []string{"halt-1", "resume-2", "halt-3"} {
-			check(t, os.Remove(filepath.Join(archived, marker)))
+			check(t, os.RemoveAll(filepath.Join(archived, marker)))
 		}
 		check(t, os.WriteFile(filepath.Join(archived, "resume-4"), []byte("4\n"), 0o600))
 		restore := now.try(t, "restore", at("vault"), at("halted"))
@@ -92,7 +93,8 @@ func TestSignedHalts(t *testing.T) {
 			t.Errorf("the signed halt does not outlast an unsigned resume: %s", restore.stderr)
 		}
 
-		check(t, os.Remove(onlyFile(t, top, "earlier/*/resume-2")))
+		earlier := filepath.Dir(onlyFile(t, top, "earlier/*/order-resume-2-*"))
+		check(t, os.RemoveAll(filepath.Join(earlier, "resume-2")))
 		now.run(t, "restore", at("earlier"), at("resumed"))
 		if isHalted(t, at("resumed")) {
 			t.Error("the signed resume does not end the halt")

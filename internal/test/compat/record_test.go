@@ -67,7 +67,7 @@ func TestRecord(t *testing.T) {
 		"tails": &f.Tails, "managed": &f.Managed, "attached": &f.Attached,
 	}
 	for _, file := range rowFiles {
-		if !r.has(file.fixture + ".tar.gz") {
+		if !r.has(file.fixture+".tar.gz") || r.has(file.name) && r.has("facts.json") {
 			continue
 		}
 		dir := filepath.Join(r.unpackInPlace(t, file.fixture), file.inside)
@@ -125,7 +125,7 @@ func TestRecord(t *testing.T) {
 // wholeTables returns a query for all columns of each table.
 func wholeTables(t *testing.T, p program, dir string) (queries []query) {
 	t.Helper()
-	results := p.shell(t, []string{dir}, "SELECT name, usage FROM tables",
+	results := p.shell(t, alone(dir), "SELECT name, usage FROM tables",
 		"SELECT table_name, name FROM columns")
 	for _, table := range results[0] {
 		var columns []string

@@ -92,7 +92,7 @@ func servesManagedBook(t *testing.T, at func(string) string, root string) {
 	hasBalance(t, filepath.Join(root, "north"), "shop", "21")
 	status, body = request(t, "PUT", url+"/-/books/south", "",
 		"Authorization", bearer(t, at("secrets"), "signup"))
-	if status != http.StatusCreated {
+	if status != http.StatusOK {
 		t.Errorf("a new book gets %d %s", status, body)
 	}
 }
