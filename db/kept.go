@@ -11,7 +11,7 @@ import (
 
 // LogKeptMin is the number of applied entries that a log must keep when it drops earlier ones. The
 // commit times and the indexes of dates and tags are stored for complete blocks, and the ledger
-// computes those of the incomplete block from its entries.
+// computes them for the incomplete block from its entries.
 const LogKeptMin = store.TimeBlock - 1
 
 // KeepEntries makes a ledger that was rebuilt from an archive independent of that archive. start is

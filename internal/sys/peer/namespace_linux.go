@@ -10,7 +10,7 @@ import (
 // defaultOverflowUser is the kernel's default for the setting kernel.overflowuid.
 const defaultOverflowUser = 65534
 
-// checkNamespace fails if the kernel could report a stranger as root or as the user own. A user
+// checkNamespace fails if the kernel could report another user as root or as the user own. A user
 // namespace may have ids for only some of the machine's users, and the kernel reports all others
 // as the overflow user; see user_namespaces(7). proc is the file system /proc.
 func checkNamespace(proc fs.FS, own int) error {
