@@ -64,7 +64,7 @@ func (o *ownRows) isRowIndex(e *tree.Expr) bool {
 		return false
 	}
 	s := e.Source
-	if q := queryOf(s); q != nil {
+	if q := s.Rows(); q != nil {
 		return o.returnsRowIndex(q, e.Index)
 	}
 	if s.Table == nil || s.Columns[e.Index].Name != indexColumn {

@@ -116,7 +116,7 @@ func (o *origins) ofExpr(e *tree.Expr, in *tree.Select) origin {
 }
 
 func (o *origins) ofColumn(s *tree.Source, i int) origin {
-	if q := queryOf(s); q != nil {
+	if q := s.Rows(); q != nil {
 		return o.ofOutput(q, i)
 	}
 	if t := o.tableOf(s); t != nil && t.isProvisional(t.column(s.Columns[i].Name)) {
@@ -150,14 +150,6 @@ func (o *origins) tableOf(s *tree.Source) *tableInfo {
 		return nil
 	}
 	return cmp.Or(findTable(s.Table.Name), o.contracts[s.Table.Name])
-}
-
-// queryOf returns the subquery or WITH query that a source reads, or nil.
-func queryOf(s *tree.Source) *tree.Query {
-	if s.CTE != nil {
-		return s.CTE.Query
-	}
-	return s.Query
 }
 
 // isExtreme reports whether e is the aggregate min or max, which returns one of its inputs

@@ -65,7 +65,7 @@ func maskProvisional(s *tree.Statement, contracts map[string]*tableInfo, work *m
 	if len(m.known) == 0 {
 		return nil
 	}
-	outer := selectFrom(s.Query)
+	outer := tree.SelectFrom(s.Query)
 	for i, e := range outer.Select.Results {
 		outer.Select.Results[i] = m.masked(e, nil)
 	}
@@ -97,7 +97,7 @@ func (m *masker) maskComputed(e *tree.Expr, in *tree.Select) *tree.Expr {
 	c := *e
 	switch e.Op {
 	case tree.OpColumn:
-		q := queryOf(e.Source)
+		q := e.Source.Rows()
 		// A function in FROM cannot get a masked copy, and neither can some set operations. If the
 		// latter only pass indexes on, their values suffice to mask them.
 		if q == nil || !takesColumns(q, e.Source.CTE) {
@@ -110,7 +110,7 @@ func (m *masker) maskComputed(e *tree.Expr, in *tree.Select) *tree.Expr {
 		e.Source.Columns = slices.Concat(e.Source.Columns, q.Columns[len(e.Source.Columns):])
 		return &c
 	case tree.OpSubquery:
-		c.Query = selectFrom(e.Query)
+		c.Query = tree.SelectFrom(e.Query)
 		c.Query.Select.Results[0] = m.masked(c.Query.Select.Results[0], nil)
 		return &c
 	case tree.OpGroupKey:
@@ -202,40 +202,11 @@ func takesColumns(q *tree.Query, cte *tree.CTE) bool {
 func (m *masker) maskedColumn(q *tree.Query, i int) int {
 	at, ok := m.columns[output{q, i}]
 	if !ok {
-		at = addColumn(q, q.Columns[i]) // first, because a recursive query refers to it
+		at = q.AddColumn(q.Columns[i]) // first, because a recursive query refers to it
 		m.columns[output{q, i}] = at
 		m.fillColumn(q, i, at)
 	}
 	return at
-}
-
-// addColumn adds a hidden result column to a query, and returns its position. The column has no
-// expression yet, and does not count when duplicates are removed.
-func addColumn(q *tree.Query, c tree.Column) int {
-	// A UNION would compare the new column, so it becomes a SELECT DISTINCT over a UNION ALL.
-	// DISTINCT then becomes DISTINCT ON the earlier results.
-	if q.SetOp != nil && !q.SetOp.All {
-		q.SetOp.All = true
-		all := selectFrom(&tree.Query{SetOp: q.SetOp, Columns: q.Columns})
-		q.SetOp, q.Select = nil, all.Select
-		q.Select.Distinct = true
-	}
-	if s := q.Select; s != nil {
-		if s.Distinct && s.DistinctOn == nil {
-			s.Distinct, s.DistinctOn = false, s.Results
-		}
-		s.Results = append(slices.Clip(s.Results), nil)
-	}
-	if q.SetOp != nil {
-		addColumn(q.SetOp.Left, c)
-		addColumn(q.SetOp.Right, c)
-	}
-	for i, row := range q.Values {
-		q.Values[i] = append(slices.Clip(row), nil)
-	}
-	c.Hidden = true
-	q.Columns = append(slices.Clip(q.Columns), c)
-	return len(q.Columns) - 1
 }
 
 // fillColumn sets the result column at to the masked copy of the i-th.
@@ -253,16 +224,6 @@ func (m *masker) fillColumn(q *tree.Query, i, at int) {
 		masked := m.masked(row[i], nil)
 		q.Values[n][at] = masked
 	}
-}
-
-// selectFrom returns SELECT * FROM (q).
-func selectFrom(q *tree.Query) *tree.Query {
-	s := &tree.Select{From: &tree.Source{Query: q, Columns: q.Columns}}
-	for i, c := range q.Columns {
-		s.Results = append(s.Results,
-			&tree.Expr{Op: tree.OpColumn, Type: c.Type, Source: s.From, Index: i})
-	}
-	return &tree.Query{Select: s, Columns: slices.Clone(q.Columns)}
 }
 
 // maskByValue returns mask_index(e).
