@@ -76,6 +76,7 @@ var goals = []goal{
 	overRelease("The same, for the feed with balances", "feed", 0.6),
 	overRelease("The same, for single payments", "payments", noSlower),
 	overRelease("The same, for payments in batches", "batches", noSlower),
+	overRelease("The same, for an `INSERT … SELECT` of 100,000 rows", "payout", noSlower),
 	overRelease("The same, for pages and lookups", "calls", noSlower),
 	overRelease("The same, for everyday reports", "reports", noSlower),
 	overRelease("The same, for a restart and one query", "restart", noSlower),

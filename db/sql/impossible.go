@@ -36,7 +36,11 @@ func (a *answer) warnOfImpossible(p *plan) {
 	// A check must not fix the statement's time, which the first use of the real clock would do.
 	d.env.Now, d.env.StatementTime = func() time.Time { return time.Unix(0, 0) }, nil
 	for i := range p.domainTests {
-		if warning := d.check(&p.domainTests[i]); warning != "" {
+		switch warning := d.check(&p.domainTests[i]); {
+		case warning == "":
+		case d.listsCurrencies(&p.domainTests[i], p.domainTests):
+			a.run.harmless.Warn(warning)
+		default:
 			a.run.warnings.Warn(warning)
 		}
 		a.run.giveBack()
@@ -95,6 +99,29 @@ func (d *domainChecker) check(test *tree.DomainTest) string {
 		}
 	}
 	return ""
+}
+
+// listsCurrencies reports whether a statement compares the column of a test with several currency
+// codes, some of which the ledger has. For example, currency IN ('USD', 'EUR') is right before the
+// first euro, and so its warning must not stop a write.
+func (d *domainChecker) listsCurrencies(of *tree.DomainTest, all []tree.DomainTest) bool {
+	if !schema.DomainOf(of.Table, of.Column).IsCurrency() || of.Matcher != nil {
+		return false
+	}
+	var codes []string
+	for _, test := range all {
+		if test.Table != of.Table || test.Column != of.Column || test.Matcher != nil {
+			continue
+		}
+		for _, e := range test.Values {
+			if !d.hasSentinel(e) {
+				codes = append(codes, d.texts(e)...)
+			}
+		}
+	}
+	isInvalid := func(code string) bool { return !juno.ValidCurrency(code) }
+	return !slices.ContainsFunc(codes, isInvalid) &&
+		d.unlessCurrency(of, func(code string) bool { return slices.Contains(codes, code) }) == ""
 }
 
 // hasSentinel reports whether an expression is computed from a sentinel, an argument value that

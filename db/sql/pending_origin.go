@@ -37,14 +37,16 @@ type origins struct {
 	changed bool // whether the current round has changed known
 }
 
-// trace finds the origins of all results of a query. A recursive WITH passes values from one column
-// to another, so this repeats until nothing changes.
+// trace finds the origins of the results that a query shows. A recursive WITH passes values from
+// one column to another, so this repeats until nothing changes.
 func (o *origins) trace(q *tree.Query, m *meter) error {
 	o.known, o.changed = map[any]origin{}, true
 	for o.changed {
 		o.visited, o.changed = map[any]bool{}, false
-		for i := range q.Columns {
-			o.ofOutput(q, i)
+		for i, c := range q.Columns {
+			if !c.Hidden {
+				o.ofOutput(q, i)
+			}
 		}
 		if err := m.Work(len(o.visited)); err != nil {
 			return err

@@ -67,12 +67,15 @@ func maskProvisional(s *tree.Statement, contracts map[string]*tableInfo, work *m
 	}
 	outer := tree.SelectFrom(s.Query)
 	for i, e := range outer.Select.Results {
-		outer.Select.Results[i] = m.masked(e, nil)
+		if !outer.Columns[i].Hidden {
+			outer.Select.Results[i] = m.masked(e, nil)
+		}
 	}
 	if m.failed {
 		return refuseAs("0A000", "run the query before the transaction's first write, or after "+
 			"COMMIT", "a result is computed from log indexes that are not known before COMMIT")
 	}
+	outer.ListNewColumns()
 	s.Query = outer
 	return nil
 }
@@ -107,7 +110,7 @@ func (m *masker) maskComputed(e *tree.Expr, in *tree.Select) *tree.Expr {
 		// Refer to the subquery's masked copy instead, and let the source list the columns that the
 		// subquery has gained.
 		c.Index = m.maskedColumn(q, e.Index)
-		e.Source.Columns = slices.Concat(e.Source.Columns, q.Columns[len(e.Source.Columns):])
+		e.Source.ListNewColumns()
 		return &c
 	case tree.OpSubquery:
 		c.Query = tree.SelectFrom(e.Query)

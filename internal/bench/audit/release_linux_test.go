@@ -57,6 +57,7 @@ func BenchmarkRelease(b *testing.B) {
 		{"reports", queries(1, everydayOf(func(shape string) bool { return shape != "page" })...)},
 		{"payments", payOneByOne},
 		{"batches", payInBatches},
+		{"payout", payOut},
 	})
 	b.ReportMetric(0, "ns/op")
 	if *out != "" {
@@ -172,6 +173,18 @@ func payInBatches(r *release, round int) (float64, string) {
 				r.b.Fatalf("a batch has the status %s", answer.Status)
 			}
 		}
+	}), ""
+}
+
+// payOut pays as many rows as the books have entries, but at most 100,000, by one INSERT … SELECT.
+// Its query has a join, so that the uses of its rows are counted.
+func payOut(r *release, _ int) (float64, string) {
+	return r.cpuOfWork(func() {
+		_, err := r.rows(fmt.Sprintf("INSERT INTO transfers (source, target, amount, currency) "+
+			"SELECT '%s', payee, amount, currency FROM transfers "+
+			"JOIN (VALUES ('USD', '%s')) v (code, payee) ON code = currency LIMIT %d",
+			bank(0), customer(0), min(*entries, 100_000)))
+		must(r.b, err)
 	}), ""
 }
 

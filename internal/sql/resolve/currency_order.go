@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"juno/internal/sql/builtin"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
@@ -41,10 +40,7 @@ func (r *resolver) checkRankings(sc *scope) {
 			w != nil && (r.position(w.Partition, of) >= 0 || !r.isGrouped(sc, of)) {
 			continue
 		}
-		sums := builtin.Overloads(r.Profile, "sum", 1)
-		exact := slices.IndexFunc(sums,
-			func(s *types.Signature) bool { return s.Args[0] == types.Numeric })
-		check := apply(sums[exact], types.Numeric, k.call.Offset, k.amount)
+		check := apply(r.exactSum(), types.Numeric, k.call.Offset, k.amount)
 		check.Window, check.Owner = w, k.call.Owner
 		check.Aggregate = &tree.Aggregate{
 			Filter: k.call.Aggregate.Filter, Currency: of, Compares: true,

@@ -7,6 +7,7 @@ import (
 
 	"juno/internal/sql/schema"
 	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
 )
 
 // A journal entry is identified by log_index and entry together, because one command can contain
@@ -51,10 +52,15 @@ func (c entryColumn) key() string {
 	return strings.TrimPrefix(c.name, "reverses_")
 }
 
+// indexJoin is a condition that equates two log indexes.
+type indexJoin struct {
+	condition *tree.Expr
+	pair      [2]entryColumn
+}
+
 // entryJoins is how a statement connects the tables that have entries.
 type entryJoins struct {
-	// byIndex has the pairs of log indexes that the statement equates.
-	byIndex [][2]entryColumn
+	byIndex []indexJoin
 	// An entry is keyed if the statement compares one of its entryKeys with the same key of another
 	// table. It is pinned if its column entry is compared with anything else, as in entry = 0.
 	keyed, pinned map[entryOf]bool
@@ -69,7 +75,7 @@ func (r *resolver) findEntryJoins(all *parts) entryJoins {
 			a, b := entryColumnOf(pair[0]), entryColumnOf(pair[1])
 			isEquation := e.Op != tree.OpAll && (e.Name == "=" || e.Name == "IS")
 			if isEquation && a.key() == "log_index" && b.key() == "log_index" && a.via != b.via {
-				j.byIndex = append(j.byIndex, [2]entryColumn{a, b})
+				j.byIndex = append(j.byIndex, indexJoin{e, [2]entryColumn{a, b}})
 			}
 			sameKey := a.key() == b.key() && slices.Contains(entryKeys, a.key())
 			for _, c := range []entryColumn{a, b} {
@@ -86,14 +92,15 @@ func (r *resolver) findEntryJoins(all *parts) entryJoins {
 
 // watchEntryJoins warns if two tables are joined by a log index, and the statement compares nothing
 // that tells their entries apart. A join of pending entries with journal entries is exempt, and
-// meansCommands exempts some others. It returns the tables that it has warned of.
+// meansCommands exempts some others.
 func (r *resolver) watchEntryJoins(all *parts) map[*tree.Source]bool {
 	j, mixed := r.findEntryJoins(all), map[*tree.Source]bool{}
-	for _, pair := range j.byIndex {
+	for _, join := range j.byIndex {
+		pair := join.pair
 		a, b := pair[0].entry(), pair[1].entry()
 		toldApart := (j.keyed[a] && j.keyed[b]) || j.pinned[a] || j.pinned[b]
 		if !toldApart && !meansCommands(pair) && isPending(a.table) == isPending(b.table) {
-			r.warnOfEntryJoin(pair)
+			r.warnOfEntryJoin(join)
 			for _, c := range pair {
 				mixed[c.table], mixed[c.via] = true, true
 			}
@@ -115,20 +122,22 @@ func meansCommands(pair [2]entryColumn) bool {
 	return (pair[0].merged && pair[1].merged) || slices.ContainsFunc(pair[:], mergesEntries)
 }
 
-// warnOfEntryJoin gives the warning for a join by the two log indexes in pair, with the condition
-// that the join lacks.
-func (r *resolver) warnOfEntryJoin(pair [2]entryColumn) {
-	index, key, entries := "log_index", "entry", "journal entries"
+// warnOfEntryJoin gives the warning for a join by a log index, with the condition that it lacks.
+func (r *resolver) warnOfEntryJoin(join indexJoin) {
+	pair, index, key, entries := join.pair, "log_index", "entry", "journal entries"
 	if isPending(pair[0].table) {
 		key, entries = "reference", "pending entries"
 	}
 	var tables, columns []string
+	var keys []value // the columns that the join should compare too
 	for _, c := range pair {
 		table, column := describeSource(c.table), key
 		if c.entry().reversed {
 			index, column = "reverses", "reverses_entry"
 		}
 		tables, columns = append(tables, table), append(columns, clip(c.table.Alias)+"."+column)
+		at := schema.Ledger(c.table.Table.Name).Column(column)
+		keys = append(keys, plain(columnOf(c.table, at, -1)))
 	}
 	remedy := "add the condition " + strings.Join(columns, " = ")
 	// The table of a subquery cannot be named where the join is written.
@@ -141,9 +150,26 @@ func (r *resolver) warnOfEntryJoin(pair [2]entryColumn) {
 	if pair[0].merged || pair[1].merged {
 		remedy = "add " + key + " to the subquery's GROUP BY and to its columns, and " + remedy
 	}
-	r.warn(strings.Join(tables, " and ") + " are joined by " + index + " alone, which mixes up " +
-		"the " + entries + " of one Group or transaction, and can count a row several times: " +
-		remedy)
+	warning := strings.Join(tables, " and ") + " are joined by " + index + " alone, which mixes " +
+		"up the " + entries + " of one Group or transaction, and can count a row several times: " +
+		remedy
+	// A warning stops a write. So where the keys are at hand, the query of a write warns only if
+	// the join does pair two different entries.
+	e := join.condition
+	if !r.isPayout || e.Op != tree.OpCompare ||
+		!e.Args[0].IsLedgerColumn() || !e.Args[1].IsLedgerColumn() {
+		r.warn(warning)
+		return
+	}
+	watch := func(c *types.Call, args []types.Value) (types.Value, error) {
+		if args[0].Int != 0 && args[1] != args[2] {
+			c.Warnings.Warn(warning)
+		}
+		return types.Boolean(true), nil
+	}
+	equal := plain(clone(e))
+	watched := r.scalar(warning, watch, types.TakesNull, types.Bool, -1, equal, keys[0], keys[1])
+	*e = *junction(tree.OpAnd, e.Offset, equal, watched).Expr
 }
 
 // isPending reports whether a table of the ledger has pending entries, and no column entry.

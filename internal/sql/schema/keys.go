@@ -3,7 +3,8 @@ package schema
 import "strings"
 
 // keys lists, by table, the sets of columns that identify a row if none of them is NULL. Unlike
-// Table.Unique, they do not decide which statements are valid, and only serve warnings.
+// Table.Unique, they do not decide which statements are valid, and only tell the rows apart when
+// the query of a write counts their uses.
 var keys = map[string]string{
 	"account_changes":     "log_index step field",
 	"accounts":            "name currency",

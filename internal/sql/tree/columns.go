@@ -53,3 +53,15 @@ func (q *Query) AddColumn(c Column) int {
 	q.Columns = append(slices.Clip(q.Columns), c)
 	return len(q.Columns) - 1
 }
+
+// ListNewColumns lets a source list the columns that AddColumn has added to its query.
+func (s *Source) ListNewColumns() {
+	if q := s.Rows(); q != nil && len(q.Columns) > len(s.Columns) {
+		s.Columns = slices.Concat(s.Columns, q.Columns[len(s.Columns):])
+	}
+}
+
+// ListNewColumns does so for all sources within a query, several of which may read one subquery.
+func (q *Query) ListNewColumns() {
+	(&Walker{Once: true, OnSource: (*Source).ListNewColumns}).Query(q)
+}

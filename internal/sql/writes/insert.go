@@ -218,7 +218,8 @@ func (s *statement) rows(w *juno.Write, c *constants) {
 	cells := c.rows(values)
 	if cells == nil {
 		// Whole ensures that no payment is computed from only a part of the history.
-		w.Rows = &juno.Query{Text: s.queryText(), Args: c.args, Whole: true}
+		text := query.AsPayout(s.queryText(), w.Columns...)
+		w.Rows = &juno.Query{Text: text, Args: c.args, Whole: true}
 		return
 	}
 	for i, row := range values {

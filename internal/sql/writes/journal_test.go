@@ -263,7 +263,8 @@ func TestWithBeforeInsert(t *testing.T) {
 	if err != nil || !Is(text) || Is(with+query) {
 		t.Fatalf("%v, or Is is wrong", err)
 	}
-	if got := strings.Join(strings.Fields(w.Rows.Text), " "); got != with+" "+query {
+	want := with + " " + query + " /* rows to write: name */"
+	if got := strings.Join(strings.Fields(w.Rows.Text), " "); got != want {
 		t.Errorf("the rows come from %q", got)
 	}
 }

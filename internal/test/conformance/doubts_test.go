@@ -49,6 +49,8 @@ func wantPayouts(t *testing.T, fronts map[string]front) {
 		value   = into + "VALUES ('bank', 'payee', (SELECT sum(amount) " + byIndex +
 			"), 'USD', '@')"
 		mixedUp = "joined by log_index alone"
+		listed  = "FROM postings JOIN (VALUES ('shop'), ('shop')) v (seller) ON seller = account"
+		each    = into + "SELECT 'bank', 'payee', amount, 'USD', '@' "
 	)
 	cases := []struct{ text, shown, paid string }{
 		{payout + byIndex, mixedUp, "0"},
@@ -56,6 +58,9 @@ func wantPayouts(t *testing.T, fronts map[string]front) {
 		{"WITH s AS (SELECT amount " + byIndex + ") " + payout + "FROM s", mixedUp, "0"},
 		{payout + "FROM postings WHERE side = 'debit' GROUP BY currency", "is never 'debit'", "0"},
 		{payout + byEntry, "", "6"},
+		{payout + listed, "enters sum twice", "0"},
+		{each + listed, "is paid twice", "0"},
+		{each + byEntry + " AND currency IN ('USD', 'CHF')", "is never 'CHF'", "6"},
 		{acceptWarnings + payout + byIndex, mixedUp, "18"},
 		{acceptWarnings + value, mixedUp, "18"},
 		{payout + byIndex, mixedUp, "0"}, // the acceptance has ended with its statement

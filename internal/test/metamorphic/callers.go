@@ -77,8 +77,18 @@ func insertRequests(newRequest func(pays int, statement string) request) []reque
 	doubtful := fmt.Sprintf("INSERT INTO transfers (source, target, amount, currency) "+
 		"SELECT '%s', '%s', 1 + count(*), 'USD' FROM accounts WHERE kind = NULL", payerAccount,
 		payeeAccount)
+	// The payee's first payment is 1, and the list names its payer once or twice.
+	payout := func(second string) string {
+		return fmt.Sprintf("INSERT INTO transfers (source, target, amount, currency) "+
+			"SELECT source, target, amount, currency FROM (SELECT * FROM transfers "+
+			"WHERE target = '%s' ORDER BY log_index, op LIMIT 1) t "+
+			"JOIN (VALUES ('%s'), ('%s')) v (payer) ON payer = source",
+			payeeAccount, payerAccount, second)
+	}
 	return []request{
 		newRequest(3, callerInsert(1, 2)),
+		newRequest(1, payout("nobody")),
+		newRequest(fails, payout(payerAccount)),
 		newRequest(fails, callerInsert(1, tooMuch)),
 		newRequest(fails, doubtful),
 		newRequest(1, "SET STATEMENT warnings = 'accept' FOR "+doubtful),

@@ -19,10 +19,11 @@ const providerFile = `WITH f (payment_id, amount, name, available, date) AS (VAL
 
 // TestMeanings holds the rows and the warnings of queries that are easy to get wrong, and of the
 // queries that those warnings advise.
-func TestMeanings(t *testing.T) { checkMeanings(t, collidingBooks, "testdata/meanings.txt") }
+func TestMeanings(t *testing.T) { checkMeanings(t, collidingBooks, "testdata/meanings.txt", "") }
 
 // checkMeanings runs the queries of a file on a ledger that has executed the given commands.
-func checkMeanings(t *testing.T, books []string, path string) {
+// suffix is appended to each query.
+func checkMeanings(t *testing.T, books []string, path, suffix string) {
 	ledger := openWith(t, books)
 	text, err := os.ReadFile(path)
 	check(t, err)
@@ -38,7 +39,7 @@ func checkMeanings(t *testing.T, books []string, path string) {
 		}
 		wantRows, wantWarning, _ := strings.Cut(want, " warns: ")
 		for _, dialect := range dialects {
-			q := juno.Query{Text: providerFile + statement, Dialect: dialect}
+			q := juno.Query{Text: providerFile + statement + suffix, Dialect: dialect}
 			o, warnings := cellsAndWarnings(t, ledger, q)
 			got, warning := cmp.Or(o.message, fmt.Sprint(o.rows)), strings.Join(warnings, "; ")
 			if !strings.Contains(got, wantRows) || !strings.Contains(warning, wantWarning) ||

@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/db/sql"
+	"juno/internal/query"
 	"juno/internal/sql/schema"
 )
 
@@ -24,9 +25,12 @@ var taggedBooks = []string{
 }
 
 // TestRepeatedRows holds joins that repeat rows, their remedies, and right queries that come close.
-func TestRepeatedRows(t *testing.T) { checkMeanings(t, taggedBooks, "testdata/repeats.txt") }
+// They run as the queries of writes.
+func TestRepeatedRows(t *testing.T) {
+	checkMeanings(t, taggedBooks, "testdata/repeats.txt", query.AsPayout(""))
+}
 
-// TestJoinKeys checks the keys by which the resolver decides that a join repeats no row. They must
+// TestJoinKeys checks the keys by which the query of a write counts the uses of a row. They must
 // include the keys that the tables declare, and must tell the rows of a ledger apart.
 func TestJoinKeys(t *testing.T) {
 	ledger := openWith(t, append(slices.Clone(collidingBooks),

@@ -1,0 +1,215 @@
+package resolve
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno/internal/sql/builtin"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// use says which row of the ledger an expression takes an amount from. Its expressions are valid
+// wherever that expression is. For example, t.amount * 0.97 has one use, whose key identifies the
+// row of t, whose whole is t.amount, and whose part is t.amount * 0.97.
+type use struct {
+	key   *tree.Expr // a text; see keyOf
+	whole *tree.Expr // the amount of the row
+	part  *tree.Expr // what the expression takes of it
+	// mayRepeat is false if no two rows can have the same key, as in a query without a join.
+	mayRepeat bool
+}
+
+func (u *use) fields() [3]**tree.Expr { return [3]**tree.Expr{&u.key, &u.whole, &u.part} }
+
+// fieldTypes are the types of use.fields.
+var fieldTypes = [3]types.Type{types.Text, types.Numeric, types.Numeric}
+
+// exported is a use that a query passes on in hidden columns, one for each of use.fields.
+type exported struct {
+	at        int // the first of those columns
+	mayRepeat bool
+}
+
+// tracer finds the uses of expressions. It adds hidden columns to the subqueries on its way, which
+// the executor computes only if a check reads them.
+type tracer struct {
+	*resolver
+	byID    map[tree.SelectID]*tree.Query
+	traced  map[*tree.Expr][]use
+	exports map[*tree.Query]map[int][]exported // by column
+}
+
+func newTracer(r *resolver, queries []*tree.Query) *tracer {
+	t := &tracer{
+		r,
+		map[tree.SelectID]*tree.Query{},
+		map[*tree.Expr][]use{},
+		map[*tree.Query]map[int][]exported{},
+	}
+	for _, q := range queries {
+		if q.Select != nil {
+			// It is a copy, because branchesOf can replace the query in place.
+			t.byID[q.Select.ID] = new(*q)
+		}
+	}
+	return t
+}
+
+// usesOf returns the uses of an expression of the SELECT in. The caller must not change them.
+func (t *tracer) usesOf(e *tree.Expr, in *tree.Select) []use {
+	uses, known := t.traced[e]
+	if known || e.Op == tree.OpConst || e.Type == types.Bool {
+		return uses
+	}
+	switch {
+	case e.Op == tree.OpColumn:
+		uses = t.ofColumn(e)
+		// The column belongs to a join, or to an enclosing query.
+		for i := 0; i < len(uses) && e.Source != in.From; i++ {
+			uses[i].mayRepeat = true
+		}
+	case e.Op == tree.OpSubquery:
+		uses = t.ofSubquery(e, in)
+	case e.Aggregate != nil:
+		uses = t.ofAggregate(e)
+	case e.Window != nil: // a function such as lag only looks at another row
+	case e.Op == tree.OpCase, e.Op == tree.OpSwitch, e.Op == tree.OpCoalesce:
+		uses = t.ofChoice(e, in)
+	case isCallOf(e, "balance"):
+		key := t.keyOf("the balance with (amount, arguments)", e, e.Args...)
+		uses = []use{{key: key, whole: e, mayRepeat: in.From != nil}}
+	default:
+		uses = t.ofOperation(e, in)
+	}
+	// Each of several uses is a term of a sum, and keeps that term as its part.
+	if len(uses) == 1 && e.Type == types.Numeric {
+		uses[0].part = e
+	}
+	t.visit(e.Offset, len(fieldTypes)*len(uses))
+	t.traced[e] = uses
+	return uses
+}
+
+// ofOperation returns the uses of a call. Each term of a sum is counted by itself, so that a sale
+// less each of its two refunds is a repetition. Any other call combines the rows of its operands
+// into one, so that a balance that scales or limits many sales is none.
+func (t *tracer) ofOperation(e *tree.Expr, in *tree.Select) (uses []use) {
+	converts := false
+	for i, operand := range e.Args {
+		// A later operand that is no number is a format, or the currency of a check.
+		if i > 0 && operand.Type.Category() != 'N' && operand.Type != types.Dynamic {
+			continue
+		}
+		others := t.usesOf(operand, in)
+		converts = converts || others == nil && t.contains(operand, isRate)
+		earlier := len(uses)
+		for _, other := range others {
+			switch same := func(u use) bool { return t.equal(u.key, other.key) }; {
+			case slices.ContainsFunc(uses[:earlier], same):
+			case earlier == 0 || isAddition(e):
+				uses = append(uses, other)
+			default:
+				for n := range uses {
+					uses[n].key = t.bothKeys(uses[n].key, other.key)
+					uses[n].whole = node(tree.OpCoalesce, types.Numeric, -1,
+						plain(uses[n].whole), plain(other.whole)).Expr
+					uses[n].mayRepeat = uses[n].mayRepeat || other.mayRepeat
+				}
+			}
+		}
+	}
+	// A price converts the whole amount. Two prices of 0.4 and 0.5 do not split it.
+	if converts && len(uses) == 1 && e.Type == types.Numeric {
+		uses[0].whole = e
+	}
+	return uses
+}
+
+func isRate(e *tree.Expr) bool {
+	e = relabelledOrigin(e)
+	return e.IsLedgerColumn() && e.Source.Table.Name == "prices" && e.Type == types.Numeric
+}
+
+// ofChoice returns the uses of CASE or coalesce, which are those of the chosen alternative.
+func (t *tracer) ofChoice(e *tree.Expr, in *tree.Select) (uses []use) {
+	last := len(e.Args) - 1
+	if e.Op == tree.OpCoalesce {
+		var args []value
+		for _, a := range e.Args[:last] {
+			args = append(args, not(isNull(plain(a))), plain(a))
+		}
+		e, last = node(tree.OpCase, e.Type, -1, append(args, plain(e.Args[last]))...).Expr, 2*last
+	}
+	// The alternatives are the last operand, and every second one that follows a condition.
+	alternatives := []int{last}
+	for i := last - 1; i > 0; i -= 2 {
+		alternatives = append(alternatives, i)
+	}
+	for _, i := range alternatives {
+		for n, chosen := range t.usesOf(e.Args[i], in) {
+			if n == len(uses) {
+				uses = append(uses, noUse(e, alternatives))
+			}
+			for f, field := range uses[n].fields() {
+				(*field).Args[i] = *chosen.fields()[f]
+			}
+			uses[n].mayRepeat = uses[n].mayRepeat || chosen.mayRepeat
+		}
+	}
+	return uses
+}
+
+// noUse returns a use whose fields are copies of a CASE, with NULL for each alternative.
+func noUse(choice *tree.Expr, alternatives []int) (u use) {
+	for f, field := range u.fields() {
+		*field = clone(choice)
+		(*field).Type = fieldTypes[f]
+		for _, i := range alternatives {
+			(*field).Args[i] = null(fieldTypes[f], -1).Expr
+		}
+	}
+	return u
+}
+
+// ofAggregate returns the uses of a total, which a later join can repeat like a row of the ledger.
+// A statistic such as avg has none, and neither has a running total, since many rows share it.
+func (t *tracer) ofAggregate(e *tree.Expr) (uses []use) {
+	if !slices.Contains([]string{"sum", "total", "min", "max"}, e.Func.Name) ||
+		e.Aggregate.Compares || e.Window != nil && e.Window.Order != nil {
+		return nil
+	}
+	owner := t.byID[e.Owner]
+	s := owner.Select
+	for n, u := range t.usesOf(e.Args[0], s) {
+		total := use{whole: t.sumOver(e, u.whole), part: t.sumOver(e, u.part)}
+		total.mayRepeat = e.Window != nil || u.mayRepeat && s.GroupBy != nil
+		// If no row is in two groups, the keys of the group identify the total, and column blocks
+		// can still compute it. Otherwise the first of its rows stands for it.
+		if !total.mayRepeat && s.Sets == nil && t.isUncorrelated(&tree.Expr{Query: owner}) {
+			label := fmt.Sprintf("the %s at character %d with (%samount, group)", e.Func.Name,
+				e.Offset+1, strings.Repeat("next ", n))
+			total.key = t.keyOf(label, total.whole, s.GroupBy...)
+		} else {
+			total.key = t.extremeOver("min", e, plain(u.key)).Expr
+		}
+		uses = append(uses, total)
+	}
+	return uses
+}
+
+// sumOver returns the sum of an amount over the rows of an aggregate, in whatever currencies.
+func (r *resolver) sumOver(call, amount *tree.Expr) *tree.Expr {
+	sum := apply(r.exactSum(), types.Numeric, call.Offset, plain(amount))
+	sum.Window, sum.Owner = call.Window, call.Owner
+	sum.Aggregate = &tree.Aggregate{Filter: call.Aggregate.Filter}
+	return sum.Expr
+}
+
+// exactSum returns the aggregate sum(numeric).
+func (r *resolver) exactSum() *types.Signature {
+	sums := builtin.Overloads(r.Profile, "sum", 1)
+	isExact := func(s *types.Signature) bool { return s.Args[0] == types.Numeric }
+	return sums[slices.IndexFunc(sums, isExact)]
+}
