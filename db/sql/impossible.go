@@ -25,9 +25,6 @@ const currenciesShown = 20
 
 // warnOfImpossible checks the conditions of a plan, after its arguments are bound.
 func (a *answer) warnOfImpossible(p *plan) {
-	if p.currencyWarning != "" && a.run.hasSeveralCurrencies() {
-		a.run.warnings.Warn(p.currencyWarning)
-	}
 	if len(p.domainTests) == 0 {
 		return
 	}
@@ -305,16 +302,4 @@ func (d *domainChecker) readCurrencies() *currencyList {
 		return &currencyList{}
 	}
 	return &list
-}
-
-// hasSeveralCurrencies reports whether more than one currency has been created. It does not count
-// the default currency, which every ledger has.
-func (r *run) hasSeveralCurrencies() bool {
-	created := 0
-	err := r.eachCurrency(func(row *CurrencyRow) {
-		if row.CreatedIndex != 0 {
-			created++
-		}
-	})
-	return err == nil && created > 1
 }

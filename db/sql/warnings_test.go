@@ -65,16 +65,8 @@ func TestPitfalls(t *testing.T) {
 	l := newLedger()
 	fill(l, "bank A 100 USD\nbank A 7 EUR\n")
 	e := l.engine(t, Options{})
-	const (
-		joined = " FROM postings p JOIN accounts a ON a.name = p.account WHERE p.currency = 'EUR'"
-		some   = "(SELECT nullif(currency, 'EUR') FROM transfers"
-	)
+	const some = "(SELECT nullif(currency, 'EUR') FROM transfers"
 	for text, want := range map[string]string{
-		"sum(amount)" + joined: "join by currency too",
-		"count(*)" + joined:    "join by currency too",
-		"sum(amount)" + joined + " AND a.currency = p.currency": "",
-		"count(DISTINCT p.log_index)" + joined:                  "",
-
 		"'a' NOT IN " + some + ")":                          "returns a NULL",
 		"1 WHERE 'a' <> ALL " + some + ")":                  "returns a NULL",
 		"'a' IN " + some + ")":                              "",

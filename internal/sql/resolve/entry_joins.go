@@ -93,20 +93,16 @@ func (r *resolver) findEntryJoins(all *parts) entryJoins {
 // watchEntryJoins warns if two tables are joined by a log index, and the statement compares nothing
 // that tells their entries apart. A join of pending entries with journal entries is exempt, and
 // meansCommands exempts some others.
-func (r *resolver) watchEntryJoins(all *parts) map[*tree.Source]bool {
-	j, mixed := r.findEntryJoins(all), map[*tree.Source]bool{}
+func (r *resolver) watchEntryJoins(all *parts) {
+	j := r.findEntryJoins(all)
 	for _, join := range j.byIndex {
 		pair := join.pair
 		a, b := pair[0].entry(), pair[1].entry()
 		toldApart := (j.keyed[a] && j.keyed[b]) || j.pinned[a] || j.pinned[b]
 		if !toldApart && !meansCommands(pair) && isPending(a.table) == isPending(b.table) {
 			r.warnOfEntryJoin(join)
-			for _, c := range pair {
-				mixed[c.table], mixed[c.via] = true, true
-			}
 		}
 	}
-	return mixed
 }
 
 // meansCommands reports whether a join is evidently about whole commands, so that it needs no
@@ -170,6 +166,14 @@ func (r *resolver) warnOfEntryJoin(join indexJoin) {
 	equal := plain(clone(e))
 	watched := r.scalar(warning, watch, types.TakesNull, types.Bool, -1, equal, keys[0], keys[1])
 	*e = *junction(tree.OpAnd, e.Offset, equal, watched).Expr
+}
+
+// describeSource names a table for a message, as in "transfers t".
+func describeSource(s *tree.Source) string {
+	if s.Table.Name != s.Alias {
+		return s.Table.Name + " " + clip(s.Alias)
+	}
+	return s.Alias
 }
 
 // isPending reports whether a table of the ledger has pending entries, and no column entry.

@@ -18,6 +18,11 @@ import (
 // executor needs to know nothing of this, and a query that only reads is not changed.
 
 var (
+	// measures are the aggregates that must read each amount once.
+	measures = strings.Fields("sum total avg median mode percentile percentile_cont " +
+		"percentile_disc stddev stddev_pop stddev_samp variance var_pop var_samp corr covar_pop " +
+		"covar_samp regr_avgx regr_avgy regr_intercept regr_r2 regr_slope regr_sxx " +
+		"regr_sxy regr_syy")
 	// payeeColumns are the written columns that tell the payments of one row apart. A memo, a
 	// reference or an id does not, because it often comes from the very rows that repeat a sale.
 	payeeColumns = strings.Fields("source target account side currency date")

@@ -57,16 +57,3 @@ func KeysOf(table string) (all [][]string) {
 	}
 	return all
 }
-
-// SharedBy returns the columns that a table copies from a journal entry or an account, and the
-// columns that identify that owner. For example, all postings of a journal entry have one date.
-func SharedBy(table string) (owner, shared []string) {
-	switch table {
-	case "transfers", "postings":
-		return []string{"log_index", "entry"},
-			[]string{"date", "reference", "memo", "tags", "actor", "committed_at"}
-	case "accounts":
-		return []string{"name"}, []string{"kind", "status", "tags", "owner_key", "guard"}
-	}
-	return nil, nil
-}

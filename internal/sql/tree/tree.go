@@ -37,8 +37,6 @@ type Statement struct {
 	ByRules bool // it may mean something else under another rules version
 	// Warnings apply to every execution.
 	Warnings []string
-	// CurrencyWarning, unless it is empty, applies if the ledger has several currencies.
-	CurrencyWarning string
 	// DomainTests are checked by each execution, which warns of a value that can never match.
 	DomainTests []DomainTest
 	// Sentinels are the constant texts that a parameter is compared with, such as 'all' in $1 =
