@@ -87,8 +87,8 @@ func (s *session) execute(ctx context.Context, u unit, written string, notes []q
 	}
 	s.lastQuery = written
 	if u.sending.mark == markStore {
-		q := juno.Query{Text: folded.Text, Args: args}
-		return unfolded(s.storeRow(ctx, q, u.sending.argument), u.text, folded)
+		folded.Args = args
+		return unfolded(s.storeRow(ctx, folded, u.sending.argument, notes), u.text, folded)
 	}
 	return s.askAsUser(ctx, u.text, args...)
 }

@@ -11,6 +11,8 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/query"
+	"juno/internal/write/transaction"
 )
 
 // variable is a named value of the bindings. interpolate.go says what it means in a statement.
@@ -180,7 +182,17 @@ var errStoreNeedsQuery = errors.New(`\gset must end a query that only reads`)
 // storeRow runs a query for \gset, and makes a variable of each column of its only row. If it
 // fails, no variable changes. As in psql, NULL unsets a variable, so that a cap which was not found
 // cannot drop out of least(:amount, :cap).
-func (s *session) storeRow(ctx context.Context, q juno.Query, prefix string) error {
+//
+// A variable may become the amount of a payment, so the query is checked like the query of an
+// INSERT. notes are the warnings of its files.
+func (s *session) storeRow(
+	ctx context.Context, r query.Request, prefix string, notes []query.Note,
+) error {
+	q := juno.Query{Text: r.Text, Args: r.Args}
+	// The comment of AsPayout would become a part of the command in EXPLAIN CALL.
+	if _, _, isTrial := juno.CutTrial(r.Statement()); !isTrial {
+		q.Text = query.AsPayout(q.Text)
+	}
 	rows, err := s.read(ctx, q)
 	if err != nil {
 		return &failedStatement{q.Text, err}
@@ -202,6 +214,11 @@ func (s *session) storeRow(ctx context.Context, q juno.Query, prefix string) err
 		return errors.New(`no rows returned for \gset`)
 	case more:
 		return errors.New(`more than one row returned for \gset`)
+	}
+	notes = slices.Concat(notes, query.Wrap(rows).Notes())
+	if err := transaction.RefuseNotes("no variable was set", notes); err != nil &&
+		r.Settings().Warnings != query.Accept {
+		return &failedStatement{q.Text, err}
 	}
 	for _, one := range all {
 		s.bindings.set(one)

@@ -26,16 +26,9 @@ Group { Post tag "seller" "x" debit "cash" 1 USD, credit "other" 1 USD; ` +
 
 // TestPayouts runs the statements of testdata/payouts.txt, which describes its format.
 func TestPayouts(t *testing.T) {
-	b := newQuotedBooks(t)
-	for command := range strings.Lines(payoutBooks) {
-		b.run(command, "")
-	}
+	b := newPayoutBooks(t)
 	text, err := os.ReadFile("testdata/payouts.txt")
 	mustSucceed(t, err)
-	received := func() int64 {
-		return b.count("SELECT to_integer(coalesce(sum(balance), 0) * 100) FROM accounts "+
-			"WHERE name = ? AND currency = 'USD'", "shop")
-	}
 	expand := strings.NewReplacer(
 		"PAY ", "INSERT INTO transfers (source, currency, target, amount) ",
 		"SHOP", "'cash', 'USD', 'shop'",
@@ -55,12 +48,11 @@ func TestPayouts(t *testing.T) {
 		}
 		wantPaid, wantShown, _ := strings.Cut(want, " ")
 		for n, dialect := range dialects {
-			before, script := received(), strings.ReplaceAll(statement, "@", fmt.Sprint(dialect, i))
+			script, shown := strings.ReplaceAll(statement, "@", fmt.Sprint(dialect, i)), ""
 			if (i/2+n)%2 == 0 {
 				script = afterAWrite(script)
 			}
-			shown := b.run(script, dialect)
-			paid := strconv.FormatFloat(float64(received()-before)/100, 'f', -1, 64)
+			paid := b.paidToShop(func() { shown = b.run(script, dialect) })
 			if paid != wantPaid || !strings.Contains(shown, wantShown) ||
 				(paid == "0") != strings.Contains(shown, "nothing was written") {
 				t.Errorf("%s: %s\npays %s, want %s, and shows %s",
@@ -74,4 +66,45 @@ func TestPayouts(t *testing.T) {
 func afterAWrite(statement string) string {
 	return "BEGIN; INSERT INTO transfers (source, target, amount, currency) " +
 		"VALUES ('cash', 'other', 1, 'USD'); " + statement + "; COMMIT"
+}
+
+func TestStoredSumIsChecked(t *testing.T) {
+	b := newPayoutBooks(t)
+	const (
+		due = "SELECT sum(amount) AS due FROM transfers JOIN journal_tags " +
+			"USING (log_index, entry) WHERE target = 'ann'"
+		pay = " \\gset\nINSERT INTO transfers (source, target, amount, currency) " +
+			"VALUES ('cash', 'shop', :due, 'USD');\n"
+	)
+	for _, c := range []struct{ query, shown, paid string }{
+		{due, "no variable was set", "0"},
+		{due + " -- a comment\n", "enters sum twice", "0"},
+		{due + " AND", "error", "0"},
+		{due + " AND key = 'order'", "", "60"},
+		{"SET STATEMENT warnings = 'accept' FOR " + due, "enters sum twice", "90"},
+	} {
+		var shown string
+		paid := b.paidToShop(func() { shown = b.pipe(c.query + pay) })
+		if paid != c.paid || !strings.Contains(shown, c.shown) ||
+			strings.Contains(shown, "rows to write") {
+			t.Errorf("%s\npays %s, want %s, and shows %s", c.query, paid, c.paid, shown)
+		}
+	}
+}
+
+func newPayoutBooks(t *testing.T) quotedBooks {
+	b := newQuotedBooks(t)
+	for command := range strings.Lines(payoutBooks) {
+		b.run(command, "")
+	}
+	return b
+}
+
+// paidToShop returns the dollars that the shop receives from some work.
+func (b quotedBooks) paidToShop(work func()) string {
+	const cents = "SELECT to_integer(coalesce(sum(balance), 0) * 100) FROM accounts " +
+		"WHERE name = ? AND currency = 'USD'"
+	before := b.count(cents, "shop")
+	work()
+	return strconv.FormatFloat(float64(b.count(cents, "shop")-before)/100, 'f', -1, 64)
 }

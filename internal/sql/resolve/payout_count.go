@@ -88,7 +88,7 @@ type useCounter struct {
 	// can be forgotten. The executor's sort can spill to disk, which the map cannot.
 	sorted bool
 	rows   map[[2]string]usedRow // by key and payee
-	bytes  int                    // the memory that is counted for rows
+	bytes  int                   // the memory that is counted for rows
 }
 
 // usedRow has the parts of a row so far. Most rows have only one, which is then never parsed.

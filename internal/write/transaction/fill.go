@@ -41,17 +41,25 @@ const StateDoubtful = "22000"
 // checkNotes refuses a write with a note that is not harmless, because a payment cannot be
 // deleted. It also refuses one without rows, since the missing rows may be what the note is about.
 func checkNotes(w *juno.Write, notes []query.Note) error {
+	if w.AcceptsWarnings {
+		return nil
+	}
+	return RefuseNotes("nothing was written", notes)
+}
+
+// RefuseNotes returns an *Error if some note is not harmless. outcome begins its message.
+func RefuseNotes(outcome string, notes []query.Note) error {
 	var doubts []string
 	for _, n := range notes {
 		if !n.Harmless {
 			doubts = append(doubts, n.Text)
 		}
 	}
-	if len(doubts) == 0 || w.AcceptsWarnings {
+	if len(doubts) == 0 {
 		return nil
 	}
 	// The error has all these notes, because the remedy accepts all of them.
-	return fail(StateDoubtful, "nothing was written, because of a warning: %s",
+	return fail(StateDoubtful, "%s, because of a warning: %s", outcome,
 		strings.Join(doubts, "; and: ")).
 		advise("Correct the statement. If it is right as it is, begin it with " +
 			"SET STATEMENT warnings = 'accept' FOR")
