@@ -14,8 +14,8 @@ import (
 	"juno/internal/write/transaction"
 )
 
-// implicit is the state of a -c with several statements. They are one transaction, as those of a
-// simple query are in PostgreSQL and on the port, unless juno.transactions is immediate.
+// implicit is the state of a -c with several statements. They are one transaction, as a simple
+// query is in PostgreSQL and on the port, unless juno.transactions is immediate.
 type implicit struct {
 	// more is true if another unit of the -c follows the running one, and several is true if the
 	// -c has more than one.

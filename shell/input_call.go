@@ -58,7 +58,14 @@ func (s *session) respelledCall(text string) (string, error) {
 			Message: "syntax error: " + e.Cause, Offset: len(prefix) + e.Offset,
 		}}
 	}
-	return prefix + s.respelledCommand(command) + after, nil
+	// Respelling puts bare names in quotes, which would make a name of inv-:n.
+	respelled := s.respelledCommand(command)
+	if respelled != command {
+		if err := s.bindings.checkCommand(command); err != nil {
+			return "", err
+		}
+	}
+	return prefix + respelled + after, nil
 }
 
 // respelledCommand returns what the shell would sign for a text, or else the text.

@@ -90,11 +90,11 @@ func references(text string, tokens []parse.Token, isCall bool) (all []reference
 		if t.Kind != parse.TokenParam {
 			continue
 		}
-		r := reference{
-			name: strings.Trim(t.Text[1:], `'"`), start: t.Start, end: t.End, inCall: isCall,
-		}
+		r := reference{name: strings.Trim(t.Text[1:], `'"`), start: t.Start, end: t.End}
+		r.inCall = isCall || s.isJournal // a comment may precede CALL
 		// A colon inside a bare name, as in assets:bank, or inside a slice begins no variable.
-		isInside := t.Start > 0 && isNameByte(text[t.Start-1]) && (isCall || s.top().opener == "[")
+		isInside := t.Start > 0 && isNameByte(text[t.Start-1]) &&
+			(r.inCall || s.top().opener == "[")
 		if t.Text[0] == '?' || r.name == "" || juno.CheckArgName(r.name) != nil || isInside {
 			continue
 		}
