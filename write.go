@@ -167,7 +167,7 @@ func (w *Write) nullKey(row []Value) (key string) {
 	// RETURNING * has the column replayed too, but drivers add that unasked.
 	expectsReplays := returns("replayed") &&
 		slices.ContainsFunc(ReturnedColumns, func(c ColumnInfo) bool { return !returns(c.Name) })
-	if !w.SkipConflicts && !expectsReplays {
+	if (!w.SkipConflicts || *written.OptionalKeys(w)) && !expectsReplays {
 		return ""
 	}
 	named := *written.Conflict(w)

@@ -41,5 +41,7 @@ added = Transfer.insert_all([payment(1, "first"), payment(2, "second")], unique_
 puts "skipped one: #{added.length} #{balance}"
 added = Transfer.insert_all([payment(2, "second"), payment(3, "third")])
 puts "without a target: #{added.length} #{balance}"
+added = Transfer.insert_all([payment(3, "third"), payment(1, nil)])
+puts "without a reference: #{added.length} #{balance}"
 puts "opened: #{Account.create!(name: 'dave', kind: 'liability').reload.kind}"
 puts "interval: #{Transfer.select("interval '3 days' AS term").take.term.inspect}"

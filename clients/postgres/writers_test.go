@@ -54,6 +54,7 @@ PG::CheckViolation: 12.5
 PG::UniqueViolation: 12.5
 skipped one: 1 14.5
 without a target: 1 17.5
+without a reference: 1 18.5
 opened: liability
 interval: 3 days
 `

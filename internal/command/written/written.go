@@ -62,11 +62,18 @@ type Row[A any] struct {
 type Rows[A any] struct {
 	all      []Row[A]
 	conflict string
+	optional bool
 }
 
 func (r *Rows[A]) writtenRows() *[]Row[A] { return &r.all }
 
 func (r *Rows[A]) conflictColumn() *string { return &r.conflict }
+
+func (r *Rows[A]) optionalKeys() *bool { return &r.optional }
+
+// OptionalKeys returns a pointer to whether a *juno.Write with ON CONFLICT accepts a row that has
+// neither a reference nor an id.
+func OptionalKeys(w interface{ optionalKeys() *bool }) *bool { return w.optionalKeys() }
 
 // Conflict returns a pointer to the column that ON CONFLICT names in a *juno.Write. "" stands for
 // any column.

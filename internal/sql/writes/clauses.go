@@ -58,6 +58,24 @@ func (p *parser) onConflict() {
 			"%s: %v", key, written.ErrNullKey)
 	}
 	p.write.SkipConflicts = true
+	*written.OptionalKeys(&p.write) = *written.Conflict(&p.write) == "" && p.listsKeys()
+}
+
+// listsKeys reports whether a statement has several rows of VALUES, whose references and ids are
+// all written out as strings or NULL. Such a NULL means that the row has no key, as leaving out the
+// column does. Rails' insert_all writes that, and always adds ON CONFLICT DO NOTHING. The NULL of a
+// parameter, an expression or a single row more likely comes from an unset variable.
+func (p *parser) listsKeys() bool {
+	rows := p.values()
+	for i, name := range p.write.Columns {
+		isComputed := func(row []*parse.Expr) bool {
+			return row[i].Op != parse.OpNull && row[i].Op != parse.OpString
+		}
+		if (name == "reference" || name == "payment_id") && slices.ContainsFunc(rows, isComputed) {
+			return false
+		}
+	}
+	return len(rows) > 1
 }
 
 // returnedByName lists what RETURNING can name although * leaves it out.
