@@ -189,6 +189,9 @@ func readControl(text string) (*dialect.Statement, error) {
 			return c, nil
 		}
 	}
+	if c.Verb == dialect.Constraints || c.Verb == dialect.Snapshot {
+		return nil, errors.New("the shell has neither SET CONSTRAINTS nor SET TRANSACTION SNAPSHOT")
+	}
 	if c.Verb == dialect.Set {
 		return nil, &juno.QueryError{
 			Message: "the shell has no setting " + c.Name, Offset: -1,

@@ -5,7 +5,9 @@ package postgres
 import (
 	"bytes"
 	"context"
+	"maps"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -94,6 +96,17 @@ func dumpAndRestore(t *testing.T, servers pair) {
 				t.Errorf("pg_dump %s, table %s\nwant %s\n got %s", c.flags, name, a, b)
 			}
 		}
+	}
+	parallel := filepath.Join(t.TempDir(), "dump")
+	servers.juno.output(t, "auditor", "", postgresProgram(t, "pg_dump"), "--data-only", "-j", "2",
+		"-Fd", "-f", parallel)
+	for name := range want {
+		must(t, conn, "DELETE FROM "+name)
+	}
+	servers.postgres.output(t, "owner", "", postgresProgram(t, "pg_restore"), "-e", "-d",
+		conn.Config().Database, parallel)
+	if got := rowsOf(t, conn); !maps.Equal(got, want) {
+		t.Error("pg_dump -j 2 has written other rows")
 	}
 	whole := servers.juno.output(t, "auditor", "", postgresProgram(t, "pg_dump"))
 	if !strings.Contains(whole, "CREATE TABLE public.accounts") ||

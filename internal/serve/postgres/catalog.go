@@ -138,7 +138,8 @@ func (s *session) askCatalog(
 			_, changed := s.settings.changed[name]
 			return s.setting(name), found || changed
 		},
-		SetSetting: s.setConfig,
+		SetSetting:     s.setConfig,
+		ExportSnapshot: func() (string, error) { return s.exportSnapshot(ctx) },
 	})
 }
 

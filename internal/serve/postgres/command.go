@@ -69,6 +69,11 @@ func (s *session) control(p *portal) error {
 		s.tx.Lock()
 		s.notice("WARNING", "01000", transaction.TableNotLocked, "")
 		return nil
+	// No constraint of the ledger can be deferred, so there is nothing to change or to check.
+	case dialect.Constraints:
+		return nil
+	case dialect.Snapshot:
+		return s.importSnapshot(c.Value)
 	case dialect.Listen:
 		return channelCommand(c.Tag)
 	}

@@ -103,7 +103,7 @@ func (s *session) once(one juno.Statement) error {
 	}
 	p := &portal{of: of}
 	defer p.close()
-	if err := s.allowed(statement); err != nil {
+	if err := firstOf(s.allowed(statement), of.inlined.unknown); err != nil {
 		return err
 	}
 	switch statement.Verb {

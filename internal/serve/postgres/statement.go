@@ -26,6 +26,8 @@ const (
 type prepared struct {
 	text string // as the client wrote it
 	parsed
+	// inlined has the text that was parsed instead, if it has calls.
+	inlined inlined
 	// with has the session's settings at the time when the statement was parsed.
 	with       query.Settings
 	query      string   // statement.Text, with the types of all parameters declared
@@ -35,7 +37,7 @@ type prepared struct {
 }
 
 // size returns how many bytes a statement takes.
-func (p *prepared) size() int { return len(p.text) + p.statement.Size() }
+func (p *prepared) size() int { return len(p.text) + len(p.inlined.text) + p.statement.Size() }
 
 // place wraps an error of the statement, so that its position refers to the text that the client
 // sent. It returns nil for nil.
@@ -46,7 +48,8 @@ func (p *prepared) place(err error) error {
 	// The ledger's offsets refer to p.query, whose prefix may differ in length from the prefix of
 	// statement.Text. Convert them to statement.Text first, and then to the client's text.
 	return &misplaced{ofQuery(p.with, p.text, err), p.text, func(at int) int {
-		return p.statement.Offset(at-len(p.query)+len(p.statement.Text)) - p.shift
+		return p.inlined.clientOffset(
+			p.statement.Offset(at-len(p.query)+len(p.statement.Text)) - p.shift)
 	}}
 }
 
@@ -79,6 +82,14 @@ func (s *session) read(text string, oids []uint32) (*prepared, error) {
 	}
 	var err error
 	p.parsed, err = s.readText(key)
+	// A query of the catalog reads the settings by itself. The names in a write are not resolved
+	// yet, so a write has no error for them.
+	if err != nil || p.statement.Verb == dialect.Insert || p.statement.Verb == dialect.Call {
+		if p.inlined = s.inlineSettings(text); p.inlined.calls != nil {
+			key.text = p.inlined.text
+			p.parsed, err = s.readText(key)
+		}
+	}
 	if mayBeStale(p.statement, err) && s.learnSchema(s.context()) {
 		p.parsed, err = s.readText(key)
 	}
@@ -93,7 +104,9 @@ func (s *session) read(text string, oids []uint32) (*prepared, error) {
 			return nil, transaction.ErrAborted
 		}
 		err = ofQuery(p.with, text, err)
-		return nil, &misplaced{err, text, func(at int) int { return at - p.shift }}
+		return nil, &misplaced{err, text, func(at int) int {
+			return p.inlined.clientOffset(at - p.shift)
+		}}
 	}
 	p.query = p.statement.Text
 	return p, nil
@@ -198,7 +211,15 @@ func (s *session) current(name string) (*prepared, error) {
 	if old == nil {
 		return nil, noStatement(name)
 	}
-	if old.statement.Text == "" || old.with == s.statementSettings() {
+	isCurrent := old.statement.Text == "" || old.with == s.statementSettings()
+	if old.inlined.calls != nil {
+		now := s.inlineSettings(old.text)
+		if now.unknown != nil {
+			return nil, now.unknown
+		}
+		isCurrent = isCurrent && now.text == old.inlined.text
+	}
+	if isCurrent {
 		return old, nil
 	}
 	oids := old.declared

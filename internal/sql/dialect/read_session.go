@@ -18,12 +18,14 @@ func (p *parser) set(s *Statement) {
 	case p.Word("characteristics", "as", "transaction"):
 		s.Name = "session characteristics"
 		p.transactionModes(s)
+	case p.Word("transaction", "snapshot"):
+		s.Verb = Snapshot
+		p.settingValue(s)
+	case !p.IsWord(1, "to") && !p.IsOperator(1, "=") && !p.IsSymbol(1, ".") &&
+		p.Word("constraints"):
+		p.setConstraints(s)
 	case p.Word("transaction"):
 		s.Verb, s.Name = Begin, "transaction"
-		if p.IsWord(0, "snapshot") {
-			parse.Refuse(p.Peek().Start, "SET juno.as_of = 1200",
-				"SET TRANSACTION SNAPSHOT is not supported")
-		}
 		p.transactionModes(s)
 	case p.Word("time", "zone"):
 		s.Name = "timezone"
@@ -49,6 +51,18 @@ func (p *parser) set(s *Statement) {
 			p.Take()
 		}
 		p.settingValue(s)
+	}
+}
+
+// setConstraints reads the rest of SET CONSTRAINTS.
+func (p *parser) setConstraints(s *Statement) {
+	s.Verb, s.Tag = Constraints, "SET CONSTRAINTS"
+	if !p.Word("all") {
+		parse.Refuse(p.Peek().Start, "SET CONSTRAINTS ALL is accepted, and changes nothing",
+			"no constraint of the ledger is deferrable")
+	}
+	if !p.Word("deferred") && !p.Word("immediate") {
+		p.FailHere("DEFERRED or IMMEDIATE")
 	}
 }
 

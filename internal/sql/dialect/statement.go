@@ -6,30 +6,32 @@ type Verb uint8
 // The verbs. A statement that Juno cannot execute, UPDATE or CREATE TABLE, has none: Read returns
 // an Error that says what to do instead.
 const (
-	Empty      Verb = iota // nothing but space, comments and semicolons
-	Select                 // also VALUES, WITH, TABLE and EXPLAIN; Text is the query
-	Set                    // Name to Value; SET TIME ZONE is "timezone", SET TRANSACTION see Begin
-	Show                   // Name, "all" for SHOW ALL
-	Reset                  // Name, "all" for RESET ALL
-	Begin                  // also START TRANSACTION, SET TRANSACTION (Name is "transaction")
-	Commit                 // also END
-	Rollback               // also ABORT
-	Savepoint              // Name
-	Release                // Name, of a savepoint
-	RollbackTo             // Name, of a savepoint
-	Declare                // Name, of a cursor; Text is its query
-	Fetch                  // Name, of a cursor; Count rows, or All
-	Move                   // as Fetch, without the rows
-	Close                  // Name, of a cursor, or All
-	Copy                   // Text is the query, Copy how its rows are written or read
-	Prepare                // Name; Text is the statement as the client wrote it
-	Execute                // Name; Args are the texts of the values
-	Deallocate             // Name, or All
-	Discard                // Name: "all", "plans", "sequences" or "temp"
-	Insert                 // Text is the statement
-	Call                   // Text is the statement, as Insert
-	Listen                 // also UNLISTEN and NOTIFY; Name is the channel
-	Lock                   // LOCK TABLE
+	Empty       Verb = iota // nothing but space, comments and semicolons
+	Select                  // also VALUES, WITH, TABLE and EXPLAIN; Text is the query
+	Set                     // Name to Value; SET TIME ZONE is "timezone", SET TRANSACTION see Begin
+	Show                    // Name, "all" for SHOW ALL
+	Reset                   // Name, "all" for RESET ALL
+	Begin                   // also START TRANSACTION, SET TRANSACTION (Name is "transaction")
+	Commit                  // also END
+	Rollback                // also ABORT
+	Savepoint               // Name
+	Release                 // Name, of a savepoint
+	RollbackTo              // Name, of a savepoint
+	Declare                 // Name, of a cursor; Text is its query
+	Fetch                   // Name, of a cursor; Count rows, or All
+	Move                    // as Fetch, without the rows
+	Close                   // Name, of a cursor, or All
+	Copy                    // Text is the query, Copy how its rows are written or read
+	Prepare                 // Name; Text is the statement as the client wrote it
+	Execute                 // Name; Args are the texts of the values
+	Deallocate              // Name, or All
+	Discard                 // Name: "all", "plans", "sequences" or "temp"
+	Insert                  // Text is the statement
+	Call                    // Text is the statement, as Insert
+	Listen                  // also UNLISTEN and NOTIFY; Name is the channel
+	Lock                    // LOCK TABLE
+	Constraints             // SET CONSTRAINTS ALL
+	Snapshot                // SET TRANSACTION SNAPSHOT; Value is its id
 )
 
 // Statement is one statement as the server needs it.

@@ -54,6 +54,8 @@ type Session struct {
 	Setting func(name string) (value string, known bool)
 	// SetSetting returns the new value. A nil value resets the setting.
 	SetSetting func(name string, value *string, local bool) (string, error)
+	// ExportSnapshot returns the id of the transaction's snapshot. It may be nil.
+	ExportSnapshot func() (string, error)
 
 	ctx context.Context
 }

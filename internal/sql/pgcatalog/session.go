@@ -60,6 +60,7 @@ func sessionFunctions() (l list) {
 	l.reads("current_setting(text bool?) text", "the value of a setting", 0, currentSetting)
 	l.reads("set_config(text text bool) text", "changes a setting, and returns its new value",
 		types.TakesNull|withEffects, setConfig)
+	l.reads("pg_export_snapshot() text", "an id for SET TRANSACTION SNAPSHOT", 0, exportSnapshot)
 	l.reads("pg_sleep(float8) void", "waits for some seconds", withEffects, sleep)
 	l.view("pg_show_all_settings", "pg_settings", `name text setting text unit text category text
 		short_desc text extra_desc text context text vartype text source text min_val text
@@ -114,6 +115,14 @@ func setConfig(s *Session, _ *types.Call, a []value) (value, error) {
 	return types.Str(text), err
 }
 
+func exportSnapshot(s *Session, _ *types.Call, _ []value) (value, error) {
+	if s.ExportSnapshot == nil {
+		return null, nil
+	}
+	id, err := s.ExportSnapshot()
+	return types.Str(id), err
+}
+
 func sleep(s *Session, _ *types.Call, a []value) (value, error) {
 	seconds := max(0, min(a[0].Float, math.MaxInt32))
 	timer := time.NewTimer(time.Duration(seconds * float64(time.Second)))
@@ -157,7 +166,7 @@ func constantFunctions() (l list) {
 		pg_get_statisticsobjdef_columns(oid) text, pg_relation_filenode(regclass) oid,
 		pg_get_replica_identity_index(regclass) regclass, shobj_description(oid name) text,
 		pg_current_wal_lsn() text, pg_last_wal_replay_lsn() text, pg_last_wal_receive_lsn() text,
-		pg_walfile_name(text) text, pg_export_snapshot() text, pg_current_snapshot() text,
+		pg_walfile_name(text) text, pg_current_snapshot() text,
 		pg_tablespace_databases(oid) oid`)
 	all(types.Boolean(false), "always false", `pg_is_wal_replay_paused() bool,
 		pg_is_other_temp_schema(oid) bool, pg_relation_is_publishable(regclass) bool,

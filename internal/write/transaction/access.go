@@ -1,5 +1,7 @@
 package transaction
 
+import "juno"
+
 // access is the access mode of the current transaction. Unlike a block, it also exists for
 // statements that are sent together without BEGIN, and a block that follows them inherits it.
 type access struct {
@@ -30,6 +32,20 @@ func (s *Session) SetReadOnly(on bool) error {
 		return fail("25001", "transaction read-write mode must be set before any query")
 	}
 	s.readOnly = on
+	return nil
+}
+
+// ImportSnapshot makes the open block read at an entry, as SET TRANSACTION SNAPSHOT does. The block
+// becomes read-only, because a write is validated against the present.
+func (s *Session) ImportSnapshot(at juno.Index) error {
+	switch {
+	case s.state != Open || !s.level.fixed():
+		return fail("0A000", "a snapshot-importing transaction must have isolation level "+
+			"SERIALIZABLE or REPEATABLE READ")
+	case s.queried || len(s.savepoints) > 0:
+		return fail("25001", "SET TRANSACTION SNAPSHOT must be called before any query")
+	}
+	s.snapshot, s.begun, s.access = at, true, access{readOnly: true, queried: true}
 	return nil
 }
 

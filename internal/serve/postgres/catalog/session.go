@@ -27,6 +27,7 @@ func (c *Catalog) session(s *Session, viewer *activity.Session) *pgcatalog.Sessi
 		Database: s.Database, User: s.User, Schema: cmp.Or(s.Schema, "public"), Client: s.Client,
 		Process: int64(s.Process), Transaction: statements.Add(1),
 		Setting: s.setting, SetSetting: s.setSetting, Backends: backends{viewer},
+		ExportSnapshot: s.ExportSnapshot,
 		Own: func(name string) *pgcatalog.Table {
 			if fill := changing[name]; fill != nil && own[name] == nil {
 				b := newBuilder(buildBytesMax)

@@ -89,6 +89,8 @@ type Session struct {
 	// it, and with local the change ends with the transaction. One call of set_config may call it
 	// twice. If SetSetting is nil, set_config is refused.
 	SetSetting func(name string, value *string, local bool) (string, error)
+	// ExportSnapshot returns the result of pg_export_snapshot. If it is nil, that is NULL.
+	ExportSnapshot func() (string, error)
 }
 
 // Rows is a query result that is read row by row. It is not safe for concurrent use.
