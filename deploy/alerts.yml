@@ -1,6 +1,6 @@
 # What an operator of a Juno cluster is woken for. Each node is scraped at /metrics of its gateway
 # (juno server DIR --gateway ADDRESS). The gateways of the cluster are in the same job, with the
-# label part="gateway", and so is juno restore --follow --metrics ADDRESS, with part="standby".
+# label part="gateway".
 # A primary and its standby count as nodes. The series of juno gateway --books have the label book.
 # docs/operate/METRICS.md says what to do about each.
 groups:
@@ -20,7 +20,7 @@ groups:
             max by (job, book) (juno_writable) == 0
             or count by (job, book) (juno_is_voter == 1 and (juno_writable == 0 or juno_voting == 0))
               > max by (job, book) (juno_failures_tolerated)
-            or max by (job, book) (up{job=~"juno.*", part!="standby"}) == 0
+            or max by (job, book) (up{job=~"juno.*"}) == 0
           ) unless max by (job, book) (juno_halted) == 1
         for: 1m
         labels: { severity: page }
@@ -41,7 +41,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not complete writes; its /readyz says why."
       - alert: JunoNodeDown
-        expr: up{job=~"juno.*", part!~"gateway|standby"} == 0
+        expr: up{job=~"juno.*", part!="gateway"} == 0
         for: 5m
         labels: { severity: ticket }
         annotations:
@@ -187,19 +187,8 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "The standby {{ $labels.instance }} could not take over; its log says why."
-      - alert: JunoStandbyDown
-        expr: up{job=~"juno.*", part="standby"} == 0
-        for: 5m
-        labels: { severity: ticket }
-        annotations:
-          summary: "The standby {{ $labels.instance }} does not answer."
-      # The second condition finds a standby whose updates succeed, but from an outdated copy of the
-      # archive. Raise both times if the updates run less often than every five minutes.
       - alert: JunoStandbyBehind
-        expr: |
-          juno_standby_lag_seconds > 600
-          or juno_standby_index
-            < on (job, book) group_left () max by (job, book) (juno_archived_index offset 10m)
+        expr: juno_standby_lag_seconds > 600
         for: 5m
         labels: { severity: ticket }
         annotations:

@@ -238,16 +238,11 @@ tests:
           - exp_labels: { severity: page, job: juno, instance: g, book: c }
             exp_annotations:
               summary: g cannot open the book c.
-  # The standby s1 keeps up, s2 cannot update, s3 follows an outdated archive, and s4 is down.
+  # The standby s1 keeps up, and s2 cannot follow its archive.
   - interval: 1m
     input_series:
-      - { series: 'juno_archived_index{job="juno",instance="g"}', values: '100+100x20' }
-      - { series: 'juno_standby_index{job="juno",instance="s1"}', values: '1+100x20' }
       - { series: 'juno_standby_lag_seconds{job="juno",instance="s1"}', values: '59x20' }
       - { series: 'juno_standby_lag_seconds{job="juno",instance="s2"}', values: '1+60x20' }
-      - { series: 'juno_standby_index{job="juno",instance="s3"}', values: '1x20' }
-      - { series: 'juno_standby_lag_seconds{job="juno",instance="s3"}', values: '59x20' }
-      - { series: 'up{job="juno",instance="s4",part="standby"}', values: '0x20' }
     alert_rule_test:
       - { eval_time: 14m, alertname: JunoStandbyBehind, exp_alerts: [] }
       - eval_time: 16m
@@ -256,28 +251,6 @@ tests:
           - exp_labels: { severity: ticket, job: juno, instance: s2 }
             exp_annotations:
               summary: The standby s2 is over ten minutes behind the archive.
-          - exp_labels: { severity: ticket, job: juno, instance: s3 }
-            exp_annotations:
-              summary: The standby s3 is over ten minutes behind the archive.
-      - { eval_time: 6m, alertname: JunoNodeDown, exp_alerts: [] }
-      - eval_time: 6m
-        alertname: JunoStandbyDown
-        exp_alerts:
-          - exp_labels: { severity: ticket, job: juno, instance: s4, part: standby }
-            exp_annotations:
-              summary: The standby s4 does not answer.
-  # A standby that answers does not hide that its primary is down.
-  - interval: 1m
-    input_series:
-      - { series: 'up{job="juno",instance="g"}', values: '0x5' }
-      - { series: 'up{job="juno",instance="s1",part="standby"}', values: '1x5' }
-    alert_rule_test:
-      - eval_time: 2m
-        alertname: JunoNotWritable
-        exp_alerts:
-          - exp_labels: { severity: page, job: juno }
-            exp_annotations:
-              summary: No write to juno can commit; juno status says why.
   # The primary p1 is healthy, p2 uploads slowly, and p3 not at all. The standby s2 lacks a key.
   - interval: 1m
     input_series:

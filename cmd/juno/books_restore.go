@@ -28,8 +28,8 @@ import (
 
 // singleRestoreFlags are the flags of juno restore that do not go with --books.
 var singleRestoreFlags = []string{
-	"as", "connect", "every", "follow", "keys", "known", "ledger", "partial", "sandbox", "to",
-	"trust-state", "update", "writer",
+	"as", "connect", "keys", "known", "ledger", "partial", "sandbox", "to", "trust-state", "update",
+	"writer",
 }
 
 // booksRestore has the flags that juno restore takes only with --books.

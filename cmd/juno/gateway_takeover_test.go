@@ -112,3 +112,12 @@ func (s site) libraryPayer(program string, words ...string) outagePayer {
 	s.awaitOutput(p, "paid before")
 	return func() error { return errors.Join(input.Close(), p.Wait()) }
 }
+
+// awaitOutput waits until a process has printed a text, and fails if it ends without doing so.
+func (s site) awaitOutput(p *launch.Process, text string) {
+	s.t.Helper()
+	s.until(text, func() bool { return strings.Contains(p.Tail(), text) || !p.Running() })
+	if !strings.Contains(p.Tail(), text) {
+		s.t.Fatalf("want %q: %v", text, p.Failure())
+	}
+}

@@ -76,7 +76,7 @@ func TestPackage(t *testing.T) {
 		t.Errorf("the package depends on %s, and the program needs no library", needs)
 	}
 	checkUnits(t, root, "juno@", "juno-gateway@", "juno-witness@", "juno-archive@",
-		"juno-standby@", "juno-books@")
+		"juno-books@")
 }
 
 // TestPackageComet unpacks both debs, and starts a cluster with the command of the unit.

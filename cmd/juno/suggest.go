@@ -17,7 +17,7 @@ func suggest(word string, verbs []cli.Verb) string {
 	case "failover", "switchover", "takeover":
 		return "juno help promote says how a standby takes over; see docs/operate/FAILOVER.md"
 	case "standby", "replica", "follow":
-		return "juno restore ARCHIVE DIR --update --follow keeps a standby, and juno promote " +
+		return "juno gateway DIR --archive ARCHIVE --standby keeps a standby, and juno promote " +
 			"lets it take over; see docs/operate/FAILOVER.md"
 	case "dump", "copy":
 		return "juno help export lists the ways to copy data out"

@@ -68,21 +68,3 @@ func TestGatewayUnitRunsAStandby(t *testing.T) {
 	s.run("shell", "west", "-c", `Open "new"`)
 	s.must(standby.Stop())
 }
-
-// TestStandbyUnitEndsWithAPromotion runs the command of the standby's unit, and checks that systemd
-// does not start it again after the exit code that a promotion gives.
-func TestStandbyUnitEndsWithAPromotion(t *testing.T) {
-	testenv.Slow(t)
-	s := newSite(t)
-	s.create("east")
-	s.run("archive", "east", "--to", "vault")
-	standby, err := launch.Start(s.unitCommand("juno-standby", "west", "vault --keys east"), "")
-	s.must(err)
-	t.Cleanup(standby.Kill)
-	s.awaitOutput(standby, "has the whole archive")
-	s.run("promote", "west", "--accept-loss")
-	s.must(standby.Wait())
-	if got := unitList(t, "juno-standby", "Restart"); !slices.Equal(got, []string{"on-failure"}) {
-		t.Errorf("the unit has Restart=%s, want on-failure", got)
-	}
-}

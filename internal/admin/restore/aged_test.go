@@ -112,10 +112,10 @@ func TestAnOldArchiveCostsNoMorePages(t *testing.T) {
 	atMost(5, "a fenced start")
 }
 
-func TestRoundsAndUpdatesListOnlyTheEnd(t *testing.T) {
+func TestRoundsListOnlyTheEnd(t *testing.T) {
 	testenv.Slow(t)
 	const older = 30_000
-	b, vault, standby := newBooks(t), t.TempDir(), t.TempDir()+"/standby"
+	b, vault := newBooks(t), t.TempDir()
 	for range 10 {
 		b.pay(100)
 		b.archive(vault)
@@ -123,16 +123,10 @@ func TestRoundsAndUpdatesListOnlyTheEnd(t *testing.T) {
 	// This ledger has dropped the earlier entries, so that they need not be read back.
 	shortened, o := t.TempDir()+"/shortened", from(b.export(false), 0)
 	must(Run(t.Context(), shortened, o))
-	known := must(update(t, vault, standby)).Tip.Index
 	b.pay(1)
 	b.archive(vault)
 	must(update(t, vault, shortened))
 	pages, end := serveAged(t, vault, older), b.Head().Pos
-	follow := from(agedBucket, 0)
-	follow.Import.Update, follow.KnownEnd = true, known
-	if got := must(Run(t.Context(), standby, follow)).Tip; got != end || pages.Load() > 25 {
-		t.Errorf("an update to %s has listed %d pages, and ends at %s", end, pages.Load(), got)
-	}
 	l := must(node.OpenReader(shortened, node.Options{}))
 	defer l.Close()
 	for days := range 2 {

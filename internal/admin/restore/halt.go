@@ -1,13 +1,6 @@
 package restore
 
-import (
-	"errors"
-	"fmt"
-)
-
-// ErrHaltUnread is wrapped by the error of an update that has appended its entries, but could not
-// look for a halt in the archive.
-var ErrHaltUnread = errors.New("may lack a halt")
+import "fmt"
 
 // refuseUnreadHalt fails the restore of a new copy whose archive cannot show a halt. An existing
 // copy keeps its new entries, so its update fails only at the end.
@@ -20,7 +13,7 @@ func (r *run) refuseUnreadHalt(cause error) error {
 	case r.copy == nil:
 		return fmt.Errorf("nothing was restored, because %w. %s", cause, remedy)
 	default:
-		r.haltUnread = fmt.Errorf("%s was updated, but %w, because %w. %s", r.path, ErrHaltUnread,
+		r.haltUnread = fmt.Errorf("%s was updated, but may lack a halt, because %w. %s", r.path,
 			cause, remedy)
 	}
 	return nil

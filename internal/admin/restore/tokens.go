@@ -20,7 +20,7 @@ func (r *run) inheritRevocations(ctx context.Context, path string) error {
 	for _, s := range r.sources() {
 		if s.Dir != nil {
 			directories = append(directories, s.Dir.Path)
-		} else if s.Kind == salvage.Archive && s.KnownEnd == 0 { // as in checkVersions
+		} else if s.Kind == salvage.Archive {
 			archives = append(archives, s.Store)
 		}
 	}

@@ -25,7 +25,6 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/node"
-	"juno/internal/serve/standby"
 	"juno/internal/test/oldrules"
 )
 
@@ -460,7 +459,6 @@ func TestWatching(t *testing.T) {
 		&queryCollector{},
 		tokenCollector{},
 		bookCollector{},
-		standby.NewMetrics(),
 	} {
 		c.Describe(all)
 	}

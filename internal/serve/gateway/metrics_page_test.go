@@ -12,7 +12,6 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"juno"
-	"juno/internal/serve/standby"
 	"juno/internal/test/testenv"
 )
 
@@ -27,7 +26,6 @@ func TestMetricsTable(t *testing.T) {
 	g.options.Postgres = func() juno.PostgresReport { return juno.PostgresReport{} }
 	rows := metricRows(t, newMetrics(g).registry)
 	maps.Copy(rows, metricRows(t, bookCollector{}))
-	maps.Copy(rows, metricRows(t, standby.NewMetrics()))
 	// The metrics of the runtime depend on the system, and the page only names their prefixes.
 	maps.DeleteFunc(rows, func(name string, _ []string) bool {
 		return strings.HasPrefix(name, "go_") || strings.HasPrefix(name, "process_")
@@ -56,7 +54,7 @@ func TestMetricsTable(t *testing.T) {
 	section("Ledger", append(listed(gauges), "juno_build_info", "juno_writable"))
 	section("Witnesses", listed(witnessGauges))
 	section("Archive", listed(slices.Concat(archiveSettingGauges, archiveGauges, primaryGauges)))
-	section("Standby", append(collected(standby.NewMetrics()), "juno_standby_unfit"))
+	section("Standby", []string{"juno_standby_lag_seconds", "juno_standby_unfit"})
 	section("Node", collected(&nodeCollector{}))
 	section("Queries", collected(&queryCollector{}))
 	section("PostgreSQL port", collected(&postgresCollector{}))

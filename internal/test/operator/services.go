@@ -1,19 +1,17 @@
 package operator
 
 import (
-	"context"
 	"flag"
 	"io"
 	"log/slog"
 	"slices"
-	"strings"
 	"time"
 
 	"juno/internal/serve/archiver"
 	"juno/internal/serve/backend"
 )
 
-// beyondRound is long enough for a round and the update after it, which each run once a minute.
+// beyondRound is long enough for a round, which runs once a minute.
 const beyondRound = 3 * time.Minute
 
 // startArchiving starts a stopped node as a service with --archive does. The subcommand itself
@@ -68,51 +66,27 @@ func (l *life) detach(path string) {
 	l.continueIn(path)
 }
 
-// follower is a running juno restore --follow.
-type follower struct {
-	path  string
-	stop  func()
-	ended chan result
-}
-
-func (l *life) startFollower() follower {
-	ctx, stop := context.WithCancel(l.Context())
-	f := follower{l.newPath("standby"), stop, make(chan result, 1)}
-	keys := l.nodes[0].path
-	go func() {
-		f.ended <- l.runIn(ctx, []string{
-			"restore", l.vault, f.path, "--update", "--follow", "--keys", keys,
-		})
-	}()
-	<-time.After(time.Second)
-	return f
-}
-
-// switchOverServices switches over to a copy that juno restore --follow updates.
-// A second standby follows the change.
+// switchOverServices switches over to a copy that juno restore --update keeps. A second such copy
+// follows the change.
 func (l *life) switchOverServices() {
-	old := l.nodes[0]
+	old, standby, second := l.nodes[0], l.newPath("standby"), l.newPath("standby")
+	update := func(path string) result {
+		return l.must("restore", l.vault, path, "--update", "--keys", old.path)
+	}
 	l.archive()
-	standby, second := l.startFollower(), l.startFollower()
-	defer standby.stop()
-	defer second.stop()
+	update(standby)
+	update(second)
 	l.stop(old)
 	l.check(l.startArchiving(old))
 	l.payWhileArchiving(old)
-	l.must("promote", standby.path)
-	(<-standby.ended).exits(0).says("promoted")
-	l.nodes[0] = &instance{path: standby.path}
+	l.must("promote", standby)
+	l.nodes[0] = &instance{path: standby}
 	l.check(l.startArchiving(l.nodes[0]))
 	l.payWhileArchiving(l.nodes[0])
-	<-time.After(beyondRound)
-	second.stop()
-	followed := (<-second.ended).exits(0)
-	// Only a standby's gateway can shorten its log, which the command tells the operator.
-	followed.said = strings.Replace(followed.said, "warning: this command keeps the whole", "", 1)
-	followed.lacks("warning")
-	l.wantCopy(second.path, l.paid)
+	update(second).lacks("warning")
+	l.wantCopy(second, l.paid)
 	l.wantFenced(old.path)
-	l.detach(standby.path)
+	l.detach(standby)
 	l.wantOnlyPrimary(old.path)
 }
 

@@ -129,7 +129,6 @@ var tenancies = []tenancy{
 		file: "internal/bench/calls_linux.go",
 	},
 	{pkg: "internal/serve/gateway", module: "github.com/prometheus/client_golang"},
-	{pkg: "internal/serve/standby", module: "github.com/prometheus/client_golang"},
 	{pkg: "internal/serve/gateway", module: "github.com/getkin/kin-openapi"},
 	{pkg: "internal/serve/explorer", module: "github.com/rogpeppe/go-internal/diff"},
 	{pkg: "internal/serve/postgres", module: "github.com/jackc/pgx/v5"},
