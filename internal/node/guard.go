@@ -8,6 +8,7 @@ import (
 	"juno/cluster/unfit"
 	"juno/internal/archive/coverage"
 	"juno/internal/node/scrub"
+	"juno/internal/recovery/salvage"
 	"juno/internal/recovery/takeover"
 	"juno/internal/sys/vfs"
 	"juno/verify"
@@ -18,7 +19,7 @@ func (l *Ledger) newGuard(lookup func(string) (string, bool)) *takeover.Guard {
 	return &takeover.Guard{
 		FS: l.fsys, Dir: l.dir.Path, Ledger: l.cluster, Archive: l.settings.Archive,
 		Genesis: l.dir.Genesis, Committed: l.committedRange, Alone: l.isOnlyVoter, Reach: l.reach,
-		CheckVoter: l.checkVoter, NodeKey: l.dir.NodePublic,
+		CheckVoter: l.checkVoter, NodeKey: l.dir.NodePublic, Stored: l.lastStored,
 		RelativeArchive: l.dir.RelativeArchive(lookup),
 		Locked:          func() bool { return l.lock != nil },
 		Pos:             func(index juno.Index) (juno.Pos, error) { return l.log.wal().Pos(index) },
@@ -48,6 +49,16 @@ func (l *Ledger) committedRange() (start, tip juno.Index) {
 	// The node delays writing certificates, so it may know of later committed entries than the log
 	// shows.
 	return start, max(l.proven(), min(l.node.Status().Committed.Index, l.log.wal().LastIndex()))
+}
+
+// lastStored implements takeover.Guard.Stored.
+func (l *Ledger) lastStored() juno.Index {
+	log, err := salvage.OpenLog(l.dir)
+	if err != nil {
+		return 0
+	}
+	defer log.Close()
+	return log.LastIndex()
 }
 
 // reach tells the guard how far the cluster's log goes. last is the highest index that the running

@@ -17,9 +17,8 @@ const (
 )
 
 // Known is what a directory remembers of its archive. Above all it stores the fence: a directory is
-// fenced, and refuses to write, once it learns that an operator has chosen another writer in its
-// place. For example, Proven 9 and the Writers "5-00c0ffee00c0ffee-resumed" say that another copy
-// has written entries 5 to 9.
+// fenced, and refuses to write, once its archive is proven to have an entry that its log lacks. For
+// example, Fork 5 and Proven 9 say that another directory has archived other entries from 5 to 9.
 type Known struct {
 	// Original is the archive of the directory that has written the entries. A copy needs it
 	// because a relative path in the "archive" setting may lead elsewhere from the copy's
@@ -42,18 +41,14 @@ type Known struct {
 	// Resumed has no effect. The files of release 0.9.0 and earlier can have it, and an unknown
 	// field would count as damage in those without a checksum.
 	Resumed string `json:"resumed,omitempty"`
-	// Fence is the writer whose fence file or promotion record has fenced the directory. It is a
-	// placeholder if a change of membership has overruled the directory's order.
-	Fence string `json:"fence,omitempty"`
-	// Writers, Fork and Proven store the result of the takeover.Comparison that has fenced the
-	// directory:
-	//   - Writers are the writers that the archive names.
-	//   - Fork is the first entry that is proven to differ from the directory's log, or 0.
-	//   - Proven is the archive's last verified entry. If Fence is set, it is that writer's first
-	//     entry instead. A Proven above 0 means that a fence is stored.
-	Writers string     `json:"writers,omitempty"`
-	Fork    juno.Index `json:"fork,omitempty"`
-	Proven  juno.Index `json:"proven,omitempty"`
+	// Only the fences of release 0.10.0 and earlier have Fence and Writers. Fence is set if Proven
+	// is the first entry of a writer that a signed object has named. Writers has no effect.
+	Fence   string `json:"fence,omitempty"`
+	Writers string `json:"writers,omitempty"`
+	// Fork is the first entry that is proven to differ from the directory's log, or 0. Proven is an
+	// entry that the archive has had. A Proven above 0 means that a fence is stored.
+	Fork   juno.Index `json:"fork,omitempty"`
+	Proven juno.Index `json:"proven,omitempty"`
 }
 
 // ForgetFence clears the fields that fence the directory.

@@ -133,7 +133,7 @@ func (a *Archiver) Round(ctx context.Context) error {
 	if err := a.to.identify(ctx, o); err != nil {
 		return err
 	}
-	if err := a.guard.CheckRound(ctx, o.To, a.to.address); err != nil {
+	if err := a.guard.CheckRound(ctx, a.to.address); err != nil {
 		return err
 	}
 	regular := a.checkRegular()
