@@ -65,7 +65,7 @@ func (o Options) forNode() node.Options {
 // are damaged, Open fails unless an archive or Options.RepairFrom has them.
 //
 // Open fails with [ErrReadOnly] for a copy, such as a backup or a restored directory, until juno
-// promote or juno resume has made it the primary. Use OpenReader to look at one.
+// promote has made it the primary. Use OpenReader to look at one.
 //
 // A directory that was served with juno gateway --archive commits each entry in that archive first.
 // Open then fails if the archive is out of reach, or if a standby has been promoted.

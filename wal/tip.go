@@ -111,6 +111,14 @@ func readTipCopy(o *Options) (*tipCopy, error) {
 	return parseTipCopy(b), err
 }
 
+// WasClosed reports whether the last process that opened the log in a directory for writing has
+// closed it. That is not so after a crash, or in a copy of the files of an open log. The result is
+// also false if the file TIP is absent or damaged.
+func WasClosed(fsys vfs.FS, dir string) bool {
+	t, _ := readTipCopy(&Options{FS: fsys, Dir: dir})
+	return t != nil && t.closed
+}
+
 // fresh reports whether nothing can have been synced after the copy was written. That holds if
 // DURABLE, whose content is m, is not ahead of the copy, and either the log was closed or the
 // machine has not restarted.

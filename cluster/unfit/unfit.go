@@ -63,8 +63,8 @@ var (
 	ErrRebuilding = New("the state is being rebuilt", juno.ErrBusy)
 	// ErrCopy refuses a write to a copy that has not taken over. The PostgreSQL port reports it as
 	// SQLSTATE 25006, as a standby of PostgreSQL does.
-	ErrCopy = New("this is a copy of the ledger, which accepts no writes until juno promote or "+
-		"juno resume makes it the primary", juno.ErrReadOnly)
+	ErrCopy = New("this is a copy of the ledger, which accepts no writes until juno promote "+
+		"makes it the primary", juno.ErrReadOnly)
 	// ErrReplaced refuses a request to a replaced primary that has not become a standby yet.
 	ErrReplaced = New("a standby has replaced this primary")
 	// ErrAbandoned refuses evidence of entries that a takeover has replaced.

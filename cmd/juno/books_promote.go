@@ -36,7 +36,7 @@ func setupPromoteBooks(set *flag.FlagSet) cli.Action {
 		if err != nil || !left && errNew == nil {
 			return err
 		}
-		return confirm(c, value("yes") == "true" || value("accept-loss") == "true",
+		return confirm(c, value("yes") == "true",
 			"Go on without these ledgers?", "the other books were promoted, but not these")
 	}
 }

@@ -198,7 +198,7 @@ func TestArchiverFollowsAllBooks(t *testing.T) {
 	s.must(os.Rename(s.path("tenants/north"), s.path("north-damaged")))
 	s.run("restore", "--books", "monday", "tenants", "--accept-old-tokens")
 	s.fails(1, "tenants/north is a copy", "shell", "tenants/north", "-c", `Open "early"`)
-	s.run("resume", "tenants/north", "--accept-loss")
+	s.run("promote", "tenants/north", "--archive", "vault", "--accept-loss")
 	for _, name := range []string{"north", "south"} {
 		s.run("shell", "tenants/"+name, "-c",
 			`Post ref "last" debit "cash" 1 USD, credit "shop" 1 USD`)

@@ -145,7 +145,10 @@ func testAlteredParts(b *lockedBucket) {
 	parts := b.keys(`\.juno$`)
 	b.hide(parts[2])
 	b.hide(parts[3])
-	b.wantPayments(2, "--accept-loss")
+	b.fails(3, "hides", "restore", b.address(), "refused", "--accept-loss")
+	b.fails(1, "hides", "promote", "west", "--accept-loss")
+	last := regexp.MustCompile(`-0*(\d+)\.juno$`).FindStringSubmatch(parts[1])[1]
+	b.wantPayments(2, "--to", last)
 	b.wantRefusals("altered in 2 files: a delete marker hides")
 	b.wantRefusals("altered: a delete marker hides")
 	b.wantPayments(4)
@@ -248,6 +251,5 @@ func testHiddenRevocation(b *lockedBucket) {
 	b.run("archive", "--books", "tenants", "--to", b.address())
 	b.hide(b.keys(`/tokens-`)[1])
 	restore := strings.Fields("restore --books monday new --accept-loss --from " + b.address())
-	b.fails(1, "accept-old-tokens", restore...)
-	b.run(append(restore, "--accept-old-tokens")...)
+	b.fails(1, "hides", restore...)
 }

@@ -207,8 +207,8 @@ func TestCopiesInheritRevocations(t *testing.T) {
 	lists, err := filepath.Glob(s.path("vault/*/tokens-*"))
 	s.must(err)
 	s.must(os.WriteFile(slices.Max(lists), []byte("damaged"), 0o600))
-	s.fails(1, "may have revocations.*--accept-loss", "restore", "early", "blind", "--sandbox")
-	s.run("restore", "early", "blind", "--sandbox", "--accept-loss")
+	s.fails(1, "may have revocations", "restore", "early", "blind", "--sandbox", "--accept-loss")
+	s.fails(1, "a revoked token might work again", "promote", "early", "--accept-loss")
 	s.must(os.RemoveAll(s.path("vault")))
 
 	s.run("restore", "backup", "restored")

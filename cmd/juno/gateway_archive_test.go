@@ -249,14 +249,14 @@ func TestSwitchOverLosesNoPayment(t *testing.T) {
 	}
 }
 
-// TestResumedCopyContinuesItsArchive serves a copy that was restored from a backup archive.
-func TestResumedCopyContinuesItsArchive(t *testing.T) {
+// TestPromotedCopyContinuesItsArchive serves a copy that was restored from a backup archive.
+func TestPromotedCopyContinuesItsArchive(t *testing.T) {
 	testenv.Slow(t)
 	s := newSite(t)
 	s.create("lost")
 	s.run("archive", "lost", "--to", "vault")
 	s.run("restore", "vault", "books", "--keys", "lost")
-	s.run("resume", "books", "--accept-loss")
+	s.run("promote", "books", "--archive", "vault", "--accept-loss")
 	p := s.serve("gateway", "books", "--archive", "vault")
 	p.mustPay(t, "new")
 	s.run("restore", "vault", "check")

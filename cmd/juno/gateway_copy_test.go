@@ -66,11 +66,11 @@ func TestGatewayOnACopy(t *testing.T) {
 	if got, want := p.pay("early"), http.StatusServiceUnavailable; got != want {
 		t.Errorf("a copy answers a payment with %d, want %d", got, want)
 	}
-	s.run("resume", "books", "--accept-loss")
+	s.run("promote", "books", "--accept-loss")
 	want("off", http.StatusOK, "")
 	p.mustPay(t, "again")
 
-	for _, flag := range []string{"--release-deadlines", "--hold-deadlines"} {
+	for _, flag := range []string{"--hold-deadlines=false", "--hold-deadlines"} {
 		const held = "/v1/query?sql=SELECT+name+FROM+settings"
 		s.run("resume", "books", flag)
 		_, settings := p.call(http.MethodGet, held, "")

@@ -78,7 +78,7 @@ func (s servedDirectory) openStandby(
 	return standby, standby.Close, nil
 }
 
-// openCopy serves a copy that follows no archive. Its node starts once juno promote or juno resume
+// openCopy serves a copy that follows no archive. Its node starts once juno promote
 // has made the directory take over.
 func (s servedDirectory) openCopy(
 	ctx context.Context,
@@ -104,6 +104,6 @@ func (s servedDirectory) openCopy(
 		return nil, nil, err
 	}
 	fmt.Fprintf(s.options.Err, "note: %s is a copy, so it accepts no writes, and no pending entry "+
-		"expires or is captured, until juno promote or juno resume\n", s.path)
+		"expires or is captured, until juno promote\n", s.path)
 	return standby, standby.Close, nil
 }

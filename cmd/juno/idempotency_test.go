@@ -70,7 +70,7 @@ func TestKeySurvivesRestore(t *testing.T) {
 
 	// Bob's balance, and the payments in the log: the import has the keys only in its snapshot.
 	for path, want := range map[string]string{in("backup"): "1,1\n", in("imported"): "1,0\n"} {
-		printed(t, "resume", path, "--accept-loss")
+		printed(t, "promote", path, "--accept-loss")
 		got := sendKeyed(t, path, paid, refused, [2]string{paid[0], refused[1]})
 		for i, want := range first[:2] {
 			if want.Replayed = true; got[i] != want {

@@ -22,9 +22,9 @@ import (
 
 var promoteVerb = cli.Verb{
 	Name:    "promote",
-	Summary: "make a standby the primary, in a failover or a switch-over",
+	Summary: "make a copy the primary: after a restore or a move, or in a failover",
 	Help: `  juno promote west                    replace the primary, and lose nothing
-  juno promote west --accept-loss      the same if the archive is lost, or is only a backup
+  juno promote west --accept-loss      the same if the archive is absent, lost, or only a backup
   juno promote --books tenants         every book of a gateway
 
 A failover of a ledger of one node takes these commands:
@@ -38,11 +38,14 @@ The command asks the gateway that runs in DIR, or else opens DIR itself. DIR the
 that the old primary has acknowledged or shown. The old primary can commit nothing more, and becomes
 a standby, so you need not stop it. To fail back, promote it in the same way.
 
-That needs an archive in which the primary commits its entries, as it does with --archive. If the
-archive is out of reach, or was only written by juno archive, the command refuses. --accept-loss
-then promotes DIR with the entries that it can get. This stops no other machine, so do that first,
-and stop the gateway of DIR too. DIR leaves the archive for good, unless that is only a backup which
-DIR continues. Give its next gateway a new, empty --archive.
+That needs an archive in which the primary commits its entries, as it does with --archive. Without
+one, the last acknowledged entries may never have reached DIR or its archive, and --accept-loss
+accepts that. It stops no other machine, so do that first, and stop the gateway of DIR too. A
+primary that was closed cleanly and then moved to another disk needs no flag.
+
+--accept-loss gives up nothing that the command can see. If the archive has entries, another history
+or a list of tokens that DIR cannot take, the command refuses. DIR continues an archive that is only
+a backup, and leaves any other for good: give its next gateway a new, empty --archive.
 
 Lost entries may have voided a scheduled payment. So --accept-loss holds deadlines if any entry is
 pending. Send the lost commands again, and then end the hold with juno resume. A halt or the
@@ -76,7 +79,8 @@ func setupPromote(set *flag.FlagSet) cli.Action {
 	address := set.String("archive", "",
 		"the `directory` or s3://BUCKET/PREFIX of the archive, if DIR has no setting archive")
 	hold := set.Bool("hold-deadlines", false, holdUsage)
-	accept := set.Bool("accept-loss", false, "promote even if entries may be lost, and stop nobody")
+	accept := set.Bool("accept-loss", false,
+		"accept that the last acknowledged entries may never have reached DIR or its archive")
 	acceptKeys := set.Bool("accept-unusable-keys", false, unusableKeysUsage)
 	yes := yesFlag(set)
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
@@ -96,9 +100,16 @@ func setupPromote(set *flag.FlagSet) cli.Action {
 		if err := p.checkDirectory(); err != nil {
 			return err
 		}
-		if err := p.useArchive(ctx, *address); err != nil {
+		added, err := p.useArchive(ctx, *address)
+		if err != nil {
 			return err
 		}
+		defer func() {
+			// A directory that has followed the tail, or may have claimed it, needs the setting.
+			if err != nil && added && !takeover.IsBound(vfs.OS{}, p.path) {
+				err = errors.Join(err, p.party.Dir.SetArchive(""))
+			}
+		}()
 		if err := p.checkVersions(ctx); err != nil {
 			return err
 		}
@@ -132,25 +143,26 @@ func (p *promotion) checkDirectory() error {
 	return nil
 }
 
-// useArchive stores the address of --archive as the directory's setting archive. It does nothing if
-// the address is empty, and fails if the setting names another archive.
-func (p *promotion) useArchive(ctx context.Context, address string) error {
+// useArchive stores the address of --archive as the directory's setting archive, and reports
+// whether it had none. It does nothing if the address is empty, and fails if the setting names
+// another archive.
+func (p *promotion) useArchive(ctx context.Context, address string) (added bool, _ error) {
 	if address == "" {
-		return nil
+		return false, nil
 	}
 	dir := p.party.Dir
 	configured, err := archiver.CheckSetting(dir, address)
 	if err != nil {
-		return err
+		return false, err
 	}
 	if !configured {
 		// A mistyped address must not become the setting, which would contradict the right one.
 		if _, err := salvage.Open(ctx, address, dir.Genesis.ID(), warnTo(p.c)); err != nil {
-			return fmt.Errorf("--archive: %w. Is it mounted, and is the address right? To go on "+
-				"without its entries, give --accept-loss in place of --archive", err)
+			return false, fmt.Errorf("--archive: %w. Is it mounted, and is the address right? If "+
+				"it is lost, give --accept-loss in place of --archive", err)
 		}
 	}
-	return archiver.WriteSetting(dir, address)
+	return !configured, archiver.WriteSetting(dir, address)
 }
 
 // run promotes the directory itself, or asks the gateway that has it open. It waits while another
@@ -212,7 +224,7 @@ func (p *promotion) concludeRunning(last juno.Index, wasPrimary bool) error {
 		return runningError{p.path, "stop that process, and repeat the command"}
 	}
 	if wasPrimary {
-		fmt.Fprintf(p.c.Out, "%s is the primary already, and its last entry is %d\n", p.path, last)
+		p.printUnchanged(last)
 	} else {
 		p.printPromoted(last)
 	}
@@ -242,4 +254,8 @@ func (p *promotion) giveUp(promoted bool, locked error) error {
 
 func (p *promotion) printPromoted(last juno.Index) {
 	fmt.Fprintf(p.c.Out, "promoted; %s is the primary, and its last entry is %d\n", p.path, last)
+}
+
+func (p *promotion) printUnchanged(last juno.Index) {
+	fmt.Fprintf(p.c.Out, "%s is the primary already, and its last entry is %d\n", p.path, last)
 }

@@ -37,6 +37,10 @@ func (p *promotion) promoteHere(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if p.isPrimary(ctx, ledger.Internal().Guard()) {
+		p.printUnchanged(ledger.Head().Index)
+		return ledger.Close()
+	}
 	plan, err := p.takeRole(ctx, ledger)
 	if err = errors.Join(err, ledger.Close()); err != nil {
 		return err
@@ -79,62 +83,112 @@ type startPlan struct {
 	change *juno.ModeChange
 }
 
-// takeRole claims the tail of the archive, or else accepts the loss. Whatever an operator must
-// confirm is asked before the directory changes its role.
+// isPrimary compares the directory with its archive, and reports whether it is a primary without a
+// tail, for which there is nothing to do. So a promotion of many books can be repeated.
+func (p *promotion) isPrimary(ctx context.Context, guard *takeover.Guard) bool {
+	found := guard.Check(ctx)
+	if p.hold || takeover.IsBound(vfs.OS{}, p.path) || guard.Decide() != nil {
+		return false
+	} else if guard.Archive == "" {
+		return true
+	}
+	store, err := archivefile.Open(guard.Archive)
+	return err == nil && found.Continues() && guard.IsOnlyBackup(ctx) &&
+		guard.CheckContinues(ctx, store, guard.Archive) == nil
+}
+
+// takeRole claims the tail of the archive, or else takes over without one. Whatever an operator
+// must confirm is asked before the directory changes its role.
 func (p *promotion) takeRole(ctx context.Context, l *node.Ledger) (plan startPlan, err error) {
 	guard := l.Internal().Guard()
-	if text := guard.Check(ctx).Superseded(); text != "" {
+	hadFiles := guard.Last().HasFiles()
+	if text := guard.Last().Superseded(); text != "" {
 		if err := confirmTakeover(p.c, p.yes, text); err != nil {
 			return plan, err
 		}
 	}
 	holds := p.hold || copymark.Read(vfs.OS{}, p.path).HoldDeadlines
 	standby, refusal := p.claim(ctx, l)
+	// loses says that the directory may lack entries which the old primary has acknowledged.
+	loses := refusal != nil && !isWhole(ctx, guard)
 	// --accept-loss must not make a directory leave a working archive for the sake of a key.
-	unusable := errors.Is(refusal, inventory.ErrUnusable)
-	if refusal != nil && (!p.acceptLoss || ctx.Err() != nil || unusable) {
+	lasting := errors.Is(refusal, inventory.ErrUnusable) || ctx.Err() != nil
+	if refusal != nil && lasting || loses && !p.acceptLoss {
 		return plan, refusal
 	}
-	if refusal != nil && standby != nil {
-		if err := standby.CatchUp(ctx); errors.Is(err, repair.ErrGrown) {
-			return plan, err
-		} else if err != nil {
-			warnTo(p.c)(fmt.Sprintf("the newest entries of the archive may be missing: %v", err))
+	if loses {
+		if err := p.takeWhatIsLeft(ctx, l, standby, hadFiles); err != nil {
+			return plan, fmt.Errorf("nothing was promoted: %w", err)
 		}
 	}
+	// A claim has checked the keys already, and cannot be undone.
 	if refusal != nil {
 		if err := l.Internal().CheckVoterKey(); err != nil {
 			return plan, err
 		}
-		if err := p.inheritHalt(ctx, l); err != nil {
-			return plan, err
-		}
-		p.inheritRevocations()
 	}
-	// A claim has checked the keys already, and cannot be undone.
 	if err := checkTakeoverKeys(p.c, l, p.acceptKeys || refusal == nil); err != nil {
 		return plan, err
 	}
 	if plan.overdue, err = findOverdue(ctx, p.c, l); err != nil {
 		return plan, err
 	}
-	if holds || refusal != nil && plan.overdue.pending {
+	if holds || loses && plan.overdue.pending {
 		plan.change, err = p.planHold(ctx, l, &plan.overdue)
 	}
 	if err != nil || refusal == nil {
 		return plan, err
 	}
-	plan.intent = takeover.AcceptLoss
-	return plan, p.leaveArchive(ctx, l)
+	plan.intent = takeover.Promote
+	return plan, p.leaveArchive(ctx, l, loses)
+}
+
+// isWhole reports whether a directory that cannot claim a tail is a moved primary, and has every
+// entry of its archive.
+func isWhole(ctx context.Context, guard *takeover.Guard) bool {
+	if !guard.IsMoved() || takeover.IsBound(guard.FS, guard.Dir) {
+		return false
+	} else if guard.Archive == "" {
+		return guard.Last().Problem() == "" && len(guard.Warnings()) == 0
+	}
+	return (guard.Scrub(ctx).Continues() || guard.AwaitsFirstRound()) && guard.IsOnlyBackup(ctx)
+}
+
+// takeWhatIsLeft gives a directory that cannot claim a tail the entries, the halt and the
+// revocations of its sources. It fails if those show entries that it cannot get. standby is nil
+// without an archive, and hadFiles says that the archive has shown files before.
+func (p *promotion) takeWhatIsLeft(
+	ctx context.Context, l *node.Ledger, standby *node.Standby, hadFiles bool,
+) error {
+	attempt := takeover.Attempt{HadFiles: hadFiles}
+	if standby != nil {
+		attempt.Failure = standby.CatchUp(ctx)
+	}
+	if errors.Is(attempt.Failure, repair.ErrGrown) {
+		return attempt.Failure
+	} else if gap, ok := errors.AsType[*salvage.Gap](attempt.Failure); ok {
+		attempt.Gap = gap.First
+	}
+	if err := l.Internal().Guard().CheckSources(ctx, attempt); err != nil {
+		return err
+	}
+	if err := attempt.Failure; err != nil {
+		warnTo(p.c)(fmt.Sprintf("the newest entries of the archive may be missing: %v", err))
+	}
+	if err := p.inheritHalt(ctx, l, hadFiles); err != nil {
+		return err
+	}
+	return p.inheritRevocations()
 }
 
 // claim makes the directory the primary of its archive's tail. The standby is nil without an
 // archive.
 func (p *promotion) claim(ctx context.Context, l *node.Ledger) (*node.Standby, error) {
 	if l.Internal().Guard().Archive == "" {
-		return nil, fmt.Errorf("%s has no setting archive, so it can neither catch up nor stop "+
-			"the old primary: add --archive ARCHIVE. To go on without one, %s", p.path,
-			tail.AcceptLoss(p.path))
+		return nil, fmt.Errorf("%s has no setting archive, so it may lack the last entries, and "+
+			"cannot stop the old primary. If the ledger has an archive, add --archive ARCHIVE. "+
+			"Otherwise stop the old primary for good, and run: juno promote %s --accept-loss",
+			p.path, shellWord(p.path))
 	}
 	standby, err := l.Internal().Standby()
 	if err != nil {
@@ -153,7 +207,7 @@ func (p *promotion) claim(ctx context.Context, l *node.Ledger) (*node.Standby, e
 // inheritHalt is for a directory that is about to leave its archive, where its start would have
 // found a halt. It takes one from what is left of that archive, and from the directory of its keys,
 // which may be the old primary or a newer backup.
-func (p *promotion) inheritHalt(ctx context.Context, l *node.Ledger) error {
+func (p *promotion) inheritHalt(ctx context.Context, l *node.Ledger, hadFiles bool) error {
 	if l.Membership().AdminThreshold == 0 {
 		return nil
 	}
@@ -165,7 +219,9 @@ func (p *promotion) inheritHalt(ctx context.Context, l *node.Ledger) error {
 			marks, _ = salvage.MarksOf(ctx, source)
 		}
 	}
-	if err := marks.Consult(ctx, l.Internal().Guard().Archive, g); err != nil {
+	if err := marks.Consult(ctx, l.Internal().Guard().Archive, g); err != nil && hadFiles {
+		return fmt.Errorf("%w. Correct that, and repeat the command", err)
+	} else if err != nil {
 		warnTo(p.c)(fmt.Sprintf("%v. If it was, run juno freeze again", err))
 	}
 	if s := marks.Halt(ctx, l.Membership()); s.Halted {
@@ -175,8 +231,13 @@ func (p *promotion) inheritHalt(ctx context.Context, l *node.Ledger) error {
 }
 
 // leaveArchive prepares the takeover of a directory that cannot claim a tail. The directory stays
-// with an archive that is only a backup, and whose entries it continues.
-func (p *promotion) leaveArchive(ctx context.Context, l *node.Ledger) error {
+// with an archive that is only a backup, and whose entries it continues. loses is false for a
+// primary that has only been moved.
+func (p *promotion) leaveArchive(ctx context.Context, l *node.Ledger, loses bool) error {
+	// A moved primary is a copy already, and keeps its archive and its archiver.
+	if !loses {
+		return nil
+	}
 	dir, guard := l.Directory(), l.Internal().Guard()
 	state := tail.ReadState(vfs.OS{}, p.path)
 	stays := guard.Check(ctx).Continues() && guard.IsOnlyBackup(ctx)
@@ -199,6 +260,9 @@ func (p *promotion) leaveArchive(ctx context.Context, l *node.Ledger) error {
 		state.Left = archivefile.Absolute(guard.Archive)
 		fmt.Fprintf(p.c.Err, "note: %s has left the archive %s. Give its gateway a new, empty "+
 			"--archive\n", p.path, salvage.NameOf(guard.Archive))
+	}
+	if guard.Archive == "" && !state.Binds() {
+		return guard.Forget()
 	}
 	// The next archive need not have what this one had, and no entry may be dropped until it has.
 	return errors.Join(dir.SetArchived(datadir.Archived{}), l.Internal().Coverage().Forget(),

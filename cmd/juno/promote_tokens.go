@@ -31,35 +31,52 @@ func (p *promotion) revokeTokens(ctx context.Context) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, 2*archivefile.AnswerWithin)
 	defer cancel()
+	// lists reports whether the archive shows a list, which --accept-loss does not give up.
+	lists := func() bool {
+		number, _ := archivefile.LastTokenList(ctx, store, dir.Genesis.ID())
+		return number > 0
+	}
 	tokens, err := bookroot.ReadTokens(p.path)
-	if err != nil || revocations.HasOtherFile(p.path) {
-		// The promotion reports an outage, and the gateway does not start without the newest list.
-		_, _ = revocations.OfLedger(p.path).Pull(ctx,
+	isBook := err == nil && !revocations.HasOtherFile(p.path)
+	if isBook {
+		var revoked []string
+		revoked, err = bookarchive.Open(dir).Pull(ctx, store)
+		printRevoked(p.c, revoked)
+	} else {
+		_, err = revocations.OfLedger(p.path).Pull(ctx,
 			revocations.Archive{Store: store, Ledger: dir.Genesis.ID()})
+	}
+	const refusal = "nothing was promoted, because a revoked token might work again: %w\n"
+	switch {
+	// After a rollback of the archive, the directory knows more than any list there.
+	case err == nil, errors.Is(err, revocations.ErrRolledBack),
+		isBook && len(bookroot.LineHashes(tokens)) == 0:
+		return nil
+	// The promotion reports an outage, and the gateway does not start without the newest list.
+	case !isBook && !p.acceptLoss:
+		return nil
+	case lists():
+		return fmt.Errorf(refusal+"Make that file readable, or put it back from a copy of the "+
+			"archive. If none has it, remove it, and revoke its tokens again afterwards", err)
+	case p.acceptLoss:
 		return nil
 	}
-	revoked, err := bookarchive.Open(dir).Pull(ctx, store)
-	printRevoked(p.c, revoked)
-	// After a rollback of the archive, the book knows more than any list there.
-	if err == nil || p.acceptLoss || errors.Is(err, revocations.ErrRolledBack) ||
-		len(bookroot.LineHashes(tokens)) == 0 {
-		return nil
-	}
-	return fmt.Errorf("nothing was promoted, because a revoked token might work again: %w\nIf the "+
-		"archive is lost, stop every gateway of this ledger, and add --accept-loss, which %s", err,
-		tail.AcceptedLoss)
+	return fmt.Errorf(refusal+"If the archive is lost, stop every gateway of this ledger, and add "+
+		"--accept-loss, which %s", err, tail.AcceptedLoss)
 }
 
 // inheritRevocations is for a copy that is promoted with a loss. It takes the revocations from the
 // directory of its keys, which may be the old primary or a newer backup, and warns of the others.
-func (p *promotion) inheritRevocations() {
+func (p *promotion) inheritRevocations() error {
 	if !backend.IsCopy(p.path) {
-		return
+		return nil
 	}
 	if keys := tail.ReadState(vfs.OS{}, p.path).Keys; keys != "" {
-		// A source that cannot be read is part of the loss that the operator has accepted.
-		_ = revocations.Inherit(p.path, keys)
+		if err := revocations.Inherit(p.path, keys); err != nil {
+			return err
+		}
 	}
 	warnTo(p.c)("revocations of tokens since this copy was made or updated may be missing: " +
 		"check its token file before you serve it")
+	return nil
 }

@@ -58,7 +58,7 @@ compressed state, and a restore with the node's key takes payments sooner.
 			Name: "import", Args: "FILE DIR", Summary: "create a ledger directory from an " +
 				"export file",
 			Help: `  juno snapshot import books.juno elsewhere                read-only
-  juno snapshot import books.juno elsewhere --keys books   writable after juno resume
+  juno snapshot import books.juno elsewhere --keys books   writable after juno promote
 
 This is juno restore, which also takes archives, backups and a point in time.
 `,

@@ -24,6 +24,7 @@ import (
 	"juno/internal/cli"
 	"juno/internal/query/known"
 	"juno/internal/recovery/salvage"
+	"juno/internal/recovery/takeover"
 	"juno/internal/serve/backend"
 	"juno/internal/sys/vfs"
 	"juno/snapshot"
@@ -271,11 +272,10 @@ func (v *verifyCall) verdict(
 		return nil, refuse(c, path, err, v.format)
 	}
 	if err == nil && kind == kindDirectory {
-		fault := checkFence(ctx, c, path, verdict)
-		if fault == nil && verdict.Verified() {
-			fault = checkStateKept(c, path)
-		}
-		if fault != nil {
+		noteFence(ctx, c, path, verdict)
+	}
+	if err == nil && kind == kindDirectory && verdict.Verified() {
+		if fault := checkStateKept(c, path); fault != nil {
 			return nil, refuse(c, path, fault, v.format)
 		}
 	}
@@ -459,6 +459,9 @@ func report(
 		if errors.Is(v.Missing, files.ErrNotCompared) {
 			fmt.Fprintf(c.Out, "BAD unchecked  %s; --state=false skips this check\n",
 				juno.Clean(v.Missing.Error()))
+		} else if errors.Is(v.Missing, takeover.ErrFenced) {
+			fmt.Fprintf(c.Out, "BAD fenced     the entries up to %d/%s are intact, but the ledger "+
+				"has gone on elsewhere\n", v.Head().Index, v.Head().Hash)
 		} else if v.Missing != nil {
 			fmt.Fprintf(c.Out, "BAD claimed    %s\n", juno.Clean(v.Missing.Error()))
 		}

@@ -40,9 +40,8 @@
 // and a signed promotion record says which parts of the old primary still count. That history is
 // called the archive's timeline. All functions see only it, unless their store is a view of another
 // timeline (package archivefile). A writer is a copy of a single-node ledger that has taken over as
-// its primary (package lineage). A copy that takes over without a promotion record, for example by
-// juno resume, is said to be resumed. It archives to the folder of the old primary, but may begin a
-// new timeline if it finds conflicting entries there.
+// its primary (package lineage). Only release 0.9.0 began timelines. A later promotion continues
+// the folder of the old primary.
 //
 // A ledger may drop old entries from its log once the archive has them. To be sure that it has,
 // [Held] reads them back: it downloads their parts and compares them with the log.

@@ -18,7 +18,7 @@ func init() {
 			return realLedger{l}, err
 		}
 		// The intent lets a copy take over, and changes nothing for any other directory.
-		l, err := node.OpenFor(takeover.Resume, path, node.Options{})
+		l, err := node.OpenFor(takeover.Promote, path, node.Options{})
 		return realLedger{l}, err
 	}
 }

@@ -105,7 +105,7 @@ func (b *backfill) differsPath() string { return filepath.Join(b.dir.Path, inter
 func (b *backfill) errHistoryDiffers(cause string) error {
 	return fmt.Errorf("%s is halted for good, because %s. Its balances may be wrong, and so may "+
 		"the outcomes of the commands since its restore. To execute the same entries into a new "+
-		"directory: juno restore %[1]s NEWDIR --accept-loss", b.dir.Path, juno.Clean(cause))
+		"directory: juno restore %[1]s NEWDIR --trust-state", b.dir.Path, juno.Clean(cause))
 }
 
 // checkHistoryAgrees returns an error if the directory has the record of haltForHistory.

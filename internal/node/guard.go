@@ -6,12 +6,14 @@ import (
 
 	"juno"
 	"juno/cluster/unfit"
+	"juno/datadir"
 	"juno/internal/archive/coverage"
 	"juno/internal/node/scrub"
 	"juno/internal/recovery/salvage"
 	"juno/internal/recovery/takeover"
 	"juno/internal/sys/vfs"
 	"juno/verify"
+	"juno/wal"
 )
 
 // newGuard returns the takeover.Guard that decides whether this directory may write.
@@ -19,7 +21,7 @@ func (l *Ledger) newGuard(lookup func(string) (string, bool)) *takeover.Guard {
 	return &takeover.Guard{
 		FS: l.fsys, Dir: l.dir.Path, Ledger: l.cluster, Archive: l.settings.Archive,
 		Genesis: l.dir.Genesis, Committed: l.committedRange, Alone: l.isOnlyVoter, Reach: l.reach,
-		CheckVoter: l.checkVoter, NodeKey: l.dir.NodePublic, Stored: l.lastStored,
+		CheckVoter: l.checkVoter, NodeKey: l.dir.NodePublic, OpenLog: openLogAt,
 		RelativeArchive: l.dir.RelativeArchive(lookup),
 		Locked:          func() bool { return l.lock != nil },
 		Pos:             func(index juno.Index) (juno.Pos, error) { return l.log.wal().Pos(index) },
@@ -51,14 +53,13 @@ func (l *Ledger) committedRange() (start, tip juno.Index) {
 	return start, max(l.proven(), min(l.node.Status().Committed.Index, l.log.wal().LastIndex()))
 }
 
-// lastStored implements takeover.Guard.Stored.
-func (l *Ledger) lastStored() juno.Index {
-	log, err := salvage.OpenLog(l.dir)
+// openLogAt implements takeover.Guard.OpenLog.
+func openLogAt(path string) (*wal.Log, error) {
+	dir, err := datadir.Open(path)
 	if err != nil {
-		return 0
+		return nil, err
 	}
-	defer log.Close()
-	return log.LastIndex()
+	return salvage.OpenLog(dir)
 }
 
 // reach tells the guard how far the cluster's log goes. last is the highest index that the running

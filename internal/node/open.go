@@ -96,7 +96,7 @@ type Options struct {
 	ReadOnly bool
 	// Resume, if not nil, is an approved resume that Open logs before any pending entry ends at its
 	// deadline. With HoldDeadlines, overdue entries stay pending. It needs juno.RulesHold and a
-	// ledger of one voter. Like juno resume, it lets a copy without an archive take over.
+	// ledger of one voter.
 	Resume *juno.ModeChange
 	// DeferDeadlines keeps the node from ending pending entries at their deadlines. The next start
 	// without it ends them. It is for a program that logs something urgent, and closes the ledger.
@@ -144,7 +144,7 @@ func limits(o *Options) consensus.Limits {
 // archive or Options.RepairFrom has them.
 //
 // Open fails with [ErrReadOnly] for a copy of a single-node ledger, such as a backup or a restored
-// directory, until juno promote or juno resume has made it the primary. Use OpenReader to look at
+// directory, until juno promote has made it the primary. Use OpenReader to look at
 // one. The backup of a cluster's voter opens read-only.
 //
 // A directory that was served with juno gateway --archive commits each entry in that archive first.
@@ -169,7 +169,7 @@ func Open(path string, o Options) (*Ledger, error) {
 func (l *Ledger) openLocked(o Options) (*Ledger, error) {
 	if o.Resume != nil {
 		l.resuming.Store(true)
-		o.intent |= takeover.Resume | takeover.Logs
+		o.intent |= takeover.Logs
 	}
 	if err := l.startAll(o); err != nil {
 		return nil, err
@@ -206,6 +206,9 @@ func (l *Ledger) startAll(o Options) (err error) {
 	// lack of the file "held". The start may create that file, so the mark must first say that it
 	// is a backup.
 	if err := takeover.KeepBackup(l.fsys, l.dir.Path); err != nil {
+		return err
+	}
+	if err := l.guard.MarkUnclosed(l.dir.LogPath()); err != nil {
 		return err
 	}
 	// The backup of a cluster's voter has forgotten its later votes, and must not vote again.

@@ -331,7 +331,7 @@ func (r *modelRun) reopen() {
 		if _, err := Import(t.Context(), export, to, ImportOptions{Keys: r.path}); err != nil {
 			t.Fatal(err)
 		}
-		l, err := OpenFor(takeover.Resume, to, Options{Clock: r.clock.now})
+		l, err := OpenFor(takeover.Promote, to, Options{Clock: r.clock.now})
 		if err != nil || l.Close() != nil {
 			t.Fatal("resume the import:", err)
 		}

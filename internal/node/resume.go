@@ -11,8 +11,8 @@ import (
 	"juno/internal/recovery/takeover"
 )
 
-// OpenFor is Open for a step of juno resume or juno promote, the subcommands that make a
-// copy the writer. intent names the step, and is takeover.Ordinary for other subcommands. With
+// OpenFor is Open for a step of juno resume or juno promote. intent names the step, and is
+// takeover.Ordinary for other subcommands. With
 // takeover.Prepare the directory is checked and catches up with the archive as at a start, but no
 // node starts. With takeover.Follow it is opened as a standby; see internals.Standby.
 func OpenFor(intent takeover.Intent, path string, o Options) (*Ledger, error) {

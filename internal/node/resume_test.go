@@ -97,10 +97,10 @@ func TestHoldNeedsItsRules(t *testing.T) {
 	}
 }
 
-// resumeCopy lets a copy take over as juno resume does, and returns its path.
+// resumeCopy lets a copy take over as juno promote does, and returns its path.
 func resumeCopy(t testing.TB, path string) string {
 	t.Helper()
-	l, err := OpenFor(takeover.Resume, path, Options{DeferDeadlines: true})
+	l, err := OpenFor(takeover.Promote, path, Options{DeferDeadlines: true})
 	if err == nil {
 		err = l.Close()
 	}

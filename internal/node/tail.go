@@ -187,7 +187,8 @@ func (l *Ledger) warnOfUploads(w *tail.Writer) {
 
 // unavailable wraps an error of the tail with tail.ErrUnavailable, and adds its remedy.
 func (l *Ledger) unavailable(err error) error {
-	leave := "stop every other gateway of this ledger, and " + tail.AcceptLoss(l.dir.Path)
+	leave := "go on under a new identity: " +
+		takeover.EndAt(l.dir.Path, "", l.log.wal().LastIndex())
 	remedy := ". " + tail.OutageRemedy(l.dir.Path)
 	switch {
 	case errors.Is(err, tail.ErrTaken), errors.Is(err, juno.ErrNewer):
@@ -200,7 +201,7 @@ func (l *Ledger) unavailable(err error) error {
 		remedy = ". Restore a new standby from the archive. To keep this history instead, " + leave
 	case errors.Is(err, tail.ErrInvalid):
 		remedy = ". Find out who can write to the archive. If no primary has written that " +
-			"object, remove it. Otherwise " + leave
+			"object, remove it. If it cannot be repaired, " + leave
 	case errors.Is(err, tail.ErrNoKey):
 		remedy = ". Copy the primary's keys to the folder keys of " + l.keysFolder()
 	case errors.Is(err, objects.ErrUnconditional):

@@ -162,7 +162,7 @@ func TestServedBackupHasItsSizeLimit(t *testing.T) {
 	h.must(os.WriteFile(h.path("north", "juno.conf"), []byte("size_bytes_max = 16777216\n"), 0o600))
 	h.start()
 	h.awaitLog("is a copy")
-	run("resume", h.path("north"), "--accept-loss")
+	run("promote", h.path("north"), "--accept-loss")
 	north := h.furnish("north")
 
 	h.must(os.MkdirAll(h.path("north", "snapshots"), 0o700))

@@ -144,7 +144,7 @@ func (b *realBooks) checkImport(what string, read func(snapshot.Receiver) error)
 		Pinned: b.id, Keys: b.Directory().Path,
 	}, read)
 	must(b.t, err)
-	again, err := node.OpenFor(takeover.Resume, path, node.Options{})
+	again, err := node.OpenFor(takeover.Promote, path, node.Options{})
 	must(b.t, err)
 	must(b.t, again.Close())
 	b.checkDirectory(what, path)

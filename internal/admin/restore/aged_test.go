@@ -97,7 +97,7 @@ func TestAnOldArchiveCostsNoMorePages(t *testing.T) {
 
 	follower := must(node.OpenFor(takeover.Follow, backup, node.Options{}))
 	must(0, errors.Join(must(follower.Internal().Standby()).CatchUp(t.Context()), follower.Close()))
-	promoted := must(node.OpenFor(takeover.AcceptLoss, backup, node.Options{}))
+	promoted := must(node.OpenFor(takeover.Promote, backup, node.Options{}))
 	standby := &books{promoted, t, backup}
 	defer standby.Close()
 	if got, err := standby.Position(end.Index); got != end {

@@ -228,7 +228,7 @@ func (a *aged) checkCopies(unlogged bool) {
 	}
 	path := must(a.restore(monday, nil))
 	must(0, os.WriteFile(filepath.Join(path, "juno.conf"), nil, 0o600))
-	resumed := must(node.OpenFor(takeover.Resume, path, node.Options{}))
+	resumed := must(node.OpenFor(takeover.Promote, path, node.Options{}))
 	defer resumed.Close()
 	q := juno.Query{Text: fmt.Sprintf(balancesAsOf, a.past[0])}
 	if got, want := rowsOf(a.t, resumed, q), rowsOf(a.t, a.Ledger, q); got != want {

@@ -259,7 +259,7 @@ func TestAContinuedRestoreChecksWhatItDoesNotExecute(t *testing.T) {
 		t.Errorf("the keys are left: %v", err)
 	}
 	o, warnings := from(wrongCheckpoint(b), 0), ""
-	o.AcceptLoss, o.Warn = true, func(text string) { warnings += text }
+	o.Import.TrustState, o.Warn = true, func(text string) { warnings += text }
 	o.Import.Open.Progress = func(_, total int) { t.Errorf("%d entries are executed", total) }
 	must(Run(t.Context(), path, o))
 	if !strings.Contains(warnings, `entry 26 fails the check "checkpoint"`) {

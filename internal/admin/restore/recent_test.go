@@ -237,7 +237,7 @@ func TestOnlyACopyThatCanTakeOverBeginsWithTheSnapshot(t *testing.T) {
 	for name, edit := range map[string]func(*Options){
 		"no keys":       func(o *Options) { o.Import.Keys = "" },
 		"--execute-all": func(o *Options) { o.ExecuteAll = true },
-		"--accept-loss": func(o *Options) { o.AcceptLoss = true },
+		"--trust-state": func(o *Options) { o.Import.TrustState = true },
 		"--update":      func(o *Options) { o.Import.Update = true },
 		"--to":          func(o *Options) { o.To.Index = b.Head().Index },
 	} {
@@ -329,7 +329,7 @@ func TestADifferingHistoryHalts(t *testing.T) {
 		}
 		// This is the remedy that the error names.
 		again, o := filepath.Join(t.TempDir(), "again"), from(path, 0)
-		o.AcceptLoss = true
+		o.Import.TrustState = true
 		must(Run(t.Context(), again, o))
 		q := juno.Query{Text: "SELECT name, balance FROM accounts"}
 		rebuilt := openBooks(t, again)
@@ -376,7 +376,7 @@ func TestNoEntryIsDroppedBeforeTheHistoryIsBuilt(t *testing.T) {
 	settings := fmt.Sprintln("log_kept =", datadir.KeepUncertified)
 	must(0, os.WriteFile(filepath.Join(path, "juno.conf"), []byte(settings), 0o600))
 	start := func() *books {
-		l := must(node.OpenFor(takeover.Resume, path, node.Options{SegmentBytes: 4 << 10}))
+		l := must(node.OpenFor(takeover.Promote, path, node.Options{SegmentBytes: 4 << 10}))
 		t.Cleanup(func() { _ = l.Close() })
 		return &books{l, t, path}
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"juno"
 	"juno/internal/admin/revocations"
 	"juno/internal/archive/archivefile"
 	"juno/internal/archive/objects"
@@ -37,8 +38,11 @@ func (r *run) inheritRevocations(ctx context.Context, path string) error {
 		list, err := archivefile.NewestTokenList(ctx, store, r.ledger)
 		const lacks = "%s may have revocations of tokens that the copy lacks: %v"
 		switch {
+		case err != nil && another && listsTokens(ctx, store, r.ledger):
+			return fmt.Errorf(lacks+"; put that file back from a copy of the archive. If none has "+
+				"it, remove it, and give the copy the newest token file", store, err)
 		case err != nil && another && !r.AcceptLoss:
-			return fmt.Errorf(lacks+"; make that archive readable, or add --accept-loss and give "+
+			return fmt.Errorf(lacks+"; if that archive is lost, add --accept-loss, and give "+
 				"the copy the newest token file", store, err)
 		case err != nil:
 			r.Warn(fmt.Sprintf(lacks, store, err))
@@ -49,4 +53,10 @@ func (r *run) inheritRevocations(ctx context.Context, path string) error {
 		}
 	}
 	return revocations.Inherit(path, directories...)
+}
+
+// listsTokens reports whether an archive shows a list of tokens, which may be unreadable.
+func listsTokens(ctx context.Context, store objects.Store, ledger juno.ClusterID) bool {
+	number, _ := archivefile.LastTokenList(ctx, store, ledger)
+	return number > 0
 }

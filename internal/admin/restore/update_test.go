@@ -49,9 +49,9 @@ func newBooks(t *testing.T) *books {
 	return b
 }
 
-// openBooks starts a directory. A copy without an archive takes over, as with juno resume.
+// openBooks starts a directory. A copy without an archive takes over, as with juno promote.
 func openBooks(t *testing.T, path string) *books {
-	l := must(node.OpenFor(takeover.Resume, path, node.Options{}))
+	l := must(node.OpenFor(takeover.Promote, path, node.Options{}))
 	t.Cleanup(func() { _ = l.Close() })
 	return &books{l, t, path}
 }
@@ -199,18 +199,18 @@ func wrongCheckpoint(b *books) string {
 	})
 }
 
-// restoreFaulty restores a history that fails a check, which must need Options.AcceptLoss.
+// restoreFaulty restores a history that fails a check, which must need Import.TrustState.
 func restoreFaulty(t *testing.T, path, source string) (r Result, warnings string) {
 	t.Helper()
 	o := from(source, 0)
 	o.Warn = func(text string) { warnings += text + "\n" }
 	if _, err := Run(t.Context(), path, o); !errors.Is(err, node.ErrNotProven) {
-		t.Fatalf("a restore without AcceptLoss: %v", err)
+		t.Fatalf("a restore without TrustState: %v", err)
 	}
 	if _, err := datadir.Open(path); err == nil {
 		t.Error("the refused restore has left a ledger")
 	}
-	o.AcceptLoss, warnings = true, ""
+	o.Import.TrustState, warnings = true, ""
 	r = must(Run(t.Context(), path, o))
 	return r, warnings
 }

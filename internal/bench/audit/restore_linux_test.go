@@ -108,7 +108,7 @@ func BenchmarkRestore(b *testing.B) {
 // times from the beginning of the restore until a payment, and until a balance of the past.
 func (r restoreRun) recoverFrom(source string) (paid, answered float64) {
 	from, path := r.dir+source, r.dir+"from-"+source
-	takeover := []string{"resume", path, "--accept-loss", "--yes"}
+	takeover := []string{"promote", path, "--accept-loss", "--yes"}
 	if source == "archive" {
 		takeover = []string{"promote", path, "--archive", from, "--accept-loss", "--yes"}
 	}

@@ -218,7 +218,7 @@ func TestFork(t *testing.T) {
 	}
 	b.pay(3)
 	b.update(to)
-	ledger, err := node.OpenFor(takeover.Resume, old, node.Options{})
+	ledger, err := node.OpenFor(takeover.Promote, old, node.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -24,7 +24,7 @@ func (b *books) fromSnapshot() *books {
 		t.Fatal(err)
 	}
 	later := &books{t: t, dir: b.dir}
-	later.Ledger, err = node.OpenFor(takeover.Resume, path, node.Options{})
+	later.Ledger, err = node.OpenFor(takeover.Promote, path, node.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -23,6 +23,7 @@ func TestATakeoverOutlastsTheArchiveThatShowedIt(t *testing.T) {
 			start := func(locked bool) *takeover.Guard {
 				g := &takeover.Guard{
 					FS: vfs.OS{}, Dir: dir, Archive: archive, Ledger: ledger,
+					Genesis:   &juno.Genesis{},
 					NodeKey:   func() (juno.PublicKey, error) { return key.Public(), nil },
 					Committed: func() (start, tip juno.Index) { return 0, 2 },
 					Alone:     func() bool { return true },

@@ -108,10 +108,7 @@ func (l *Local) copyFacts() []juno.Fact {
 		return nil
 	}
 	// Clients can read the status, so the line has no path.
-	text := "accepts no writes until juno resume"
-	if l.Internal().Guard().Archive != "" {
-		text = "accepts no writes until juno promote"
-	}
+	text := l.Internal().Guard().DescribeCopyBriefly()
 	if _, err := dir.NodePublic(); err != nil {
 		text = "a backup, passive: it has no node key"
 	} else if takeover.CheckVoter(vfs.OS{}, dir.Path, l.Membership(), l.NodeID()) != nil {

@@ -21,7 +21,7 @@
 //     [Share].
 //   - A copy is a directory that a backup, a restore, an import or a tool such as cp has made, and
 //     in which no node has started since; see [IsCopy].
-//   - A copy is passive, and refuses writes, until juno promote or juno resume makes it take over.
+//   - A copy is passive, and refuses writes, until juno promote makes it take over.
 //     It then starts its node and continues the ledger; see [IsPassive].
 //   - The head is the newest log entry that queries see. Its chain hash covers all entries up to
 //     it, and is hidden from limited callers.

@@ -142,8 +142,7 @@ func (l *Local) Status(ctx context.Context) ([]juno.Fact, error) {
 		facts = append(facts, text("halted", "yes"))
 	}
 	if r.DeadlinesHeld {
-		facts = append(facts, text("deadlines",
-			"held, until juno resume (after a takeover, with --release-deadlines)"))
+		facts = append(facts, text("deadlines", "held, until juno resume"))
 	}
 	// If another directory has replaced this one, Storage.Damage has the reason for the fence
 	// that keeps this directory from writing.

@@ -32,9 +32,9 @@ func openStandby(t *testing.T, path string) (*Standby, Signer) {
 	return s, signer
 }
 
-// resume lets a copy take over as juno resume does, but without a hold.
+// resume lets a copy take over as juno promote does, but without a hold.
 func resume(t *testing.T, path string) {
-	ledger, err := node.OpenFor(takeover.Resume, path, node.Options{})
+	ledger, err := node.OpenFor(takeover.Promote, path, node.Options{})
 	mustSucceed(t, err)
 	mustSucceed(t, ledger.Close())
 }

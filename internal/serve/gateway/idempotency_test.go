@@ -74,7 +74,7 @@ func (s *site) reopen() {
 func (s *site) open(path string) {
 	s.t.Helper()
 	// The intent lets an import take over, and changes nothing for any other directory.
-	ledger, err := node.OpenFor(takeover.Resume, path, node.Options{})
+	ledger, err := node.OpenFor(takeover.Promote, path, node.Options{})
 	if err != nil {
 		s.t.Fatal(err)
 	}

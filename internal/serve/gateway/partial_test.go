@@ -27,7 +27,7 @@ func partialLedger(t *testing.T) *node.Ledger {
 	if _, err := node.Import(t.Context(), carrier, path, writable); err != nil {
 		t.Fatal(err)
 	}
-	part, err := node.OpenFor(takeover.Resume, path, node.Options{})
+	part, err := node.OpenFor(takeover.Promote, path, node.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

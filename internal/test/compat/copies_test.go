@@ -22,13 +22,13 @@ func TestRestoreOfBackup(t *testing.T) {
 		backup := r.copyOf(t, "backup", r.facts(t).Backup)
 		dir := filepath.Join(t.TempDir(), "restored")
 		current(t).run(t, "restore", backup, dir)
-		current(t).run(t, "resume", dir, "--accept-loss")
+		current(t).run(t, "promote", dir, "--accept-loss")
 		hasBalance(t, dir, "shop", "70001")
 	})
 }
 
-// A release's backup stays passive under maintenance, and takes over when it is resumed. The
-// last resume ends the hold of its deadlines.
+// A release's backup stays passive under maintenance, and takes over when it is promoted. The
+// resume ends the hold of its deadlines.
 func TestTakeoverOfBackup(t *testing.T) {
 	eachOf(t, withQuarters, func(t *testing.T, r release) {
 		now, vault := current(t), t.TempDir()
@@ -39,10 +39,10 @@ func TestTakeoverOfBackup(t *testing.T) {
 			t.Errorf("status: %+v", status)
 		}
 		hasBalance(t, backup, "shop", "70001")
-		now.refuses(t, "juno resume", "shell", backup, "-c", `Void "rent"`)
-		now.run(t, "resume", backup, "--accept-loss")
+		now.refuses(t, "juno promote", "shell", backup, "-c", `Void "rent"`)
+		now.run(t, "promote", backup, "--accept-loss")
 		hasBalance(t, backup, "shop", "70001")
-		now.run(t, "resume", backup, "--release-deadlines")
+		now.run(t, "resume", backup)
 		now.run(t, "archive", backup, "--to", vault)
 		restored := filepath.Join(t.TempDir(), "restored")
 		now.run(t, "restore", vault, restored, "--keys", backup)
@@ -62,7 +62,7 @@ func TestHeldDeadlines(t *testing.T) {
 		}
 		now.shell(t, []string{dir},
 			`Void "rent"`, `Capture "hotel" ref "checkout"`, `Capture "old" ref "taken"`)
-		now.run(t, "resume", dir, "--accept-loss")
+		now.run(t, "resume", dir)
 		hasBalance(t, dir, "shop", "70058")
 		verifies(t, dir, want.Ledger, "")
 	})
@@ -89,7 +89,7 @@ func TestContinuedLedger(t *testing.T) {
 		verifies(t, r.file("continued-receipt.json"), want.Ledger, "")
 		dir := r.copyOf(t, "continued", want)
 		replays(t, []string{dir}, `Post ref "sale" debit "cash" 1 USD, credit "shop" 1 USD`)
-		current(t).run(t, "resume", dir, "--accept-loss")
+		current(t).run(t, "resume", dir)
 		hasBalance(t, dir, "shop", "971")
 		verifies(t, dir, want.Ledger, "")
 	})

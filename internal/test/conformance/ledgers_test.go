@@ -80,7 +80,7 @@ func newPartialLedger(t *testing.T) string {
 	run(t, append([]string{"shell", whole}, before...)...)
 	run(t, "snapshot", "export", whole, dir+".juno")
 	run(t, "snapshot", "import", dir+".juno", dir, "--keys", whole)
-	run(t, "resume", dir, "--accept-loss")
+	run(t, "promote", dir, "--accept-loss")
 	run(t, append([]string{"shell", dir}, after...)...)
 	return dir
 }

@@ -88,7 +88,7 @@ func twins(t *testing.T, following []string) (whole, part string) {
 	check(t, os.Remove(filepath.Join(keyless, "keys", "node.key")))
 	run(t, "snapshot", "export", keyless, part+".juno")
 	run(t, "snapshot", "import", part+".juno", part, "--keys", whole)
-	run(t, "resume", part, "--accept-loss")
+	run(t, "promote", part, "--accept-loss")
 	return whole, part
 }
 

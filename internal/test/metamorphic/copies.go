@@ -6,8 +6,6 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
-	"path/filepath"
-	"regexp"
 
 	"juno"
 	"juno/internal/node"
@@ -110,10 +108,8 @@ func restoreCopy(w *world, n *instance) {
 		}
 		w.wantRefusingCopy(path)
 		// The subcommand would pass deadlines by the machine's clock, ahead of the model.
-		withoutArchive(path, func() {
-			o := node.Options{Clock: w.now, SegmentBytes: segmentBytes}
-			check(must(node.OpenFor(takeover.Resume, path, o)).Close())
-		})
+		o := node.Options{Clock: w.now, SegmentBytes: segmentBytes}
+		check(must(node.OpenFor(takeover.Promote, path, o)).Close())
 	})
 }
 
@@ -132,18 +128,6 @@ func (w *world) wantRefusingCopy(path string) {
 	}
 }
 
-// withoutArchive calls f while a directory has no setting archive, so that it can be resumed. A run
-// thereby leaves its archive alone until checkUnfit promotes a copy.
-func withoutArchive(path string, f func()) {
-	file := filepath.Join(path, "juno.conf")
-	settings := must(os.ReadFile(file))
-	check(os.WriteFile(file, archiveSetting.ReplaceAll(settings, nil), 0o600))
-	f()
-	check(os.WriteFile(file, settings, 0o600))
-}
-
-var archiveSetting = regexp.MustCompile(`(?m)^archive =.*$`)
-
 // restoreHeld continues an embedded ledger in a copy that is restored with held deadlines. An
 // imminent deadline has passed by then, and its entry must stay pending until the hold ends.
 func restoreHeld(w *world, n *instance) {
@@ -151,6 +135,7 @@ func restoreHeld(w *world, n *instance) {
 		restoreCopy(w, n)
 		return
 	}
+	w.archiveAll() // a promotion would leave an archive without files
 	path := w.newPath("copy")
 	args := append(w.restoreCommand(n, path), "--hold-deadlines")
 	w.whileStopped(n, func() {
@@ -159,11 +144,11 @@ func restoreHeld(w *world, n *instance) {
 		check(os.RemoveAll(n.path))
 		n.path, w.home, w.lost = path, path, nil
 		w.wantRefusingCopy(path)
-		withoutArchive(path, func() { w.juno("resume", path, "--accept-loss", "--yes") })
+		w.juno("promote", path, "--accept-loss", "--yes")
 		w.paused.Store(0)
 	})
 	w.checkHeld(n)
-	w.administer("resume", w.home, "--release-deadlines")
+	w.administer("resume", w.home)
 	w.passTime()
 }
 

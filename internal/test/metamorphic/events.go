@@ -11,6 +11,7 @@ import (
 
 	"juno"
 	"juno/internal/archive/statecopy"
+	"juno/internal/directory/copymark"
 	"juno/internal/sys/launch"
 	"juno/internal/sys/vfs"
 	"juno/internal/test/testcluster"
@@ -80,6 +81,7 @@ func promote(w *world, n *instance) {
 	w.archiveAll()
 	w.whileStopped(n, func() {
 		if n.retention == "archived" {
+			check(copymark.Set(vfs.OS{}, n.path)) // a primary's promotion would change nothing
 			w.juno("promote", n.path, "--accept-loss")
 		}
 	})

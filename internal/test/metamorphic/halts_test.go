@@ -77,9 +77,9 @@ func (w *world) copyWhileHalted() {
 				check(errors.Join(must(l.Internal().Standby()).CatchUp(w.ctx), l.Close()))
 			}
 			// This start archives nothing, so the original goes on.
-			check(must(node.OpenFor(takeover.AcceptLoss, path, node.Options{})).Close())
+			check(must(node.OpenFor(takeover.Promote, path, node.Options{})).Close())
 			w.wantHalted(path, want, order)
-			w.juno("resume", path, "--accept-loss")
+			w.juno("resume", path)
 			w.wantHalted(path, false, order)
 		}
 		w.wantHalted(made("continued", "recover", "continue", rewound), want, order)

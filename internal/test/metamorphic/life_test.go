@@ -69,7 +69,7 @@ func (w *world) moveByExport() {
 	w.whileStopped(n, func() {
 		w.juno("snapshot", "export", n.path, file)
 		w.juno("snapshot", "import", file, moved, "--keys", n.path)
-		w.juno("resume", moved, "--accept-loss")
+		w.juno("promote", moved, "--accept-loss")
 		n.path = moved
 	})
 	w.checkReaders(n, n.Dropped())

@@ -2,6 +2,8 @@ package metamorphic
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -110,8 +112,11 @@ func (w *world) sendAgain(n *instance, rewound string, lost []lostStep) {
 		w.juno("recover", "continue", rewound, path, "--hold-deadlines")
 	} else { // as if the original had been exported at that point, and then lost
 		w.juno("snapshot", "export", rewound, path+".juno", "--whole")
-		w.juno("restore", path+".juno", path, "--keys", n.path, "--hold-deadlines", "--accept-loss")
-		w.juno("resume", path, "--accept-loss")
+		saved := w.newPath("saved")
+		w.juno("backup", n.path, saved)
+		check(os.RemoveAll(filepath.Join(saved, "log")))
+		w.juno("restore", path+".juno", path, "--keys", saved, "--hold-deadlines")
+		w.juno("promote", path, "--accept-loss")
 	}
 	queries := w.moneyQueries()
 	want := w.observe(n, 0, queries)

@@ -2,16 +2,15 @@ package metamorphic
 
 import (
 	"errors"
-	"fmt"
 	"os"
 	"slices"
 	"strings"
 	"testing"
 
 	"juno"
+	"juno/internal/node"
 	"juno/internal/node/health"
 	"juno/internal/node/server"
-	"juno/internal/test/oldtakeover"
 	"juno/internal/test/testenv"
 )
 
@@ -43,33 +42,25 @@ func (w *world) writeAndArchive() {
 	w.juno("archive", w.nodes[0].path, "--to", w.archivePath())
 }
 
-// writeToCopy lets a copy write to the archive of its stopped original, as release 0.9.0 did.
+// writeToCopy promotes a copy beside its stopped original, which the archive then fences.
 func (w *world) writeToCopy(command []string) {
 	n, staging := w.nodes[0], w.newPath("staging")
-	head := n.Head().Index
-	w.whileStopped(n, func() {
-		entries := func() observation {
-			return observation{"log": strings.Split(string(w.juno("log", n.path)), "\n")}
-		}
-		log := entries()
-		w.juno(append(command, n.path, staging)...)
-		w.wantRefusingCopy(staging)
-		check(oldtakeover.ByWrite(staging))
-		w.juno("shell", staging, "--as", operator, "-c", `Open "test"`)
-		w.juno("archive", staging, "--to", w.archivePath())
-		w.juno("status", staging)
-		w.wantUnhealthy("another copy has taken over", n.path)
-		oneWriter.compare("the log before", log, "the log after", entries())
-	})
-	if got := n.Head().Index; got != head+1 {
-		oneWriter.failf("the start led from entry %d to %d", head, got)
-	}
-	check(w.submit(operator, []string{"ObserveAccounts"}, juno.Single))
-	if health.Works(must(n.Report(w.ctx))) {
-		oneWriter.failf("the forked original reports health")
-	}
 	w.stop(n)
-	w.wantUnhealthy(fmt.Sprintf("entries %d to %d here differ", head+1, head+2), n.path)
+	entries := func() observation {
+		return observation{"log": strings.Split(string(w.juno("log", n.path)), "\n")}
+	}
+	log := entries()
+	w.juno(append(command, n.path, staging)...)
+	w.wantRefusingCopy(staging)
+	w.juno("promote", staging, "--accept-loss")
+	w.juno("shell", staging, "--as", operator, "-c", `Open "test"`)
+	w.juno("archive", staging, "--to", w.archivePath())
+	w.juno("status", staging)
+	w.wantUnhealthy("another copy has taken over", n.path)
+	if _, err := node.Open(n.path, node.Options{}); !errors.Is(err, juno.ErrReadOnly) {
+		oneWriter.failf("a start of the replaced original: %v", err)
+	}
+	oneWriter.compare("the log before", log, "the log after", entries())
 }
 
 func (w *world) wantUnhealthy(reason, path string) {

@@ -298,6 +298,10 @@ func (l *life) readBesideDrop() {
 	defer reader.Close()
 	const hashes = "SELECT payload_hash FROM log ORDER BY log_index"
 	l.age()
+	// The archive has entries that the reader lacks, but its directory has them too.
+	if problem := reader.Internal().Guard().Check(l.Context()).Problem(); problem != "" {
+		l.Fatalf("the reader takes its own node for another copy: %s", problem)
+	}
 	got, want := l.column(reader, hashes), l.column(l.nodes[0].Ledger, hashes)
 	if !slices.Equal(got, want[:reader.Head().Index]) {
 		l.Fatalf("the reader has %d other entries than its node", len(got))

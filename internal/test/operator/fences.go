@@ -3,7 +3,6 @@ package operator
 import (
 	"errors"
 	"os"
-	"strings"
 
 	"juno"
 	"juno/internal/cli"
@@ -23,7 +22,7 @@ func (l *life) whileUnmounted(f func()) {
 
 // replaceWriter fails over to a new backup, and leaves the original to the caller, unopened.
 func (l *life) replaceWriter() {
-	c := replica{l.behindCopy(0), len(l.paid), l.nodes[0].Head().Index}
+	c := l.replicaIn(l.behindCopy(0))
 	l.archive()
 	l.stop(l.nodes[0])
 	l.promote(c)
@@ -61,14 +60,19 @@ func (l *life) tell(messenger string) {
 		case "write":
 			l.wantFenced(path)
 		case "archive":
-			l.run("archive", path, "--to", l.vault).exits(1).says("has taken over")
+			// A backup is merely behind the archive, so its round has nothing to add.
+			if r := l.run("archive", path, "--to", l.vault); path == replaced[0] {
+				r.exits(1).says("has taken over")
+			}
 		default:
 			l.run(messenger, path)
 		}
 		l.whileUnmounted(func() {
 			l.wantFenced(path)
-			l.run("archive", path, "--to", l.vault).exits(1)
-			l.wantFenced(path)
+			if path == replaced[0] {
+				l.run("archive", path, "--to", l.vault).exits(1)
+				l.wantFenced(path)
+			}
 		})
 	}
 }
@@ -122,24 +126,14 @@ func (l *life) drill() {
 
 // failBackForked follows the remedy of a forked original, while the archive lacks payments.
 func (l *life) failBackForked() {
-	original, next := l.nodes[0].path, l.newPath("back")
+	original := l.nodes[0].path
 	l.replaceWriter()
 	l.whileUnmounted(func() { l.writeStray(original) })
 	l.pay()
 	other := l.nodes[0]
 	r := l.run("status", original).exits(cli.ExitVerify)
 	l.stop(other)
-	const command = `juno (archive \S+ --to \S+[^.\s]|restore \S+ \S+ --keys \S+( --writer \S+)?|` +
-		`scrub \S+ --from \S+|promote \S+ --accept-loss)`
-	const remedy = command + "(" + separatorPattern + command + ")+"
-	names := strings.NewReplacer("OTHER", other.path, "NEWDIR", next)
-	for _, step := range separator.Split(r.says(remedy).find(remedy), -1) {
-		args := strings.Fields(names.Replace(step))
-		l.must(args[1:]...)
-		if args[1] == "promote" {
-			l.nodes[0] = &instance{path: args[2]}
-		}
-	}
+	l.nodes[0] = &instance{path: l.apply(r.remedyWith("juno archive OTHER"), other.path)}
 	l.copies = nil
 	l.check(l.start(l.nodes[0]))
 	l.wantPayments(l.nodes[0].Ledger, l.paid)

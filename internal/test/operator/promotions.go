@@ -21,8 +21,12 @@ func (l *life) promote(c replica) {
 	if holds {
 		args = append(args, "--hold-deadlines")
 	}
-	l.run(args...).exits(1).says("--accept-loss")
-	l.must(append(args, "--accept-loss")...).says("promoted").lacks("repaired|has left")
+	r := l.run(args...)
+	if r.code != 0 || !c.moved {
+		r.exits(1).says("--accept-loss")
+		r = l.must(append(args, "--accept-loss")...)
+	}
+	r.says("promoted").lacks("repaired|has left")
 	if holds {
 		l.must("resume", c.path)
 	}
@@ -99,7 +103,7 @@ func (l *life) promoteUnnamed() {
 // history. The old primary may have unarchived payments, and so may the new one.
 func (l *life) returnFenced() {
 	l.archive()
-	c, old := replica{l.behindCopy(0), len(l.paid), l.nodes[0].Head().Index}, l.nodes[0]
+	c, old := l.replicaIn(l.behindCopy(0)), l.nodes[0]
 	if l.maybe() {
 		l.pay()
 	}
@@ -114,15 +118,8 @@ func (l *life) returnFenced() {
 	l.stop(l.nodes[0])
 	l.copies = nil
 	r := l.run("status", old.path).exits(cli.ExitVerify)
-	for _, each := range r.remedies() {
-		// The other remedies leave the archive, which the scripts try.
-		if each.has("juno archive OTHER") {
-			l.continueIn(l.apply(each, c.path))
-			l.wantOnlyPrimary(old.path, c.path)
-			return
-		}
-	}
-	l.Fatal("no remedy keeps the archive's history")
+	l.continueIn(l.apply(r.remedyWith("juno archive OTHER"), c.path))
+	l.wantOnlyPrimary(old.path, c.path)
 }
 
 // forgedRecord is the name of a promotion record that outranks all real ones.

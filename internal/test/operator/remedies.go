@@ -7,10 +7,10 @@ import (
 )
 
 // A printed command ends where the sentence goes on. Its arguments are flags, absolute paths,
-// placeholders such as NEWDIR, writer ids and numbers.
+// placeholders such as NEWDIR, positions and numbers.
 const (
-	argumentPattern = `--[a-z-]+|/\S*[^\s.,;:)]|[A-Z]{3,}\b|first\b|\d+-[0-9a-f]{16}[\w-]*|\d+\b`
-	commandPattern  = `juno [a-z]+( (` + argumentPattern + `))+`
+	argumentPattern = `--[a-z-]+|/\S*[^\s.,;:)]|[A-Z]{3,}\b|\d+/[0-9a-f]{64}|\d+\b`
+	commandPattern  = `juno (recover )?[a-z]+( (` + argumentPattern + `))+`
 	// separatorPattern joins the commands of one remedy, on one machine or on two.
 	separatorPattern = `( && |\. Then run here: )`
 )
@@ -41,23 +41,30 @@ func (r result) remedies() (all []remedy) {
 	return all
 }
 
-func (r remedy) has(text string) bool { return strings.Contains(string(r), text) }
-
-// in names the directory that a remedy is to create.
-func (r remedy) in(path string) remedy {
-	return remedy(strings.NewReplacer("NEWDIR", path, "COPY", path).Replace(string(r)))
+// remedyWith returns the first remedy in the output that contains a text.
+func (r result) remedyWith(text string) remedy {
+	r.t.Helper()
+	all := r.remedies()
+	i := slices.IndexFunc(all, func(r remedy) bool { return strings.Contains(string(r), text) })
+	if i < 0 {
+		r.t.Fatalf("no remedy has %q", text)
+	}
+	return all[i]
 }
 
 // apply runs the commands of a remedy, which must all succeed. other is the directory for the
-// placeholder OTHER. It returns the directory that was promoted, or "" if none was.
+// placeholder OTHER. It returns the directory that was promoted or continued, or "".
 func (l *life) apply(r remedy, other string) (primary string) {
 	l.Helper()
-	names := strings.NewReplacer("OTHER", other, "ARCHIVE", l.vault)
-	for _, command := range separator.Split(names.Replace(string(r.in(l.newPath("new")))), -1) {
+	names := strings.NewReplacer("OTHER", other, "ARCHIVE", l.vault, "COPY", l.newPath("copy"),
+		"NEWDIR", l.newPath("new"))
+	for _, command := range separator.Split(names.Replace(string(r)), -1) {
 		args := strings.Fields(command)[1:]
 		l.must(args...)
 		if args[0] == "promote" {
 			primary = args[1]
+		} else if args[0] == "recover" {
+			primary = args[len(args)-1]
 		}
 	}
 	return primary

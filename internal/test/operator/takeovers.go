@@ -19,6 +19,8 @@ type replica struct {
 	path string
 	has  int
 	last juno.Index // it has no later entry
+	// moved says that it has the files of a stopped primary, and so may need no --accept-loss.
+	moved bool
 }
 
 // clone copies a stopped directory as a snapshot of its volume does, which it cannot recognize.
@@ -41,9 +43,25 @@ func (l *life) copyFiles(from string) string {
 	return to
 }
 
+// replicaIn describes a copy that has the primary's present entries.
+func (l *life) replicaIn(path string) replica {
+	return replica{path: path, has: len(l.paid), last: l.nodes[0].Head().Index}
+}
+
+// saveKeys copies the keys and the settings of a directory, without its log.
+func (l *life) saveKeys(from string) string {
+	to := l.copyFiles(from)
+	for _, path := range glob(to, "*") {
+		if !slices.Contains([]string{"keys", "genesis", "node", "juno.conf"}, filepath.Base(path)) {
+			l.check(os.RemoveAll(path))
+		}
+	}
+	return to
+}
+
 func (l *life) makeCopy() replica {
 	n := l.nodes[0]
-	c := replica{l.newPath("copy"), len(l.paid), n.Head().Index}
+	c := l.replicaIn(l.newPath("copy"))
 	switch oneOf(l.Rand, "backup", "standby", "restore", "archive", "cp") {
 	case "backup":
 		l.must("backup", n.path, c.path)
@@ -55,9 +73,9 @@ func (l *life) makeCopy() replica {
 		l.must("restore", backup, c.path).lacks("set archive|holds no history")
 	case "archive":
 		l.archive()
-		l.persist("restore", l.vault, c.path, "--keys", n.path)
+		l.persist("restore", l.vault, c.path, "--keys", l.saveKeys(l.behindCopy(0)))
 	case "cp":
-		l.whileStopped(n, func() { c.path = l.copyFiles(n.path) })
+		l.whileStopped(n, func() { c.path, c.moved = l.copyFiles(n.path), true })
 	}
 	l.copies = append(l.copies, c)
 	return c
@@ -207,7 +225,7 @@ func (l *life) failingScrub() {
 const refusedCopy = `is a copy.* juno promote `
 
 // firstWrite makes a payment unless the ledger has it, which only the archive shows. A copy must
-// refuse that, and a primary whose volume was rolled back must catch up first.
+// refuse that, and so must a primary whose volume was rolled back.
 func (l *life) firstWrite() {
 	n, rolledBack := l.nodes[0], ""
 	l.whileStopped(n, func() { rolledBack = l.clone(n.path) })
@@ -216,8 +234,9 @@ func (l *life) firstWrite() {
 		SELECT 'cash', 'shop', 1, 'USD' WHERE NOT EXISTS
 		(SELECT 1 FROM entry_references WHERE reference = '%s')`, l.paid[len(l.paid)-1])
 	l.run("shell", backup, "-c", insert).exits(1).says(refusedCopy)
-	l.must("shell", rolledBack, "-c", insert)
-	l.wantCopy(rolledBack, l.paid)
+	l.run("shell", rolledBack, "-c", insert).exits(1).says("rolled back")
+	l.stop(n)
+	l.promote(replica{path: rolledBack})
 }
 
 func (l *life) rotateKey() {
@@ -235,7 +254,7 @@ func (l *life) loseRotation() {
 	l.rotateKey()
 	l.stop(l.nodes[0])
 	c := replica{path: l.newPath("restored")}
-	r := l.must("restore", l.vault, c.path, "--keys", l.nodes[0].path, "--accept-loss")
+	r := l.must("restore", l.vault, c.path, "--keys", l.saveKeys(l.nodes[0].path))
 	l.copies = nil // they lack the new key
 	l.must("promote", c.path, "--accept-loss")
 	if l.topology == Embedded {

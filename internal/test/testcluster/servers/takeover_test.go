@@ -67,7 +67,7 @@ func TestTakeoverWithTheSameFirstEntry(t *testing.T) {
 		restart.Wait()
 		s.pay(1)
 		s.archive()
-		s.wantSuperseded(old, resumed)
+		s.wantSuperseded(old)
 	})
 }
 
@@ -261,11 +261,11 @@ func (s *site) takeOver(resumed, running bool) {
 	s.archive()
 	s.maybeOutage()
 	s.setOutage(false)
-	if resumed && !running {
+	if !running {
 		s.wantNoStart(old.Paths[0])
 	} else {
 		old.StartAll()
-		s.wantSuperseded(old, resumed)
+		s.wantSuperseded(old)
 		old.StopAll()
 	}
 	s.wantHealth(s.primary, true)
@@ -280,13 +280,12 @@ func (s *site) maybeOutage() {
 }
 
 // wantSuperseded wants a former primary to notice the takeover, and no outage to make it forget.
-func (s *site) wantSuperseded(old *Cluster, fenced bool) {
+func (s *site) wantSuperseded(old *Cluster) {
 	<-time.After(noticedWithin)
 	s.maybeOutage()
 	s.wantHealth(old, false)
-	err := s.submit(old, 1)
-	if fenced && !errors.Is(err, juno.ErrRefused) || !fenced && err != nil {
-		s.Fatalf("a payment at the former primary, fenced %t: %v", fenced, err)
+	if err := s.submit(old, 1); !errors.Is(err, juno.ErrRefused) {
+		s.Fatalf("a payment at the former primary: %v", err)
 	}
 	s.wantHealth(old, false)
 }

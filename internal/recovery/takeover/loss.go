@@ -1,0 +1,118 @@
+package takeover
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+
+	"juno"
+	"juno/internal/archive/archivefile"
+	"juno/internal/archive/tail"
+)
+
+// A promotion without a tail cannot know whether the old primary has acknowledged entries that
+// never reached the archive, so the operator must accept that. This file keeps that consent from
+// covering more: a promotion gives up no entry that one of the directory's sources shows.
+
+// Attempt is what a promotion has learned while it tried to catch up with the archive.
+type Attempt struct {
+	// HadFiles says that the archive has shown files since the promotion began.
+	HadFiles bool
+	// Failure is why the entries could not be appended, or nil. Gap is the first entry that the
+	// archive lacks, or 0 if that is not the reason.
+	Failure error
+	Gap     juno.Index
+}
+
+// CheckSources returns an error unless the directory has every entry of its archive, and of the
+// directory from which it took its keys. A source that cannot be reached counts as lost.
+func (g *Guard) CheckSources(ctx context.Context, a Attempt) error {
+	address := g.address()
+	if k := g.known(); address == "" && g.otherArchive(k) != "" {
+		address = k.Original
+	}
+	// An attempt that has succeeded has listed the whole archive already.
+	d := quick
+	if a.Failure != nil || g.Archive == "" {
+		d = exhaustive
+	}
+	if address != "" {
+		if err := g.checkArchive(ctx, g.search(ctx, address, d), a); err != nil {
+			return err
+		}
+	}
+	return cmp.Or(ctx.Err(), g.checkKeysLog())
+}
+
+func (g *Guard) checkArchive(ctx context.Context, s *search, a Attempt) error {
+	// unread is why an archive that exists does not show where it ends.
+	var unread error
+	if s.listed {
+		unread = s.addTail(ctx)
+	} else if a.HadFiles || s.files || errors.Is(s.Err, fs.ErrPermission) {
+		unread = s.Err
+	}
+	switch {
+	case s.Fork > 0:
+		return fmt.Errorf("%s has %s", g.Dir, s.describeFork())
+	case s.Claimed > s.Tip && !s.configured:
+		return fmt.Errorf("%s lacks %s of the archive %s. To take them, run: %s", g.Dir,
+			entries(s.Tip+1, s.Claimed), s.archive, s.promote(g.Dir))
+	case s.Claimed > s.Tip:
+		cause := cmp.Or(a.Failure, s.Err, errors.New("another directory is adding entries"))
+		return fmt.Errorf("%s lacks %s of the archive %s: %w. Correct that, and repeat the "+
+			"command. %s", g.Dir, entries(s.Tip+1, s.Claimed), s.archive, cause,
+			s.BeyondGap(a.Gap))
+	case unread != nil:
+		return fmt.Errorf("the archive %s may have entries after %d: %w. Correct that, and "+
+			"repeat the command. To go on without them, under a new identity: %s", s.archive, s.Tip,
+			unread, EndAt(g.Dir, "", s.Tip))
+	}
+	return nil
+}
+
+// addTail extends the comparison to the newest object of the archive's tail. The object's signature
+// is not verified, because it can only cause a refusal.
+func (s *search) addTail(ctx context.Context) error {
+	if archivefile.IsBucket(s.archive) {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, archivefile.AnswerWithin)
+		defer cancel()
+	}
+	last, err := tail.In(s.store, s.guard.Ledger).Last(ctx)
+	if errors.Is(err, tail.ErrNone) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	end := last.End()
+	s.Claimed = max(s.Claimed, end.Index)
+	if own, err := s.guard.Pos(end.Index); err == nil && own != end && s.Fork == 0 {
+		s.Fork, s.theirs = end.Index, end
+	}
+	return nil
+}
+
+// checkKeysLog fails if the directory of the keys has a log that continues this one. It may be the
+// old primary, or a newer backup. A log with another history was ruled out by the restore.
+func (g *Guard) checkKeysLog() error {
+	path := tail.ReadState(g.FS, g.Dir).Keys
+	if path == "" {
+		return nil
+	}
+	log, err := g.OpenLog(path)
+	if err != nil { // saved keys have no log
+		return nil
+	}
+	defer log.Close()
+	_, tip := g.Committed()
+	own, errOwn := g.Pos(tip)
+	there, errThere := log.Pos(tip)
+	if errOwn != nil || errThere != nil || own != there || log.LastIndex() == tip {
+		return nil
+	}
+	return fmt.Errorf("%s lacks %s, which the directory of its keys has. To take them, run: juno "+
+		"scrub %[1]s --from %[3]s", g.Dir, entries(tip+1, log.LastIndex()), path)
+}

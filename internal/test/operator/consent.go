@@ -1,0 +1,127 @@
+package operator
+
+import (
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+
+	"juno/internal/cli"
+)
+
+// These events check what --accept-loss consents to. No command that succeeds may lack a payment
+// which one of its sources lists, or have a payment of another history.
+
+// move copies the stopped primary to another disk, where it goes on without a consent to a loss.
+func (l *life) move() {
+	old := l.nodes[0]
+	l.pay()
+	l.stop(old)
+	path := l.copyFiles(old.path)
+	l.check(os.RemoveAll(old.path))
+	l.must("promote", path).says("promoted").lacks("held|warning")
+	l.continueIn(path)
+}
+
+// promoteBesideDamage promotes a backup while a later file of the archive cannot be used. That must
+// be refused until the file is back, or the operator names the point at which to end.
+func (l *life) promoteBesideDamage() {
+	const files = 3
+	l.archive()
+	c, before := l.replicaIn(l.behindCopy(0)), l.files("*")
+	// kept has the number of payments before each new file.
+	var kept []int
+	for range files {
+		kept = append(kept, len(l.paid))
+		l.pay()
+		l.archive()
+	}
+	l.stop(l.nodes[0])
+	n := l.IntN(files)
+	f := l.filesSince(before)[n]
+	whole, err := os.ReadFile(f.path)
+	l.check(err)
+	l.spoil(f.path, whole, n < files-1)
+
+	r := l.run("promote", c.path, "--accept-loss").exits(1)
+	r.says(fmt.Sprintf(`nothing was promoted: .* lacks entr(y|ies \d+ to) %d `, l.archiveEnd()))
+	l.wantFenced(c.path)
+	l.wantCopy(c.path, l.paid[:c.has])
+	l.wantCopy(l.apply(r.remedyWith("juno recover continue"), ""), l.paid[:kept[n]])
+
+	l.check(os.RemoveAll(f.path))
+	l.check(os.WriteFile(f.path, whole, 0o600))
+	l.promote(c)
+}
+
+// spoil damages a file in some way. It removes the file only if a later one shows that.
+func (l *life) spoil(path string, whole []byte, removable bool) {
+	kinds := []string{"empty", "cut", "flip"}
+	if removable {
+		kinds = append(kinds, "remove")
+	}
+	kind, content := oneOf(l.Rand, kinds...), slices.Clone(whole)
+	l.Log(kind, path)
+	l.check(os.Remove(path))
+	switch kind {
+	case "remove":
+		return
+	case "empty":
+		content = nil
+	case "cut":
+		content = content[:len(content)/2]
+	case "flip":
+		content[len(content)/2] ^= 1
+	}
+	l.check(os.WriteFile(path, content, 0o600))
+}
+
+// promoteBehindKeys promotes a copy whose keys come from a primary with unarchived payments.
+func (l *life) promoteBehindKeys() {
+	old, path := l.nodes[0], l.newPath("restored")
+	l.archive()
+	l.must("restore", l.vault, path, "--keys", old.path)
+	l.pay()
+	l.stop(old)
+	l.apply(l.run("promote", path, "--accept-loss").exits(1).remedyWith("juno scrub"), "")
+	l.must("promote", path, "--accept-loss")
+	l.continueIn(path)
+	l.wantOnlyPrimary(old.path)
+}
+
+// archiveTestCopy lets a tester promote a backup away from the archive, and then gives it the jobs
+// of production.
+func (l *life) archiveTestCopy() {
+	l.archive()
+	test := l.behindCopy(0)
+	l.whileUnmounted(func() { l.must("promote", test, "--accept-loss") })
+	l.writeStray(test)
+	if l.maybe() {
+		l.pay()
+	}
+	l.run("archive", test, "--to", l.vault).exits(1).says("without the archive")
+	l.rehearse()
+	l.must("status", l.nodes[0].path)
+}
+
+// keepForked lets a snapshot of the primary's volume archive a payment of its own. Neither a
+// restore nor a promotion may choose a history, and the remedy that keeps the primary's must work.
+func (l *life) keepForked() {
+	l.archive()
+	n := l.nodes[0]
+	l.stop(n)
+	test := l.clone(n.path)
+	l.check(l.start(n))
+	l.pay()
+	l.stop(n)
+	l.writeStray(test)
+	l.must("archive", test, "--to", l.vault)
+	l.wantFenced(n.path)
+	l.run("restore", l.vault, l.newPath("refused"), "--keys", n.path, "--accept-loss").exits(1).
+		says("another history")
+	l.run("promote", n.path, "--accept-loss").exits(1).says("forked")
+	vault := l.newPath("vault")
+	r := l.run("status", n.path).exits(cli.ExitVerify).remedyWith("NEWARCHIVE")
+	l.apply(remedy(strings.ReplaceAll(string(r), "NEWARCHIVE", vault)), "")
+	l.switchArchive(vault)
+}
