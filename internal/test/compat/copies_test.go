@@ -58,7 +58,7 @@ func TestHeldDeadlines(t *testing.T) {
 		dir := r.copyOf(t, "held", want)
 		// The restores of the later releases are copies, which must first take over.
 		if slices.Contains(withShares, r) {
-			now.run(t, "resume", dir, "--accept-loss", "--hold-deadlines")
+			now.run(t, "promote", dir, "--accept-loss", "--hold-deadlines")
 		}
 		now.shell(t, []string{dir},
 			`Void "rent"`, `Capture "hotel" ref "checkout"`, `Capture "old" ref "taken"`)

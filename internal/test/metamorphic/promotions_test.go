@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -167,7 +168,9 @@ func (w *world) wantOnePrimary(replaced string) {
 	w.juno("restore", w.archivePath(), restored)
 	onePrimary.compare("the primary", w.logOf(n.path), "the restored archive", w.logOf(restored))
 	_, err := w.execute(w.program, "shell", replaced, "--as", operator, "-c", `Open "x"`)
-	if err == nil || !strings.Contains(err.Error(), "another copy has taken over") {
+	// A gateway that has noticed its replacement has made the directory a standby already.
+	refusal := regexp.MustCompile("another copy has taken over|is a copy, and accepts no writes")
+	if err == nil || !refusal.MatchString(err.Error()) {
 		onePrimary.failf("a write to the replaced directory: %v", err)
 	}
 }
