@@ -73,11 +73,23 @@ func (k MasterKey) claim(
 	ctx context.Context, store objects.Store, name string, g *juno.Genesis,
 ) (none juno.ClusterID, _ error) {
 	has, err := readName(ctx, store, name)
+	if err == nil && has == "" {
+		has, err = k.claimFree(ctx, store, name, g)
+	}
 	if err != nil {
 		return none, err
-	} else if has != "" {
-		return parseName(store, name, has)
 	}
+	ledger, err := juno.ParseHash(has)
+	if err != nil {
+		return none, nameTaken(store, name, has)
+	}
+	return ledger, nil
+}
+
+// claimFree is claim for a name that was free a moment ago. It returns the text of its file.
+func (k MasterKey) claimFree(
+	ctx context.Context, store objects.Store, name string, g *juno.Genesis,
+) (none string, _ error) {
 	own := tail.In(store, g.ID())
 	if err := own.Try(ctx); err != nil {
 		return none, err
@@ -86,14 +98,15 @@ func (k MasterKey) claim(
 		return none, err
 	}
 	// The genesis comes before the name, so that whoever finds the name can make the directory.
-	err = own.Folder.CreateOnce(ctx, genesisName, juno.AppendGenesis(nil, g))
+	err := own.Folder.CreateOnce(ctx, genesisName, juno.AppendGenesis(nil, g))
 	if err != nil && !errors.Is(err, fs.ErrExist) {
 		return none, err
 	}
-	if has, err = claimName(ctx, store, name, g.ID().String(), true); err != nil {
+	has, err := claimName(ctx, store, name, g.ID().String(), true)
+	if err != nil {
 		return none, fmt.Errorf("%w: %w", ErrClaimUnknown, err)
 	}
-	return parseName(store, name, has)
+	return has, nil
 }
 
 // adopt replaces a new directory by one of the ledger that has a name, if that is unfinished.

@@ -132,15 +132,6 @@ func (b *Book) register(ctx context.Context, store objects.Store) error {
 	return err
 }
 
-// parseName returns the ledger that the text of a book's file in namesFolder stands for.
-func parseName(store objects.Store, name, text string) (juno.ClusterID, error) {
-	ledger, err := juno.ParseHash(text)
-	if err != nil {
-		return ledger, fmt.Errorf("%s/%s/%s is damaged: %w", store, namesFolder, name, err)
-	}
-	return ledger, nil
-}
-
 // Archived is a derived book as its archive has it.
 type Archived struct {
 	Genesis *juno.Genesis
@@ -155,9 +146,9 @@ func (k MasterKey) Find(ctx context.Context, store objects.Store, name string) (
 	if err != nil {
 		return nil, err
 	}
-	ledger, err := parseName(store, name, text)
+	ledger, err := juno.ParseHash(text)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("%s/%s/%s is damaged: %w", store, namesFolder, name, err)
 	}
 	if g, err := Unfinished(ctx, store, ledger); g != nil || err != nil {
 		return nil, err
