@@ -24,7 +24,7 @@ const (
 var errStalled = errors.New("the connection has stalled")
 
 // stallDetector is an http.RoundTripper that cancels a request once it has made no progress for the
-// duration idle, or for the patience of its context.
+// duration idle, or for the callTimeout of its context.
 type stallDetector struct {
 	http.RoundTripper
 	idle time.Duration
@@ -34,7 +34,7 @@ type stallDetector struct {
 func (w *stallDetector) RoundTrip(r *http.Request) (*http.Response, error) {
 	ctx, cancel := context.WithCancelCause(r.Context())
 	idle := w.idle
-	p, _ := ctx.Value(patienceKey{}).(*patience)
+	p, _ := ctx.Value(timeoutKey{}).(*callTimeout)
 	if p != nil {
 		idle = p.wait()
 	}

@@ -100,7 +100,7 @@ func TestRenewedCredentialsAreRead(t *testing.T) {
 	}
 }
 
-// A folder with patience repeats a request that gets no answer, and gives up after stallsMax.
+// A folder with timeout repeats a request that gets no answer, and gives up after stallsMax.
 func TestSilentRequestIsRepeated(t *testing.T) {
 	var silent atomic.Int32
 	_, b := behindProxy(t, func(w http.ResponseWriter, r *http.Request, next http.Handler) {
@@ -111,7 +111,7 @@ func TestSilentRequestIsRepeated(t *testing.T) {
 		_, _ = io.Copy(io.Discard, r.Body)
 		<-r.Context().Done()
 	})
-	folder := WithPatience(FolderOf(b, "tail"), 100*time.Millisecond)
+	folder := WithTimeout(FolderOf(b, "tail"), 100*time.Millisecond)
 	silent.Store(1)
 	if err := folder.CreateOnce(t.Context(), "a", nil); err != nil && !errors.Is(err, fs.ErrExist) {
 		t.Fatal(err)
@@ -125,7 +125,7 @@ func TestSilentRequestIsRepeated(t *testing.T) {
 		t.Error(err)
 	}
 	silent.Store(stallsMax)
-	folder = WithPatience(folder, 10*time.Millisecond)
+	folder = WithTimeout(folder, 10*time.Millisecond)
 	if _, err := folder.Read(t.Context(), "a", 100); !errors.Is(err, errStalled) {
 		t.Errorf("got %v, want a stall", err)
 	}

@@ -17,7 +17,7 @@ func ExpiryRule(ctx context.Context, folder Folder, name string) (id string, exp
 	}
 	key := path.Join(b.prefix, f.name, name)
 	var info minio.ObjectInfo
-	err := f.patiently(ctx, 0, func(ctx context.Context) (err error) {
+	err := f.withTimeout(ctx, 0, func(ctx context.Context) (err error) {
 		info, err = b.client.StatObject(ctx, b.name, key, minio.StatObjectOptions{})
 		return err
 	})

@@ -61,8 +61,8 @@ func FolderOf(s Store, name string) Folder {
 type prefixFolder struct {
 	store Store
 	name  string
-	// patience is the argument of WithPatience, or 0.
-	patience time.Duration
+	// timeout is the argument of WithTimeout, or 0.
+	timeout time.Duration
 }
 
 // String implements Folder.
@@ -78,7 +78,7 @@ func (f prefixFolder) CreateOnce(ctx context.Context, name string, data []byte) 
 		return fmt.Errorf("%s: %w", f, ErrUnconditional)
 	}
 	tries := 0
-	return f.patiently(ctx, len(data), func(ctx context.Context) error {
+	return f.withTimeout(ctx, len(data), func(ctx context.Context) error {
 		return b.retry(ctx, func() (again bool, _ error) {
 			o := minio.PutObjectOptions{DisableMultipart: true}
 			o.SetMatchETagExcept("*")
@@ -112,7 +112,7 @@ func isConflict(err error) bool {
 // Read implements Folder.
 func (f prefixFolder) Read(ctx context.Context, name string, bytesMax int64) ([]byte, error) {
 	var data []byte
-	err := f.patiently(ctx, 0, func(ctx context.Context) (err error) {
+	err := f.withTimeout(ctx, 0, func(ctx context.Context) (err error) {
 		data, err = ReadFile(ctx, f.store, path.Join(f.name, name), bytesMax)
 		return err
 	})
@@ -126,7 +126,7 @@ func (f prefixFolder) Names(ctx context.Context, after string) (names []string, 
 	if s, ok := f.store.(interface {
 		ListAfter(ctx context.Context, folder, after string) ([]string, error)
 	}); ok {
-		err = f.patiently(ctx, 0, func(ctx context.Context) (err error) {
+		err = f.withTimeout(ctx, 0, func(ctx context.Context) (err error) {
 			all, err = s.ListAfter(ctx, f.name, prefix+after)
 			return err
 		})
@@ -143,7 +143,7 @@ func (f prefixFolder) Names(ctx context.Context, after string) (names []string, 
 
 // Remove implements Folder.
 func (f prefixFolder) Remove(ctx context.Context, name string) error {
-	return f.patiently(ctx, 0, func(ctx context.Context) error {
+	return f.withTimeout(ctx, 0, func(ctx context.Context) error {
 		return f.store.Remove(ctx, path.Join(f.name, name))
 	})
 }

@@ -94,7 +94,7 @@ type racer struct {
 func runRaces(ctx context.Context, f prefixFolder, b *bucket) error {
 	o := b.options
 	o.MaxRetries = 1
-	err := f.patiently(ctx, 0, func(ctx context.Context) (err error) {
+	err := f.withTimeout(ctx, 0, func(ctx context.Context) (err error) {
 		o.Region, err = b.client.GetBucketLocation(ctx, b.name)
 		return b.explain(f.name, err)
 	})
@@ -106,7 +106,7 @@ func runRaces(ctx context.Context, f prefixFolder, b *bucket) error {
 		return err
 	}
 	// One stalled upload is not repeated, and so gets the time of a third attempt.
-	r.folder.patience *= 4
+	r.folder.timeout *= 4
 	errs := make([]error, raceLanes+1)
 	var lanes sync.WaitGroup
 	lanes.Go(func() { errs[raceLanes] = r.race(ctx, r.holdingOneBack) })
@@ -216,7 +216,7 @@ func (r *racer) upload(ctx context.Context, name string, beforeBody func()) erro
 	o := minio.PutObjectOptions{DisableContentSha256: b.hasPath}
 	o.SetMatchETagExcept("*")
 	name = path.Join(r.folder.name, name)
-	return r.folder.patiently(ctx, len(data), func(ctx context.Context) error {
+	return r.folder.withTimeout(ctx, len(data), func(ctx context.Context) error {
 		_, err := r.client.PutObject(ctx, b.name, path.Join(b.prefix, name), held, int64(len(data)),
 			base64.StdEncoding.EncodeToString(sum[:]), "", o)
 		return explainCondition(b.explain(name, err))

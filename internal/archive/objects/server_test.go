@@ -54,7 +54,8 @@ func useServer(t *testing.T, buckets ...string) http.Handler {
 	var h http.Handler
 	if *services {
 		proxy := httputil.NewSingleHostReverseProxy(realServer)
-		proxy.ErrorLog = log.New(io.Discard, "", 0) // MinIO closes the connection of a refused upload
+		// MinIO closes the connection of a refused upload, which the proxy would log.
+		proxy.ErrorLog = log.New(io.Discard, "", 0)
 		h = proxy
 		t.Setenv("AWS_ENDPOINT_URL", realServer.String())
 	} else {

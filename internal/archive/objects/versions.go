@@ -62,7 +62,7 @@ func ListAltered(ctx context.Context, folder Folder, after string) (all []Altere
 		return nil, nil
 	}
 	f := folder.(prefixFolder)
-	err = f.patiently(ctx, 0, func(ctx context.Context) (err error) {
+	err = f.withTimeout(ctx, 0, func(ctx context.Context) (err error) {
 		all, err = f.listAltered(ctx, after)
 		return err
 	})

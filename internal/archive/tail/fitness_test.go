@@ -153,7 +153,8 @@ func TestLongUploadShowsLife(t *testing.T) {
 				t.Errorf("an upload of %s: a silence of %s, and %v", took, longest, problem)
 			}
 			synctest.Wait()
-			if names := fmt.Sprint(d.link.Names(t.Context(), "")); strings.Contains(names, "alive") {
+			names := fmt.Sprint(d.link.Names(t.Context(), ""))
+			if strings.Contains(names, "alive") {
 				t.Errorf("the archive has %s", names)
 			}
 		})

@@ -66,8 +66,9 @@ func (f *Follower) Follow(ctx context.Context) (news bool, err error) {
 	if err == nil && f.last != nil && f.last.ends {
 		err = ErrEnded
 	}
-	if news = f.Number() != before; err == nil {
-		news, err = f.life.observe(ctx, f.Tail, f.Number()+1, news)
+	news = f.Number() != before
+	if err == nil {
+		news, err = f.life.observe(ctx, f.Member, f.Number()+1, news)
 	}
 	return news, err
 }

@@ -58,15 +58,15 @@ type lifeSigns struct {
 // observe reports whether the primary has shown life since the previous call. next is the free name
 // after the end of the tail, and grown says that the tail has new objects. It sends requests only
 // while a beat is overdue.
-func (l *lifeSigns) observe(ctx context.Context, t Tail, next uint64, grown bool) (bool, error) {
+func (l *lifeSigns) observe(ctx context.Context, m *Member, next uint64, grown bool) (bool, error) {
 	if l.number != next {
 		*l = lifeSigns{number: next, since: time.Now()}
 	}
-	if grown || time.Since(l.since) <= beat+keepEvery {
+	if grown || time.Since(l.since) <= m.Timing.Beat+keepEvery {
 		return grown, nil
 	}
 	for before := l.seen; ; l.seen++ {
-		_, err := t.Folder.Read(ctx, lifeName(next, l.seen+1), requestBytesMax)
+		_, err := m.Folder.Read(ctx, lifeName(next, l.seen+1), requestBytesMax)
 		if errors.Is(err, fs.ErrNotExist) {
 			return l.seen > before, nil
 		} else if err != nil && !objects.IsCold(err) && !isTooLong(err) {

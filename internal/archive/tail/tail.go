@@ -87,7 +87,7 @@ type Tail struct {
 // In returns the tail of a ledger in a store from objects.Open.
 func In(store objects.Store, ledger juno.ClusterID) Tail {
 	folder := objects.FolderOf(store, "tail/"+ledger.String())
-	return Tail{objects.WithPatience(folder, answerWithin), ledger}
+	return Tail{objects.WithTimeout(folder, answerWithin), ledger}
 }
 
 // nameOf returns the name of an object. Names have one length, so they sort like their numbers.

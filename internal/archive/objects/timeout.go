@@ -14,12 +14,12 @@ const (
 	uploadBytesPerSecond = 50_000
 )
 
-// WithPatience returns a folder in which a request is repeated once the bucket has been silent for
+// WithTimeout returns a folder in which a request is repeated once the bucket has been silent for
 // the given time. Each repetition waits twice as long as the request before, so a slow store works
 // too. A folder in a file system is returned unchanged, because its calls cannot be cancelled.
-func WithPatience(folder Folder, first time.Duration) Folder {
+func WithTimeout(folder Folder, first time.Duration) Folder {
 	if f, ok := folder.(prefixFolder); ok {
-		f.patience = first
+		f.timeout = first
 		return f
 	}
 	return folder
@@ -31,26 +31,26 @@ func UploadTime(size int) time.Duration {
 	return time.Duration(size/uploadBytesPerSecond) * time.Second
 }
 
-// patience is the value of a context that tells stallDetector how long the requests of one call may
-// be silent. For example, with a first wait of 2 seconds, they get 2, 4, 8 and 16 seconds.
-type patience struct {
+// callTimeout is the value of a context that tells stallDetector how long the requests of one call
+// may be silent. For example, with a first wait of 2 seconds, they get 2, 4, 8 and 16 seconds.
+type callTimeout struct {
 	// first is the wait of the first request, and transfer is added to every wait.
 	first, transfer time.Duration
 	stalls          atomic.Int32
 	giveUp          context.CancelCauseFunc
 }
 
-type patienceKey struct{}
+type timeoutKey struct{}
 
-// patiently runs one call of a folder, which uploads size bytes.
-func (f prefixFolder) patiently(
+// withTimeout runs one call of a folder, which uploads size bytes.
+func (f prefixFolder) withTimeout(
 	ctx context.Context, size int, call func(context.Context) error,
 ) error {
-	if f.patience == 0 {
+	if f.timeout == 0 {
 		return call(ctx)
 	}
-	p := &patience{first: f.patience, transfer: UploadTime(size)}
-	limited, giveUp := context.WithCancelCause(context.WithValue(ctx, patienceKey{}, p))
+	p := &callTimeout{first: f.timeout, transfer: UploadTime(size)}
+	limited, giveUp := context.WithCancelCause(context.WithValue(ctx, timeoutKey{}, p))
 	defer giveUp(nil)
 	p.giveUp = giveUp
 	err := call(limited)
@@ -60,11 +60,11 @@ func (f prefixFolder) patiently(
 	return err
 }
 
-func (p *patience) wait() time.Duration {
+func (p *callTimeout) wait() time.Duration {
 	return p.first<<min(p.stalls.Load(), stallsMax-1) + p.transfer
 }
 
-func (p *patience) noteStall(cause error) {
+func (p *callTimeout) noteStall(cause error) {
 	if p.stalls.Add(1) >= stallsMax {
 		p.giveUp(cause)
 	}
