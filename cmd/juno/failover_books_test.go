@@ -70,7 +70,7 @@ func (l *booksLife) live(store *url.URL) {
 	}
 	l.primary, l.standby = machine("east"), machine("west")
 	for n, upload := range l.Perm(len(creationUploads))[:3] {
-		// Before the first name is claimed, only an operator can let the other gateway create books.
+		// Before the first name is claimed, the other gateway would need an operator.
 		if n == 0 {
 			upload = max(upload, 2)
 		}
@@ -82,7 +82,8 @@ func (l *booksLife) live(store *url.URL) {
 	m.run("restore", "--books", l.archive, "restored", "--master-key", "saved.key")
 	for name, ledger := range l.ledgers {
 		m.wantPayments("restored/"+name, []string{"first"})
-		if shown := m.run("genesis", "restored/"+name+"/genesis"); !strings.Contains(shown, ledger) {
+		shown := m.run("genesis", "restored/"+name+"/genesis")
+		if !strings.Contains(shown, ledger) {
 			l.t.Errorf("callers were told that %s is %s, and it is restored as %s", name, ledger,
 				shown)
 		}

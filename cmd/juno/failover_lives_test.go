@@ -96,6 +96,7 @@ type pairLife struct {
 type lifeMachine struct {
 	site
 	name, archive string
+	way           *link // nil if the archive is a folder
 	cut, heal     func()
 	gateway       served
 }
@@ -119,6 +120,7 @@ var pairEvents = map[string]func(*pairLife){
 		l.must(l.launch(l.primary))
 	},
 	"fail to start": (*pairLife).failToStart,
+	"disturb":       (*pairLife).disturb,
 	"revoke":        (*pairLife).revoke,
 	"promote both":  (*pairLife).promoteBoth,
 	"clone":         (*pairLife).clone,
@@ -160,7 +162,7 @@ func (l *pairLife) newMachine(name string) *lifeMachine {
 	if l.minio != nil {
 		link := newLink(l.minio)
 		m := &lifeMachine{site: l.withEndpoint(link), name: name, archive: "s3://vault/" + l.prefix}
-		m.cut, m.heal = link.cut, link.heal
+		m.way, m.cut, m.heal = link, func() { l.cutAtRandom(link) }, link.heal
 		l.t.Cleanup(link.heal)
 		return m
 	}

@@ -153,7 +153,8 @@ func TestAnswersOfAProxyAreAnOutage(t *testing.T) {
 	way.disturb(func(*http.Request) linkFault { return noRoute })
 	direct.run("promote", "west")
 	direct.serve("gateway", "west").mustPay(t, "third")
-	if status, body := east.call(http.MethodGet, "/v1/accounts/shop?read=quorum", ""); status == 200 {
+	status, body := east.call(http.MethodGet, "/v1/accounts/shop?read=quorum", "")
+	if status == http.StatusOK {
 		t.Errorf("the replaced primary answers a quorum read with %s", body)
 	}
 }
