@@ -81,7 +81,7 @@ func (t *tracer) checksOfAggregate(call *tree.Expr) (checks []value) {
 // the column amount:
 //
 //	WITH payments AS MATERIALIZED (root)
-//	SELECT * FROM payments WHERE (SELECT count_uses(…) FROM payments)
+//	SELECT * FROM payments WHERE keys differ OR (SELECT count_uses(…) FROM payments)
 func (t *tracer) checkPayments(root *tree.Query, columns []string) *tree.Query {
 	amount := slices.Index(columns, "amount")
 	// Results that do not fit the columns are refused when they are written.
@@ -89,10 +89,7 @@ func (t *tracer) checkPayments(root *tree.Query, columns []string) *tree.Query {
 		return root
 	}
 	payments := &tree.CTE{Query: root, Materialized: true}
-	counted := &tree.Select{
-		ID: t.newSelectID(), Grouped: true,
-		From: &tree.Source{CTE: payments, Columns: root.Columns},
-	}
+	counted := t.aggregateOver(payments)
 	column := func(i int) *tree.Expr { return columnOf(counted.From, i, -1) }
 	parties, side := []*tree.Expr{}, null(types.Text, -1)
 	for i, name := range columns {
@@ -114,11 +111,50 @@ func (t *tracer) checkPayments(root *tree.Query, columns []string) *tree.Query {
 	if checks == nil {
 		return root
 	}
-	all, where := junction(tree.OpAnd, -1, checks...), node(tree.OpSubquery, types.Bool, -1)
-	counted.Results = []*tree.Expr{all.Expr}
-	where.Query = &tree.Query{Select: counted, Columns: []tree.Column{all.column("")}}
+	where := junction(tree.OpOr, -1, t.keysDiffer(payments, amount), allHold(counted, checks))
 	checked := tree.SelectFrom(root)
 	checked.With, checked.Select.Where = []*tree.CTE{payments}, where.Expr
 	checked.Select.From.Query, checked.Select.From.CTE = nil, payments
 	return checked
+}
+
+// keysDiffer returns a condition that holds only if no two payments use one row. That is the usual
+// case, and sorting the hashes of the keys shows it much faster than counting the uses does.
+func (t *tracer) keysDiffer(payments *tree.CTE, amount int) value {
+	s := t.aggregateOver(payments)
+	count := func(v value, distinct bool) value {
+		call := t.invoke("count", -1, v)
+		call.Owner, call.Aggregate = s.ID, &tree.Aggregate{Distinct: distinct}
+		return call
+	}
+	var conditions []value
+	for _, u := range t.usesOf(columnOf(s.From, amount, -1), s) {
+		hash := t.scalar("hash of key", hashKey, 0, types.Int8, -1, plain(u.key))
+		conditions = append(conditions,
+			comparison("=", -1, count(hash, true), count(plain(u.key), false)))
+	}
+	return allHold(s, conditions)
+}
+
+// hashKey returns 48 bits of the FNV-1a hash of a text.
+func hashKey(_ *types.Call, args []types.Value) (types.Value, error) {
+	text, hash := args[0].Text, uint64(14695981039346656037)
+	for i := range len(text) {
+		hash = (hash ^ uint64(text[i])) * 1099511628211
+	}
+	return types.Int(int64(hash >> 16)), nil
+}
+
+// aggregateOver returns a SELECT of one group, with all rows of a WITH query and no results yet.
+func (r *resolver) aggregateOver(rows *tree.CTE) *tree.Select {
+	from := &tree.Source{CTE: rows, Columns: rows.Query.Columns}
+	return &tree.Select{ID: r.newSelectID(), Grouped: true, From: from}
+}
+
+// allHold completes a SELECT of aggregateOver as a subquery that returns the AND of conditions.
+func allHold(s *tree.Select, conditions []value) value {
+	all, subquery := junction(tree.OpAnd, -1, conditions...), node(tree.OpSubquery, types.Bool, -1)
+	s.Results = []*tree.Expr{all.Expr}
+	subquery.Query = &tree.Query{Select: s, Columns: []tree.Column{all.column("")}}
+	return subquery
 }

@@ -132,7 +132,7 @@ func isRate(e *tree.Expr) bool {
 	return e.IsLedgerColumn() && e.Source.Table.Name == "prices" && e.Type == types.Numeric
 }
 
-// ofChoice returns the uses of CASE or coalesce, which are those of the chosen alternative.
+// ofChoice returns the uses of the alternative that a CASE or coalesce chooses.
 func (t *tracer) ofChoice(e *tree.Expr, in *tree.Select) (uses []use) {
 	last := len(e.Args) - 1
 	if e.Op == tree.OpCoalesce {
