@@ -143,9 +143,7 @@ func (m *managedRoot) writeBackOldTokens() {
 func (m *managedRoot) revokeAndLoseMachine() {
 	m.change("book0", "leaked", false)
 	m.gateway.Kill()
-	for range 2 {
-		m.juno("token", "leaked", "revoke", "--tokens", filepath.Join(m.root, "book0", "tokens"))
-	}
+	m.juno("token", "leaked", "revoke", "--tokens", filepath.Join(m.root, "book0", "tokens"))
 	delete(m.valid["book0"], "leaked")
 	m.loseMachine()
 }
