@@ -90,23 +90,9 @@ func (t *totalSearch) settleUnclear(isChecked func(index int) bool) error {
 			(!t.has(roleBalance) || isChecked(u.index)) {
 			d.settledBy = byBalances
 		}
-		if !named && t.closesFirstRow(&r) {
-			if err := t.rows.read(int(t.order[0]), &r); err != nil {
-				return err
-			}
-			d.opening = new(t.unclearRowOf(&r, ""))
-		}
 		t.unclearRows = append(t.unclearRows, d)
 	}
 	return nil
-}
-
-// closesFirstRow reports whether r is the last row of a file without balances, and has the sum of
-// all other rows, as the closing balance has if the first row is the opening balance.
-func (t *totalSearch) closesFirstRow(r *row) bool {
-	return len(t.unclear) == 1 && r.index == int(t.order[len(t.order)-1]) &&
-		!t.has(roleBalance) && len(t.labels) == 0 && !slices.Contains(t.kinds, openingRow) &&
-		t.compareTotal(r, t.money, t.whole, false) == nil
 }
 
 // unclearRowOf describes an unclear row. Its text is the cell that is most like the name of a

@@ -248,7 +248,7 @@ func (f *File) settle(fill func() error) (*File, error) {
 func (f *File) classifyRows() (err error) {
 	for _, step := range []func() error{
 		f.survey, f.checkSigns, f.adoptColumns, f.settleDatedTotals, f.settleLabels,
-		f.refuseUnclearRows, f.checkTotals,
+		f.vetNewestRow, f.refuseUnclearRows, f.checkTotals,
 	} {
 		if err = step(); err != nil {
 			break

@@ -21,8 +21,8 @@ type unclearRow struct {
 	cause string
 	// settledBy says what, other than an option, lets the file pass.
 	settledBy settlement
-	// opening is the first row, if the doubtful row is the last and has the sum of all others. The
-	// two may then be an opening and a closing balance.
+	// opening is the oldest row, if the doubtful row is the newest and has the sum of all others.
+	// The two may then be an opening and a closing balance.
 	opening *unclearRow
 }
 

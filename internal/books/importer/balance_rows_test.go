@@ -36,6 +36,18 @@ func TestABalanceIsNotPostedAsMoney(t *testing.T) {
 	}
 }
 
+func TestSumsThatFitByChanceAreMoney(t *testing.T) {
+	for text, want := range map[string]string{
+		march("01,A,20;02,B,30;03,C,50"):              "100",
+		march("01,A,9.5;02,B,-9.5;03,C,4.5;04,C,4.5"): "9",
+		march("01,A,10.5;02,B,6.25;03,C,4.25"):        "21",
+	} {
+		b := newShop(t)
+		b.want(text, ofBank, " added, ")
+		b.wantOn("31", want)
+	}
+}
+
 func TestAPendingRowIsLeftToTheNextDownload(t *testing.T) {
 	b := newShop(t)
 	b.want(march(pendingRows), ofBank,
