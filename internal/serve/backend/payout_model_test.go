@@ -71,20 +71,20 @@ func TestGeneratedPayouts(t *testing.T) {
 	}
 }
 
-// modelPayout returns the cents of each payee, and whether one of them gets the same part of a sale
-// twice, or more than the sale in several parts. copies says how often the query reads a sale.
+// modelPayout returns the cents of each payee, and whether one of them gets a sale twice, or two of
+// them get all of it. copies says how often the query reads a sale.
 func modelPayout(
 	sales []sale, copies func(sale) int, shares []share,
 ) (cents map[string]int, isRefused bool) {
 	cents = map[string]int{}
 	for _, s := range sales {
-		uses, total := map[share]int{}, map[string]int{}
+		uses, wholes := map[string]int{}, 0
 		for _, line := range shares {
 			for i := 0; line.seller == s.seller && i < copies(s); i++ {
-				uses[line]++
-				total[line.payee] += line.percent
+				uses[line.payee]++
+				wholes += line.percent / 100
 				cents[line.payee] += s.dollars * line.percent
-				isRefused = isRefused || uses[line] > 1 || total[line.payee] > 100
+				isRefused = isRefused || uses[line.payee] > 1 || wholes > 1
 			}
 		}
 	}
@@ -173,11 +173,22 @@ func generateSales(rng *rand.Rand) (from string, copies func(sale) int) {
 	}
 }
 
-// generateShares gives each seller one to three lines.
+// generateShares gives each seller one to three lines, or every payee all sales, as a join without
+// its condition does.
 func generateShares(rng *rand.Rand) (all []share) {
+	isCrossJoin := rng.IntN(10) == 0
 	for _, seller := range sellers {
-		for range 1 + rng.IntN(3) {
-			all = append(all, share{seller, oneOf(rng, payees...), oneOf(rng, 3, 40, 50, 60, 100)})
+		percents := oneOf(rng, []int{100}, []int{40}, []int{50, 50}, []int{100, 3}, []int{3, 40, 55})
+		if isCrossJoin {
+			percents = []int{100, 100, 100}
+		}
+		order := rng.Perm(len(payees))
+		for i, percent := range percents {
+			payee := payees[order[i]]
+			if !isCrossJoin && rng.IntN(4) == 0 {
+				payee = oneOf(rng, payees...)
+			}
+			all = append(all, share{seller, payee, percent})
 		}
 	}
 	return all

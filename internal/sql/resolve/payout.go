@@ -40,7 +40,14 @@ func (r *resolver) checkPayout(root *tree.Query, columns []string) *tree.Query {
 			checks[e] = t.checksOfAggregate(e)
 		}
 	}
-	root = t.checkPayments(root, columns)
+	root, isFlat := t.checkPayments(root, columns)
+	// An amount that uses no row of the ledger, such as count(*) * 0.30, pays for the rows that it
+	// counts. Beside an amount of the ledger, a count may well be the number of its payees.
+	if isFlat {
+		for _, e := range t.counts {
+			checks[e] = t.checksOfCount(e)
+		}
+	}
 	// The aggregates are replaced last, so that the tracer never meets a check.
 	for _, e := range all.exprs {
 		if len(checks[e]) > 0 {
@@ -59,8 +66,7 @@ func (t *tracer) checksOfAggregate(call *tree.Expr) (checks []value) {
 			if !u.mayRepeat {
 				continue
 			}
-			none := null(types.Text, -1)
-			check := t.countUses("enters "+call.Func.Name, u, none, none, call.Window == nil)
+			check := t.countUses("enters "+call.Func.Name, u, noPayment(), call.Window == nil)
 			check.Owner, check.Aggregate.Filter = call.Owner, call.Aggregate.Filter
 			// The check reads the whole partition once. It keeps the order of the window, so that
 			// the rows are not sorted again.
@@ -77,45 +83,97 @@ func (t *tracer) checksOfAggregate(call *tree.Expr) (checks []value) {
 	return checks
 }
 
+// checksOfCount returns an aggregate that finds a repeated combination of the joined rows that
+// have amounts. So a sale may not count once for each of its tags, but an account may count once
+// for each of its sales.
+func (t *tracer) checksOfCount(call *tree.Expr) []value {
+	in, one := t.byID[call.Owner].Select, constant(types.Int8, types.Int(1), -1).Expr
+	row := use{part: one, whole: one}
+	if len(call.Args) > 0 {
+		row.whole = call.Args[0] // the count leaves out NULL, and so does the check
+	}
+	for _, u := range t.rowsWithAmounts(in.From, in) {
+		if row.mayRepeat = row.mayRepeat || u.mayRepeat; row.key == nil {
+			row.key = u.key
+		} else {
+			row.key = t.bothKeys(row.key, u.key)
+		}
+	}
+	if !row.mayRepeat {
+		return nil
+	}
+	check := t.countUses("enters count", row, noPayment(), true)
+	check.Owner, check.Aggregate.Filter = call.Owner, call.Aggregate.Filter
+	return []value{check}
+}
+
+// rowsWithAmounts returns the uses of the first amount of each table or subquery of a join.
+func (t *tracer) rowsWithAmounts(s *tree.Source, in *tree.Select) []use {
+	if s == nil {
+		return nil
+	} else if s.Join != nil {
+		return slices.Concat(t.rowsWithAmounts(s.Join.Left, in), t.rowsWithAmounts(s.Join.Right, in))
+	}
+	for i, c := range s.Columns {
+		if c.Type != types.Numeric || c.Hidden {
+			continue
+		}
+		if uses := t.usesOf(columnOf(s, i, -1), in); uses != nil {
+			return uses
+		}
+	}
+	return nil
+}
+
 // checkPayments returns a query with the same rows in the same order, which also counts the uses in
 // the column amount:
 //
 //	WITH payments AS MATERIALIZED (root)
 //	SELECT * FROM payments WHERE keys differ OR (SELECT count_uses(…) FROM payments)
-func (t *tracer) checkPayments(root *tree.Query, columns []string) *tree.Query {
+//
+// isFlat says that the column uses no row.
+func (t *tracer) checkPayments(root *tree.Query, columns []string) (_ *tree.Query, isFlat bool) {
 	amount := slices.Index(columns, "amount")
 	// Results that do not fit the columns are refused when they are written.
 	if amount < 0 || len(columns) > len(root.Columns) {
-		return root
+		return root, false
 	}
 	payments := &tree.CTE{Query: root, Materialized: true}
 	counted := t.aggregateOver(payments)
 	column := func(i int) *tree.Expr { return columnOf(counted.From, i, -1) }
-	parties, side := []*tree.Expr{}, null(types.Text, -1)
+	var parties, payers []*tree.Expr
+	p := noPayment()
 	for i, name := range columns {
 		if slices.Contains(payeeColumns, name) {
 			parties = append(parties, column(i))
 		}
-		if name == "side" {
-			side = plain(column(i))
+		switch name {
+		case "source", "currency":
+			payers = append(payers, column(i))
+		case "side":
+			p.side = plain(column(i))
 		}
 	}
+	p.payee = plain(t.keyOf("", boolean(true, -1).Expr, parties...))
+	if slices.Contains(columns, "source") {
+		p.payer = plain(t.keyOf("", boolean(true, -1).Expr, payers...))
+	}
 	var checks []value
-	payee := plain(t.keyOf("", boolean(true, -1).Expr, parties...))
-	for _, u := range t.usesOf(column(amount), counted) {
+	uses := t.usesOf(column(amount), counted)
+	for _, u := range uses {
 		if u.mayRepeat {
-			check := t.countUses("is paid", u, payee, side, true)
+			check := t.countUses("is paid", u, p, true)
 			check.Owner, checks = counted.ID, append(checks, check)
 		}
 	}
 	if checks == nil {
-		return root
+		return root, uses == nil
 	}
 	where := junction(tree.OpOr, -1, t.keysDiffer(payments, amount), allHold(counted, checks))
 	checked := tree.SelectFrom(root)
 	checked.With, checked.Select.Where = []*tree.CTE{payments}, where.Expr
 	checked.Select.From.Query, checked.Select.From.CTE = nil, payments
-	return checked
+	return checked, false
 }
 
 // keysDiffer returns a condition that holds only if no two payments use one row. That is the usual

@@ -60,10 +60,22 @@ func (r *resolver) bothKeys(a, b *tree.Expr) *tree.Expr {
 	return r.scalar("keys of rows", join, types.TakesNull, types.Text, -1, plain(a), plain(b)).Expr
 }
 
+// payment has the columns of a written row that tell the uses of one row of the ledger apart.
+type payment struct {
+	payee value // a key of the accounts, the currency and the date
+	payer value // a key of the source and the currency of a transfer; NULL for any other row
+	side  value // the side of a posting; NULL for any other row
+}
+
+// noPayment is the payment of the rows of an aggregate, which all go into one result.
+func noPayment() payment {
+	none := null(types.Text, -1)
+	return payment{none, none, none}
+}
+
 // countUses returns a call of the aggregate useCounter. done is for the warning, as in "is paid".
-// side is the side of a posting, and NULL for any other row. sorted is false for a window function,
-// which cannot have an order of its own.
-func (r *resolver) countUses(done string, u use, payee, side value, sorted bool) value {
+// sorted is false for a window function, which cannot have an order of its own.
+func (r *resolver) countUses(done string, u use, p payment, sorted bool) value {
 	signature := r.signature(fmt.Sprint("count uses ", done, sorted), func() *types.Signature {
 		return &types.Signature{
 			Name: "count_uses", Result: types.Bool, Flags: types.TakesNull,
@@ -71,85 +83,79 @@ func (r *resolver) countUses(done string, u use, payee, side value, sorted bool)
 		}
 	})
 	call := apply(signature, types.Bool, -1,
-		plain(u.key), payee, plain(u.part), plain(u.whole), side)
+		plain(u.key), plain(u.part), plain(u.whole), p.payee, p.payer, p.side)
 	call.Aggregate = &tree.Aggregate{}
 	if sorted {
-		call.Aggregate.Order = []tree.Order{{Expr: u.key}, {Expr: payee.Expr}}
+		call.Aggregate.Order = []tree.Order{{Expr: u.key}, {Expr: p.payee.Expr}}
 	}
 	return r.again(call)
 }
 
-// useCounter is an aggregate that warns of a row that is used twice for one payee. Its result is
-// always true. It allows different parts of a row that do not exceed its amount together, such as a
-// fee of 2 and a tax of 1 from a sale of 30. Negative parts are added up by themselves.
+// useCounter is an aggregate that warns of a row that is used twice for one payee, or whose whole
+// amount one account pays twice. Its result is always true. Two uses for one payee count even if
+// their amounts differ, because a list that has a seller twice often has two rates for her. Only a
+// part with the opposite sign, such as a fee that is deducted, is no repetition.
 type useCounter struct {
 	done string
-	// sorted says that the uses of one row for one payee arrive together, so that the earlier rows
-	// can be forgotten. The executor's sort can spill to disk, which the map cannot.
-	sorted bool
-	rows   map[[2]string]usedRow // by key and payee
-	bytes  int                   // the memory that is counted for rows
+	// sorted says that the uses of one row for one payee arrive together, so that the earlier ones
+	// can be forgotten. The executor's sort can spill to disk, which a map cannot.
+	sorted        bool
+	parts, wholes useSet
 }
 
-// usedRow has the parts of a row so far. Most rows have only one, which is then never parsed.
-type usedRow struct {
-	first types.Value
-	parts *usedParts // nil before the second part
+// useSet has the uses that an aggregate has seen, each as a group and a member of it.
+type useSet struct {
+	seen  map[[2]string]bool
+	group string // of the last use
+	bytes int    // the memory that is counted for seen
 }
 
-// usedParts has the parts of a row that is used several times.
-type usedParts struct {
-	seen   map[string]bool
-	totals [2]numbers.Decimal // of the negative and of the positive parts
-}
-
-// add adds a part that is not zero, and reports whether the parts still split the whole.
-func (p *usedParts) add(e *types.Env, part, whole types.Value) (splits bool, _ error) {
-	d, err := numbers.Of(e, part)
-	limit, errOfWhole := numbers.Of(e, whole)
-	if err := cmp.Or(err, errOfWhole); err != nil {
-		return false, err
+// add reports whether the set had the use already. With sorted, it keeps only the newest group.
+func (s *useSet) add(c *types.Call, sorted bool, group, member string) (isRepeat bool, _ error) {
+	if s.seen[[2]string{group, member}] {
+		return true, nil
 	}
-	text, total := d.Trim().String(), &p.totals[(d.Sign()+1)/2]
-	*total = total.Add(d.Abs())
-	splits = !p.seen[text] && total.Cmp(limit.Abs()) <= 0
-	p.seen[text] = true
-	return splits, nil
+	before := s.bytes
+	if s.seen == nil {
+		s.seen = map[[2]string]bool{}
+	} else if sorted && group != s.group {
+		clear(s.seen)
+		s.bytes = 0
+	}
+	const useBytes = 96
+	s.seen[[2]string{group, member}], s.group = true, group
+	s.bytes += useBytes + len(group) + len(member)
+	return false, c.Keep(s.bytes - before)
 }
 
 // Step implements types.Aggregator. Its arguments are those that countUses passes.
 func (u *useCounter) Step(c *types.Call, args []types.Value) error {
-	key, part, whole, side := [2]string{args[0].Text, args[1].Text}, args[2], args[3], args[4]
-	if args[0].IsNull() || types.IsZero(&part) || whole.IsNull() {
+	key, part, whole, payee, payer, side := args[0], args[1], args[2], args[3], args[4], args[5]
+	if key.IsNull() || types.IsZero(&part) || whole.IsNull() {
 		return nil
 	}
-	row, isRepeat := u.rows[key]
-	before := u.bytes
-	switch {
-	case u.rows == nil:
-		u.rows = map[[2]string]usedRow{}
-	case u.sorted && !isRepeat:
-		clear(u.rows)
-		u.bytes = 0
+	sign := strconv.FormatBool(part.Int < 0 || part.Float < 0 || strings.HasPrefix(part.Text, "-"))
+	isRepeat, err := u.parts.add(c, u.sorted, key.Text+payee.Text, sign)
+	if err == nil && !isRepeat && !payer.IsNull() {
+		isRepeat, err = u.repeatsWhole(c, key.Text, payer.Text, part, whole)
 	}
-	const useBytes = 192
-	u.bytes += useBytes + len(key[0]) + len(key[1]) + len(part.Text)
-	if err := c.Keep(u.bytes - before); err != nil || !isRepeat {
-		u.rows[key] = usedRow{first: part}
-		return err
-	}
-	if row.parts == nil {
-		row.parts = &usedParts{seen: map[string]bool{}}
-		u.rows[key] = row
-		if _, err := row.parts.add(c.Env, row.first, whole); err != nil {
-			return err
-		}
-	}
-	splits, err := row.parts.add(c.Env, part, whole)
-	if err == nil && !splits {
-		u.warn(c, key[0], side)
+	if isRepeat {
+		u.warn(c, key.Text, side)
 	}
 	return err
+}
+
+// repeatsWhole reports whether part is the whole of a row, which the payer has paid before.
+func (u *useCounter) repeatsWhole(
+	c *types.Call, key, payer string, part, whole types.Value,
+) (bool, error) {
+	paid, err := numbers.Of(c.Env, part)
+	all, errOfWhole := numbers.Of(c.Env, whole)
+	if err := cmp.Or(err, errOfWhole); err != nil || paid.Abs().Cmp(all.Abs()) != 0 {
+		return false, err
+	}
+	// Two totals can have one key and different rows, because their first row stands for them.
+	return u.wholes.add(c, u.sorted, key, payer+paid.Trim().String())
 }
 
 // Result implements types.Aggregator.
@@ -169,6 +175,6 @@ func (u *useCounter) warn(c *types.Call, key string, side types.Value) {
 	c.Cache = true
 	parts := strings.Split(key, keySeparator)
 	c.Warnings.Warn(fmt.Sprintf("%s = (%.200s) %s twice, because a join or UNION ALL repeats it: "+
-		"add a condition that leaves one match, join a SELECT DISTINCT of the other rows, or "+
-		"replace the join with EXISTS", parts[1], parts[0], u.done))
+		"add a condition that leaves one match, join a SELECT DISTINCT of the other rows or the "+
+		"sum of their rates, or replace the join with EXISTS", parts[1], parts[0], u.done))
 }

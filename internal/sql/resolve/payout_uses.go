@@ -39,14 +39,13 @@ type tracer struct {
 	byID    map[tree.SelectID]*tree.Query
 	traced  map[*tree.Expr][]use
 	exports map[*tree.Query]map[int][]exported // by column
+	counts  []*tree.Expr                       // the calls of count that it has met in amounts
 }
 
 func newTracer(r *resolver, queries []*tree.Query) *tracer {
 	t := &tracer{
-		r,
-		map[tree.SelectID]*tree.Query{},
-		map[*tree.Expr][]use{},
-		map[*tree.Query]map[int][]exported{},
+		resolver: r, byID: map[tree.SelectID]*tree.Query{}, traced: map[*tree.Expr][]use{},
+		exports: map[*tree.Query]map[int][]exported{},
 	}
 	for _, q := range queries {
 		if q.Select != nil {
@@ -96,14 +95,12 @@ func (t *tracer) usesOf(e *tree.Expr, in *tree.Select) []use {
 // less each of its two refunds is a repetition. Any other call combines the rows of its operands
 // into one, so that a balance that scales or limits many sales is none.
 func (t *tracer) ofOperation(e *tree.Expr, in *tree.Select) (uses []use) {
-	converts := false
 	for i, operand := range e.Args {
 		// A later operand that is no number is a format, or the currency of a check.
 		if i > 0 && operand.Type.Category() != 'N' && operand.Type != types.Dynamic {
 			continue
 		}
 		others := t.usesOf(operand, in)
-		converts = converts || others == nil && t.contains(operand, isRate)
 		earlier := len(uses)
 		for _, other := range others {
 			switch same := func(u use) bool { return t.equal(u.key, other.key) }; {
@@ -120,16 +117,7 @@ func (t *tracer) ofOperation(e *tree.Expr, in *tree.Select) (uses []use) {
 			}
 		}
 	}
-	// A price converts the whole amount. Two prices of 0.4 and 0.5 do not split it.
-	if converts && len(uses) == 1 && e.Type == types.Numeric {
-		uses[0].whole = e
-	}
 	return uses
-}
-
-func isRate(e *tree.Expr) bool {
-	e = relabelledOrigin(e)
-	return e.IsLedgerColumn() && e.Source.Table.Name == "prices" && e.Type == types.Numeric
 }
 
 // ofChoice returns the uses of the alternative that a CASE or coalesce chooses.
@@ -176,6 +164,9 @@ func noUse(choice *tree.Expr, alternatives []int) (u use) {
 // ofAggregate returns the uses of a total, which a later join can repeat like a row of the ledger.
 // A statistic such as avg has none, and neither has a running total, since many rows share it.
 func (t *tracer) ofAggregate(e *tree.Expr) (uses []use) {
+	if e.Func.Name == "count" && !e.Aggregate.Distinct && e.Window == nil {
+		t.counts = append(t.counts, e)
+	}
 	if !slices.Contains([]string{"sum", "total", "min", "max"}, e.Func.Name) ||
 		e.Aggregate.Compares || e.Window != nil && e.Window.Order != nil {
 		return nil
