@@ -199,7 +199,8 @@ func (p *promotion) claim(ctx context.Context, l *node.Ledger) (*node.Standby, e
 	// wrong one, while a primary commits in the right one.
 	if guard := l.Internal().Guard(); errors.Is(err, tail.ErrNone) && !guard.Last().HasFiles() {
 		err = fmt.Errorf("the archive %s has no file of this ledger, so a primary may be "+
-			"committing in another one. %s", salvage.NameOf(guard.Archive), tail.LostRemedy(p.path))
+			"committing in another one. Correct the address. %s", salvage.NameOf(guard.Archive),
+			tail.OutageRemedy(p.path))
 	}
 	return standby, err
 }
