@@ -118,6 +118,9 @@ func (l *booksLife) createDuringCrash(name string, upload *regexp.Regexp) {
 	l.primary, l.standby = l.standby, old
 	if len(l.ledgers) > 0 {
 		l.promote(l.primary)
+	} else if arrives {
+		// The upload may have finished the first book. Otherwise there is nothing to promote.
+		_ = l.primary.command("promote", "--books", l.primary.root, "--archive", l.archive).Run()
 	}
 	if returnsFirst {
 		l.start(old)

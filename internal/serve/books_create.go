@@ -37,7 +37,7 @@ func (s *bookSet) Create(ctx context.Context, name string) (none juno.ClusterID,
 		return s.confirm(ctx, name)
 	}
 	if exists(path) {
-		if s.isLeftUnfinished(ctx, name, path) && s.checkPrimary(ctx) == nil {
+		if s.isLeftUnfinished(ctx, name, path) && s.mayFinish(ctx) {
 			s.takeOver(ctx, name, path)
 		}
 		return s.confirm(ctx, name)
@@ -180,6 +180,16 @@ func (s *bookSet) isLeftUnfinished(ctx context.Context, name, path string) bool 
 	}
 	unfinished, _ := bookarchive.IsUnfinished(ctx, store, name)
 	return unfinished
+}
+
+// mayFinish reports whether the gateway may take over an unfinished book. Before the archive has a
+// finished one, no gateway is the primary, so either may.
+func (s *bookSet) mayFinish(ctx context.Context) bool {
+	if s.checkPrimary(ctx) == nil {
+		return true
+	}
+	hasBooks, err := bookarchive.HasBooks(ctx, s.options.Archive.Store())
+	return err == nil && !hasBooks && len(s.openBooks()) <= 1
 }
 
 // takeOver promotes the standby of a book, and waits until it is served as the primary. It ignores
