@@ -344,7 +344,7 @@ func (f *File) findListedBalances() error {
 		}
 		remedy := "remove them from the file"
 		if pattern != "" {
-			remedy = addRule("skip", pattern)
+			remedy = addRule("balance-label", pattern)
 		}
 		f.Ambiguity = f.Errorf(s.rows[0].at, "the rows %.40q follow the others as a balance does: "+
 			"%s, or give --balance-rows post", text, remedy)

@@ -168,7 +168,7 @@ func (f *File) vetLastRow(r *row, m *movement, b *running) {
 	}
 	d := f.unclearRowOf(r, "the amount is the balance that the rows give, so the row may be the "+
 		"closing balance")
-	d.settledBy = byLedger
+	d.settledBy, d.checkable = byLedger, true
 	switch kind, _ := balanceName(d.text); {
 	case b.rows < 2 && kind == dataRow:
 	case d.text == "" && f.options.balanceRows == "skip":
@@ -264,6 +264,11 @@ func (f *File) settleLabel(
 		}
 		stated = balance
 	}
+	// A ledger account carries its balance down in the opposite column, so that both add up alike.
+	if !balance.present && f.has(roleDebit) && f.has(roleCredit) && b.started &&
+		stated.Equal(want.Neg()) {
+		stated.Amount = want
+	}
 	// fits says that the stated balance agrees with the rows. A debt may have either sign.
 	fits := stated.Equal(want)
 	if f.options.negate || KindOf(f.options.account) == "liability" {
@@ -274,7 +279,8 @@ func (f *File) settleLabel(
 	opens := l.kind == openingRow && !b.started && (!b.known || fits)
 	// Without a known earlier balance, want is just the sum of the rows. A purchase at the shop New
 	// Balance would then fit whenever it equals the rows before it, so that name is not enough.
-	sure := b.known || b.started && fold(r.text(l.column)) != fold("new balance")
+	sure := b.known || b.started &&
+		(f.options.balanceRows == "skip" || fold(r.text(l.column)) != fold("new balance"))
 	// The row is not posted, unless a case below makes it data again.
 	switch f.kinds[r.index] = textRow; {
 	case opens:
@@ -283,11 +289,11 @@ func (f *File) settleLabel(
 		f.datedOpenings = append(f.datedOpenings, opening)
 	case fits && (sure && atBreak || l.daily):
 		f.note("line %d is not posted: it is a balance, and agrees with the rows", r.line)
+	case l.daily && !b.known:
+		f.note("line %d is not posted: it is the balance of its day", r.line)
 	case f.options.balanceRows == "post":
 		f.kinds[r.index] = dataRow
 		return false
-	case l.daily && !b.known:
-		f.note("line %d is not posted: it is the balance of its day", r.line)
 	case f.options.balanceRows == "skip":
 		f.note("line %d is not posted: --balance-rows skips it", r.line)
 		return true
@@ -299,6 +305,7 @@ func (f *File) settleLabel(
 		}
 		d := unclearRow{at: r.cell(stated.column), line: r.line, cause: cause}
 		d.text = strings.Clone(r.raw(l.column))
+		d.checkable = fits || !b.known && l.kind == closingRow
 		// Releases through 0.10.0 read labels only in these columns, and posted other such rows.
 		if !slices.Contains([]int{f.at[roleMemo], f.at[rolePayee], f.at[roleType]}, l.column) {
 			d.settledBy = byLedger
@@ -306,8 +313,13 @@ func (f *File) settleLabel(
 		f.kinds[r.index], f.unclearRows = dataRow, append(f.unclearRows, d)
 		return false
 	}
-	currency := strings.Clone(m.currency)
-	f.lastLabels[currency] = StatedBalance{r.line, f.date(r), stated.Amount, currency, opens}
+	// The books have a debt as a negative balance, however the file writes it.
+	currency, booked := strings.Clone(m.currency), stated.Amount
+	if fits && !stated.Equal(want) ||
+		!fits && !f.options.negate && f.options.positiveBalance == balanceOwed {
+		booked = booked.Neg()
+	}
+	f.lastLabels[currency] = StatedBalance{r.line, f.date(r), booked, currency, opens}
 	*b = running{base: stated.Amount, known: true}
 	return true
 }

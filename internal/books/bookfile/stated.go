@@ -4,8 +4,11 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
+
+	"juno"
 )
 
 // A statement without running balances often has a single balance: above or below its table, at the
@@ -112,11 +115,45 @@ func (f *File) findLoneBalance() (*loneBalance, error) {
 	case o.balance != nil:
 		return &loneBalance{StatedBalance{Date: o.balanceOn, Amount: *o.balance}, false}, nil
 	case f.source == nil:
-		return f.findBalanceBesideTable()
+		b, err := f.findBalanceBesideTable()
+		if b == nil || b.late {
+			b = cmp.Or(f.findBalanceAmongRows(), b)
+		}
+		return b, err
 	case !f.source.proven && len(f.Balances) > 0 && !f.Balances[len(f.Balances)-1].Opening:
 		return &loneBalance{f.Balances[len(f.Balances)-1], f.source.late}, nil
 	}
 	return nil, nil
+}
+
+// findBalanceAmongRows returns the last labelled row of a table that has no opening balance.
+func (f *File) findBalanceAmongRows() *loneBalance {
+	isKnown := func(c chain) bool { return c.known }
+	if len(f.lastLabels) != 1 || slices.ContainsFunc(f.chains, isKnown) {
+		return nil
+	}
+	return &loneBalance{slices.Collect(maps.Values(f.lastLabels))[0], false}
+}
+
+// OpenWithOldestRow takes the oldest row for the opening balance, and reports whether it did. That
+// needs a table whose single balance is the sum of all rows, so that either the account began at
+// zero or the row is a balance under an unknown label. Only the books can tell, so the row must
+// also have one of the amounts in booked, which the books hold before the file.
+func (f *File) OpenWithOldestRow(booked ...juno.Amount) bool {
+	if f.source != nil || f.has(roleBalance) || len(f.order) == 0 || len(f.chains) != 1 {
+		return false
+	}
+	var r row
+	c := &f.chains[0]
+	net, ok := f.netOf(f.order[0], &r)
+	if !ok || !c.derived || c.late || c.opening.Sign() != 0 || net.Sign() == 0 ||
+		!slices.ContainsFunc(booked, net.Equal) {
+		return false
+	}
+	c.opening, c.moved, c.derived = net, minus(c.moved, net), false
+	f.kinds[r.index], f.order, f.counted = textRow, f.order[1:], false
+	f.note("line %d is not posted: it is the opening balance, which the books have", r.line)
+	return true
 }
 
 // findBalanceBesideTable looks above and below the table for a balance. It returns the only closing

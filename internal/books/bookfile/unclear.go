@@ -21,8 +21,11 @@ type unclearRow struct {
 	cause string
 	// settledBy says what, other than an option, lets the file pass.
 	settledBy settlement
-	// opening is the oldest row, if the doubtful row is the newest and has the sum of all others.
-	// The two may then be an opening and a closing balance.
+	// checkable says that the row, unless it is a transaction, is a balance that can be compared.
+	// A skip rule would hide from the books what the bank has stated, so none is offered.
+	checkable bool
+	// opening is the oldest row, if the doubtful row has the sum of all older rows. The two may
+	// then be an opening and a closing balance.
 	opening *unclearRow
 }
 
@@ -88,6 +91,12 @@ func (f *File) unclearRemedy() (string, error) {
 	}
 	pattern, err := f.patternFor(f.unclearRows...)
 	switch {
+	case pattern != "" && slices.ContainsFunc(f.unclearRows, func(d unclearRow) bool {
+		return d.checkable
+	}):
+		return remedy + ", or else " + addRule("balance-label", pattern), err
+	case pattern != "" && f.unclearRows[0].opening != nil:
+		return remedy + ", or, if it is a total and no balance, " + addRule("skip", pattern), err
 	case pattern != "":
 		return remedy + ", or else " + addRule("skip", pattern), err
 	case !slices.ContainsFunc(f.unclearRows, func(d unclearRow) bool { return d.text != "" }):

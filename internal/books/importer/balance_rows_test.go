@@ -132,3 +132,78 @@ func TestAnEmptyListWithBlanksGivesNoTags(t *testing.T) {
 	const text = "Date,Amount,Meta\n2025-03-02,-5,[ ]\n"
 	newShop(t).want(text, ofBank+"; columns Meta=tags", "1 added")
 }
+
+// cardMonths has a closing balance with a known label, and an opening balance with an unknown one.
+const cardMonths = "Date,Text,Amount¶{2025-03-01~OPENS},Saldo Vormonat,{379.99~389.68}¶" +
+	"2025-MM-03,Hosting,{311.49~290.10}¶2025-MM-09,Taxi,{78.19~140}¶" +
+	"2025-MM-22,Payment received,-{379.99~389.68}¶2025-MM-28,Neuer Saldo,{389.68~430.10}"
+
+func TestBalanceRowsOverTwoMonths(t *testing.T) {
+	const (
+		sided = "Date,Text,Debit,Credit¶2025-MM-01,Balance b/d,,{1000.25~850.25}¶" +
+			"2025-MM-05,Rent,400,¶2025-MM-09,Sale,,250¶2025-MM-28,Balance c/d,{850.25~700.25},"
+		ofCard = "account liabilities:card; create; negate"
+	)
+	card := strings.Replace(cardMonths, "OPENS", "2025-04-01", 1)
+	turkish := strings.NewReplacer("Balance b/d", "Devir", "Balance c/d", "Kapanış").Replace(sided)
+	for _, c := range [][3]string{
+		{card, ofCard, "-389.68 -430.1"},
+		{strings.Replace(cardMonths, "OPENS", "2025-03-28", 1), ofCard, "-389.68 -430.1"},
+		{strings.Replace(card, "2025-MM-28,Neuer", ",Neuer", 1), ofCard, "-389.68 -430.1"},
+		{
+			strings.Replace(card, "Neuer Saldo", "New balance", 1), ofCard + "; balance-rows skip",
+			"-389.68 -430.1",
+		},
+		{sided, ofBank, "850.25 700.25"},
+		{strings.Replace(sided, "Balance b/d", "Devir", 1), ofBank, "850.25 700.25"},
+		{turkish, ofBank + "; balance-label ^Devir|^Kapanış", "850.25 700.25"},
+		// Nothing moves in April.
+		{
+			"Date,Text,Amount¶2025-MM-01,Devir,{90~85}¶{2025-03-02,Tea,-5¶~}" +
+				"2025-MM-28,Endsaldo,85",
+			ofBank, "85 85",
+		},
+		// This account is emptied in March, so April's oldest row is money.
+		{
+			"Date,Text,Amount¶2025-MM-02,Sale,70¶2025-MM-09,Payout,-{70~20}¶" +
+				"2025-MM-28,Endsaldo,{0~50}",
+			ofBank, "0 50",
+		},
+	} {
+		b := newShop(t)
+		const sum = "SELECT ifnull(sum(net_debit), 0) FROM balances('2199-01-01') " +
+			"WHERE account IN ('assets:bank', 'liabilities:card')"
+		for month, want := range strings.Fields(c[2]) {
+			b.want(monthFile(c[0], month), c[1], " added, ")
+			b.wantCells(sum, want)
+		}
+		for month := range 2 {
+			b.want(monthFile(c[0], month), c[1], "0 added")
+		}
+	}
+}
+
+func TestAClosingRowRevealsWrongBooks(t *testing.T) {
+	const rows = "Date,Text,Amount\n2025-04-01,Devir,80\n2025-04-02,Tea,-5\n" +
+		"2025-04-28,Endsaldo,75\n"
+	b := newShop(t)
+	b.want(march("01,Devir,90;02,Tea,-5;28,Endsaldo,85"), ofBank, "2 added…books agree")
+	b.want(rows, ofBank, "the file has 75.00 USD for assets:bank on 2025-04-28…a gap")
+
+	// Without a closing row, only the user's balance shows that the oldest row is no money.
+	b.want("Date,Text,Amount\n2025-04-01,Devir,85\n2025-04-02,Tea,-5\n", ofBank+"; balance 80",
+		"1 added…books agree")
+}
+
+// Release 0.10.0 compared no dated closing balance with the books, as if a rule had skipped it.
+func TestAnOpeningRowThatWasPostedTwiceCanBeUndone(t *testing.T) {
+	const ofCard = "account liabilities:card; create; negate"
+	b, card := newShop(t), strings.Replace(cardMonths, "OPENS", "2025-04-01", 1)
+	for month := range 2 {
+		b.want(monthFile(card, month), ofCard+"; skip ^Neuer", "4 added")
+	}
+	wrong := b.last
+	b.want(monthFile(card, 1), ofCard, "the books have 389.68 USD less")
+	b.undo(wrong, "4 reversed")
+	b.want(monthFile(card, 1), ofCard, "3 added…has -430.10 USD…books agree")
+}

@@ -318,6 +318,14 @@ func decideVerdicts(
 // learnFromBalances records in o what the balances show about the assumptions of this round, and
 // reports whether another round is needed.
 func (c *checker) learnFromBalances(o *Options) (again bool, err error) {
+	for _, g := range c.registerList {
+		// The excess also has the entries of the first day, which an opening balance can share.
+		if g.balance != nil &&
+			c.file.OpenWithOldestRow(g.book.BookedOn(addDays(g.from, -1)), g.excess) {
+			o.retried, o.outside, o.arrived = nil, nil, nil
+			return true, nil
+		}
+	}
 	if len(o.uncompared) == 0 {
 		if o.uncompared = c.findLateBalances(); len(o.uncompared) > 0 {
 			return true, nil
