@@ -28,17 +28,24 @@ gives --reason or --number, they must match the order.
 	Setup: setupMode(true),
 }
 
+var errHoldAndRelease = cli.Usagef("give --hold-deadlines or --release-deadlines, not both")
+
 // setupMode returns the setup of juno freeze if halted is true, and otherwise of juno resume.
 func setupMode(halted bool) func(*flag.FlagSet) cli.Action {
 	return func(set *flag.FlagSet) cli.Action {
 		reason := set.String("reason", "", "`text` to record in the log as the reason")
 		number := set.Uint64("number", 0, "sequence `number` of the change, above all earlier "+
 			"ones (default: Unix time in ms)")
-		s, hold := signingFlags(set), false
+		s, hold, release := signingFlags(set), false, false
 		if !halted {
 			set.BoolVar(&hold, "hold-deadlines", false, holdUsage)
+			set.BoolVar(&release, "release-deadlines", false,
+				"end the hold of a single node also if the command ends its halt")
 		}
 		return func(ctx context.Context, c cli.Console, words []string) error {
+			if hold && release {
+				return errHoldAndRelease
+			}
 			change := &juno.ModeChange{Halted: halted, Nonce: *number, Reason: *reason}
 			change.HoldDeadlines = hold
 			party, err := cosign.Open(words[0], nil)
@@ -48,7 +55,7 @@ func setupMode(halted bool) func(*flag.FlagSet) cli.Action {
 			// juno resume on a single-node ledger does not use the network, unless it is given the
 			// clients' directory. --sign-only resumes nothing.
 			if !halted && *s.signOnly == "" && isEmbedded(party) {
-				return (&resumption{c, party, s, change}).run(ctx)
+				return (&resumption{c, party, s, change, release}).run(ctx)
 			}
 			if party.Members().AdminThreshold == 0 {
 				return fmt.Errorf("%s has no administrators who could halt it: stop the "+

@@ -277,7 +277,11 @@ func (p *promotion) planHold(
 ) (*juno.ModeChange, error) {
 	// A hold is logged as a resume, which would end a halt. A halted ledger acts on no deadline.
 	halted, err := isHalted(ctx, ledger)
-	if halted {
+	if err == nil && halted && o.pending && !o.held {
+		err = confirmUnheld(p.c, p.yes, "a halted ledger cannot begin a hold, so end its halt "+
+			"later with juno resume --hold-deadlines")
+	}
+	if err == nil && halted {
 		fmt.Fprintf(p.c.Err, "note: the ledger is halted, and stays so until juno resume, which "+
 			"also takes --hold-deadlines\n")
 	}

@@ -41,7 +41,7 @@ func (m *recoveryMode) choose(
 	ctx context.Context, c cli.Console, best *successor.Source, all []*successor.Source,
 ) (o overdue, err error) {
 	if m.hold && m.release {
-		return o, cli.Usagef("give --hold-deadlines or --release-deadlines, not both")
+		return o, errHoldAndRelease
 	}
 	mode := successor.ModeOf(best, all)
 	mode.HoldDeadlines = (mode.HoldDeadlines || m.hold) && !m.release

@@ -67,6 +67,8 @@ type resumption struct {
 	signing *signing
 	// asked is the change that the command line asks for, without approvals.
 	asked *juno.ModeChange
+	// release is --release-deadlines.
+	release bool
 }
 
 // resumeState is what a resume finds in a directory.
@@ -92,6 +94,11 @@ func (r *resumption) run(ctx context.Context) error {
 	// it outranks one which only the archive has.
 	admins, _ := r.party.Dir.AdminNames()
 	signed := r.party.Members().AdminThreshold > 0 && (len(admins) > 0 || s.shared() || *s.by != "")
+	// A halted ledger has refused the commands that its hold waits for, so the hold outlasts the
+	// halt. A change in a file stays as the other administrators have signed it.
+	if found.halted && found.held && !r.release && !s.shared() {
+		r.asked.HoldDeadlines = true
+	}
 	holds := r.asked.HoldDeadlines
 	logs := holds || found.held || found.halted || signed
 	var change *juno.ModeChange
