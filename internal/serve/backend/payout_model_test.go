@@ -178,7 +178,8 @@ func generateSales(rng *rand.Rand) (from string, copies func(sale) int) {
 func generateShares(rng *rand.Rand) (all []share) {
 	isCrossJoin := rng.IntN(10) == 0
 	for _, seller := range sellers {
-		percents := oneOf(rng, []int{100}, []int{40}, []int{50, 50}, []int{100, 3}, []int{3, 40, 55})
+		percents := oneOf(rng,
+			[]int{100}, []int{40}, []int{50, 50}, []int{100, 3}, []int{3, 40, 55})
 		if isCrossJoin {
 			percents = []int{100, 100, 100}
 		}

@@ -93,7 +93,8 @@ func (t *tracer) checksOfCount(call *tree.Expr) []value {
 		row.whole = call.Args[0] // the count leaves out NULL, and so does the check
 	}
 	for _, u := range t.rowsWithAmounts(in.From, in) {
-		if row.mayRepeat = row.mayRepeat || u.mayRepeat; row.key == nil {
+		row.mayRepeat = row.mayRepeat || u.mayRepeat
+		if row.key == nil {
 			row.key = u.key
 		} else {
 			row.key = t.bothKeys(row.key, u.key)
@@ -112,7 +113,8 @@ func (t *tracer) rowsWithAmounts(s *tree.Source, in *tree.Select) []use {
 	if s == nil {
 		return nil
 	} else if s.Join != nil {
-		return slices.Concat(t.rowsWithAmounts(s.Join.Left, in), t.rowsWithAmounts(s.Join.Right, in))
+		left, right := t.rowsWithAmounts(s.Join.Left, in), t.rowsWithAmounts(s.Join.Right, in)
+		return slices.Concat(left, right)
 	}
 	for i, c := range s.Columns {
 		if c.Type != types.Numeric || c.Hidden {

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"juno/internal/sql/native"
 	"juno/internal/sql/numbers"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
@@ -38,7 +39,7 @@ func formatKey(c *types.Call, args []types.Value) (types.Value, error) {
 		case v.Class == types.Integer:
 			key = strconv.AppendInt(key, v.Int, 10)
 		case v.Class == types.Float:
-			key = fmt.Append(key, v.Float)
+			key = append(key, native.Text(v)...)
 		case c.Args[i] == types.Numeric:
 			key = append(key, v.Text...)
 		default:
@@ -134,7 +135,7 @@ func (u *useCounter) Step(c *types.Call, args []types.Value) error {
 	if key.IsNull() || types.IsZero(&part) || whole.IsNull() {
 		return nil
 	}
-	sign := strconv.FormatBool(part.Int < 0 || part.Float < 0 || strings.HasPrefix(part.Text, "-"))
+	sign := strconv.FormatBool(part.Int < 0 || strings.HasPrefix(part.Text, "-"))
 	isRepeat, err := u.parts.add(c, u.sorted, key.Text+payee.Text, sign)
 	if err == nil && !isRepeat && !payer.IsNull() {
 		isRepeat, err = u.repeatsWhole(c, key.Text, payer.Text, part, whole)

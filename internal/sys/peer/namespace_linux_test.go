@@ -18,8 +18,10 @@ func TestCheckNamespace(t *testing.T) {
 		fails                 bool
 	}{
 		{"nobody, without a namespace", all, "65534\n", 65534, false},
-		{"nobody, with all users in two ranges", "0 5 4294967290\n4294967290 0 5\n", "65534\n",
-			65534, false},
+		{
+			"nobody, with all users in two ranges", "0 5 4294967290\n4294967290 0 5\n", "65534\n",
+			65534, false,
+		},
 		{"root of a container", "0 100000 65536\n", "65534\n", 0, false},
 		{"a user of a container", "0 100000 65536\n", "65534\n", 65532, false},
 		{"nobody of a container", "0 100000 65536\n", "65534\n", 65534, true},
