@@ -1,6 +1,7 @@
 package tail
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -146,7 +147,9 @@ func TestLongUploadShowsLife(t *testing.T) {
 			for ; len(paid) == 0; <-time.After(Prompt.Poll) {
 				news, err := f.Follow(t.Context())
 				must(t, err)
-				longest, problem = max(longest, silence.Observe(time.Now(), !news)), w.Problem()
+				longest = max(longest, silence.Observe(time.Now(), !news))
+				// The upload ends at the very instant of a poll, which may then see no problem.
+				problem = cmp.Or(problem, w.Problem())
 			}
 			must(t, <-paid)
 			if longest >= PromoteAfterMin != replaced || (problem != nil) != replaced {
