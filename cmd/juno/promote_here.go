@@ -187,7 +187,8 @@ func (p *promotion) claim(ctx context.Context, l *node.Ledger) (*node.Standby, e
 	if l.Internal().Guard().Archive == "" {
 		return nil, fmt.Errorf("%s has no setting archive, so it may lack the last entries, and "+
 			"cannot stop the old primary. If the ledger has an archive, add --archive ARCHIVE. "+
-			"Otherwise stop the old primary for good, and run: juno promote %s --accept-loss",
+			"A promotion replaces that primary, so to rehearse, restore with --sandbox. "+
+			"Otherwise stop it for good, and run: juno promote %s --accept-loss",
 			p.path, shellWord(p.path))
 	}
 	standby, err := l.Internal().Standby()

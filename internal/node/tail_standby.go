@@ -331,8 +331,8 @@ func (s *Standby) Promote(ctx context.Context) error {
 		return s.l.guard.Settle()
 	case lacksPrimary(err):
 		return fmt.Errorf("%w, so it may lack acknowledged entries, and cannot stop the old "+
-			"primary. Stop that yourself, and run: juno promote %s --accept-loss", err,
-			s.l.dir.Path)
+			"primary. A promotion replaces that primary, so to rehearse, restore with --sandbox. "+
+			"Otherwise stop it yourself, and run: juno promote %s --accept-loss", err, s.l.dir.Path)
 	case !slices.Equal(tried, s.follower.State.Sessions) && !errors.Is(err, tail.ErrTaken):
 		return fmt.Errorf("%w: the old primary may have been stopped: %w; repeat the command",
 			juno.ErrUnknown, err)

@@ -6,10 +6,12 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"slices"
 
 	"juno"
 	"juno/internal/archive/archivefile"
 	"juno/internal/archive/tail"
+	"juno/internal/directory/lineage"
 )
 
 // A promotion without a tail cannot know whether the old primary has acknowledged entries that
@@ -49,7 +51,9 @@ func (g *Guard) CheckSources(ctx context.Context, a Attempt) error {
 func (g *Guard) checkArchive(ctx context.Context, s *search, a Attempt) error {
 	// unread is why an archive that exists does not show where it ends.
 	var unread error
+	var foreign juno.Index
 	if s.listed {
+		foreign = s.firstForeign()
 		unread = s.addTail(ctx)
 	} else if a.HadFiles || s.files || errors.Is(s.Err, fs.ErrPermission) {
 		unread = s.Err
@@ -57,6 +61,11 @@ func (g *Guard) checkArchive(ctx context.Context, s *search, a Attempt) error {
 	switch {
 	case s.Fork > 0:
 		return fmt.Errorf("%s has %s", g.Dir, s.describeFork())
+	case foreign > 0:
+		return fmt.Errorf("%s has taken over at entry %d, and the archive %s has %s of another "+
+			"directory, which cannot be compared: %s. Correct that, and repeat the command. To "+
+			"keep this history, %s", g.Dir, foreign, s.archive, entries(foreign, s.Claimed),
+			s.Unreadable(), s.keep())
 	case s.Claimed > s.Tip && !s.configured:
 		return fmt.Errorf("%s lacks %s of the archive %s. To take them, run: %s", g.Dir,
 			entries(s.Tip+1, s.Claimed), s.archive, s.promote(g.Dir))
@@ -71,6 +80,18 @@ func (g *Guard) checkArchive(ctx context.Context, s *search, a Attempt) error {
 			unread, EndAt(g.Dir, "", s.Tip))
 	}
 	return nil
+}
+
+// firstForeign returns the entry from which the archive's files have another history although they
+// cannot be read, or 0. A round stores a writer's name before its entries. So if the archive lacks
+// the name of one of the log's writers, then its entries in that place are another writer's.
+func (s *search) firstForeign() juno.Index {
+	for _, w := range lineage.Read(s.guard.FS, s.dir).UpTo(min(s.Tip, s.Claimed)) {
+		if w.First > s.Proven && !slices.Contains(s.writers, w) {
+			return w.First
+		}
+	}
+	return 0
 }
 
 // addTail extends the comparison to the newest object of the archive's tail. The object's signature
