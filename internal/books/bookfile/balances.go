@@ -156,6 +156,8 @@ func (f *File) balanceSigns() []bool {
 	switch o := &f.options; {
 	// A source keeps the usual order. The reader of OFX has already applied --positive-balance.
 	case f.source != nil:
+	// --negate has reversed a balance in the column of the amounts already.
+	case o.negate && !f.has(roleBalance) && len(f.datedOpenings) > 0:
 	case o.positiveBalance == balanceOwed,
 		o.positiveBalance == "" && o.negate && f.has(roleBalance) && f.isDebtAccount():
 		return []bool{true, false}

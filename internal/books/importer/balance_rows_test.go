@@ -48,6 +48,14 @@ func TestSumsThatFitByChanceAreMoney(t *testing.T) {
 	}
 }
 
+func TestADebtIsReversedOnce(t *testing.T) {
+	const card = "account liabilities:card; currency USD; create; negate"
+	text := march("01,Previous Balance,380;05,Zoom,15.99;21,Payment,-380;31,New Balance,15.99")
+	for _, options := range []string{card, card + "; positive-balance owed"} {
+		newShop(t).want(text, options, "is -380.00 USD…has -15.99 USD…books agree")
+	}
+}
+
 func TestAPendingRowIsLeftToTheNextDownload(t *testing.T) {
 	b := newShop(t)
 	b.want(march(pendingRows), ofBank,
