@@ -153,8 +153,10 @@ func (f *File) findContinuations() error {
 		// below says that no blank line separates the row from the one above, whose cells may span
 		// lines.
 		below := r.line <= above.line+1+strings.Count(strings.Join(above.cells, ""), "\n")
-		// Below the last row, a text is a footer, unless it adjoins and earlier rows are continued.
-		isFooter := i > last && (!below || len(f.continued) == 0)
+		// Below the last row, a text is a footer, unless it adjoins, and earlier rows are continued
+		// or a total follows.
+		isFooter := i > last &&
+			(!below || len(f.continued) == 0 && !slices.Contains(f.kinds[i:], totalRow))
 		switch {
 		// A row with a date, with an amount or without a text continues nothing, and nor do the
 		// text rows after it.
