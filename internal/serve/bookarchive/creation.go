@@ -94,6 +94,10 @@ func (k MasterKey) claimFree(
 	if err := own.Try(ctx); err != nil {
 		return none, err
 	}
+	// The superuser gives new names to the archive's owner, and knows an archive by such a folder.
+	if err := objects.FolderOf(store, g.ID().String()).Make(); err != nil {
+		return none, err
+	}
 	if err := k.register(ctx, store, true); err != nil {
 		return none, err
 	}
