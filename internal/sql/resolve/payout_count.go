@@ -176,6 +176,6 @@ func (u *useCounter) warn(c *types.Call, key string, side types.Value) {
 	c.Cache = true
 	parts := strings.Split(key, keySeparator)
 	c.Warnings.Warn(fmt.Sprintf("%s = (%.200s) %s twice, because a join or UNION ALL repeats it: "+
-		"add a condition that leaves one match, join a SELECT DISTINCT of the other rows or the "+
-		"sum of their rates, or replace the join with EXISTS", parts[1], parts[0], u.done))
+		"add a condition that leaves one match, join a SELECT DISTINCT of the other rows, or "+
+		"replace the join with EXISTS", parts[1], parts[0], u.done))
 }

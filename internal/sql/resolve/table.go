@@ -431,8 +431,8 @@ func (r *resolver) refuseUnquotedDate(v value) {
 func (r *resolver) checkBalanceIndex(v value) {
 	r.refuseUnquotedDate(v)
 	if v.isLiteral() && juno.ValidCurrency(v.Value.Text) {
-		r.fail("22P02", v.start(), "write balance(account, last_index(), "+r.written(v.src)+")",
-			"balance takes a log index before the currency")
+		r.fail("22P02", v.start(), "read FROM accounts WHERE name = account AND currency = "+
+			r.written(v.src), "balance takes a log index before the currency")
 	}
 	if v.isLiteral() && r.momentType(v).Category() == 'D' {
 		r.fail("22P02", v.start(), "read FROM balances("+r.written(v.src)+
