@@ -91,7 +91,7 @@ func (w *world) verifyWith(old config, seed uint64) {
 		files = append(files, path)
 	}
 	for _, path := range files {
-		if _, err := w.execute(old.program, "verify", path); err != nil {
+		if _, err := w.execute(old.program, "verify", path, "--unpinned"); err != nil {
 			sameReleases.failf("%v", err)
 		}
 	}
