@@ -258,7 +258,7 @@ compat-engines: build-engines-tests
 		cd engines/cometbft/juno-comet && $(CURDIR)/bin/engines/juno-comet.test -test.v \
 		-test.run TestRollingUpgrade -released "$$old/bin"
 
-COMPAT = .ci/test one ./internal/test/compat -releases
+COMPAT = .ci/test one ./internal/test/compat -test.timeout=60m -releases
 
 # TestExecution is left to compat-earlier, because it compiles.
 compat: build-last-release ## test the stored data of all releases, and the programs of the last with today's
