@@ -77,12 +77,13 @@ func insertRequests(newRequest func(pays int, statement string) request) []reque
 	doubtful := fmt.Sprintf("INSERT INTO transfers (source, target, amount, currency) "+
 		"SELECT '%s', '%s', 1 + count(*), 'USD' FROM accounts WHERE kind = NULL", payerAccount,
 		payeeAccount)
-	// The payee's first payment is 1, and the list names its payer once or twice.
+	// The payee has at least 1 by then, and the list names the payer once or twice. The query reads
+	// a balance, because a node may lack the early history of the transfers.
 	payout := func(second string) string {
 		return fmt.Sprintf("INSERT INTO transfers (source, target, amount, currency) "+
-			"SELECT source, target, amount, currency FROM (SELECT * FROM transfers "+
-			"WHERE target = '%s' ORDER BY log_index, op LIMIT 1) t "+
-			"JOIN (VALUES ('%s'), ('%s')) v (payer) ON payer = source",
+			"SELECT payer, name, least(balance, 1), currency "+
+			"FROM accounts, (VALUES ('%[2]s'), ('%[3]s')) v (payer) "+
+			"WHERE name = '%[1]s' AND currency = 'USD' AND payer = '%[2]s'",
 			payeeAccount, payerAccount, second)
 	}
 	return []request{
