@@ -69,10 +69,14 @@ const (
 	// computes the shares of a refund and the amount of a sweep. It also has corrections;
 	// docs/reference/RULES.md lists them.
 	RulesShares = 7
+	// RulesControls is the rules version since which a command can carry the limits of its caller,
+	// the status and the limits of an account bind the accounts below it, and the ledger computes
+	// amounts on either side of an entry. docs/reference/RULES.md lists all its differences.
+	RulesControls = 8
 )
 
 // RulesVersion returns the newest rules version that this program executes.
-func RulesVersion() uint8 { return RulesShares }
+func RulesVersion() uint8 { return RulesControls }
 
 // rulesTag begins the nonce of a genesis of RulesJournal or later, and the rules version follows
 // it. The version is not in a field of its own, so that clients and verifiers of receipts, which
