@@ -35,6 +35,8 @@ func (l *Ledger) fence() error {
 		return err
 	}
 	switch {
+	case rules >= juno.RulesControls:
+		return l.store.Raise(held, store.IdentityVersionControls)
 	case rules >= juno.RulesShares:
 		return l.store.Raise(held, store.IdentityVersionShares)
 	case rules >= juno.RulesParties:

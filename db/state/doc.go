@@ -31,9 +31,9 @@
 // Each ledger has a rules version, which only an entry of its log can raise. A released version
 // never changes, so that old logs replay to the same hashes. The code therefore keeps the behaviour
 // of every version, and branches on [juno.RulesJournal] (3), [juno.RulesAtomic] (4),
-// [juno.RulesHold] (5), [juno.RulesParties] (6) and [juno.RulesShares] (7). A constant that is
-// "part of" a rules version must never be changed. docs/reference/RULES.md lists what each version
-// adds.
+// [juno.RulesHold] (5), [juno.RulesParties] (6), [juno.RulesShares] (7) and [juno.RulesControls]
+// (8). A constant that is "part of" a rules version must never be changed. docs/reference/RULES.md
+// lists what each version adds.
 //
 // # Accounts
 //

@@ -9,7 +9,8 @@ export const RULES_ATOMIC = 4;
 export const RULES_PAYMENTS = 5;
 export const RULES_PARTIES = 6;
 export const RULES_SHARES = 7;
-const RULES_NEWEST = RULES_SHARES;
+export const RULES_CONTROLS = 8;
+const RULES_NEWEST = RULES_CONTROLS;
 /** The versions to which an upgrade can raise a ledger, in ascending order. */
 export const RULES_OF_UPGRADES: readonly number[] = Array.from(
   { length: RULES_NEWEST - RULES_JOURNAL + 1 },
