@@ -36,15 +36,20 @@ func TestGeneratedPayouts(t *testing.T) {
 	rng, refusals := rand.New(rand.NewPCG(*payoutSeed, 0)), 0
 	b, path := newQuotedBooks(t), filepath.Join(t.TempDir(), "shares.csv")
 	sales := bookSales(b, rng)
-	const rounds = 200
+	const rounds = 240
 	for round := range rounds {
 		from, copies := generateSales(rng)
 		shares := generateShares(rng)
 		memo := fmt.Sprint("round ", round)
+		isFlat := rng.IntN(3) == 0
+		shape := oneOf(rng, payoutShapes...)
+		if isFlat {
+			shape = oneOf(rng, feeShapes...)
+		}
 		text := "INSERT INTO transfers (source, target, amount, currency, memo) " +
 			strings.NewReplacer("SALES", from, "SHARES", listOf(t, rng, shares, path), "MEMO",
-				"'USD', '"+memo+"'").Replace(oneOf(rng, payoutShapes...))
-		want, isRefused := modelPayout(sales, copies, shares)
+				"'USD', '"+memo+"'").Replace(shape)
+		want, isRefused := modelPayout(sales, copies, shares, isFlat)
 		script := text
 		if rng.IntN(3) == 0 {
 			script = afterAWrite(text)
@@ -71,20 +76,25 @@ func TestGeneratedPayouts(t *testing.T) {
 	}
 }
 
-// modelPayout returns the cents of each payee, and whether one of them gets a sale twice, or two of
-// them get all of it. copies says how often the query reads a sale.
+// modelPayout returns the cents of each payee, and whether one of them gets a sale twice, or all
+// together get twice its amount. copies says how often the query reads a sale. A flat fee is a
+// dollar for each sale and line.
 func modelPayout(
-	sales []sale, copies func(sale) int, shares []share,
+	sales []sale, copies func(sale) int, shares []share, isFlat bool,
 ) (cents map[string]int, isRefused bool) {
 	cents = map[string]int{}
 	for _, s := range sales {
-		uses, wholes := map[string]int{}, 0
+		uses, percent := map[string]int{}, 0
 		for _, line := range shares {
 			for i := 0; line.seller == s.seller && i < copies(s); i++ {
 				uses[line.payee]++
-				wholes += line.percent / 100
-				cents[line.payee] += s.dollars * line.percent
-				isRefused = isRefused || uses[line.payee] > 1 || wholes > 1
+				if isFlat {
+					cents[line.payee] += 100
+				} else {
+					percent += line.percent
+					cents[line.payee] += s.dollars * line.percent
+				}
+				isRefused = isRefused || uses[line.payee] > 1 || percent >= 200
 			}
 		}
 	}
@@ -106,6 +116,18 @@ var payoutShapes = []string{
 		"WHERE target = seller) AS due FROM SHARES) s WHERE due > 0 ORDER BY payee",
 	"SELECT 'cash', payee, due, MEMO FROM SALES, LATERAL (SELECT payee, CASE WHEN share < 1 " +
 		"THEN amount * share ELSE amount END AS due FROM SHARES WHERE seller = target) s",
+}
+
+// feeShapes pay the same flat fees in different ways.
+var feeShapes = []string{
+	"SELECT 'cash', payee, 1, MEMO FROM SALES JOIN SHARES ON seller = target",
+	"SELECT 'cash', payee, count(*), MEMO FROM SALES JOIN SHARES ON seller = target GROUP BY payee",
+	"WITH fees AS (SELECT target, 1.00 AS fee FROM SALES) SELECT 'cash', payee, sum(fee), MEMO " +
+		"FROM fees JOIN SHARES ON seller = target GROUP BY payee",
+	"SELECT 'cash', payee, n * 1.00, MEMO FROM SHARES JOIN (SELECT target, count(*) AS n " +
+		"FROM SALES GROUP BY target) s ON seller = target",
+	"SELECT 'cash', payee, n, MEMO FROM (SELECT payee, (SELECT count(*) FROM SALES " +
+		"WHERE target = seller) AS n FROM SHARES) s WHERE n > 0",
 }
 
 func oneOf[T any](rng *rand.Rand, all ...T) T { return all[rng.IntN(len(all))] }
@@ -181,7 +203,7 @@ func generateShares(rng *rand.Rand) (all []share) {
 		percents := oneOf(rng,
 			[]int{100}, []int{40}, []int{50, 50}, []int{100, 3}, []int{3, 40, 55})
 		if isCrossJoin {
-			percents = []int{100, 100, 100}
+			percents = slices.Repeat([]int{oneOf(rng, 100, 90)}, len(payees))
 		}
 		order := rng.Perm(len(payees))
 		for i, percent := range percents {

@@ -13,9 +13,10 @@ import (
 // write (see query.AsPayout) counts the uses of the ledger's rows while it runs, and warns of a row
 // that one aggregate or one payee gets twice. The warning stops the write.
 //
-// This file adds the checks to the finished tree. payout_uses.go and payout_columns.go find the
-// rows that an amount is computed from, and payout_count.go has the aggregate that counts them. The
-// executor needs to know nothing of this, and a query that only reads is not changed.
+// This file adds the checks to the finished tree. payout_uses.go, payout_columns.go and
+// payout_flat.go find the rows that an amount is computed from, and payout_count.go has the
+// aggregate that counts them. The executor needs to know nothing of this, and a query that only
+// reads is not changed.
 
 var (
 	// measures are the aggregates that must read each amount once.
@@ -33,19 +34,26 @@ var (
 func (r *resolver) checkPayout(root *tree.Query, columns []string) *tree.Query {
 	all := r.partsOf(root)
 	t := newTracer(r, all.queries)
-	checks := map[*tree.Expr][]value{}
+	var counted []*counting
 	for _, e := range all.exprs {
-		if a := e.Aggregate; a != nil && !a.Distinct && !a.Compares &&
-			slices.Contains(measures, e.Func.Name) {
-			checks[e] = t.checksOfAggregate(e)
+		if a := e.Aggregate; a == nil || a.Distinct || a.Compares ||
+			!slices.Contains(measures, e.Func.Name) {
+			continue
+		}
+		for _, arg := range e.Args[e.Func.Direct:] {
+			for _, u := range withoutFlat(t.usesOf(arg, t.byID[e.Owner].Select)) {
+				counted = append(counted, &counting{e, u})
+			}
 		}
 	}
-	root, isFlat := t.checkPayments(root, columns)
-	// An amount that uses no row of the ledger, such as count(*) * 0.30, pays for the rows that it
-	// counts. Beside an amount of the ledger, a count may well be the number of its payees.
-	if isFlat {
-		for _, e := range t.counts {
-			checks[e] = t.checksOfCount(e)
+	root, paid := t.checkPayments(root, columns)
+	for _, u := range paid {
+		counted = append(counted, u.counted...)
+	}
+	checks := map[*tree.Expr][]value{}
+	for _, c := range counted {
+		if c.use.mayRepeat {
+			checks[c.call] = append(checks[c.call], t.checkOfAggregate(c.call, c.use))
 		}
 	}
 	// The aggregates are replaced last, so that the tracer never meets a check.
@@ -59,72 +67,20 @@ func (r *resolver) checkPayout(root *tree.Query, columns []string) *tree.Query {
 	return root
 }
 
-// checksOfAggregate returns an aggregate over the same rows for each use that may be repeated.
-func (t *tracer) checksOfAggregate(call *tree.Expr) (checks []value) {
-	for _, arg := range call.Args[call.Func.Direct:] {
-		for _, u := range t.usesOf(arg, t.byID[call.Owner].Select) {
-			if !u.mayRepeat {
-				continue
-			}
-			check := t.countUses("enters "+call.Func.Name, u, noPayment(), call.Window == nil)
-			check.Owner, check.Aggregate.Filter = call.Owner, call.Aggregate.Filter
-			// The check reads the whole partition once. It keeps the order of the window, so that
-			// the rows are not sorted again.
-			if w := call.Window; w != nil {
-				check.Window = &tree.Window{
-					Partition: w.Partition, Order: w.Order, Units: "ROWS",
-					From: tree.Bound{Words: "UNBOUNDED PRECEDING"},
-					To:   tree.Bound{Words: "UNBOUNDED FOLLOWING"},
-				}
-			}
-			checks = append(checks, check)
-		}
-	}
-	return checks
-}
-
-// checksOfCount returns an aggregate that finds a repeated combination of the joined rows that
-// have amounts. So a sale may not count once for each of its tags, but an account may count once
-// for each of its sales.
-func (t *tracer) checksOfCount(call *tree.Expr) []value {
-	in, one := t.byID[call.Owner].Select, constant(types.Int8, types.Int(1), -1).Expr
-	row := use{part: one, whole: one}
-	if len(call.Args) > 0 {
-		row.whole = call.Args[0] // the count leaves out NULL, and so does the check
-	}
-	for _, u := range t.rowsWithAmounts(in.From, in) {
-		row.mayRepeat = row.mayRepeat || u.mayRepeat
-		if row.key == nil {
-			row.key = u.key
-		} else {
-			row.key = t.bothKeys(row.key, u.key)
-		}
-	}
-	if !row.mayRepeat {
-		return nil
-	}
-	check := t.countUses("enters count", row, noPayment(), true)
+// checkOfAggregate returns an aggregate that counts a use over the same rows as a call.
+func (t *tracer) checkOfAggregate(call *tree.Expr, u use) value {
+	check := t.countUses("enters "+call.Func.Name, u, noPayment(), call.Window == nil)
 	check.Owner, check.Aggregate.Filter = call.Owner, call.Aggregate.Filter
-	return []value{check}
-}
-
-// rowsWithAmounts returns the uses of the first amount of each table or subquery of a join.
-func (t *tracer) rowsWithAmounts(s *tree.Source, in *tree.Select) []use {
-	if s == nil {
-		return nil
-	} else if s.Join != nil {
-		left, right := t.rowsWithAmounts(s.Join.Left, in), t.rowsWithAmounts(s.Join.Right, in)
-		return slices.Concat(left, right)
-	}
-	for i, c := range s.Columns {
-		if c.Type != types.Numeric || c.Hidden {
-			continue
-		}
-		if uses := t.usesOf(columnOf(s, i, -1), in); uses != nil {
-			return uses
+	// The check reads the whole partition once. It keeps the order of the window, so that the rows
+	// are not sorted again.
+	if w := call.Window; w != nil {
+		check.Window = &tree.Window{
+			Partition: w.Partition, Order: w.Order, Units: "ROWS",
+			From: tree.Bound{Words: "UNBOUNDED PRECEDING"},
+			To:   tree.Bound{Words: "UNBOUNDED FOLLOWING"},
 		}
 	}
-	return nil
+	return check
 }
 
 // checkPayments returns a query with the same rows in the same order, which also counts the uses in
@@ -133,12 +89,12 @@ func (t *tracer) rowsWithAmounts(s *tree.Source, in *tree.Select) []use {
 //	WITH payments AS MATERIALIZED (root)
 //	SELECT * FROM payments WHERE keys differ OR (SELECT count_uses(…) FROM payments)
 //
-// isFlat says that the column uses no row.
-func (t *tracer) checkPayments(root *tree.Query, columns []string) (_ *tree.Query, isFlat bool) {
+// It also returns those uses.
+func (t *tracer) checkPayments(root *tree.Query, columns []string) (*tree.Query, []use) {
 	amount := slices.Index(columns, "amount")
 	// Results that do not fit the columns are refused when they are written.
 	if amount < 0 || len(columns) > len(root.Columns) {
-		return root, false
+		return root, nil
 	}
 	payments := &tree.CTE{Query: root, Materialized: true}
 	counted := t.aggregateOver(payments)
@@ -169,13 +125,13 @@ func (t *tracer) checkPayments(root *tree.Query, columns []string) (_ *tree.Quer
 		}
 	}
 	if checks == nil {
-		return root, uses == nil
+		return root, uses
 	}
 	where := junction(tree.OpOr, -1, t.keysDiffer(payments, amount), allHold(counted, checks))
 	checked := tree.SelectFrom(root)
 	checked.With, checked.Select.Where = []*tree.CTE{payments}, where.Expr
 	checked.Select.From.Query, checked.Select.From.CTE = nil, payments
-	return checked, false
+	return checked, uses
 }
 
 // keysDiffer returns a condition that holds only if no two payments use one row. That is the usual

@@ -25,8 +25,10 @@ func (t *tracer) ofSubquery(e *tree.Expr, in *tree.Select) []use {
 // readUses returns the uses that a query has exported. column reads one of the query's columns.
 func readUses(all []exported, column func(at int) *tree.Expr, mayRepeat bool) (uses []use) {
 	for _, x := range all {
-		uses = append(uses,
-			use{column(x.at), column(x.at + 1), column(x.at + 2), x.mayRepeat || mayRepeat})
+		u := x.use
+		u.key, u.whole, u.part = column(x.at), column(x.at+1), column(x.at+2)
+		u.mayRepeat = u.mayRepeat || mayRepeat
+		uses = append(uses, u)
 	}
 	return uses
 }
@@ -141,16 +143,20 @@ func (t *tracer) export(q *tree.Query, column int) []exported {
 	returnsSet := func(e *tree.Expr) bool { return t.contains(e, isSetCall) }
 	for _, b := range branches {
 		uses := t.usesOf((*b.results)[column], b.in)
+		if uses == nil {
+			uses = t.ofFlatResult((*b.results)[column], b.in)
+		}
 		multiplies := uses != nil &&
 			(len(branches) > 1 || slices.ContainsFunc(*b.results, returnsSet))
 		for n, u := range uses {
 			if n == len(all) {
-				all = append(all, exported{at: t.addUseColumns(q, branches)})
+				all = append(all, exported{t.addUseColumns(q, branches), use{flat: true}})
 			}
 			for f, field := range u.fields() {
 				(*b.results)[all[n].at+f] = *field
 			}
-			all[n].mayRepeat = all[n].mayRepeat || u.mayRepeat || multiplies
+			u.mayRepeat = u.mayRepeat || multiplies
+			all[n].merge(u)
 		}
 	}
 	if t.exports[q] == nil {

@@ -92,8 +92,8 @@ func (r *resolver) countUses(done string, u use, p payment, sorted bool) value {
 	return r.again(call)
 }
 
-// useCounter is an aggregate that warns of a row that is used twice for one payee, or whose whole
-// amount one account pays twice. Its result is always true. Two uses for one payee count even if
+// useCounter is an aggregate that warns of a row that is used twice for one payee, or whose amount
+// one account pays out twice over. Its result is always true. Two uses for one payee count even if
 // their amounts differ, because a list that has a seller twice often has two rates for her. Only a
 // part with the opposite sign, such as a fee that is deducted, is no repetition.
 type useCounter struct {
@@ -104,27 +104,33 @@ type useCounter struct {
 	parts, wholes useSet
 }
 
-// useSet has the uses that an aggregate has seen, each as a group and a member of it.
+// useSet adds up the uses that an aggregate has seen, by a group and a member of it.
 type useSet struct {
-	seen  map[[2]string]bool
+	seen  map[[2]string]numbers.Decimal
 	group string // of the last use
 	bytes int    // the memory that is counted for seen
 }
 
-// add reports whether the set had the use already. With sorted, it keeps only the newest group.
-func (s *useSet) add(c *types.Call, sorted bool, group, member string) (isRepeat bool, _ error) {
-	if s.seen[[2]string{group, member}] {
-		return true, nil
+// add adds an amount to the total of a member, and reports whether it has reached twice the unit.
+// With sorted, the set keeps only the newest group.
+func (s *useSet) add(
+	c *types.Call, sorted bool, group, member string, amount, unit numbers.Decimal,
+) (isRepeat bool, _ error) {
+	key := [2]string{group, member}
+	if total, ok := s.seen[key]; ok {
+		total = total.Add(amount)
+		s.seen[key] = total
+		return total.Cmp(unit.Add(unit)) >= 0, nil
 	}
 	before := s.bytes
 	if s.seen == nil {
-		s.seen = map[[2]string]bool{}
+		s.seen = map[[2]string]numbers.Decimal{}
 	} else if sorted && group != s.group {
 		clear(s.seen)
 		s.bytes = 0
 	}
-	const useBytes = 96
-	s.seen[[2]string{group, member}], s.group = true, group
+	const useBytes = 128
+	s.seen[key], s.group = amount, group
 	s.bytes += useBytes + len(group) + len(member)
 	return false, c.Keep(s.bytes - before)
 }
@@ -136,7 +142,8 @@ func (u *useCounter) Step(c *types.Call, args []types.Value) error {
 		return nil
 	}
 	sign := strconv.FormatBool(part.Int < 0 || strings.HasPrefix(part.Text, "-"))
-	isRepeat, err := u.parts.add(c, u.sorted, key.Text+payee.Text, sign)
+	once := numbers.NewDecimal(1, 0)
+	isRepeat, err := u.parts.add(c, u.sorted, key.Text+payee.Text, sign, once, once)
 	if err == nil && !isRepeat && !payer.IsNull() {
 		isRepeat, err = u.repeatsWhole(c, key.Text, payer.Text, part, whole)
 	}
@@ -146,17 +153,19 @@ func (u *useCounter) Step(c *types.Call, args []types.Value) error {
 	return err
 }
 
-// repeatsWhole reports whether part is the whole of a row, which the payer has paid before.
+// repeatsWhole reports whether the parts of a row that one account pays have reached twice its
+// amount. Less than that can be a split with rounding or a bonus. A part that exceeds the amount is
+// in another unit, such as a currency with a high rate, and is not added.
 func (u *useCounter) repeatsWhole(
 	c *types.Call, key, payer string, part, whole types.Value,
 ) (bool, error) {
 	paid, err := numbers.Of(c.Env, part)
 	all, errOfWhole := numbers.Of(c.Env, whole)
-	if err := cmp.Or(err, errOfWhole); err != nil || paid.Abs().Cmp(all.Abs()) != 0 {
+	if err := cmp.Or(err, errOfWhole); err != nil || paid.Abs().Cmp(all.Abs()) > 0 {
 		return false, err
 	}
 	// Two totals can have one key and different rows, because their first row stands for them.
-	return u.wholes.add(c, u.sorted, key, payer+paid.Trim().String())
+	return u.wholes.add(c, u.sorted, key, payer+all.Trim().String(), paid.Abs(), all.Abs())
 }
 
 // Result implements types.Aggregator.

@@ -19,6 +19,20 @@ type use struct {
 	part  *tree.Expr // what the expression takes of it
 	// mayRepeat is false if no two rows can have the same key, as in a query without a join.
 	mayRepeat bool
+	// flat says that the expression pays for the row, and takes nothing of its amount. Its whole
+	// is zero, and counted has the aggregates that it has passed. See payout_flat.go.
+	flat    bool
+	counted []*counting
+}
+
+// merge gives a use the properties of another one that can take its place, as in a CASE.
+func (u *use) merge(other use) {
+	u.mayRepeat, u.flat = u.mayRepeat || other.mayRepeat, u.flat && other.flat
+	for _, c := range other.counted {
+		if !slices.Contains(u.counted, c) {
+			u.counted = append(slices.Clip(u.counted), c)
+		}
+	}
 }
 
 func (u *use) fields() [3]**tree.Expr { return [3]**tree.Expr{&u.key, &u.whole, &u.part} }
@@ -28,8 +42,8 @@ var fieldTypes = [3]types.Type{types.Text, types.Numeric, types.Numeric}
 
 // exported is a use that a query passes on in hidden columns, one for each of use.fields.
 type exported struct {
-	at        int // the first of those columns
-	mayRepeat bool
+	at  int // the first of those columns
+	use     // without its expressions
 }
 
 // tracer finds the uses of expressions. It adds hidden columns to the subqueries on its way, which
@@ -39,7 +53,6 @@ type tracer struct {
 	byID    map[tree.SelectID]*tree.Query
 	traced  map[*tree.Expr][]use
 	exports map[*tree.Query]map[int][]exported // by column
-	counts  []*tree.Expr                       // the calls of count that it has met in amounts
 }
 
 func newTracer(r *resolver, queries []*tree.Query) *tracer {
@@ -93,7 +106,8 @@ func (t *tracer) usesOf(e *tree.Expr, in *tree.Select) []use {
 
 // ofOperation returns the uses of a call. Each term of a sum is counted by itself, so that a sale
 // less each of its two refunds is a repetition. Any other call combines the rows of its operands
-// into one, so that a balance that scales or limits many sales is none.
+// into one, so that a balance that scales or limits many sales is none. A count that scales an
+// amount of the ledger, or that divides any amount, is a number of payees and not a fee.
 func (t *tracer) ofOperation(e *tree.Expr, in *tree.Select) (uses []use) {
 	for i, operand := range e.Args {
 		// A later operand that is no number is a format, or the currency of a check.
@@ -101,10 +115,19 @@ func (t *tracer) ofOperation(e *tree.Expr, in *tree.Select) (uses []use) {
 			continue
 		}
 		others := t.usesOf(operand, in)
+		switch {
+		case i == 0 || isAddition(e):
+		case isCallOf(e, "/") && len(withoutFlat(others)) == 0, len(withoutFlat(uses)) > 0:
+			others = withoutFlat(others)
+		case len(withoutFlat(others)) > 0:
+			uses = nil
+		}
 		earlier := len(uses)
 		for _, other := range others {
-			switch same := func(u use) bool { return t.equal(u.key, other.key) }; {
-			case slices.ContainsFunc(uses[:earlier], same):
+			same := func(u use) bool { return u.flat == other.flat && t.equal(u.key, other.key) }
+			switch n := slices.IndexFunc(uses[:earlier], same); {
+			case n >= 0:
+				uses[n].merge(other)
 			case earlier == 0 || isAddition(e):
 				uses = append(uses, other)
 			default:
@@ -112,7 +135,7 @@ func (t *tracer) ofOperation(e *tree.Expr, in *tree.Select) (uses []use) {
 					uses[n].key = t.bothKeys(uses[n].key, other.key)
 					uses[n].whole = node(tree.OpCoalesce, types.Numeric, -1,
 						plain(uses[n].whole), plain(other.whole)).Expr
-					uses[n].mayRepeat = uses[n].mayRepeat || other.mayRepeat
+					uses[n].merge(other)
 				}
 			}
 		}
@@ -143,14 +166,15 @@ func (t *tracer) ofChoice(e *tree.Expr, in *tree.Select) (uses []use) {
 			for f, field := range uses[n].fields() {
 				(*field).Args[i] = *chosen.fields()[f]
 			}
-			uses[n].mayRepeat = uses[n].mayRepeat || chosen.mayRepeat
+			uses[n].merge(chosen)
 		}
 	}
 	return uses
 }
 
 // noUse returns a use whose fields are copies of a CASE, with NULL for each alternative.
-func noUse(choice *tree.Expr, alternatives []int) (u use) {
+func noUse(choice *tree.Expr, alternatives []int) use {
+	u := use{flat: true}
 	for f, field := range u.fields() {
 		*field = clone(choice)
 		(*field).Type = fieldTypes[f]
@@ -164,17 +188,25 @@ func noUse(choice *tree.Expr, alternatives []int) (u use) {
 // ofAggregate returns the uses of a total, which a later join can repeat like a row of the ledger.
 // A statistic such as avg has none, and neither has a running total, since many rows share it.
 func (t *tracer) ofAggregate(e *tree.Expr) (uses []use) {
-	if e.Func.Name == "count" && !e.Aggregate.Distinct && e.Window == nil {
-		t.counts = append(t.counts, e)
-	}
-	if !slices.Contains([]string{"sum", "total", "min", "max"}, e.Func.Name) ||
+	adds := slices.Contains([]string{"count", "sum", "total"}, e.Func.Name)
+	if !adds && e.Func.Name != "min" && e.Func.Name != "max" ||
 		e.Aggregate.Compares || e.Window != nil && e.Window.Order != nil {
 		return nil
 	}
 	owner := t.byID[e.Owner]
 	s := owner.Select
-	for n, u := range t.usesOf(e.Args[0], s) {
-		total := use{whole: t.sumOver(e, u.whole), part: t.sumOver(e, u.part)}
+	var rows []use
+	if e.Func.Name == "count" || adds && t.isFlat(e.Args[0]) {
+		rows = t.ofCounted(e, s)
+	} else {
+		rows = t.usesOf(e.Args[0], s)
+	}
+	for n, u := range rows {
+		total := u
+		total.whole, total.part = t.sumOver(e, u.whole), t.sumOver(e, u.part)
+		if u.flat && adds && !e.Aggregate.Distinct {
+			total.counted = append(slices.Clip(u.counted), &counting{e, u})
+		}
 		total.mayRepeat = e.Window != nil || u.mayRepeat && s.GroupBy != nil
 		// If no row is in two groups, the keys of the group identify the total, and column blocks
 		// can still compute it. Otherwise the first of its rows stands for it.
