@@ -96,7 +96,6 @@ func (f *File) surveyLabelled(r *row, l label) error {
 type running struct {
 	base, moved    juno.Amount // the last balance that the file gave, and the sum of the rows since
 	known, started bool        // base is set; a row has been seen
-	rows           int         // the number of rows in moved
 }
 
 // settleLabels decides which of the dated rows that are named like a balance really are balances,
@@ -142,11 +141,9 @@ func (f *File) settleLabels() error {
 			atBreak := last || l.kind == openingRow || days[order[n+1]] != days[i] ||
 				f.labels[int(order[n+1])].kind == openingRow
 			isBalance = f.settleLabel(&r, &m, balance, b, atBreak, last)
-		} else if last && !balance.present {
-			f.vetLastRow(&r, &m, b)
 		}
 		if b.started = true; !isBalance {
-			b.moved, b.rows = plus(b.moved, m.net()), b.rows+1
+			b.moved = plus(b.moved, m.net())
 			if balance.present {
 				*b = running{base: balance.Amount, known: true, started: true}
 			}
@@ -154,29 +151,6 @@ func (f *File) settleLabels() error {
 	}
 	f.order = slices.DeleteFunc(f.order, func(i int32) bool { return f.kinds[i] != dataRow })
 	return nil
-}
-
-// vetLastRow questions a last row without a label whose amount is the balance that the rows give,
-// because it may be the closing balance. A second deposit of 500 equals that balance too, so fewer
-// than two rows are evidence only for a text such as "Balance".
-func (f *File) vetLastRow(r *row, m *movement, b *running) {
-	if !b.known || m.net().Sign() == 0 || !m.net().Equal(plus(b.base, b.moved)) ||
-		f.options.balanceRows == "post" || f.source != nil ||
-		slices.Contains(f.kinds, closingRow) ||
-		slices.ContainsFunc(f.unclearRows, func(d unclearRow) bool { return d.at.row == r.index }) {
-		return
-	}
-	d := f.unclearRowOf(r, "the amount is the balance that the rows give, so the row may be the "+
-		"closing balance")
-	d.settledBy, d.checkable = byLedger, true
-	switch kind, _ := balanceName(d.text); {
-	case b.rows < 2 && kind == dataRow:
-	case d.text == "" && f.options.balanceRows == "skip":
-		f.kinds[r.index] = textRow
-		f.note("line %d is not posted: --balance-rows skips it", r.line)
-	default:
-		f.unclearRows = append(f.unclearRows, d)
-	}
 }
 
 // inOrderOfBalances returns the rows oldest first. A file can list its opening and its closing

@@ -7,14 +7,14 @@ import (
 	"juno"
 )
 
-// vetNewestRow questions a statement without any known balance whose newest row is the sum of all
-// others. No list has the labels of every language, and in "Nyitó 1000, Rent -400, Sale 250, Záró
-// 850" only the amounts show that the ends are balances. The order of the file does not matter. If
-// one row is unclear already, that row is compared with the older ones instead.
+// vetNewestRow questions a statement whose newest row has the balance that the rows before it give.
+// No list has the labels of every language, and in "Nyitó 1000, Rent -400, Sale 250, Záró 850" only
+// the amounts show that the ends are balances. The order of the file does not matter. If one row of
+// a file without balances is unclear already, that row is compared with the older ones instead.
 func (f *File) vetNewestRow() error {
-	if f.Shape != Statement || len(f.order) < 3 || f.source != nil || f.has(roleBalance) ||
-		len(f.lastLabels) > 0 || slices.Contains(f.kinds, openingRow) ||
-		len(f.unclearRows) > 1 || f.options.balanceRows == "post" {
+	if f.Shape != Statement || len(f.order) == 0 || f.source != nil || f.has(roleBalance) ||
+		slices.Contains(f.kinds, closingRow) || len(f.unclearRows) > 1 ||
+		f.options.balanceRows == "post" {
 		return nil
 	}
 	var r row
@@ -32,33 +32,50 @@ func (f *File) vetNewestRow() error {
 	if len(f.unclearRows) == 1 {
 		at = slices.Index(order, int32(f.unclearRows[0].at.row))
 	}
-	if at < 2 {
-		return nil
+	start, err := f.openingWithoutAmount()
+	older, net := order[:max(at, 0)], nets[order[max(at, 0)]]
+	for _, l := range f.lastLabels {
+		if !l.Opening {
+			start = running{base: l.Amount, known: true}
+			older = slices.DeleteFunc(older, func(i int32) bool { return days[i] <= l.Date })
+		}
 	}
-	older, net := order[:at], nets[order[at]]
-	var sum juno.Amount
-	repeated := false
+	sum, terms, repeated := start.base, len(older), false
 	for _, i := range older {
 		sum, repeated = plus(sum, nets[i]), repeated || nets[i].Equal(net)
 	}
-	if net.Sign() == 0 || !sum.Equal(net) {
-		return nil
+	if err != nil || at < 0 || net.Sign() == 0 || !sum.Equal(net) || len(f.lastLabels) > 1 {
+		return err
 	}
-	if len(f.unclearRows) == 0 {
-		// Round amounts such as 20 + 30 = 50 fit by chance, as does a repeated one after a refund.
-		if len(older) == 2 && net.HasScale(0) || repeated {
-			return nil
-		}
-		if err := f.rows.read(int(order[at]), &r); err != nil {
-			return err
-		}
-		d := f.unclearRowOf(&r, "the amount is the sum of all other rows, so the row may be "+
-			"their total")
-		d.settledBy = byBalances
+	if err := f.rows.read(int(order[at]), &r); err != nil {
+		return err
+	}
+	d := f.unclearRowOf(&r, "the amount is the sum of all other rows, so the row may be their "+
+		"total")
+	if d.settledBy = byBalances; start.known {
+		d.cause = "the amount is the balance that the rows give, so the row may be the closing " +
+			"balance"
+		d.settledBy, d.checkable, terms = byLedger, true, terms+1
+	}
+	// Round amounts such as 20 + 30 = 50 fit by chance, as do a second deposit of 500 and a
+	// repeated amount after a refund. They are evidence only with a text such as "Balance".
+	named, _ := balanceName(d.text)
+	chance := terms < 2 || terms == 2 && net.HasScale(0) || repeated && (terms == 2 || !start.known)
+	switch {
+	case len(f.unclearRows) == 1:
+	case chance && (named == dataRow || !start.known):
+		return nil
+	case start.known && d.text == "" && f.options.balanceRows == "skip":
+		f.kinds[r.index] = textRow
+		f.order = slices.DeleteFunc(f.order, func(i int32) bool { return i == order[at] })
+		f.note("line %d is not posted: --balance-rows skips it", r.line)
+	default:
 		f.unclearRows = append(f.unclearRows, d)
 	}
-	err := f.rows.read(int(older[0]), &r)
-	f.unclearRows[0].opening = new(f.unclearRowOf(&r, ""))
+	if !start.known && terms > 1 {
+		err = f.rows.read(int(older[0]), &r)
+		f.unclearRows[0].opening = new(f.unclearRowOf(&r, ""))
+	}
 	return err
 }
 
