@@ -207,6 +207,9 @@ func (c *checker) addMove(
 // statement has posted already. It also refuses it if that statement has posted the opposite row
 // to a third account.
 func (c *checker) checkMovedTransfer(e *bookfile.Entry, s *entry) error {
+	if c.options.Match == matchNone {
+		return nil
+	}
 	it := c.openTransfer(e)
 	if it == nil {
 		// The argument true asks for a row that went to a third account, and not to suspense.
