@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 )
 
 // rowKind says what a row of a file is.
@@ -35,7 +36,7 @@ func (f *File) survey() error {
 	if err := cmp.Or(f.checkStrayQuotes(), f.vetStatusColumn()); err != nil {
 		return err
 	}
-	var r row
+	var r, above row
 	var keys keySurvey
 	var section sections
 	for i := range f.rows.count() {
@@ -47,6 +48,12 @@ func (f *File) survey() error {
 			continue
 		}
 		kind, err := f.classify(&r)
+		if i > f.first && f.kinds[i-1] != dataRow && f.isSummary(&r, &above) {
+			kind, err = textRow, nil
+		}
+		if kind != dataRow {
+			above.cells = append(above.cells[:0], r.cells...)
+		}
 		if kind == textRow {
 			section.addText(f, &r)
 		} else if kind == dataRow && err == nil {
@@ -188,6 +195,20 @@ func (f *File) classify(r *row) (rowKind, error) {
 		}
 	}
 	return f.statusKind(r)
+}
+
+// isSummary reports whether r has the figures of a summary, such as "1000, 400, 600" below "Opening
+// Balance, Debits, Closing Balance". It then has only numbers, and each stands below a word of the
+// row above, which is no header of transactions.
+func (f *File) isSummary(r, above *row) bool {
+	for i, cell := range r.cells {
+		if cell != "" && (kindOfCell(cell) != numberCell || isWrittenDate(cell) ||
+			!strings.ContainsFunc(above.raw(i), unicode.IsLetter)) {
+			return false
+		}
+	}
+	return isUnitsRow(above) && f.headerScore(above.cells) == 0 &&
+		!slices.Equal(above.cells, f.header)
 }
 
 // onlyMoney reports whether a row has nothing but amounts, as a total without a label has.

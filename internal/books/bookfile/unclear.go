@@ -105,6 +105,41 @@ func (f *File) unclearRemedy() (string, error) {
 	return remedy + ", or else remove what is no transaction from the file", err
 }
 
+// MayCarryBalances reports whether the first or the last row of the file may be a balance under an
+// unknown label, as far as the format and the options say.
+func (f *File) MayCarryBalances() bool {
+	return f.Account() != "" && f.source == nil && f.options.balanceRows != "post"
+}
+
+// CarriedBalance returns the refusal of a file whose oldest row, its newest, or both are balances
+// by what the books show. before is what the user must do before the rule for such rows applies.
+func (f *File) CarriedBalance(oldest, newest bool, cause, before string) error {
+	if f.parts != nil {
+		f = f.parts[0].File
+	}
+	var rows []unclearRow
+	var r row
+	for i, chosen := range []bool{oldest, newest} {
+		if !chosen || len(f.order) == 0 {
+			continue
+		}
+		if err := f.rows.read(int(f.order[i*(len(f.order)-1)]), &r); err != nil {
+			return err
+		}
+		rows = append(rows, f.unclearRowOf(&r, ""))
+	}
+	pattern, err := f.patternFor(rows...)
+	if err != nil || len(rows) == 0 {
+		return err
+	}
+	action := "remove such rows from the files"
+	if pattern != "" {
+		action = addRule("balance-label", pattern)
+	}
+	return f.Errorf(rows[0].at, "%s; if so, %s%s; if all rows are transactions, give "+
+		"--balance-rows post", cause, before, action)
+}
+
 // patternFor returns a pattern that matches the texts of some rows. It returns "" if a row has no
 // text, or if the pattern also matches another row that is posted, or an opening balance.
 func (f *File) patternFor(rows ...unclearRow) (string, error) {

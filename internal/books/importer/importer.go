@@ -222,10 +222,11 @@ func Check(
 	if !o.DryRun {
 		c.spool = new(commandSpool)
 	}
-	err = inTurn(c.refuseSuspects, func() error { return c.checkEntries(progress) },
-		c.checkRefunds, c.compareBalances, c.planWithdrawals, c.planStatements,
-		c.planLinks, c.planMoves, c.planItemized, c.recheckRepeated, c.planOtherOpenings,
-		c.planAccounts, c.planTurn, c.checkAssignments, c.planPrices, c.checkThirdParty)
+	err = inTurn(c.refuseCarriedBalance, c.refuseSuspects,
+		func() error { return c.checkEntries(progress) }, c.checkRefunds, c.compareBalances,
+		c.planWithdrawals, c.planStatements, c.planLinks, c.planMoves, c.planItemized,
+		c.recheckRepeated, c.planOtherOpenings, c.planAccounts, c.planTurn, c.checkAssignments,
+		c.planPrices, c.checkThirdParty)
 	if err != nil {
 		c.dropSpool()
 		return nil, err

@@ -1,8 +1,12 @@
 package importer
 
 import (
+	"archive/zip"
+	"bytes"
 	"context"
 	"fmt"
+	"io"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -25,6 +29,8 @@ type bench struct {
 	resumes bool
 	// verbatim says that no currency is implied, and that run also returns the file's notes.
 	verbatim bool
+	// folder, if not empty, gets the files of an import, which are otherwise packed.
+	folder string
 	// decisions, if not empty, is the edited plan that imports apply.
 	decisions string
 	// send, if not nil, stands between the importer and the ledger.
@@ -324,16 +330,49 @@ func (b *bench) open(text, options string) (*bookfile.File, Options, error) {
 		options = "currency USD; " + options
 	}
 	for item := range strings.SplitSeq(options, "; ") {
-		if name, value, _ := strings.Cut(item, " "); name != "" && o.Set(name, value) != nil {
-			b.t.Fatalf("option %q", item)
+		if name, value, _ := strings.Cut(item, " "); name != "" {
+			if err := o.Set(name, value); err != nil {
+				return nil, o, err
+			}
 		}
 	}
 	o.File.Scales = func() (map[string]int, error) {
 		return Scales(b.t.Context(), signed{bench: b})
 	}
-	file, err := bookfile.Read(b.t.Context(), strings.NewReader(text), o.File)
+	file, err := b.readFiles(text, o.File)
 	if err == nil && b.decisions != "" {
 		o.Decisions, err = ReadDecisions("plan.csv", strings.NewReader(b.decisions))
 	}
 	return file, o, err
+}
+
+// readFiles reads a text. If it has lines "-- NAME", it is several files, which are read as a zip
+// archive. With b.folder, the first of them is read by its path instead.
+func (b *bench) readFiles(text string, o bookfile.Options) (*bookfile.File, error) {
+	if !strings.HasPrefix(text, "-- ") {
+		return bookfile.Read(b.t.Context(), strings.NewReader(text), o)
+	}
+	var packed bytes.Buffer
+	var paths []string
+	archive := zip.NewWriter(&packed)
+	for _, part := range strings.Split("\n"+text, "\n-- ")[1:] {
+		name, content, _ := strings.Cut(part+"\n", "\n")
+		w, err := archive.Create(name)
+		if err == nil {
+			_, err = io.WriteString(w, content)
+		}
+		if paths = append(paths, filepath.Join(b.folder, name)); err == nil && b.folder != "" {
+			err = os.WriteFile(paths[len(paths)-1], []byte(content), 0o600)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	if err := archive.Close(); err != nil {
+		return nil, err
+	}
+	if b.folder != "" {
+		return bookfile.Open(b.t.Context(), paths[0], o)
+	}
+	return bookfile.Read(b.t.Context(), &packed, o)
 }

@@ -1,10 +1,12 @@
 package importer
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -31,6 +33,8 @@ func TestEveryRemedyOverTwoMonths(t *testing.T) {
 			c.setup = append(c.setup, [2]string{word, rest})
 		case "file":
 			c.file = rest
+		case "then":
+			c.query, c.cells, _ = strings.CutLast(rest, " = ")
 		case "follow":
 			for _, f := range c.follow(t, rest) {
 				unfollowed = slices.DeleteFunc(unfollowed, func(a advice) bool {
@@ -64,6 +68,7 @@ func TestEveryRemedyOverTwoMonths(t *testing.T) {
 type remedyCase struct {
 	options, file string
 	setup         [][2]string
+	query, cells  string // a further check after the second month
 }
 
 // followed is a remedy that was taken from a message and applied.
@@ -73,14 +78,18 @@ type followed struct{ message, remedy string }
 // file, except for those that concern one file.
 type remedyUser struct {
 	*bench
-	options []string
-	text    string // the month's file
+	options  []string
+	text     string // the month's file
+	template string
+	earlier  []string // the ids of the imports that have prepared the books
 }
 
 var (
 	byMonth     = regexp.MustCompile(`\{([^{}~]*)~([^{}~]*)\}`)
 	printedRule = regexp.MustCompile(`"([a-z-]+ [^"]*)"|--([a-z-]+)(?: "([^"]*)"| (-?[^-\s]\S*))?`)
-	onceOptions = []string{"balance", "on", "post-opening", "match", "repost", "recategorize"}
+	onceOptions = []string{
+		"balance", "on", "post-opening", "match", "repost", "recategorize", "reconcile", "undo",
+	}
 )
 
 func monthFile(template string, month int) string {
@@ -95,13 +104,15 @@ func (c remedyCase) follow(t *testing.T, line string) (all []followed) {
 	at := strings.LastIndex(line, " = ")
 	steps, bank := strings.Split(line[:at], " ; "), strings.Fields(line[at+3:])
 	t.Run(line[:at], func(t *testing.T) {
-		u := &remedyUser{bench: newShop(t)}
+		u := &remedyUser{bench: newShop(t), template: c.file}
 		u.set("account assets:bank", "currency USD", "create")
 		u.set(strings.Split(c.options, "; ")...)
 		u.prepare(c.setup)
-		u.verbatim = true
+		u.verbatim, u.resumes = true, c.query != "" // prices are set although all rows are known
 		for month, want := range bank {
-			u.text, u.decisions = monthFile(c.file, month), ""
+			if u.text = monthFile(c.file, month); month > 0 {
+				u.decisions = ""
+			}
 			message := u.load()
 			for ; len(steps) > 0; steps = steps[1:] {
 				remedy, ok := u.apply(steps[0], message)
@@ -117,6 +128,9 @@ func (c remedyCase) follow(t *testing.T, line string) (all []followed) {
 				"lower(account) LIKE '%bank%' OR account LIKE 'liabilities:%'", want)
 			u.set(strings.Split("no "+strings.Join(onceOptions, ",no "), ",")...)
 		}
+		if c.query != "" {
+			u.wantCells(c.query, c.cells)
+		}
 		if len(steps) > 0 || len(bank) != 2 {
 			t.Errorf("no message has %q, or the line lacks a month", steps)
 		}
@@ -126,12 +140,20 @@ func (c remedyCase) follow(t *testing.T, line string) (all []followed) {
 
 func (u *remedyUser) prepare(setup [][2]string) {
 	for _, step := range setup {
-		if step[0] == "do" {
-			u.do(step[1])
-			continue
-		}
 		options, text, _ := strings.Cut(step[1], ": ")
-		u.want(monthFile(text, 0), "create; "+options, " added, ")
+		switch text = monthFile(text, 0); {
+		case step[1] == "RESTORE":
+			u.bench = u.restored()
+		case step[0] == "do":
+			u.do(step[1])
+		case strings.HasPrefix(options, "plan "):
+			old, edited, _ := strings.Cut(options[len("plan "):], "→")
+			u.decide(u.plan(text, u.flags()))
+			u.decisions = regexp.MustCompile(old).ReplaceAllString(u.decisions, edited)
+		default:
+			asRelease9(func() { u.want(text, "create; "+options, " added, ") })
+			u.earlier = append(u.earlier, u.last)
+		}
 	}
 }
 
@@ -149,9 +171,46 @@ func (u *remedyUser) set(options ...string) {
 	}
 }
 
+// load runs the month's commands until one of them objects, and returns its message.
 func (u *remedyUser) load() string {
 	u.last = ""
-	return u.run(u.text, strings.Join(u.options, "; "))
+	if n := u.option("undo"); n != "" {
+		if err := u.undoEarlier(n, cmp.Or(u.option("as"), "bank")); err != nil {
+			return err.Error()
+		}
+		u.set("no undo", "no as")
+	}
+	if u.option("reconcile") != "" && u.decisions == "" {
+		if said := u.objection(u.text, u.flags()); said != "" {
+			return said
+		}
+	}
+	return u.run(u.text, u.flags())
+}
+
+// option returns the value of an option, "true" if it has none, or "" if it is not set.
+func (u *remedyUser) option(name string) string {
+	for _, option := range u.options {
+		if own, value, _ := strings.Cut(option, " "); own == name {
+			return cmp.Or(value, "true")
+		}
+	}
+	return ""
+}
+
+// flags returns the options that are the importer's own.
+func (u *remedyUser) flags() string {
+	own := without(u.options, func(option string) bool { return option == "reconcile" })
+	return strings.ReplaceAll(strings.Join(own, "; "), "AND ", "")
+}
+
+// undoEarlier undoes the nth import that has prepared the books.
+func (u *remedyUser) undoEarlier(nth, signer string) error {
+	n, err := strconv.Atoi(nth)
+	if err == nil {
+		_, err = Undo(u.t.Context(), signed{u.bench, signer}, signer, u.earlier[n-1], Options{})
+	}
+	return err
 }
 
 // apply does what a message says in the parts that a step selects. It does nothing, and reports
@@ -166,7 +225,7 @@ func (u *remedyUser) apply(step, message string) (remedies string, ok bool) {
 		}
 		actions, remedies = append(actions, []string{printed, words[1], words[2]}), remedies+printed
 	}
-	if u.last != "" {
+	if u.last != "" && actions[0][1] != "DO" && !strings.Contains(step, "--prices all") {
 		u.undo(u.last, "<nil>")
 	}
 	for _, a := range actions {
@@ -180,6 +239,13 @@ func (u *remedyUser) act(printed, old, replacement string) {
 	_, commands, isCommand := strings.Cut(printed, "run: ")
 	_, id, isUndo := strings.Cut(printed, "--undo ")
 	switch {
+	case old == "UNDO":
+		_, signer, _ := strings.Cut(printed, "--as ")
+		if err := u.undoEarlier(replacement, cmp.Or(signer, "bank")); err != nil {
+			u.t.Error(err)
+		}
+	case old == "PATH":
+		u.folder = u.t.TempDir()
 	case isCommand:
 		u.do(strings.Split(commands, "; ")...)
 	case isUndo:
@@ -190,10 +256,16 @@ func (u *remedyUser) act(printed, old, replacement string) {
 		u.text = regexp.MustCompile(before).ReplaceAllString(u.text, after)
 	case old == "DO":
 		u.do(replacement)
+	case old == "AGAIN":
+		u.text, replacement = monthFile(u.template, 0), u.text
+		if said := u.load(); !strings.Contains(said, " added, ") {
+			u.t.Errorf("the first month again: %s", said)
+		}
+		u.text = replacement
 	case old == "SET":
 		u.set(replacement)
 	case strings.Contains(printed, "--plan"):
-		u.decide(u.plan(u.text, strings.Join(u.options, "; ")), strings.Split(old, ",")...)
+		u.decide(u.plan(u.text, u.flags()), strings.Split(old, ",")...)
 	default:
 		if old != "" {
 			printed = regexp.MustCompile(old).ReplaceAllString(printed, replacement)

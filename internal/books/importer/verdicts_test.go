@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"juno/internal/node"
+	"juno/internal/recovery/takeover"
 	"juno/internal/test/testenv"
 )
 
@@ -101,11 +102,11 @@ func (b *bench) restored() *bench {
 	if _, err := b.Export(b.t.Context(), export, false); err != nil {
 		b.t.Fatal(err)
 	}
-	_, err := node.Import(b.t.Context(), export, path, node.ImportOptions{})
+	_, err := node.Import(b.t.Context(), export, path, node.ImportOptions{Keys: b.Directory().Path})
 	if err != nil {
 		b.t.Fatal(err)
 	}
-	ledger, err := node.Open(path, node.Options{})
+	ledger, err := node.OpenFor(takeover.Promote, path, node.Options{})
 	if err != nil {
 		b.t.Fatal(err)
 	}
