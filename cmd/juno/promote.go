@@ -11,6 +11,7 @@ import (
 	"juno/datadir"
 	"juno/internal/admin/bookroot"
 	"juno/internal/admin/cosign"
+	"juno/internal/archive/tail"
 	"juno/internal/cli"
 	"juno/internal/directory/copymark"
 	"juno/internal/recovery/salvage"
@@ -158,8 +159,7 @@ func (p *promotion) useArchive(ctx context.Context, address string) (added bool,
 	if !configured {
 		// A mistyped address must not become the setting, which would contradict the right one.
 		if _, err := salvage.Open(ctx, address, dir.Genesis.ID(), warnTo(p.c)); err != nil {
-			return false, fmt.Errorf("--archive: %w. Is it mounted, and is the address right? If "+
-				"it is lost, give --accept-loss in place of --archive", err)
+			return false, fmt.Errorf("--archive: %w. Check the address. %s", err, tail.OutageAdvice)
 		}
 	}
 	return !configured, archiver.WriteSetting(dir, address)

@@ -195,15 +195,7 @@ func (p *promotion) claim(ctx context.Context, l *node.Ledger) (*node.Standby, e
 	if err != nil {
 		return nil, err
 	}
-	err = backend.Promote(ctx, l, standby, p.acceptKeys)
-	// Only files without a tail show that an archive is a backup. An empty location may be the
-	// wrong one, while a primary commits in the right one.
-	if guard := l.Internal().Guard(); errors.Is(err, tail.ErrNone) && !guard.Last().HasFiles() {
-		err = fmt.Errorf("the archive %s has no file of this ledger, so a primary may be "+
-			"committing in another one. Correct the address. %s", salvage.NameOf(guard.Archive),
-			tail.OutageRemedy(p.path))
-	}
-	return standby, err
+	return standby, backend.Promote(ctx, l, standby, p.acceptKeys)
 }
 
 // inheritHalt is for a directory that is about to leave its archive, where its start would have

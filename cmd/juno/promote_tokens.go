@@ -61,8 +61,7 @@ func (p *promotion) revokeTokens(ctx context.Context) error {
 	case p.acceptLoss:
 		return nil
 	}
-	return fmt.Errorf(refusal+"If the archive is lost, stop every gateway of this ledger, and add "+
-		"--accept-loss, which %s", err, tail.AcceptedLoss)
+	return fmt.Errorf(refusal+"The promotion needs the archive. %s", err, tail.OutageAdvice)
 }
 
 // inheritRevocations is for a copy that is promoted with a loss. It takes the revocations from the

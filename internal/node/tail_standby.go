@@ -19,6 +19,7 @@ import (
 	"juno/internal/archive/tail"
 	"juno/internal/directory/copymark"
 	"juno/internal/keys/keyfile"
+	"juno/internal/recovery/salvage"
 	"juno/internal/recovery/takeover"
 )
 
@@ -157,7 +158,7 @@ func lacksPrimary(err error) bool {
 }
 
 var errNoTail = errors.New("no primary commits its entries in the archive, so a promotion may " +
-	"lose some, and needs --accept-loss")
+	"lose some")
 
 // note records the outcome of a poll for the report, and warns of a new problem. Repeated failures
 // of the archive often differ in their texts, so only the first one counts as new.
@@ -329,6 +330,12 @@ func (s *Standby) Promote(ctx context.Context) error {
 		return refusal
 	case err == nil:
 		return s.l.guard.Settle()
+	// Only files without a tail show that an archive is a backup. An empty location may be the
+	// wrong one, or not mounted, while a primary commits in the right one.
+	case errors.Is(err, tail.ErrNone) && !s.l.guard.CompareEnd(ctx, s.l.guard.Archive).HasFiles():
+		return fmt.Errorf("the archive %s has no file of this ledger, so a primary may be "+
+			"committing in another one. Correct the address. %s", salvage.NameOf(s.l.guard.Archive),
+			tail.OutageRemedy(s.l.dir.Path))
 	case lacksPrimary(err):
 		return fmt.Errorf("%w, so it may lack acknowledged entries, and cannot stop the old "+
 			"primary. A promotion replaces that primary, so to rehearse, restore with --sandbox. "+

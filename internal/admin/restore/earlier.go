@@ -33,8 +33,8 @@ type lacksHistory struct {
 // Error implements error.
 func (e *lacksHistory) Error() string {
 	return fmt.Sprintf("the copy would lack the history before entry %d, which the log of %s has "+
-		"dropped: %v. Add --from with an archive or a backup that has it, or add --accept-loss to "+
-		"go without it", e.start, e.from.Path, e.cause)
+		"dropped: %v. Add --from with an archive or a backup that has it. If none is left, see "+
+		"juno restore --help", e.start, e.from.Path, e.cause)
 }
 
 // importWhole is importFrom with the earlier history that a directory's state has.

@@ -42,8 +42,7 @@ func (r *run) inheritRevocations(ctx context.Context, path string) error {
 			return fmt.Errorf(lacks+"; put that file back from a copy of the archive. If none has "+
 				"it, remove it, and give the copy the newest token file", store, err)
 		case err != nil && another && !r.AcceptLoss:
-			return fmt.Errorf(lacks+"; if that archive is lost, add --accept-loss, and give "+
-				"the copy the newest token file", store, err)
+			return fmt.Errorf(lacks+". %s", store, err, outageAdvice)
 		case err != nil:
 			r.Warn(fmt.Sprintf(lacks, store, err))
 		case list != nil:

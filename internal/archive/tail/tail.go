@@ -56,26 +56,22 @@ const UnfitStore = "Choose a store that " +
 const OverwrittenRemedy = "Stop every gateway of this ledger, and see " +
 	"docs/operate/FAILOVER.md#if-an-object-was-replaced"
 
-// AcceptedLoss tells the reader of a refusal what juno promote --accept-loss gives up.
-const AcceptedLoss = "gives up the entries, the halt and the revocations of tokens that " +
-	"only the archive had"
-
-// AcceptLoss is the end of a remedy. It has one line, as a log needs, and ends with the command.
-func AcceptLoss(dir string) string {
-	return "run this, which " + AcceptedLoss + ": juno promote " + dir + " --accept-loss"
-}
-
-// OutageRemedy is the remedy for an ErrUnavailable in the archive of a directory. It offers no
+// OutageAdvice ends every refusal whose cause may be an outage of the archive. It offers no
 // command, because any command that helps without the archive may lose entries.
+const OutageAdvice = "Is it mounted and reachable? For an archive that is lost for good, see " +
+	"docs/operate/FAILOVER.md"
+
+// OutageRemedy is the remedy for an ErrUnavailable in the archive of a directory.
 func OutageRemedy(dir string) string {
-	return "Writes to " + dir + " need the archive, and resume when it answers. Is it mounted " +
-		"and reachable? For an archive that is lost for good, see docs/operate/FAILOVER.md"
+	return "Writes to " + dir + " need the archive, and resume when it answers. " + OutageAdvice
 }
 
-// LostRemedy is the remedy for an ErrLost in the archive of a directory.
+// LostRemedy is the remedy for an ErrLost in the archive of a directory. It has one line, as a log
+// needs, and ends with the command.
 func LostRemedy(dir string) string {
 	return "Correct the address, or put the files back. If they are lost, stop every gateway of " +
-		"this ledger, and " + AcceptLoss(dir)
+		"this ledger, and run this, which gives up the entries, the halt and the revocations of " +
+		"tokens that only the archive had: juno promote " + dir + " --accept-loss"
 }
 
 // Tail is the tail of one ledger in one archive.
