@@ -123,6 +123,36 @@ func TestReplacedObjectStopsEverybody(t *testing.T) {
 	s.wantPayments("check", []string{"new-primary", "old-primary"})
 }
 
+// TestLateClaimReplacesTheLastEntry lets the claim of a promotion arrive after a payment that has
+// the same number. The archive then has no trace of the payment, so the old primary must tell.
+func TestLateClaimReplacesTheLastEntry(t *testing.T) {
+	testenv.Long(t)
+	s := newSite(t)
+	s.create("east")
+	east := s.serve("gateway", "east", "--archive", "vault", "--archive-every", "1h")
+	east.mustPay(t, "first")
+	s.run("restore", "vault", "west", "--keys", "east")
+	s.must(east.Stop())
+	east = s.serve("gateway", "east")
+	s.must(east.Signal(syscall.SIGSTOP))
+	s.must(exec.Command("cp", "-a", s.path("vault"), s.path("before")).Run())
+	s.must(east.Signal(syscall.SIGCONT))
+	east.mustPay(t, "replaced")
+	east.Kill()
+	s.must(errors.Join(os.RemoveAll(s.path("vault")), os.Rename(s.path("before"), s.path("vault"))))
+	s.run("promote", "west")
+	s.serve("gateway", "west").mustPay(t, "new-primary")
+
+	const replaced = "tail was replaced.*FAILOVER.md#if-an-object-was-replaced"
+	s.fails(1, replaced, "gateway", "east", "--standby", "--archive", "vault", "--listen",
+		"127.0.0.1:0")
+	s.fails(1, replaced, "promote", "east")
+	s.fails(3, "differ", "restore", "vault", "check", "--from", "east")
+	if !s.references("east")["replaced"] {
+		t.Error("the old primary has lost its payment")
+	}
+}
+
 // TestAnswersOfAProxyAreAnOutage lets a proxy answer for longer than a primary takes to look for
 // its earlier objects. Then only the old primary's way to the store fails.
 func TestAnswersOfAProxyAreAnOutage(t *testing.T) {

@@ -88,7 +88,8 @@ func (l *Ledger) claimTail(o *Options) error {
 // err, which may be nil.
 func (l *Ledger) explainRejoin(ctx context.Context, err error) error {
 	switch {
-	case copymark.IsSet(l.fsys, l.dir.Path):
+	// A directory with entries that the archive has lost must not pass for an ordinary standby.
+	case copymark.IsSet(l.fsys, l.dir.Path) && !errors.Is(err, tail.ErrOverwritten):
 		return l.guard.RefuseReplaced()
 	case err == nil, errors.Is(err, wal.ErrCorrupt), errors.Is(err, wal.ErrFailed):
 		return err

@@ -161,6 +161,24 @@ func (t Tail) checkSessionStart(ctx context.Context, listed []uint64, o *Object)
 	return t.checkFollows(previous, first)
 }
 
+// checkLateClaim is for a log with entries that the tail lacks. It returns ErrOverwritten if the
+// directory has them from this tail, and a claim stands in their place. If that claim has replaced
+// the newest object, the tail is the same as if the object had never been uploaded. So only a log
+// can show the loss. listed begins where the directory has last followed the tail.
+func (f *Follower) checkLateClaim(ctx context.Context, listed []uint64) error {
+	if s := f.State; s.Number == 0 || s.Beginning || s.Ended {
+		return nil
+	}
+	for o, err := range f.objects(ctx, listed) {
+		if err != nil || o.Before.Index >= f.Log.Tip().Index {
+			break
+		} else if o.Kind == KindClaim && !f.State.Owns(o.Session) && o.Number > 1 {
+			return f.overwritten(o.Number)
+		}
+	}
+	return nil
+}
+
 func (t Tail) overwritten(number uint64) error {
 	return overwrittenError{fmt.Errorf("%w: the store has let two gateways create %s/%s, and may "+
 		"have lost acknowledged entries", ErrOverwritten, t.Folder, nameOf(number))}

@@ -80,6 +80,31 @@ func TestReplacedEntryStopsThoseWhoHaveIt(t *testing.T) {
 	wantError(t, err, ErrOverwritten)
 }
 
+// After a delayed claim has replaced the last entry, the new primary starts again and goes on. The
+// old primary then finds its next name taken, and must not be told that its log is a mere fork.
+func TestOldPrimaryShowsThatItsLastEntryWasReplaced(t *testing.T) {
+	for _, later := range []int{0, 1, 3 * readsAhead} {
+		east, old := begin(t)
+		east.mustPay(t, old, 2)
+		west := newDirectory(east.link.archive)
+		claimant := west.start()
+		claimant.checked, west.link.overwrites = true, true
+		_, err := claimant.Claim(t.Context(), func() error {
+			return east.pay(t.Context(), old, "acknowledged")
+		})
+		must(t, err)
+		west.link.overwrites = false
+		w, err := west.start().Claim(t.Context(), always)
+		must(t, err)
+		west.mustPay(t, w, later)
+		wantError(t, old.Audit(t.Context()), ErrTaken)
+		for range 2 {
+			_, err = east.start().Follow(t.Context())
+			wantError(t, err, ErrOverwritten)
+		}
+	}
+}
+
 // A claim that has taken a deleted name stands before an object of another session.
 func TestClaimThatHasNotCountedIsNoReplacement(t *testing.T) {
 	d, w := begin(t)

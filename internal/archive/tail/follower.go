@@ -134,7 +134,7 @@ func (f *Follower) pass(ctx context.Context) error {
 		}
 		// The remedy for a fork would discard this log, which may have acknowledged entries.
 		if errors.Is(err, ErrForked) {
-			err = cmp.Or(f.checkSessionStart(ctx, listed, o), err)
+			err = cmp.Or(f.checkSessionStart(ctx, listed, o), f.checkLateClaim(ctx, listed), err)
 		}
 		if err != nil {
 			return err
@@ -144,8 +144,8 @@ func (f *Follower) pass(ctx context.Context) error {
 	case f.last == nil || f.last.Number < known:
 		return f.lacks(known)
 	case !f.last.ends && f.last.End().Index < tip.Index:
-		return fmt.Errorf("%w: %s ends with entry %d, and the log with entry %d", ErrLost, f.Folder,
-			f.last.End().Index, tip.Index)
+		return cmp.Or(f.checkLateClaim(ctx, listed), fmt.Errorf("%w: %s ends with entry %d, and "+
+			"the log with entry %d", ErrLost, f.Folder, f.last.End().Index, tip.Index))
 	}
 	f.heard = time.Now()
 	return nil
