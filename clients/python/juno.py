@@ -3316,12 +3316,27 @@ class Gateway:
 
     def _identity(self, url: str) -> Mapping[str, str]:
         identity = self._addresses.identities.get(url)
-        if identity is None:
-            with self._request(url, "/v1/genesis") as response:
-                response.read()
-                identity = {name.title(): value for name, value in response.headers.items()}
-            self._addresses.identities[url] = identity
+        try:
+            return self._fetch_identity(url) if identity is None else identity
+        except Problem as err:
+            # A standby learns of a new book or token a few seconds after its primary.
+            others = self._addresses.starting_with(url)[1:]
+            if err.status == 401 and any(map(self._admits_token, others)):
+                raise Unavailable(f"{url} does not know the token yet") from err
+            raise
+
+    def _fetch_identity(self, url: str) -> Mapping[str, str]:
+        with self._request(url, "/v1/genesis") as response:
+            response.read()
+            identity = {name.title(): value for name, value in response.headers.items()}
+        self._addresses.identities[url] = identity
         return identity
+
+    def _admits_token(self, url: str) -> bool:
+        with contextlib.suppress(Problem, *LOST):
+            self._fetch_identity(url)
+            return True
+        return False
 
     def _request(
         self,
@@ -6515,7 +6530,8 @@ class Books:
         return secret
 
     def revoke_token(self, book: str, name: str) -> None:
-        """Revokes a token. If the book has none of that name, the Problem has status 404."""
+        """Revokes a token, and waits until no gateway admits it, which takes 32 seconds with an
+        archive. If the book has none of that name, the Problem has status 404."""
         self._manage("DELETE", f"/{path_segment(book)}/tokens/{path_segment(name)}")
 
     def _manage(self, method: str, path: str, body: object = None) -> Any:

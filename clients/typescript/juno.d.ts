@@ -429,7 +429,8 @@ export declare class Books {
 	tokens(book: string): Promise<BookToken[]>;
 	/** Gives a book a token in place of any other of that name, and returns its secret. */
 	putToken(book: string, name: string, role: "read" | "submit", options?: TokenOptions): Promise<string>;
-	/** Revokes a token. It throws a Problem with status 404 if the book has none of that name. */
+	/** Revokes a token, and waits until no gateway admits it, which takes 32 seconds with an archive.
+	 * It throws a Problem with status 404 if the book has none of that name. */
 	revokeToken(book: string, name: string): Promise<void>;
 	private manage;
 }

@@ -39,8 +39,9 @@ export interface BookToken {
 }
 
 const TOKEN_OPTIONS = ["secret", "accounts", "client", "until"];
-/** An attempt ends after this many milliseconds. A gateway answers within 15 seconds. */
-const ATTEMPT_MAX = 20_000;
+/** An attempt ends after this many milliseconds. A gateway answers within 15 seconds, and waits 32
+ * more after a revocation. */
+const ATTEMPT_MAX = 60_000;
 
 /** The books of a gateway, or of a primary and its standby, for a token of juno token --manage.
  *
@@ -85,7 +86,8 @@ export class Books {
     return secret;
   }
 
-  /** Revokes a token. It throws a Problem with status 404 if the book has none of that name. */
+  /** Revokes a token, and waits until no gateway admits it, which takes 32 seconds with an archive.
+   * It throws a Problem with status 404 if the book has none of that name. */
   async revokeToken(book: string, name: string): Promise<void> {
     await this.manage("DELETE", `/${segment(book)}/tokens/${segment(name)}`);
   }

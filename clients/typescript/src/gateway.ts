@@ -1,7 +1,7 @@
 // HTTP requests to a gateway. fetch keeps the connections open for further requests.
 
 import type { Addresses } from "./addresses.ts";
-import { isLoggedRefusal, isLost, Problem, problemOf } from "./errors.ts";
+import { isLoggedRefusal, isLost, Problem, problemOf, Unavailable } from "./errors.ts";
 import { Failover, type Exchange } from "./failover.ts";
 import { isOverload, retryAfterOf, type Limit } from "./retries.ts";
 
@@ -107,7 +107,18 @@ export class Gateway {
 
   private async identity(url: string, signal: AbortSignal): Promise<Headers> {
     const known = this.addresses.identities.get(url);
-    if (known) return known;
+    try {
+      return known ?? (await this.fetchIdentity(url, signal));
+    } catch (err) {
+      // A standby learns of a new book or token a few seconds after its primary.
+      if (!(err instanceof Problem && err.status === 401)) throw err;
+      const others = this.addresses.after(url).map((other) => this.fetchIdentity(other, signal));
+      await Promise.any(others).catch(() => Promise.reject(err));
+      throw new Unavailable(`${url} does not know the token yet`, { cause: err });
+    }
+  }
+
+  private async fetchIdentity(url: string, signal: AbortSignal): Promise<Headers> {
     const response = await this.request(url, "/v1/genesis", { signal });
     await response.text();
     this.addresses.identities.set(url, response.headers);

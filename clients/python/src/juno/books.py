@@ -66,7 +66,8 @@ class Books:
         return secret
 
     def revoke_token(self, book: str, name: str) -> None:
-        """Revokes a token. If the book has none of that name, the Problem has status 404."""
+        """Revokes a token, and waits until no gateway admits it, which takes 32 seconds with an
+        archive. If the book has none of that name, the Problem has status 404."""
         self._manage("DELETE", f"/{path_segment(book)}/tokens/{path_segment(name)}")
 
     def _manage(self, method: str, path: str, body: object = None) -> Any:

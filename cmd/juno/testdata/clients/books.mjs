@@ -9,7 +9,8 @@ const books = new Books(urls, { token });
 const hash = await books.create("node");
 assert.equal(await books.create("node"), hash);
 const secret = await books.putToken("node", "web/1", "submit");
-const ledger = await Ledger.open(`${urls.at(-1)}/node/`, { token: secret, ledger: hash });
+const addresses = urls.map((url) => `${url}/node/`);
+const ledger = await Ledger.open(addresses, { token: secret, ledger: hash });
 await ledger.command("CreateCurrency USD 2");
 assert.equal((await books.list()).find((b) => b.ledger === hash).state, "ok");
 

@@ -12,7 +12,7 @@ books = juno.Books(urls, token)
 ledger_hash = books.create("python")
 check.assertEqual(books.create("python"), ledger_hash)
 secret = books.put_token("python", "web/1", "submit")
-ledger = juno.Ledger(f"{urls[-1]}/python/", token=secret)
+ledger = juno.Ledger([f"{url}/python/" for url in urls], token=secret)
 ledger.command("CreateCurrency USD 2")
 check.assertIn((ledger_hash, "ok"), [(b["ledger"], b["state"]) for b in books.list()])
 

@@ -81,10 +81,10 @@ do f=d,d=(n*f+u/(f*f))/r;while(d<f);t[i++]=Number(f/o),t[i++]=Number(f%o)}return
 15],D=n[v+14&15],oe=A>>>1^B<<31^A>>>8^B<<24^A>>>7,fe=A<<31^B>>>1^A<<24^B>>>8^A<<25^B>>>7,le=H>>>19^D<<
 13^H<<3^D>>>29^H>>>6,ge=H<<13^D>>>19^H>>>29^D<<3^H<<26^D>>>6,ye=n[v+9&15]+n[v]+(fe>>>0)+(ge>>>0);e[v]=
 e[v+9&15]+e[v]+oe+le+(ye/2**32|0),n[v]=ye}let b=l>>>14^p<<18^l>>>18^p<<14^l<<23^p>>>9,I=l<<18^p>>>14^
-l<<14^p>>>18^l>>>9^p<<23,$=(w>>>0)+Ws[2*E+1]+n[v]+((x^p&(y^x))>>>0)+(I>>>0),L=T+Ws[2*E]+e[v]+(g^l&(m^
+l<<14^p>>>18^l>>>9^p<<23,$=(w>>>0)+Ws[2*E+1]+n[v]+((x^p&(y^x))>>>0)+(I>>>0),q=T+Ws[2*E]+e[v]+(g^l&(m^
 g))+b,U=r>>>28^o<<4^r<<30^o>>>2^r<<25^o>>>7,P=r<<4^o>>>28^r>>>2^o<<30^r>>>7^o<<25,G=r&s^c&(r^s),F=o&
-i^u&(o^i);T=g,w=x,g=m,x=y,m=l,y=p;let C=(f>>>0)+$;l=d+L+(C/2**32|0)|0,p=C|0,d=c,f=u,c=s,u=i,s=r,i=o;
-let k=$+(P>>>0)+(F>>>0);r=L+U+G+(k/2**32|0)|0,o=k|0}let O=(t[1]>>>0)+(o>>>0);t[0]+=r+(O/2**32|0),t[1]=
+i^u&(o^i);T=g,w=x,g=m,x=y,m=l,y=p;let C=(f>>>0)+$;l=d+q+(C/2**32|0)|0,p=C|0,d=c,f=u,c=s,u=i,s=r,i=o;
+let k=$+(P>>>0)+(F>>>0);r=q+U+G+(k/2**32|0)|0,o=k|0}let O=(t[1]>>>0)+(o>>>0);t[0]+=r+(O/2**32|0),t[1]=
 O,O=(t[3]>>>0)+(i>>>0),t[2]+=s+(O/2**32|0),t[3]=O,O=(t[5]>>>0)+(u>>>0),t[4]+=c+(O/2**32|0),t[5]=O,O=
 (t[7]>>>0)+(f>>>0),t[6]+=d+(O/2**32|0),t[7]=O,O=(t[9]>>>0)+(p>>>0),t[8]+=l+(O/2**32|0),t[9]=O,O=(t[11]>>>
 0)+(y>>>0),t[10]+=m+(O/2**32|0),t[11]=O,O=(t[13]>>>0)+(x>>>0),t[12]+=g+(O/2**32|0),t[13]=O,O=(t[15]>>>
@@ -169,19 +169,19 @@ n++;else if(i===")")n--;else if(i==="\\"||t.startsWith(ct,s))return!1}}return!r&
 eText");function Qs(t){let[e=""]=t.replace(/"(?:[^"\\]|\\.)*"/gs,'""').split("(",1),n=/[ \t\r\n"](all|prorata|by)\b/.
 exec(e);return n&&Re(t)===3?n[1]:void 0}a(Qs,"newestWord");var Oo=/^([ \t\r\n]*[A-Za-z]+)[ \t\r\n]+by[ \t\r\n]*("(?:[^"\\]|\\.)*")(.*)$/s,
 ou=/^[ \t\r\n]*(Group( +expect +"([^"\\]|\\.)*" +[0-9A-Z]+ +version +[0-9]+)* +\{ +)?(Post|Group|(Reverse( +id)?|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2}( +cleared)? +on +[0-9-]+( +cleared)?)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/,
-St=a(t=>ou.test(t.replace(Oo,"$1$3"))&&Re(t)===3,"isIdempotent");var q=class extends Error{static{a(this,"Problem")}status=0;details={};retryAfter=0},$t=class extends q{constructor(n){
+St=a(t=>ou.test(t.replace(Oo,"$1$3"))&&Re(t)===3,"isIdempotent");var L=class extends Error{static{a(this,"Problem")}status=0;details={};retryAfter=0},$t=class extends L{constructor(n){
 super(`${n.code} ${n.message??n.title??""}`);this.details=n;this.code=String(n.code)}details;static{
-a(this,"Declined")}status=422;code},ne=class extends q{static{a(this,"Unavailable")}},Ce=class extends q{static{
-a(this,"NumberUsed")}status=409},Se=class extends q{static{a(this,"NumberTooOld")}status=409},Yt=class extends q{static{
+a(this,"Declined")}status=422;code},Q=class extends L{static{a(this,"Unavailable")}},Ce=class extends L{static{
+a(this,"NumberUsed")}status=409},Se=class extends L{static{a(this,"NumberTooOld")}status=409},Yt=class extends L{static{
 a(this,"PendingReference")}status=409},Ue=class extends Error{constructor(n,r,o){let i=`call again w\
 ith the same reference, or if it has none, ${o?`repeat the call with the idempotency key ${JSON.stringify(
 o)}`:"submit the same payload again"}`;super(`the command may be in the ledger: ${i}`,{cause:r});this.
 payload=n;this.idempotencyKey=o}payload;idempotencyKey;static{a(this,"Unknown")}};function ei(t,e){let n=[
-408,429].includes(t)||t>=500?ne:q,r=new n(`${t}: ${e}`);r.status=t;try{r.details={...JSON.parse(e)}}catch{}
-return r}a(ei,"problemOf");var Gn=a(t=>t instanceof q&&t.status===422&&"index"in t.details,"isLogged\
-Refusal");function Zt(t,e,n){return Object.assign(new q(`${t}: ${n}`),{status:t,details:{title:n,code:e}})}
+408,429].includes(t)||t>=500?Q:L,r=new n(`${t}: ${e}`);r.status=t;try{r.details={...JSON.parse(e)}}catch{}
+return r}a(ei,"problemOf");var Gn=a(t=>t instanceof L&&t.status===422&&"index"in t.details,"isLogged\
+Refusal");function Zt(t,e,n){return Object.assign(new L(`${t}: ${n}`),{status:t,details:{title:n,code:e}})}
 a(Zt,"codedProblem");function Ee(t){return t instanceof DOMException&&t.name==="TimeoutError"||t instanceof
-TypeError||t instanceof ne}a(Ee,"isLost");var Wn=3,ti=4,_t=5,ut=6,Kn=7,su=8,ni=su,ri=Array.from({length:ni-Wn+1},(t,e)=>Wn+e);async function oi(t){
+TypeError||t instanceof Q}a(Ee,"isLost");var Wn=3,ti=4,_t=5,ut=6,Kn=7,su=8,ni=su,ri=Array.from({length:ni-Wn+1},(t,e)=>Wn+e);async function oi(t){
 let e="SELECT value FROM settings WHERE name = 'rules_version'";try{let[n]=(await t.run(e,[])).rows;
 return n&&Number(n[0])}catch{return}}a(oi,"rulesOf");async function si(t,e){let n=await oi(t);if(n&&
 n>ni)throw new Ge(`entry ${e} cannot be checked: rules version ${n}`)}a(si,"refuseNewerRules");async function ii(t,e,n){
@@ -367,10 +367,10 @@ if(this.urls=Array.isArray(e)?[...new Set(e)]:[e],!this.urls.length||this.urls.s
 urls.map(n=>[n,new Io]))}health(e){return this.healths.get(e)}after(e){let n=this.urls.indexOf(e);return[
 ...this.urls.slice(n+1),...this.urls.slice(0,n)]}failed(e){this.health(e).cancellations=0,this.identities.
 delete(e),this.current===e&&(this.current=this.urls[(this.urls.indexOf(e)+1)%this.urls.length])}check(e,n,r){
-let o=n.get("Juno-Ledger")??"";if(this.ledger??=o,o!==this.ledger)throw new ne(`${e} serves another \
-ledger, ${o}`);if(!r)return;let s=n.get("Juno-Signer")??`the unnamed signer of ${e}`;if(this.signer??=
-s,s!==this.signer)throw new ne(`${e} could pay again: it signs as ${s}, not as ${this.signer}`)}};var wu=18,xu=864e5,Co=6e4;function Si(t){if(t===null)return 0;let e=/^\d+$/.test(t)?Number(t)*1e3:Date.
-parse(t)-Date.now();return e>0?e:0}a(Si,"retryAfterOf");var ht=a(t=>t instanceof q&&t.status===429,"\
+let o=n.get("Juno-Ledger")??"";if(this.ledger??=o,o!==this.ledger)throw new Q(`${e} serves another l\
+edger, ${o}`);if(!r)return;let s=n.get("Juno-Signer")??`the unnamed signer of ${e}`;if(this.signer??=
+s,s!==this.signer)throw new Q(`${e} could pay again: it signs as ${s}, not as ${this.signer}`)}};var wu=18,xu=864e5,Co=6e4;function Si(t){if(t===null)return 0;let e=/^\d+$/.test(t)?Number(t)*1e3:Date.
+parse(t)-Date.now();return e>0?e:0}a(Si,"retryAfterOf");var ht=a(t=>t instanceof L&&t.status===429,"\
 isOverload");function Nt(t){return ht(t)?t.retryAfter:t instanceof Error?Nt(t.cause):0}a(Nt,"request\
 edPause");var ki=a(()=>new DOMException("the call has timed out","TimeoutError"),"timedOut"),Ri=new WeakMap;
 function bu(t){let e=Ri.get(t);if(e)return e;let n=new Set;return t.addEventListener("abort",()=>n.forEach(
@@ -390,8 +390,8 @@ left/2;let[o,s]=[n(e,this.controller.signal),r.timeout];this.result=r.wait(o,s??
 abort()),this.ended=this.result.then(()=>({attempt:this}),i=>({attempt:this,error:i}))}url;static{a(
 this,"Attempt")}began=performance.now();controller=new AbortController;patience;result;ended},ar=class{constructor(e,n,r){
 this.addresses=e;this.isFit=n;this.limit=r}addresses;isFit;limit;static{a(this,"Failover")}async send(e,n){
-let{attempt:r,error:o,repeated:s}=await this.answer(e);if(s&&n&&o instanceof q&&!Gn(o)){let i=`${r.url}\
- refuses a write that another may execute`;throw new ne(i,{cause:o})}return r.result}async read(e){let{
+let{attempt:r,error:o,repeated:s}=await this.answer(e);if(s&&n&&o instanceof L&&!Gn(o)){let i=`${r.url}\
+ refuses a write that another may execute`;throw new Q(i,{cause:o})}return r.result}async read(e){let{
 addresses:n,limit:r}=this,o=performance.now(),s;for(let i=n.urls.length;i>0;i--){let c;try{({attempt:c}=
 await this.answer(e))}catch(u){if(r.signal?.throwIfAborted(),!s||!Ee(u)||ht(u))throw u;continue}if(n.
 health(c.url).unfitAt<o)return c.result;if(c.url===s?.url)break;s??=c,n.failed(c.url)}return n.current=
@@ -407,12 +407,12 @@ if(!i.length)throw m;ht(m)||r.failed(p.url);let y=Math.max(Nt(m),ir);s.push({url
 now()+y})}}catch(u){throw Ee(u)?ht(u)||r.failed(e.url):this.countCancellation(e.url,e.began),u}finally{
 for(let u of i)u.controller.abort()}}async readFeed(e,n){let r=this.limit.wait(n,Bi);if(this.addresses.
 urls.length===1)return r;let o=performance.now();do{let s=await _i(r,ir);if(s)return s}while(this.trust(
-e,vu,o));throw this.addresses.failed(e),new ne(`the feed of ${e} is silent`)}trust(e,n,r){let o=performance.
+e,vu,o));throw this.addresses.failed(e),new Q(`the feed of ${e} is silent`)}trust(e,n,r){let o=performance.
 now()-r;return o>=ir&&this.probe(e),this.addresses.health(e).downAt>r?0:Math.max(n-o,0)}countCancellation(e,n){
 let r=this.addresses.health(e);n>=r.countedAt&&(r.cancellations++,r.countedAt=performance.now()),r.cancellations>=
 Eu&&this.addresses.failed(e),this.probe(e)}async probe(e){let[n,r]=[this.addresses.health(e),performance.
 now()];r<n.probedAt+$i||(n.probedAt=r,await new tn(e,this.isFit,new ze($i)).result.catch(s=>s instanceof
-q&&![502,504].includes(s.status))||n.answeredAt>=r)||(this.addresses.failed(e),n.downAt=performance.
+L&&![502,504].includes(s.status))||n.answeredAt>=r)||(this.addresses.failed(e),n.downAt=performance.
 now())}};function _i(t,e){let n,r=new Promise(o=>{n=setTimeout(()=>o(void 0),e+1)});return Promise.race(
 [t,r]).finally(()=>clearTimeout(n))}a(_i,"within");var It=a(t=>btoa(Array.from(t,e=>String.fromCharCode(e)).join("")),"toBase64"),nn=a(t=>Uint8Array.from(
 atob(t),e=>e.charCodeAt(0)),"fromBase64"),Ni=a((t,e)=>t+(t.includes("?")?"&":"?")+e,"withParameter"),
@@ -428,22 +428,25 @@ this.failover.send(c,!0):this.failover.read(c)}async ask(e,n,r="POST",o){return 
 send(e,n,r,o)).text)}async askWrite(e,n,r="POST",o){this.wishes.balances&&(e=Ni(e,"balances=1"));try{
 return await this.ask(e,n,r,o)}catch(s){if(!Gn(s))throw s;let i={...s.details,status:"refused"};return delete i.
 title,i}}checked(e,n){let{addresses:r}=this,o=r.urls.length>1;return async(s,i)=>(o&&r.check(s,await this.
-identity(s,i),e),n(s,i))}async identity(e,n){let r=this.addresses.identities.get(e);if(r)return r;let o=await this.
-request(e,"/v1/genesis",{signal:n});return await o.text(),this.addresses.identities.set(e,o.headers),
-o.headers}async request(e,n,r,o){let s={"Content-Type":"application/json"};this.token&&(s.Authorization=
-`Bearer ${this.token}`),o&&(s["Idempotency-Key"]=o);let i=await fetch(String(e).replace(/\/+$/,"")+n,
-{headers:s,...r});if(i.headers.has("Juno-Unfit")&&(this.addresses.health(e).unfitAt=performance.now()),
-i.ok)return i;let c=ei(i.status,await i.text());throw c.retryAfter=Si(i.headers.get("Retry-After")),
-c}async retryRead(e){let n=this.limit.started();for(let r=0,o=0;;)try{return await e(this.withLimit(
-n))}catch(s){if(!Ee(s))throw s;let i=n.timeout&&!(s instanceof q&&s.status===500),c=ht(s)?await n.backOff(
-s,++r):++o<this.addresses.urls.length+ +(s instanceof TypeError)||i&&await n.backOff(s,o);if(n.check(),
-!c)throw s}}get(e,n={}){let o=Object.entries(n).filter(([,s])=>s!==void 0).map(([s,i])=>`${s}=${encodeURIComponent(
-i)}`).join("&");return this.read(o?`${e}?${o}`:e)}async run(e,n){return this.read("/v1/query",rn(e,n))}async read(e,n){
-this.wishes.read&&(e=Ni(e,`read=${this.wishes.read}`));let r=await this.retryRead(i=>i.ask(e,n)),{warnings:o=[],
+identity(s,i),e),n(s,i))}async identity(e,n){let r=this.addresses.identities.get(e);try{return r??await this.
+fetchIdentity(e,n)}catch(o){if(!(o instanceof L&&o.status===401))throw o;let s=this.addresses.after(
+e).map(i=>this.fetchIdentity(i,n));throw await Promise.any(s).catch(()=>Promise.reject(o)),new Q(`${e}\
+ does not know the token yet`,{cause:o})}}async fetchIdentity(e,n){let r=await this.request(e,"/v1/g\
+enesis",{signal:n});return await r.text(),this.addresses.identities.set(e,r.headers),r.headers}async request(e,n,r,o){
+let s={"Content-Type":"application/json"};this.token&&(s.Authorization=`Bearer ${this.token}`),o&&(s["\
+Idempotency-Key"]=o);let i=await fetch(String(e).replace(/\/+$/,"")+n,{headers:s,...r});if(i.headers.
+has("Juno-Unfit")&&(this.addresses.health(e).unfitAt=performance.now()),i.ok)return i;let c=ei(i.status,
+await i.text());throw c.retryAfter=Si(i.headers.get("Retry-After")),c}async retryRead(e){let n=this.
+limit.started();for(let r=0,o=0;;)try{return await e(this.withLimit(n))}catch(s){if(!Ee(s))throw s;let i=n.
+timeout&&!(s instanceof L&&s.status===500),c=ht(s)?await n.backOff(s,++r):++o<this.addresses.urls.length+
++(s instanceof TypeError)||i&&await n.backOff(s,o);if(n.check(),!c)throw s}}get(e,n={}){let o=Object.
+entries(n).filter(([,s])=>s!==void 0).map(([s,i])=>`${s}=${encodeURIComponent(i)}`).join("&");return this.
+read(o?`${e}?${o}`:e)}async run(e,n){return this.read("/v1/query",rn(e,n))}async read(e,n){this.wishes.
+read&&(e=Ni(e,`read=${this.wishes.read}`));let r=await this.retryRead(i=>i.ask(e,n)),{warnings:o=[],
 lacks:s}=r;for(let i of o)console.warn(`juno: ${i}`);return s&&console.warn(`juno: the result lacks \
 entries 1 to ${s}, which are not held there`),r}};function rn(t,e){let n=e.map(o=>typeof o=="bigint"?
 Ou(o):o),r={...typeof t=="string"?{sql:t}:t,args:n};return delete r.limited,r}a(rn,"questionBody");var Ou=a(
-t=>({type:BigInt.asIntN(64,t)===t?"integer":"amount",value:String(t)}),"bigArgument");var Pi=["secret","accounts","client","until"],Au=2e4,Uo=class{static{a(this,"Books")}gateway;constructor(e,n){
+t=>({type:BigInt.asIntN(64,t)===t?"integer":"amount",value:String(t)}),"bigArgument");var Pi=["secret","accounts","client","until"],Au=6e4,Uo=class{static{a(this,"Books")}gateway;constructor(e,n){
 se(n,["token","timeout"]),this.gateway=new Pt(new Bt(e),n.token,new ze(n.timeout))}async create(e){return(await this.
 manage("PUT",`/${Ct(e)}`)).ledger}async list(){return(await this.manage("GET","")).books}async tokens(e){
 return(await this.manage("GET",`/${Ct(e)}/tokens`)).tokens}async putToken(e,n,r,o={}){se(o,Pi);for(let c of Pi)
@@ -452,16 +455,16 @@ e)}/tokens/${Ct(n)}`;return await this.manage("PUT",i,JSON.stringify({...o,role:
 await this.manage("DELETE",`/${Ct(e)}/tokens/${Ct(n)}`)}async manage(e,n,r){let{addresses:o}=this.gateway,
 s=this.gateway.limit.started();for(let i=1,c=!1;;i++){let u=o.current,d=AbortSignal.timeout(Math.ceil(
 Math.max(Math.min(s.left,Au),0)));try{return await(await this.gateway.request(u,`/-/books${n}`,{method:e,
-body:r,signal:d})).json()}catch(f){let l=f instanceof q?f:void 0;if(c&&l?.details.reason==="no_such_\
+body:r,signal:d})).json()}catch(f){let l=f instanceof L?f:void 0;if(c&&l?.details.reason==="no_such_\
 token")return;if(!Ee(f))throw f;if(o.failed(u),c||=Tu(f),i<o.urls.length||await s.backOff(f,i))continue;
-throw l??new ne(`no gateway has answered: ${String(f)}`,{cause:f})}}}};function Tu(t){return t instanceof
-q?t.status!==503:t.cause?.code!=="ECONNREFUSED"}a(Tu,"mayHaveActed");function Ct(t){if(typeof t!="st\
+throw l??new Q(`no gateway has answered: ${String(f)}`,{cause:f})}}}};function Tu(t){return t instanceof
+L?t.status!==503:t.cause?.code!=="ECONNREFUSED"}a(Tu,"mayHaveActed");function Ct(t){if(typeof t!="st\
 ring"||["",".",".."].includes(t))throw new TypeError(`${JSON.stringify(t)} is not the name of a book\
- or a token`);return encodeURIComponent(t)}a(Ct,"segment");var ku=ArrayBuffer,Q=Uint8Array,cr=Uint16Array,Ru=Int16Array;var ur=Int32Array,Mo=a(function(t,e,n){if(Q.prototype.slice)return Q.prototype.slice.call(t,e,n);(e==
-null||e<0)&&(e=0),(n==null||n>t.length)&&(n=t.length);var r=new Q(n-e);return r.set(t.subarray(e,n)),
-r},"slc"),sn=a(function(t,e,n,r){if(Q.prototype.fill)return Q.prototype.fill.call(t,e,n,r);for((n==null||
-n<0)&&(n=0),(r==null||r>t.length)&&(r=t.length);n<r;++n)t[n]=e;return t},"fill"),Su=a(function(t,e,n,r){
-if(Q.prototype.copyWithin)return Q.prototype.copyWithin.call(t,e,n,r);for((n==null||n<0)&&(n=0),(r==
+ or a token`);return encodeURIComponent(t)}a(Ct,"segment");var ku=ArrayBuffer,ee=Uint8Array,cr=Uint16Array,Ru=Int16Array;var ur=Int32Array,Mo=a(function(t,e,n){if(ee.prototype.slice)return ee.prototype.slice.call(t,e,n);(e==
+null||e<0)&&(e=0),(n==null||n>t.length)&&(n=t.length);var r=new ee(n-e);return r.set(t.subarray(e,n)),
+r},"slc"),sn=a(function(t,e,n,r){if(ee.prototype.fill)return ee.prototype.fill.call(t,e,n,r);for((n==
+null||n<0)&&(n=0),(r==null||r>t.length)&&(r=t.length);n<r;++n)t[n]=e;return t},"fill"),Su=a(function(t,e,n,r){
+if(ee.prototype.copyWithin)return ee.prototype.copyWithin.call(t,e,n,r);for((n==null||n<0)&&(n=0),(r==
 null||r>t.length)&&(r=t.length);n<r;)t[e++]=t[n++]},"cpw");var $u=["invalid zstd data","window size too large (>2046MB)","invalid block type","FSE accuracy too\
  high","match distance too far back","unexpected EOF"],X=a(function(t,e,n){var r=new Error(e||$u[t]);
 if(r.code=t,Error.captureStackTrace&&Error.captureStackTrace(r,X),!n)throw r;return r},"err"),Ii=a(function(t,e,n){
@@ -469,62 +472,63 @@ for(var r=0,o=0;r<n;++r)o|=t[e++]<<(r<<3);return o},"rb"),_u=a(function(t,e){ret
 2]<<16|t[e+3]<<24)>>>0},"b4"),Bu=a(function(t,e){var n=t[0]|t[1]<<8|t[2]<<16;if(n==3126568&&t[3]==253){
 var r=t[4],o=r>>5&1,s=r>>2&1,i=r&3,c=r>>6;r&8&&X(0);var u=6-o,d=i==3?4:i,f=Ii(t,u,d);u+=d;var l=c?1<<
 c:o,p=Ii(t,u,l)+(c==1&&256),m=p;if(!o){var y=1<<10+(t[5]>>3);m=y+(y>>3)*(t[5]&7)}m>2145386496&&X(1);
-var g=new Q((e==1?p||m:e?0:m)+12);return g[0]=1,g[4]=4,g[8]=8,{b:u+l,y:0,l:0,d:f,w:e&&e!=1?e:g.subarray(
+var g=new ee((e==1?p||m:e?0:m)+12);return g[0]=1,g[4]=4,g[8]=8,{b:u+l,y:0,l:0,d:f,w:e&&e!=1?e:g.subarray(
 12),e:m,o:new ur(g.buffer,0,3),u:p,c:s,m:Math.min(131072,m)}}else if((n>>4|t[3]<<20)==25481893)return _u(
 t,4)+8;X(0)},"rzfh"),lt=a(function(t){for(var e=0;1<<e<=t;++e);return e-1},"msb"),an=a(function(t,e,n){
 var r=(e<<3)+4,o=(t[e]&15)+5;o>n&&X(3);for(var s=1<<o,i=s,c=-1,u=-1,d=-1,f=s,l=new ku(512+(s<<2)),p=new Ru(
-l,0,256),m=new cr(l,0,256),y=new cr(l,512,s),g=512+(s<<1),x=new Q(l,g,s),T=new Q(l,g+s);c<255&&i>0;){
+l,0,256),m=new cr(l,0,256),y=new cr(l,512,s),g=512+(s<<1),x=new ee(l,g,s),T=new ee(l,g+s);c<255&&i>0;){
 var w=lt(i+1),O=r>>3,E=(1<<w+1)-1,v=(t[O]|t[O+1]<<8|t[O+2]<<16)>>(r&7)&E,b=(1<<w)-1,I=E-i-1,$=v&b;if($<
-I?(r+=w,v=$):(r+=w+1,v>b&&(v-=I)),p[++c]=--v,v==-1?(i+=v,x[--f]=c):i-=v,!v)do{var L=r>>3;u=(t[L]|t[L+
+I?(r+=w,v=$):(r+=w+1,v>b&&(v-=I)),p[++c]=--v,v==-1?(i+=v,x[--f]=c):i-=v,!v)do{var q=r>>3;u=(t[q]|t[q+
 1]<<8)>>(r&7)&3,r+=2,c+=u}while(u==3)}(c>255||i)&&X(0);for(var U=0,P=(s>>1)+(s>>3)+3,G=s-1,F=0;F<=c;++F){
 var C=p[F];if(C<1){m[F]=-C;continue}for(d=0;d<C;++d){x[U]=F;do U=U+P&G;while(U>=f)}}for(U&&X(0),d=0;d<
 s;++d){var k=m[x[d]]++,A=T[d]=o-lt(k);y[d]=(k<<A)-s}return[r+7>>3,{b:o,s:x,n:T,t:y}]},"rfse"),Nu=a(function(t,e){
-var n=0,r=-1,o=new Q(292),s=t[e],i=o.subarray(0,256),c=o.subarray(256,268),u=new cr(o.buffer,268);if(s<
+var n=0,r=-1,o=new ee(292),s=t[e],i=o.subarray(0,256),c=o.subarray(256,268),u=new cr(o.buffer,268);if(s<
 128){var d=an(t,e+1,6),f=d[0],l=d[1];e+=s;var p=f<<3,m=t[e];m||X(0);for(var y=0,g=0,x=l.b,T=x,w=(++e<<
 3)-8+lt(m);w-=x,!(w<p);){var O=w>>3;if(y+=(t[O]|t[O+1]<<8)>>(w&7)&(1<<x)-1,i[++r]=l.s[y],w-=T,w<p)break;
 O=w>>3,g+=(t[O]|t[O+1]<<8)>>(w&7)&(1<<T)-1,i[++r]=l.s[g],x=l.n[y],y=l.t[y],T=l.n[g],g=l.t[g]}++r>255&&
 X(0)}else{for(r=s-127;n<r;n+=2){var E=t[++e];i[n]=E>>4,i[n+1]=E&15}++e}var v=0;for(n=0;n<r;++n){var b=i[n];
-b>11&&X(0),v+=b&&1<<b-1}var I=lt(v)+1,$=1<<I,L=$-v;for(L&L-1&&X(0),i[r++]=lt(L)+1,n=0;n<r;++n){var b=i[n];
-++c[i[n]=b&&I+1-b]}var U=new Q($<<1),P=U.subarray(0,$),G=U.subarray($);for(u[I]=0,n=I;n>0;--n){var F=u[n];
+b>11&&X(0),v+=b&&1<<b-1}var I=lt(v)+1,$=1<<I,q=$-v;for(q&q-1&&X(0),i[r++]=lt(q)+1,n=0;n<r;++n){var b=i[n];
+++c[i[n]=b&&I+1-b]}var U=new ee($<<1),P=U.subarray(0,$),G=U.subarray($);for(u[I]=0,n=I;n>0;--n){var F=u[n];
 sn(G,n,F,u[n-1]=F+c[n]*(1<<I-n))}for(u[0]!=$&&X(0),n=0;n<r;++n){var C=i[n];if(C){var k=u[C];sn(P,n,k,
-u[C]=k+(1<<I-C))}}return[e,{n:G,b:I,s:P}]},"rhu"),Pu=an(new Q([81,16,99,140,49,198,24,99,12,33,196,24,
-99,102,102,134,70,146,4]),0,6)[1],Iu=an(new Q([33,20,196,24,99,140,33,132,16,66,8,33,132,16,66,8,33,
-68,68,68,68,68,68,68,68,36,9]),0,6)[1],Cu=an(new Q([32,132,16,66,102,70,68,68,68,68,36,73,2]),0,5)[1],
-Ui=a(function(t,e){for(var n=t.length,r=new ur(n),o=0;o<n;++o)r[o]=e,e+=1<<t[o];return r},"b2bl"),Ho=new Q(
-new ur([0,0,0,0,16843009,50528770,134678020,202050057,269422093]).buffer,0,36),Uu=Ui(Ho,0),jo=new Q(
-new ur([0,0,0,0,0,0,0,0,16843009,50528770,117769220,185207048,252579084,16]).buffer,0,53),Mu=Ui(jo,3),
-on=a(function(t,e,n){var r=t.length,o=e.length,s=t[r-1],i=(1<<n.b)-1,c=-n.b;s||X(0);for(var u=0,d=n.
-b,f=(r<<3)-8+lt(s)-d,l=-1;f>c&&l<o;){var p=f>>3,m=(t[p]|t[p+1]<<8|t[p+2]<<16)>>(f&7);u=(u<<d|m)&i,e[++l]=
-n.s[u],f-=d=n.n[u]}(f!=c||l+1!=o)&&X(0)},"dhu"),Hu=a(function(t,e,n){var r=6,o=e.length,s=o+3>>2,i=s<<
-1,c=s+i;on(t.subarray(r,r+=t[0]|t[1]<<8),e.subarray(0,s),n),on(t.subarray(r,r+=t[2]|t[3]<<8),e.subarray(
-s,i),n),on(t.subarray(r,r+=t[4]|t[5]<<8),e.subarray(i,c),n),on(t.subarray(r),e.subarray(c),n)},"dhu4"),
-ju=a(function(t,e,n){var r,o=e.b,s=t[o],i=s>>1&3;e.l=s&1;var c=s>>3|t[o+1]<<5|t[o+2]<<13,u=(o+=3)+c;
-if(i==1)return o>=t.length?void 0:(e.b=o+1,n?(sn(n,t[o],e.y,e.y+=c),n):sn(new Q(c),t[o]));if(!(u>t.length)){
-if(i==0)return e.b=u,n?(n.set(t.subarray(o,u),e.y),e.y+=c,n):Mo(t,o,u);if(i==2){var d=t[o],f=d&3,l=d>>
-2&3,p=d>>4,m=0,y=0;f<2?l&1?p|=t[++o]<<4|(l&2&&t[++o]<<12):p=d>>3:(y=l,l<2?(p|=(t[++o]&63)<<4,m=t[o]>>
-6|t[++o]<<2):l==2?(p|=t[++o]<<4|(t[++o]&3)<<12,m=t[o]>>2|t[++o]<<6):(p|=t[++o]<<4|(t[++o]&63)<<12,m=
-t[o]>>6|t[++o]<<2|t[++o]<<10)),++o;var g=n?n.subarray(e.y,e.y+e.m):new Q(e.m),x=g.length-p;if(f==0)g.
-set(t.subarray(o,o+=p),x);else if(f==1)sn(g,t[o++],x);else{var T=e.h;if(f==2){var w=Nu(t,o);m+=o-(o=
-w[0]),e.h=T=w[1]}else T||X(0);(y?Hu:on)(t.subarray(o,o+=m),g.subarray(x),T)}var O=t[o++];if(O){O==255?
-O=(t[o++]|t[o++]<<8)+32512:O>127&&(O=O-128<<8|t[o++]);var E=t[o++];E&3&&X(0);for(var v=[Iu,Cu,Pu],b=2;b>
--1;--b){var I=E>>(b<<1)+2&3;if(I==1){var $=new Q([0,0,t[o++]]);v[b]={s:$.subarray(2,3),n:$.subarray(
-0,1),t:new cr($.buffer,0,1),b:0}}else I==2?(r=an(t,o,9-(b&1)),o=r[0],v[b]=r[1]):I==3&&(e.t||X(0),v[b]=
-e.t[b])}var L=e.t=v,U=L[0],P=L[1],G=L[2],F=t[u-1];F||X(0);var C=(u<<3)-8+lt(F)-G.b,k=C>>3,A=0,B=(t[k]|
-t[k+1]<<8)>>(C&7)&(1<<G.b)-1;k=(C-=P.b)>>3;var H=(t[k]|t[k+1]<<8)>>(C&7)&(1<<P.b)-1;k=(C-=U.b)>>3;var D=(t[k]|
-t[k+1]<<8)>>(C&7)&(1<<U.b)-1;for(++O;--O;){var oe=G.s[B],fe=G.n[B],le=U.s[D],ge=U.n[D],ye=P.s[H],qe=P.
-n[H];k=(C-=ye)>>3;var it=1<<ye,we=it+((t[k]|t[k+1]<<8|t[k+2]<<16|t[k+3]<<24)>>>(C&7)&it-1);k=(C-=jo[le])>>
-3;var Xe=Mu[le]+((t[k]|t[k+1]<<8|t[k+2]<<16)>>(C&7)&(1<<jo[le])-1);k=(C-=Ho[oe])>>3;var at=Uu[oe]+((t[k]|
-t[k+1]<<8|t[k+2]<<16)>>(C&7)&(1<<Ho[oe])-1);if(k=(C-=fe)>>3,B=G.t[B]+((t[k]|t[k+1]<<8)>>(C&7)&(1<<fe)-
-1),k=(C-=ge)>>3,D=U.t[D]+((t[k]|t[k+1]<<8)>>(C&7)&(1<<ge)-1),k=(C-=qe)>>3,H=P.t[H]+((t[k]|t[k+1]<<8)>>
-(C&7)&(1<<qe)-1),we>3)e.o[2]=e.o[1],e.o[1]=e.o[0],e.o[0]=we-=3;else{var Ot=we-(at!=0);Ot?(we=Ot==3?e.
-o[0]-1:e.o[Ot],Ot>1&&(e.o[2]=e.o[1]),e.o[1]=e.o[0],e.o[0]=we):we=e.o[0]}for(var b=0;b<at;++b)g[A+b]=
-g[x+b];A+=at,x+=at;var At=A-we;if(At<0){var Tt=-At,_c=e.e+At;Tt>Xe&&(Tt=Xe);for(var b=0;b<Tt;++b)g[A+
-b]=e.w[_c+b];A+=Tt,Xe-=Tt,At=0}for(var b=0;b<Xe;++b)g[A+b]=g[At+b];A+=Xe}if(A!=x)for(;x<g.length;)g[A++]=
-g[x++];else A=g.length;n?e.y+=A:g=Mo(g,0,A)}else if(n){if(e.y+=p,x)for(var b=0;b<p;++b)g[b]=g[x+b]}else
-x&&(g=Mo(g,x));return e.b=u,g}X(2)}},"rzb"),Ci=a(function(t,e){if(t.length==1)return t[0];for(var n=new Q(
-e),r=0,o=0;r<t.length;++r){var s=t[r];n.set(s,o),o+=s.length}return n},"cct");var Mi=(function(){function t(e){this.ondata=e,this.c=[],this.l=0,this.z=0}return a(t,"Decompress"),
+u[C]=k+(1<<I-C))}}return[e,{n:G,b:I,s:P}]},"rhu"),Pu=an(new ee([81,16,99,140,49,198,24,99,12,33,196,
+24,99,102,102,134,70,146,4]),0,6)[1],Iu=an(new ee([33,20,196,24,99,140,33,132,16,66,8,33,132,16,66,8,
+33,68,68,68,68,68,68,68,68,36,9]),0,6)[1],Cu=an(new ee([32,132,16,66,102,70,68,68,68,68,36,73,2]),0,
+5)[1],Ui=a(function(t,e){for(var n=t.length,r=new ur(n),o=0;o<n;++o)r[o]=e,e+=1<<t[o];return r},"b2b\
+l"),Ho=new ee(new ur([0,0,0,0,16843009,50528770,134678020,202050057,269422093]).buffer,0,36),Uu=Ui(Ho,
+0),jo=new ee(new ur([0,0,0,0,0,0,0,0,16843009,50528770,117769220,185207048,252579084,16]).buffer,0,53),
+Mu=Ui(jo,3),on=a(function(t,e,n){var r=t.length,o=e.length,s=t[r-1],i=(1<<n.b)-1,c=-n.b;s||X(0);for(var u=0,
+d=n.b,f=(r<<3)-8+lt(s)-d,l=-1;f>c&&l<o;){var p=f>>3,m=(t[p]|t[p+1]<<8|t[p+2]<<16)>>(f&7);u=(u<<d|m)&
+i,e[++l]=n.s[u],f-=d=n.n[u]}(f!=c||l+1!=o)&&X(0)},"dhu"),Hu=a(function(t,e,n){var r=6,o=e.length,s=o+
+3>>2,i=s<<1,c=s+i;on(t.subarray(r,r+=t[0]|t[1]<<8),e.subarray(0,s),n),on(t.subarray(r,r+=t[2]|t[3]<<
+8),e.subarray(s,i),n),on(t.subarray(r,r+=t[4]|t[5]<<8),e.subarray(i,c),n),on(t.subarray(r),e.subarray(
+c),n)},"dhu4"),ju=a(function(t,e,n){var r,o=e.b,s=t[o],i=s>>1&3;e.l=s&1;var c=s>>3|t[o+1]<<5|t[o+2]<<
+13,u=(o+=3)+c;if(i==1)return o>=t.length?void 0:(e.b=o+1,n?(sn(n,t[o],e.y,e.y+=c),n):sn(new ee(c),t[o]));
+if(!(u>t.length)){if(i==0)return e.b=u,n?(n.set(t.subarray(o,u),e.y),e.y+=c,n):Mo(t,o,u);if(i==2){var d=t[o],
+f=d&3,l=d>>2&3,p=d>>4,m=0,y=0;f<2?l&1?p|=t[++o]<<4|(l&2&&t[++o]<<12):p=d>>3:(y=l,l<2?(p|=(t[++o]&63)<<
+4,m=t[o]>>6|t[++o]<<2):l==2?(p|=t[++o]<<4|(t[++o]&3)<<12,m=t[o]>>2|t[++o]<<6):(p|=t[++o]<<4|(t[++o]&
+63)<<12,m=t[o]>>6|t[++o]<<2|t[++o]<<10)),++o;var g=n?n.subarray(e.y,e.y+e.m):new ee(e.m),x=g.length-
+p;if(f==0)g.set(t.subarray(o,o+=p),x);else if(f==1)sn(g,t[o++],x);else{var T=e.h;if(f==2){var w=Nu(t,
+o);m+=o-(o=w[0]),e.h=T=w[1]}else T||X(0);(y?Hu:on)(t.subarray(o,o+=m),g.subarray(x),T)}var O=t[o++];
+if(O){O==255?O=(t[o++]|t[o++]<<8)+32512:O>127&&(O=O-128<<8|t[o++]);var E=t[o++];E&3&&X(0);for(var v=[
+Iu,Cu,Pu],b=2;b>-1;--b){var I=E>>(b<<1)+2&3;if(I==1){var $=new ee([0,0,t[o++]]);v[b]={s:$.subarray(2,
+3),n:$.subarray(0,1),t:new cr($.buffer,0,1),b:0}}else I==2?(r=an(t,o,9-(b&1)),o=r[0],v[b]=r[1]):I==3&&
+(e.t||X(0),v[b]=e.t[b])}var q=e.t=v,U=q[0],P=q[1],G=q[2],F=t[u-1];F||X(0);var C=(u<<3)-8+lt(F)-G.b,k=C>>
+3,A=0,B=(t[k]|t[k+1]<<8)>>(C&7)&(1<<G.b)-1;k=(C-=P.b)>>3;var H=(t[k]|t[k+1]<<8)>>(C&7)&(1<<P.b)-1;k=
+(C-=U.b)>>3;var D=(t[k]|t[k+1]<<8)>>(C&7)&(1<<U.b)-1;for(++O;--O;){var oe=G.s[B],fe=G.n[B],le=U.s[D],
+ge=U.n[D],ye=P.s[H],qe=P.n[H];k=(C-=ye)>>3;var it=1<<ye,we=it+((t[k]|t[k+1]<<8|t[k+2]<<16|t[k+3]<<24)>>>
+(C&7)&it-1);k=(C-=jo[le])>>3;var Xe=Mu[le]+((t[k]|t[k+1]<<8|t[k+2]<<16)>>(C&7)&(1<<jo[le])-1);k=(C-=
+Ho[oe])>>3;var at=Uu[oe]+((t[k]|t[k+1]<<8|t[k+2]<<16)>>(C&7)&(1<<Ho[oe])-1);if(k=(C-=fe)>>3,B=G.t[B]+
+((t[k]|t[k+1]<<8)>>(C&7)&(1<<fe)-1),k=(C-=ge)>>3,D=U.t[D]+((t[k]|t[k+1]<<8)>>(C&7)&(1<<ge)-1),k=(C-=
+qe)>>3,H=P.t[H]+((t[k]|t[k+1]<<8)>>(C&7)&(1<<qe)-1),we>3)e.o[2]=e.o[1],e.o[1]=e.o[0],e.o[0]=we-=3;else{
+var Ot=we-(at!=0);Ot?(we=Ot==3?e.o[0]-1:e.o[Ot],Ot>1&&(e.o[2]=e.o[1]),e.o[1]=e.o[0],e.o[0]=we):we=e.
+o[0]}for(var b=0;b<at;++b)g[A+b]=g[x+b];A+=at,x+=at;var At=A-we;if(At<0){var Tt=-At,_c=e.e+At;Tt>Xe&&
+(Tt=Xe);for(var b=0;b<Tt;++b)g[A+b]=e.w[_c+b];A+=Tt,Xe-=Tt,At=0}for(var b=0;b<Xe;++b)g[A+b]=g[At+b];
+A+=Xe}if(A!=x)for(;x<g.length;)g[A++]=g[x++];else A=g.length;n?e.y+=A:g=Mo(g,0,A)}else if(n){if(e.y+=
+p,x)for(var b=0;b<p;++b)g[b]=g[x+b]}else x&&(g=Mo(g,x));return e.b=u,g}X(2)}},"rzb"),Ci=a(function(t,e){
+if(t.length==1)return t[0];for(var n=new ee(e),r=0,o=0;r<t.length;++r){var s=t[r];n.set(s,o),o+=s.length}
+return n},"cct");var Mi=(function(){function t(e){this.ondata=e,this.c=[],this.l=0,this.z=0}return a(t,"Decompress"),
 t.prototype.push=function(e,n){if(typeof this.s=="number"){var r=Math.min(e.length,this.s);e=e.subarray(
-r),this.s-=r}var o=e.length,s=o+this.l;if(!this.s){if(n){if(!s){this.ondata(new Q(0),!0);return}s<5&&
+r),this.s-=r}var o=e.length,s=o+this.l;if(!this.s){if(n){if(!s){this.ondata(new ee(0),!0);return}s<5&&
 X(5)}else if(s<18){this.c.push(e),this.l=s;return}if(this.l&&(this.c.push(e),e=Ci(this.c,s),this.c=[],
 this.l=0),typeof(this.s=Bu(e))=="number")return this.push(e,n)}if(typeof this.s!="number"){if(s<(this.
 z||3)){n&&X(5),this.c.push(e),this.l=s;return}if(this.l&&(this.c.push(e),e=Ci(this.c,s),this.c=[],this.
@@ -532,7 +536,7 @@ l=0),!this.z&&s<(this.z=e[this.s.b]&2?4:3+(e[this.s.b]>>3|e[this.s.b+1]<<5|e[thi
 5),this.c.push(e),this.l=s;return}else this.z=0;for(;;){var i=ju(e,this.s);if(i)this.ondata(i,!1),Su(
 this.s.w,0,i.length),this.s.w.set(i,this.s.w.length-i.length);else{n&&X(5);var c=e.subarray(this.s.b);
 this.s.b=0,this.c.push(c),this.l+=c.length;return}if(this.s.l){var u=e.subarray(this.s.b);this.s=this.
-s.c*4,this.push(u,n);return}}}else n&&X(5)},t})();var kr={};Bc(kr,{CONFIG:()=>Be,TYPES:()=>Ae,chainHash:()=>te,readAnswer:()=>is,readBatchHead:()=>rt,
+s.c*4,this.push(u,n);return}}}else n&&X(5)},t})();var kr={};Bc(kr,{CONFIG:()=>Be,TYPES:()=>Ae,chainHash:()=>ne,readAnswer:()=>is,readBatchHead:()=>rt,
 readCertificate:()=>Ve,readChange:()=>wn,readCommand:()=>de,readEntry:()=>De,readGenesis:()=>Ne,readHeader:()=>wt,
 readKeyChange:()=>xn,readMembership:()=>Or,readModeChange:()=>ss,readProof:()=>Ar,readResult:()=>Tr});var Ut=5n<<48n,cn=a(t=>t>Ut&&t-Ut<253402300800000n,"isDealTag");function un(t,e,n,r){return R(K(258,
 2),_(t),z(e),z(n),r)}a(un,"cosignedBody");function fr(t,e,n=()=>{}){if(!Array.isArray(t))throw new TypeError(`"${e}" expected array, got type=${typeof t}`);
@@ -707,22 +711,22 @@ ONE,o.ZERO);static Fp=o;static Fn=s;X;Y;Z;T;constructor(E,v,b,I){this.X=y("x",E)
 Z=y("z",b,!0),this.T=y("t",I),Object.freeze(this)}static CURVE(){return i}static fromAffine(E){if(E instanceof
 x)throw new Error("extended point not allowed");let{x:v,y:b}=E||{};return y("x",v),y("y",b),new x(v,
 b,o.ONE,o.mul(v,b))}static fromBytes(E,v=!1){let b=o.BYTES,{a:I,d:$}=i;E=nt(he(E,b,"point")),Oe(v,"z\
-ip215");let L=nt(E),U=E[b-1];L[b-1]=U&-129;let P=Ht(L),G=v?f:o.ORDER;Go("point.y",P,yr,G);let F=o.sqr(
+ip215");let q=nt(E),U=E[b-1];q[b-1]=U&-129;let P=Ht(q),G=v?f:o.ORDER;Go("point.y",P,yr,G);let F=o.sqr(
 P),C=o.sub(F,o.ONE),k=o.sub(o.mulN($,F),I),{isValid:A,value:B}=p(C,k);if(!A)throw new RangeError("ba\
 d point: invalid y coordinate");let H=l(B),D=(U&128)!==0;if(!v&&o.is0(B)&&D)throw new RangeError("ba\
 d point: x=0 and x_0=1");return D!==H&&(B=o.neg(B)),x.fromAffine({x:B,y:v?o.create(P):P})}static fromHex(E,v=!1){
 return x.fromBytes(Li(E),v)}get x(){return this.toAffine().x}get y(){return this.toAffine().y}precompute(E=6,v=!0){
 return Oe(v,"isLazy"),w.setWindowSize(this,E),v||this.multiply(wr),this}assertValidity(){let E=this,
-{a:v,d:b}=i;if(E.is0())throw new RangeError("bad point: ZERO");let{X:I,Y:$,Z:L,T:U}=E,P=o.sqr(I),G=o.
-sqr($),F=o.sqr(L),C=o.sqr(F),k=o.mul(P,v),A=o.mul(o.add(k,G),F),B=o.add(C,o.mul(b,o.mul(P,G)));if(!o.
-eql(A,B))throw new RangeError("bad point: equation left != right (1)");let H=o.mul(I,$),D=o.mul(L,U);
+{a:v,d:b}=i;if(E.is0())throw new RangeError("bad point: ZERO");let{X:I,Y:$,Z:q,T:U}=E,P=o.sqr(I),G=o.
+sqr($),F=o.sqr(q),C=o.sqr(F),k=o.mul(P,v),A=o.mul(o.add(k,G),F),B=o.add(C,o.mul(b,o.mul(P,G)));if(!o.
+eql(A,B))throw new RangeError("bad point: equation left != right (1)");let H=o.mul(I,$),D=o.mul(q,U);
 if(!o.eql(H,D))throw new RangeError("bad point: equation left != right (2)")}equals(E){g(E);let{X:v,
-Y:b,Z:I}=this,{X:$,Y:L,Z:U}=E,P=o.mul(v,U),G=o.mul($,I),F=o.mul(b,U),C=o.mul(L,I);return o.eql(P,G)&&
+Y:b,Z:I}=this,{X:$,Y:q,Z:U}=E,P=o.mul(v,U),G=o.mul($,I),F=o.mul(b,U),C=o.mul(q,I);return o.eql(P,G)&&
 o.eql(F,C)}is0(){return this.equals(x.ZERO)}negate(){return new x(o.neg(this.X),this.Y,this.Z,o.neg(
-this.T))}double(){let{X:E,Y:v,Z:b}=this,I=o.sqr(E),$=o.sqr(v),L=o.mul(o.sqr(b),wr),U=m(I),P=o.addN(E,
-v),G=o.sub(o.subN(o.sqr(P),I),$),F=o.addN(U,$),C=o.subN(F,L),k=o.subN(U,$),A=o.mul(G,C),B=o.mul(F,k),
-H=o.mul(G,k),D=o.mul(C,F);return new x(A,B,D,H)}add(E){g(E);let{d:v}=i,{X:b,Y:I,Z:$,T:L}=this,{X:U,Y:P,
-Z:G,T:F}=E,C=o.mul(b,U),k=o.mul(I,P),A=o.mul(o.mulN(L,v),F),B=o.mul($,G),H=o.sub(o.subN(o.mulN(o.addN(
+this.T))}double(){let{X:E,Y:v,Z:b}=this,I=o.sqr(E),$=o.sqr(v),q=o.mul(o.sqr(b),wr),U=m(I),P=o.addN(E,
+v),G=o.sub(o.subN(o.sqr(P),I),$),F=o.addN(U,$),C=o.subN(F,q),k=o.subN(U,$),A=o.mul(G,C),B=o.mul(F,k),
+H=o.mul(G,k),D=o.mul(C,F);return new x(A,B,D,H)}add(E){g(E);let{d:v}=i,{X:b,Y:I,Z:$,T:q}=this,{X:U,Y:P,
+Z:G,T:F}=E,C=o.mul(b,U),k=o.mul(I,P),A=o.mul(o.mulN(q,v),F),B=o.mul($,G),H=o.sub(o.subN(o.mulN(o.addN(
 b,I),o.addN(U,P)),C),k),D=o.subN(B,A),oe=o.addN(B,A),fe=o.sub(k,m(C)),le=o.mul(H,D),ge=o.mul(oe,fe),
 ye=o.mul(H,fe),qe=o.mul(D,oe);return new x(le,ge,qe,ye)}subtract(E){return g(E),this.add(E.negate())}multiply(E){
 if(!s.isValidNot0(E))throw new RangeError("invalid scalar: expected 1 <= sc < curve.n");let{p:v,f:b}=w.
@@ -730,8 +734,8 @@ mulSecret(this,E,c,T);return T([v,b])[0]}multiplyUnsafe(E){if(!s.isValid(E))thro
 valid scalar: expected 0 <= sc < curve.n");return E===yr?x.ZERO:this.is0()||E===mn?this:w.mulUnsafe(
 this,E,T)}isSmallOrder(){return this.clearCofactor().is0()}isTorsionFree(){return w.mulUnsafe(this,i.
 n).is0()}toAffine(E){let v=this,b=E;if(b!=null&&typeof b!="bigint")throw new TypeError('"invertedZ" \
-expected bigint, got type='+typeof b);let{X:I,Y:$,Z:L}=v,U=v.is0();b==null&&(b=U?o.create(ca):o.inv(
-L));let P=o.mul(I,b),G=o.mul($,b),F=o.mul(L,b);if(U)return{x:o.ZERO,y:o.ONE};if(!o.eql(F,o.ONE))throw new Error(
+expected bigint, got type='+typeof b);let{X:I,Y:$,Z:q}=v,U=v.is0();b==null&&(b=U?o.create(ca):o.inv(
+q));let P=o.mul(I,b),G=o.mul($,b),F=o.mul(q,b);if(U)return{x:o.ZERO,y:o.ONE};if(!o.eql(F,o.ONE))throw new Error(
 "invZ was invalid");return{x:P,y:G}}clearCofactor(){return c===mn?this:c===wr?this.double():c===ud?this.
 double().double():c===ca?this.double().double().double():this.multiplyUnsafe(c)}toBytes(){let{x:E,y:v}=this.
 toAffine(),b=o.toBytes(v);return b[b.length-1]|=l(E)?128:0,b}toHex(){return Di(this.toBytes())}toString(){
@@ -753,13 +757,13 @@ function v(A){return E(A).pointBytes}a(v,"getPublicKey");function b(A=Uint8Array
 H,{},{},"options"),A=nt(he(A,void 0,"message"));let D=Z(H,"context");D!==void 0&&(D=nt(he(D,void 0,"\
 context"))),s&&(A=s(A));let{prefix:oe,scalar:fe,pointBytes:le}=E(B),ge=b(D,oe,A),ye=i.multiply(ge).toBytes(),
 qe=b(D,ye,le,A),it=u.create(ge+qe*fe);if(!u.isValid(it))throw new Error("sign failed: invalid s");let we=Do(
-ye,u.toBytes(it));return he(we,P.signature,"result")}a(I,"sign");let $={zip215:Z(o,"zip215")};function L(A,B,H,D=$){
+ye,u.toBytes(it));return he(we,P.signature,"result")}a(I,"sign");let $={zip215:Z(o,"zip215")};function q(A,B,H,D=$){
 je(D);let oe=Z(D,"context"),fe=Z(D,"zip215"),le=fe===void 0?!!$.zip215:fe,ge=P.signature;A=nt(he(A,ge,
 "signature")),B=he(B,void 0,"message"),H=nt(he(H,P.publicKey,"publicKey")),le!==void 0&&Oe(le,"zip21\
 5"),T(Uint8Array.of(),oe===void 0?Uint8Array.of():he(oe,void 0,"context"),!!s),s&&(B=s(B));let ye=ge/
 2,qe=A.subarray(0,ye),it=Ht(A.subarray(ye,ge)),we,Xe,at;try{we=t.fromBytes(H,le),Xe=t.fromBytes(qe,le),
 at=i.multiplyUnsafe(it)}catch{return!1}if(!le&&we.isSmallOrder())return!1;let Ot=b(oe,qe,H,B);return Xe.
-add(we.multiplyUnsafe(Ot)).subtract(at).clearCofactor().is0()}a(L,"verify");let U=c.BYTES,P={secretKey:U,
+add(we.multiplyUnsafe(Ot)).subtract(at).clearCofactor().is0()}a(q,"verify");let U=c.BYTES,P={secretKey:U,
 publicKey:U,signature:2*U,seed:U};function G(A){return A=A===void 0?l(P.seed):A,he(A,P.seed,"seed")}
 a(G,"randomSecretKey");function F(A){return dn(A)&&A.length===P.secretKey}a(F,"isValidSecretKey");function C(A,B){
 B!==void 0&&Oe(B,"zip215");try{return!!t.fromBytes(A,B===void 0?$.zip215:B)}catch{return!1}}a(C,"isV\
@@ -767,7 +771,7 @@ alidPublicKey");let k={getExtendedPublicKey:E,randomSecretKey:G,isValidSecretKey
 toMontgomery(A){if(p===void 0)throw new Error("Montgomery conversion is not supported for this curve");
 return p(t.fromBytes(A))},toMontgomerySecret(A){if(m===void 0)throw new Error("Montgomery conversion\
  is not supported for this curve");return m(A)}};return Object.freeze(P),Object.freeze(k),Object.freeze(
-{keygen:aa(G,v),getPublicKey:v,sign:I,verify:L,utils:k,Point:t,lengths:P})}a(da,"eddsa");var Jo=BigInt(1),fa=BigInt(2);var fd=BigInt(5),hd=BigInt(8),Qo=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
+{keygen:aa(G,v),getPublicKey:v,sign:I,verify:q,utils:k,Point:t,lengths:P})}a(da,"eddsa");var Jo=BigInt(1),fa=BigInt(2);var fd=BigInt(5),hd=BigInt(8),Qo=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
 fffffed"),ld={p:Qo,n:BigInt("0x1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed"),h:hd,
 a:BigInt("0x7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffec"),d:BigInt("0x52036cee2\
 b6ffe738cc740797779e89800700a4d4141d8ab75eb4dca135978a3"),Gx:BigInt("0x216936d3cd6e53fec0a4e231fdd6d\
@@ -787,7 +791,7 @@ new Uint8Array(t)),"randomBytes");function Lt(t,e,n){if(Dt){let o={kty:"OKP",crv
 from(t,"hex").toString("base64url")};try{let s=Dt.createPublicKey({key:o,format:"jwk"});if(Dt.verify(
 null,e,s,n))return!0}catch{}}return gn.verify(n,e,_(t,32),{zip215:!0})}a(Lt,"goodSignature");function xe(t){
 let e=!1;try{e=!gn.Point.fromHex(t,!1).isSmallOrder()}catch{}h(e,`${t} is no public key, or a weak o\
-ne`)}a(xe,"checkKey");var V=a(t=>j("",t).slice(0,16),"keyID"),xr="0".repeat(16),ee=1,gt=2,ma=3,ga=7,
+ne`)}a(xe,"checkKey");var V=a(t=>j("",t).slice(0,16),"keyID"),xr="0".repeat(16),te=1,gt=2,ma=3,ga=7,
 br=9,ya=10,yn=11,vr=15;function Er(t,e,n){return R(N("juno1"),K(t,1),_(e),n)}a(Er,"toBeSigned");function be(t,e,n,r,o,s){
 let i=Lt(t,Er(e,n,r),o);h(i,`the signature of ${s} is not one of key ${V(t)}`)}a(be,"checkSignature");
 function rs(t){let e="this client reads plain key files only";h(!t.includes("BEGIN OPENSSH PRIVATE K\
@@ -802,8 +806,8 @@ gn");var Ae=["","term-start","command","batch","config","key","mode","noop"],Be=
 r]=[t.u64(),t.u64(zt),t.version(1,2,3,4,5,6,7)];return{term:e,time:n,type:r,payloadHash:t.hex(32)}}a(
 wt,"readHeader");function De(t){let[e,n,r]=[t.u64(),t.u64(),t.u64(zt)],[o,s]=[t.version(1,2,3,4,5,6,
 7),t.sized(524288)];return h(e,"entry 0"),{index:e,term:n,time:r,type:o,payload:s,payloadHash:j("",s)}}
-a(De,"readEntry");function te(t,e,n){let r=R(K(e,8),K(n.term,8),K(n.time,8),K(n.type,1));return j("j\
-uno1/entry",t,r,n.payloadHash)}a(te,"chainHash");function Or(t){let e=t.at;t.version(1);let n=t.u32(),
+a(De,"readEntry");function ne(t,e,n){let r=R(K(e,8),K(n.term,8),K(n.time,8),K(n.type,1));return j("j\
+uno1/entry",t,r,n.payloadHash)}a(ne,"chainHash");function Or(t){let e=t.at;t.version(1);let n=t.u32(),
 r=a(w=>({node:w.u32(),address:w.line(),key:w.hex(32)}),"member"),[o,s]=[t.list(100,r),t.list(1e3,r)],
 i=t.list(100,w=>({name:w.name(),key:w.hex(32)})),[c,u]=[Number(t.uvarint(100n)),t.u32()];h(t.uvarint(),
 "no checkpoints");let d=[...o,...s,...i].map(w=>w.key),f=new Map(d.map(w=>[V(w),w])),l=new Map(o.map(
@@ -829,9 +833,9 @@ list(1e4,n=>({name:n.name(),role:n.byte(1,2),key:n.hex(32)}));h(new Set(e.map(n=
 before:w.hex(32),entry:De(w),certificate:os(w)}),"end"),n=t.list(65536,e),[r,o,s]=[t.u64(),t.u64(zt),
 t.sized(524288)],i=t.byte(0,1)?os(t):void 0,[c,u]=[qt(t,100),qt(t,100)],d=S(s,w=>{let O=w.version(2,
 3)===3,[E,v]=[w.hex(32),Or(w)],[b,I]=[w.hex(32),w.position()],$=O?w.byte(...Array.from({length:15},(G,F)=>F+
-1)):0,[L,U,P]=[!!($&1),!!($&4),!!($&8)];return P&&wa(w),{previous:E,next:v,predecessor:b,head:I,halted:L,
+1)):0,[q,U,P]=[!!($&1),!!($&4),!!($&8)];return P&&wa(w),{previous:E,next:v,predecessor:b,head:I,halted:q,
 rewound:U,sandbox:P}}),{head:f,next:l}=d;h(f.index<2n**63n-1n,"a recovery after too many entries");for(let w of l.
-keys.values())xe(w);let[p,m]=[f.index+1n,j("",s)],y={index:p,hash:te(f.hash,p,{term:r,time:o,type:Be,
+keys.values())xe(w);let[p,m]=[f.index+1n,j("",s)],y={index:p,hash:ne(f.hash,p,{term:r,time:o,type:Be,
 payloadHash:m})},g=a(w=>M(K(w,8)),"u64"),x=`${g(r)}${g(o)}04${m}`,T=`010201${g(r)}${g(p)}${y.hash}00${f.
 hash}${x}00`;return{ends:n,term:r,time:o,certificate:i,approvals:c,halts:u,...d,at:y,end:T}}a(bd,"re\
 adRecovery");function vd(t){let e=t.at;t.version(1);let[n,r,o]=[t.u64(),t.u32(),t.byte(0,1,2,3)],s=o&
@@ -853,7 +857,7 @@ adModeChange");function de(t){t.version(1);let[e,n,r,o]=[t.byte(0,1,2),t.hex(8),
 [s,i,c]=[t.at,t.bytes(1)[0],t.text(65536)],u=e===2?t.uvarint():0n,d=e===2?t.list(63,w=>w.hex(8)):[];
 h(e!==2||u||d.length,"a long form without a reason"),h(Ln(d)&&!d.includes(n),"cosigners that are not\
  in order"),h(r,"request 0");let[f,l]=[t.since(0),t.since(s)],p=d.length>0&&cn(o),m=p?un(n,o,1n,l):f,
-y=e===1?new Uint8Array:t.bytes(64),g=d.map(()=>t.bytes(64)),x=R(f,...g);return{kind:ee,...{form:e,key:n,
+y=e===1?new Uint8Array:t.bytes(64),g=d.map(()=>t.bytes(64)),x=R(f,...g);return{kind:te,...{form:e,key:n,
 request:r,expires:o,language:i,text:c,gas:u,cosigners:d},cosigned:m,cosignatures:g,body:x,signature:y,
 terms:l,deal:p}}a(de,"readCommand");function rt(t){let e=t.version(1,2)===2,[n,r,o]=[t.hex(8),t.uvarint(),
 t.uvarint(e?110000n:4095n)];h(o&&r&&r+o<=me,"a batch without commands or numbers");let[s,i]=[t.hex(32),
@@ -876,7 +880,7 @@ ever has can write another history from there on, and only an entry that you kno
 t>>32n),"epochOf");function bn(t){t.slice(1).forEach((e,n)=>{let r=t[n],o=ve(r.term)+(r.type===Be?1:
 0);h(ve(e.term)===o,"an entry of another epoch"),h(e.term>=r.term&&e.time>=r.time,"a term or a time \
 that goes back")})}a(bn,"checkOrder");function Sr(t,e,n){let r=[];for(let i of n.headers){let c=n.at.
-index+BigInt(r.length);if(c>>64n)break;r.push(te(r.at(-1)??n.before,c,i))}h(n.at.index&&r[0]===n.at.
+index+BigInt(r.length);if(c>>64n)break;r.push(ne(r.at(-1)??n.before,c,i))}h(n.at.index&&r[0]===n.at.
 hash,"a certificate of another entry than it brings"),bn(n.headers);let o=n.first.type===Be&&ve(n.first.
 term)===ve(n.term);h(n.first.term===n.term||o,"a certificate of another term than its entry"),h(ve(n.
 term)===e.epoch,`a certificate not of epoch ${e.epoch}`);let s=[];for(let i of n.votes){let[c,u]=[`n\
@@ -886,7 +890,7 @@ prepared)||n.prepare&&f(i.accepted),`a vote of ${c} for something else`),h(i.key
 r a key that is not that of ${c}`),be(u,ma,t,i.body,i.signature,c)}return h(s.length>=e.quorum,`${s.
 length} votes, ${e.quorum} are a quorum`),s}a(Sr,"checkCertificate");function xa(t){return{members:t.
 membership,begin:{index:0n,hash:t.origin},time:0n}}a(xa,"firstEpoch");function vn(t,e,n){let{entry:r,
-before:o,certificate:s}=n,i=e.members,c={index:r.index,hash:te(o,r.index,r)};h(r.type===Be&&pe(c,s.at),
+before:o,certificate:s}=n,i=e.members,c={index:r.index,hash:ne(o,r.index,r)};h(r.type===Be&&pe(c,s.at),
 "an epoch that ends with another entry");let u=r.index>e.begin.index&&r.time>=e.time;h(u,"an epoch t\
 hat ends too early"),h(r.index>1n||o===e.begin.hash,"a first entry that follows no genesis"),h(!s.prepare,
 "an epoch whose end is not committed"),Sr(t,i,s);let d=S(r.payload,wn);return as(t,i,d),{members:d.next,
@@ -912,7 +916,7 @@ sh of the ledger that you mean, or "unpinned" to accept any ledger');return t}}a
 4))+400n*(t/e)).toString().padStart(4,"0")+n.slice(4)}a(Le,"timeText");var xt=a(t=>`${t>>32n}.${t&0xffffffffn}`,
 "termText");function cs(t){if(t.threshold)return t;let e=new Map([...t.voters.values()].map(n=>[V(n),n]));return{
 ...t,admins:e,threshold:e.size}}a(cs,"adminsOrVoters");function En(t,e){return t.recoveries.find(r=>ve(
-e)<=ve(r.term))?.predecessor??t.ledger}a(En,"idOf");function bt(t,e=[]){let n=[xa(t)],r=a(s=>te(s.before,
+e)<=ve(r.term))?.predecessor??t.ledger}a(En,"idOf");function bt(t,e=[]){let n=[xa(t)],r=a(s=>ne(s.before,
 s.entry.index,s.entry)+M(s.certificate.bytes),"name"),o=[];for(let s of t.recoveries){for(let{before:i,
 entry:c,certificate:u}of s.ends){h(u.before&&u.first,"a certificate that does not stand alone");let d={
 before:i,entry:c,certificate:{...u,before:u.before,first:u.first}};n.push(vn(s.predecessor,n.at(-1),
@@ -976,7 +980,7 @@ e.rules,this.protection={on:e.protects,nonce:0n};for(let{name:n,role:r,key:o}of 
 set(V(o),{client:n,role:r,key:o}),this.lines.set(n,[V(o)])}genesis;static{a(this,"Log")}ledger;epochs;tip;proven;signed=0;hashes;headers=[
 void 0];waiting=[];keys=new Map;requests=new Map;members;mode={halted:!1,nonce:0n};upgraded;rules;protection;lines=new Map;batch;signing;end(e){
 let n=Number(e.certificate.term>>32n),r=this.epochs[n+1];if(!r){this.epochs.push(vn(this.ledger,this.
-epochs.at(-1),e));return}let{index:o}=e.entry,s={index:o,hash:te(e.before,o,e.entry)};h(pe(r.begin,s),
+epochs.at(-1),e));return}let{index:o}=e.entry,s={index:o,hash:ne(e.before,o,e.entry)};h(pe(r.begin,s),
 `epoch ${n} with two ends`)}record(e,n){let[r,o]=[e.bytes(1)[0],e.u64()],s=e.bytes(e.data.length-e.at);
 if(h(!n||o<=this.tip.index,"a record before its entry"),r===32){let i=S(s,Ar);h(i.at.index===o,"a re\
 cord that speaks of another entry"),this.waiting.push(i),this.settle(!1)}else if(r===33){let[i,c]=S(
@@ -992,9 +996,9 @@ h(!this.batch?.head.atomic,"an atomic batch that is not complete");for(let{begin
 hashes[Number(n.index)];h((r??n.hash)===n.hash,"an epoch that ended with another entry")}}}append(e){
 h(e.index===this.tip.index+1n,`entry ${e.index} behind entry ${this.tip.index}`);let n=this.headers.
 at(-1);n&&bn([n,e]);let r=this.genesis.recoveries.find(i=>i.at.index===e.index);r?this.recover(e,r):
-this.judge(e);let{payload:o,...s}=e;this.headers.push(s),this.tip={index:e.index,hash:te(this.tip.hash,
+this.judge(e);let{payload:o,...s}=e;this.headers.push(s),this.tip={index:e.index,hash:ne(this.tip.hash,
 e.index,e)},this.hashes.push(this.tip.hash)}recover(e,n){h(!this.batch,"a batch that is not complete"),
-h(te(this.tip.hash,e.index,e)===n.at.hash,"another entry than the recovery"),h(!n.sandbox,"a sandbox\
+h(ne(this.tip.hash,e.index,e)===n.at.hash,"another entry than the recovery"),h(!n.sandbox,"a sandbox\
 , whose exports only juno verify checks"),[this.signing,this.members]=[n.at.hash,n.next],this.mode.nonce===
 me&&(this.mode={halted:!1,nonce:0n}),n.halted&&this.rules>=5&&(this.mode={halted:!0,nonce:this.mode.
 nonce||1n})}judge(e){let n=Ae[e.type];if(n==="command")return this.command(e);if(h(!this.batch,"a ba\
@@ -1199,7 +1203,7 @@ query receipt",1),h(t.format===Gr,`this program knows the format "${Gr}"`),h(t.e
 t.readings.length<=100,"too many epochs or readings");let{index:e,previous_hash:n}=t.position;h(typeof e==
 "bigint","an index that is no number");let r=S(_(t.position.header),wt);return{words:t,genesis:S(_(t.
 genesis),Ne),ends:t.epochs.map(o=>({before:M(_(o.previous_hash,32)),entry:S(_(o.entry),De),certificate:S(
-_(o.certificate),Ve)})),header:r,asked:of(t.query),at:{index:e,hash:te(M(_(n,32)),e,r)},answer:sf(t),
+_(o.certificate),Ve)})),header:r,asked:of(t.query),at:{index:e,hash:ne(M(_(n,32)),e,r)},answer:sf(t),
 readings:t.readings.map(o=>S(_(o.bytes),rf)),seen:t.witnessed===void 0?void 0:jr(t.witnessed)}}a(af,
 "readParts");function cf(t){let e=t.words,{sql:n,settings:r,args:o,at:s}=e.query,{previous_hash:i,header:c}=e.
 position,[u,d]=[xt(t.header.term),Le(t.header.time)];return{format:Gr,cluster:t.genesis.ledger,query:{
@@ -1248,11 +1252,11 @@ S(_(e.head),rt),path:(e?.path??[]).map(Rn),result:t.result&&ff(t.result),answers
 is)),links:r.map(c=>S(_(c),wt)),certificate:S(_(o.bytes),Ve),ends:t.epochs.map(i),genesis:S(_(t.genesis),
 Ne),seen:t.witnessed===void 0?void 0:jr(t.witnessed)}}a(lf,"readParts");function Rn(t){return _(t,32),
 t}a(Rn,"hex32");var Wa=a(t=>t.length?t:void 0,"unlessEmpty");function pf(t,e){let{entry:n,certificate:r,
-signed:o,head:s}=t,i;if(o?.kind===ee){let{key:f,request:l,expires:p,language:m,text:y}=o;i={key:f,request:l,
+signed:o,head:s}=t,i;if(o?.kind===te){let{key:f,request:l,expires:p,language:m,text:y}=o;i={key:f,request:l,
 expires:p,language:m,text:y},i={...i,gas:o.gas||void 0,cosigners:Wa(o.cosigners)}}let c=s&&o?.kind===
-ee?o.request-s.first:0n,u=s&&{place:c,count:s.count,head:e.batch.head,path:e.batch.path},d=r.votes.map(
-f=>`node${f.node}`);return{format:`juno receipt ${o?.kind===ee&&o.deal?3:t.seen?2:1}`,cluster:t.genesis.
-ledger,entry:{index:n.index,hash:te(t.before,n.index,n),term:xt(n.term),time:Le(n.time),type:Ae[n.type],
+te?o.request-s.first:0n,u=s&&{place:c,count:s.count,head:e.batch.head,path:e.batch.path},d=r.votes.map(
+f=>`node${f.node}`);return{format:`juno receipt ${o?.kind===te&&o.deal?3:t.seen?2:1}`,cluster:t.genesis.
+ledger,entry:{index:n.index,hash:ne(t.before,n.index,n),term:xt(n.term),time:Le(n.time),type:Ae[n.type],
 command:i,previous_hash:e.entry.previous_hash,bytes:e.entry.bytes},signer:e.signer,cosigners:Wa(t.cosigners),
 batch:u,result:t.result?.words,answers:t.answers.map((f,l)=>({node:`node${f.node}`,bytes:e.answers[l].
 bytes})),links:e.links,certificate:{index:r.at.index,term:xt(r.term),nodes:d,bytes:e.certificate.bytes},
@@ -1268,9 +1272,9 @@ status!=="ok")throw new zr(`${d}: it was refused with ${u.code}`,i);return i}a(m
 length,o,s){let i=Ft(e);if(Wr(t))return Ga(vt(t,e,n,r,o,s));let c=Vr(typeof t=="string"?N(t):t),{entry:u,
 certificate:d,links:f}=c,l=c.genesis.ledger,p=Nr(c.genesis,o,i),m=bt(c.genesis,c.ends),{members:y,voted:g}=$r(
 En(c.genesis,d.term),m,d);h(u.index>1n||c.before===c.genesis.origin,"a first entry that follows no g\
-enesis");let x={index:u.index,hash:te(c.before,u.index,u)};st(m,u.term,x);let T=[x.hash];if(pe(x,d.at))
-h(!f.length,"links that lead nowhere");else{let $=x;for(let U of f){let P=$.index+1n;$={index:P,hash:te(
-$.hash,P,U)},st(m,U.term,$),T.push($.hash)}let L=$.index+1n===d.at.index&&$.hash===d.before;h(L,"a c\
+enesis");let x={index:u.index,hash:ne(c.before,u.index,u)};st(m,u.term,x);let T=[x.hash];if(pe(x,d.at))
+h(!f.length,"links that lead nowhere");else{let $=x;for(let U of f){let P=$.index+1n;$={index:P,hash:ne(
+$.hash,P,U)},st(m,U.term,$),T.push($.hash)}let q=$.index+1n===d.at.index&&$.hash===d.before;h(q,"a c\
 hain that does not lead to the certificate"),bn([u,...f,d.first]),T.push(d.at.hash)}let w=`entry ${u.
 index} (${Ae[u.type]}) of ${Le(u.time)}`,O=gf(c),{result:E,problem:v}=yf(c,x,m.at(-1).members),b={ledger:l,
 epochs:m,index:u.index,term:u.term,chain:T,committedIn:d.term},I=[`proven: ${w} is in ledger ${l}`,`\
@@ -1284,19 +1288,19 @@ Ie));return I.map(Ie)}a(Ze,"verifyAnyResult");function Ka(t,e){let n=t.genesis.c
 e)?.name;return n?`proven: the genesis says that this is a key of ${JSON.stringify(n)}`:"attested on\
 ly: whose key that is; the genesis does not know it, the voters accepted it"}a(Ka,"owner");function gf(t){
 let{signed:e,signer:n,head:r}=t,o=En(t.genesis,t.entry.term);if(!e)return h(!n&&!t.cosigners.length&&
-!r,"a signer, of an entry that has none"),[];let s=e;if(e.kind===ee&&e.form===1){h(r&&r.key===e.key,
+!r,"a signer, of an entry that has none"),[];let s=e;if(e.kind===te&&e.form===1){h(r&&r.key===e.key,
 "a command of a batch, without the head of its batch");let f=e.request-r.first;h(f>=0n&&f<r.count,"a\
  command that is not in its batch");let l=_r(j("\0",t.entry.payload),f,r.count,t.path);h(l===r.root,
 "a command that is not in its batch"),s=r}else h(!r,"a batch, of an entry that is in none");h(n&&V(n)===
 s.key,"the key of somebody who did not sign"),xe(n),be(n,s.kind,o,s.body,s.signature,"the client");let i=e.
-kind===ee?`request ${e.request}, ${JSON.stringify(e.text)}`:"it",c=[`proven: key ${s.key} signed ${i}`,
-Ka(t,n)],[u]=e.kind===ee&&e.language===3?Cr(e.text):[];if(u){let f=JSON.stringify(u);c.push(`proven:\
+kind===te?`request ${e.request}, ${JSON.stringify(e.text)}`:"it",c=[`proven: key ${s.key} signed ${i}`,
+Ka(t,n)],[u]=e.kind===te&&e.language===3?Cr(e.text):[];if(u){let f=JSON.stringify(u);c.push(`proven:\
  that key signed for the caller ${f}; the ledger does not check that name`)}let d=[...t.cosigners];return e.
-kind===ee&&e.cosigners.forEach((f,l)=>{let p=d[0];if(!p||V(p)!==f){c.push(`not proven: that key ${f}\
- signed it, which it names`);return}xe(p),be(p,ee,o,e.cosigned,e.cosignatures[l],"a cosigner"),c.push(
+kind===te&&e.cosigners.forEach((f,l)=>{let p=d[0];if(!p||V(p)!==f){c.push(`not proven: that key ${f}\
+ signed it, which it names`);return}xe(p),be(p,te,o,e.cosigned,e.cosignatures[l],"a cosigner"),c.push(
 `proven: key ${f} signed it too`,Ka(t,p)),d.shift()}),h(!d.length,"a key of no cosigner"),c}a(gf,"ch\
 eckSigner");function yf(t,e,n){let{signed:r,result:o,answers:s}=t;if(!o)return h(!s.length,"answers \
-without a result"),{result:r?["not claimed: what came of it"+(r.kind===ee?"; the receipt holds no re\
+without a result"),{result:r?["not claimed: what came of it"+(r.kind===te?"; the receipt holds no re\
 sult, and the command may have been refused":"")]:[]};let i=["noop","term-start"].includes(Ae[t.entry.
 type]??"")&&o.words.gas;h(i||r&&r.kind!==gt,"a result of an entry that has none");let c=r&&r.kind!==
 gt?r.request:t.entry.index,u=t.genesis.clients.find(g=>g.key===t.signer)?.name??s[0]?.client,d=new Set;
@@ -1313,24 +1317,24 @@ ven: its result is ${p}; ${y}`]}}a(yf,"checkResult");var vs=2n**52n,Sn=a(()=>Big
 ns(16)),"newIdempotencyKey");function $n(t){try{let{expires:e,request:n}=S(t,de);return e/vs===1n?n:
 void 0}catch(e){if(e instanceof Y)return;throw e}}a($n,"taggedRequest");async function Xr(t,e,n){let o=rn(
 "SELECT log_index FROM commands WHERE client = ? AND request_id = ?",[e,n]),[s]=(await t.ask("/v1/qu\
-ery",o)).rows;if(!s)throw new ne(`the gateway does not show request ${n} of ${e} yet`);return Number(
+ery",o)).rows;if(!s)throw new Q(`the gateway does not show request ${n} of ${e} yet`);return Number(
 s[0])}a(Xr,"findRequest");async function wf(t,e,n,r){async function o(s){return(await t.ask(`/v1/ent\
 ries/${s}`)).payload_hash===j("",r)}return a(o,"isAt"),!e.replayed&&await o(e.index)?!0:o(await Xr(t,
 e.client,n))}a(wf,"isOwn");async function za(t,e,n){let[r,o]=[It(e),$n(e)],i=await t.askWrite("/v1/c\
-ommands?confirm=1",{command:r}).catch(u=>{if(!o||!(u instanceof q)||u.status!==409)throw u;if(u.details.
+ommands?confirm=1",{command:r}).catch(u=>{if(!o||!(u instanceof L)||u.status!==409)throw u;if(u.details.
 reason!=="number_too_old")return;let d=new Se(`409: the gateway says that request ${o} is too old, w\
 hich cannot be verified: check that the command is not in the log before you send it again`);throw d.
 details=u.details,d}),c=i?.payload_hash===j("",e);delete i?.payload_hash;try{if(i&&(!o||c||await wf(
 t,i,o,e)))return{...i,command:r};await n()}catch(u){let d=`the outcome of request ${o} cannot be con\
-firmed: ${u}`;throw new ne(d,{cause:u})}throw new Ce(`409: request ${o} is that of another command`)}
+firmed: ${u}`;throw new Q(d,{cause:u})}throw new Ce(`409: request ${o} is that of another command`)}
 a(za,"submitOnce");async function Jr(t,e,n,r){for(let o=0;;)try{return await t()}catch(s){let i=s instanceof
-q&&!(s instanceof ne);if(s instanceof Ce||s instanceof Se||i&&!o)throw s;if(i||!await e.backOff(s,++o,
+L&&!(s instanceof Q);if(s instanceof Ce||s instanceof Se||i&&!o)throw s;if(i||!await e.backOff(s,++o,
 r))throw n(s)}}a(Jr,"untilKnown");async function _n(t,e,n){let{text:r}=await t.send(`/v1/entries/${n}/receipt`),o=Vr(N(r));return h(o.
 genesis.ledger===e,`the receipt is of ledger ${o.genesis.ledger}`),h(o.entry.index===BigInt(n),`the \
 receipt is of entry ${o.entry.index}, not ${n}`),{text:r,r:o}}a(_n,"fetchReceipt");function Va({entry:t,
-signed:e},n){if($n(n)||e?.kind!==ee)return t.payloadHash===j("",n);let r=a(s=>`${s.key} ${s.request}\
+signed:e},n){if($n(n)||e?.kind!==te)return t.payloadHash===j("",n);let r=a(s=>`${s.key} ${s.request}\
  ${s.language} ${s.gas} ${s.cosigners}`,"fields"),o=S(n,de);return r(e)===r(o)&&e.text===o.text}a(Va,
-"isOfPayload");async function xf(t,e,n,r){let{head:o,signed:s,entry:i}=n,c=o&&s?.kind===ee&&s.request-
+"isOfPayload");async function xf(t,e,n,r){let{head:o,signed:s,entry:i}=n,c=o&&s?.kind===te&&s.request-
 o.first===BigInt(r);h(c,`entry ${i.index} is not command ${r} of a batch`);let u=await _n(t,e,Number(
 i.index)-r);return Ze(u.text,e),u.r}a(xf,"firstOfBatch");async function bf(t,e,n,r){let[o,s]=[nn(r.command),
 n.entry.index],i=`entry ${s} is not the command that was sent`;if(!Va(n,o)){h(r.replayed,i);let c=await Xr(
@@ -1342,7 +1346,7 @@ e,c,r),!n.result)return;let{status:u,code:d,value:f,message:l}=n.result,m=(d==="
 "refused");h(m&&y,`entry ${o} has another result`)}a(Ya,"checkOutcome");async function Za(t,e,n){let r=S(
 n,de),{client:o}=await t.ask(`/v1/keys/${r.key}`),s=await Xr(t,o,r.request),{text:i,r:c}=await _n(t,
 e,s),{answers:u}=c;try{Ze(i,e)}catch(p){if(!(p instanceof Ye))throw p;u=[]}let{signed:d}=c;if(h(d?.kind===
-ee,`entry ${s} is not a command`),h(d.request===r.request,`entry ${s} has another request number`),h(
+te,`entry ${s} is not a command`),h(d.request===r.request,`entry ${s} has another request number`),h(
 d.expires!==r.expires,`entry ${s} is the command that was sent`),d.key===r.key)return;let f=a(p=>c.genesis.
 clients.find(m=>V(m.key)===p)?.name,"owner"),l=u[0]?.client??f(d.key);h(l&&l===f(r.key),`entry ${s} \
 is not proven to be this client's`)}a(Za,"proveTaken");var Pn=63,As="the deal's deadline has passed, but it can execute while deadlines are held";function Ts(t){
@@ -1386,14 +1390,14 @@ e,"the file holds no deal: it is damaged, or a command with a request number"),e
 var Es=a(t=>R(t,N("deal")),"proposed"),Qa=a(t=>t.some(Boolean),"isSigned"),eo=class{constructor(e,n,r){
 this.gateway=e;this.genesis=n;this.key=r}gateway;genesis;key;static{a(this,"Dealer")}get signer(){if(!this.
 key)throw new TypeError("a deal has to be signed: open the ledger with a key");return this.key}sign(e){
-return yt(this.signer,ee,this.genesis.ledger,e)}async findKey(e,n){let r=`SELECT subject, public_key\
+return yt(this.signer,te,this.genesis.ledger,e)}async findKey(e,n){let r=`SELECT subject, public_key\
  FROM keys WHERE role IN ('client', 'operator') AND ${e} = ? ORDER BY valid_to_index IS NOT NULL, ke\
 y_id LIMIT 1`,[o]=(await this.gateway.run(r,[n])).rows;return o?{name:String(o[0]),key:String(o[1])}:
 this.genesis.clients.find(s=>n===(e==="subject"?s.name:V(s.key)))}async keyOf(e){if(/^[0-9a-f]{16}$/.
 test(e))return e;let n=await this.findKey("subject",e);if(n)return V(n.key);throw new RangeError(`no\
  client "${e}" is visible; a limited sender gives the key id`)}altered(e){let{ledger:n}=this.genesis;
 return`bad signature of key ${e}: the deal was altered, or is for another ledger than ${n}`}async party(e,n,r){
-let o=await this.findKey("key_id",e);if(o&&r){let s=Er(ee,this.genesis.ledger,n);h(Lt(o.key,s,r),this.
+let o=await this.findKey("key_id",e);if(o&&r){let s=Er(te,this.genesis.ledger,n);h(Lt(o.key,s,r),this.
 altered(e))}return{key:e,client:o?.name,signed:!!r}}async own(e){let[n,{id:r}]=[Bn(e),this.signer];if(n.
 key!==r){let o=`the deal's state is ${(await this.read(e)).state}`;throw new Y(`the sender of the de\
 al is key ${n.key}, not ${r}; ${o}`)}return h(M(n.signature)===M(this.sign(Es(n.cosigned))),this.altered(
@@ -1405,7 +1409,7 @@ all(n.map(d=>this.keyOf(d)))).sort();if(!i.length||i.length>Pn||new Set([s,...i]
 o,1n,R(z(3),ae(N(e)),z(0),c));for(let d of Xa(e,o))Nn(d);return R(u,this.sign(Es(u)),new Uint8Array(
 64*i.length))}async read(e){let n=await this.terms(e);try{let[r,o]=await Ef(this.gateway,n);n.state=
 r,["open","executed","paid"].includes(r)||n.warnings.push(...Ja(n.text,o))}catch(r){if(!(r instanceof
-q)||r instanceof ne)throw r}return n}async terms(e){let n=Bn(e),r=a((o,s)=>this.party(n.cosigners[s],
+L)||r instanceof Q)throw r}return n}async terms(e){let n=Bn(e),r=a((o,s)=>this.party(n.cosigners[s],
 n.cosigned,Qa(o)?o:void 0),"cosigner");return{ledger:this.genesis.ledger,sender:await this.party(n.key,
 Es(n.cosigned),n.signature),cosigners:await Promise.all(n.cosignatures.map(r)),text:n.text,reference:Qr(
 n.text),until:new Date(Number(n.request-Ut)),gas:Number(n.gas),id:Gt(n.text,"id"),warnings:[...Xa(n.
@@ -1445,8 +1449,8 @@ lformed: ${n}`)}}a(Ss,"refuseMalformed");function Tf(t,e,n=t.prev_hash){h(t.inde
 s left out`);let r=(t.prev_hash??(e===1&&n))===n;h(r,`entry ${e} does not follow the one before it`),
 _(n,32),_(t.payload_hash,32);let[o,s]=t.term.split(".").map(BigInt),[i,c]=[o<<32n|s,BigInt(Date.parse(
 t.time))],u={term:i,time:c,type:Ae.indexOf(t.type),payloadHash:t.payload_hash};for(let l=Ae.length;u.
-type<0&&l<256;l++)if(t.hash===te(n,BigInt(e),{...u,type:l}))throw new Ge(`the type of entry ${e}`);let d=t.
-term===xt(i)&&t.time===Le(c),f=t.hash===te(n,BigInt(e),u);return h(d&&f,`entry ${e} was altered`),t}
+type<0&&l<256;l++)if(t.hash===ne(n,BigInt(e),{...u,type:l}))throw new Ge(`the type of entry ${e}`);let d=t.
+term===xt(i)&&t.time===Le(c),f=t.hash===ne(n,BigInt(e),u);return h(d&&f,`entry ${e} was altered`),t}
 a(Tf,"checkLink");function kf(t){let e=`the content of entry ${t.index} was altered`,n=_(t.payload??
 "");if(h(j("",n)===t.payload_hash,e),t.type==="key"&&delete t.command,t.type!=="command"){h(!t.command,
 e);return}let[r,o]=[S(n,de),t.command];h(o.key===r.key&&BigInt(o.request)===r.request,e);let[s,i]=r.
@@ -1509,10 +1513,10 @@ z(n),z(u.length)),f=R(K(o,1),s,d,_(If(u))),l=new Uint8Array(o===Ps?1:0);return C
 stTexts");function Oc(t,e){let n=new Qe(t[0]?t:t.subarray(1));return rt(n),Array.from({length:e},()=>n.
 sized(524288))}a(Oc,"firstCommands");var Ac=a(t=>Oc(t,1)[0],"firstCommand");async function Tc(t,e){return{
 ...await Rc(t,"/v1/batches",e),command:It(Ac(e))}}a(Tc,"submitBatchOnce");async function kc(t,e,n){let r="\
-/v1/batches/each",{outcomes:o}=await Rc(t,r,e);if(o.length!==n)throw new ne(`the gateway has ${o.length}\
+/v1/batches/each",{outcomes:o}=await Rc(t,r,e);if(o.length!==n)throw new Q(`the gateway has ${o.length}\
  outcomes for ${n} commands`);let s=o.findIndex(({code:c},u)=>u>0&&c==="E-BATCH");return Oc(e,s<0?n:
 s).map((c,u)=>({...o[u],command:It(c)}))}a(kc,"submitEachOnce");async function Rc(t,e,n){try{return await t.
-askWrite(e,{batch:It(n)})}catch(r){if(!(r instanceof q)||r.status!==409)throw r;let o=$n(Ac(n));if(!o)
+askWrite(e,{batch:It(n)})}catch(r){if(!(r instanceof L)||r.status!==409)throw r;let o=$n(Ac(n));if(!o)
 throw r;let s=new Se(`409: the gateway says that the requests from ${o} on are used or too old, whic\
 h cannot be verified: check that the batch is not in the log before you send it again`);throw s.details=
 r.details,s}}a(Rc,"postBatch");var Uf="SELECT what, item, before, after FROM trial WHERE command = ? AND signers = ?",Mf=/^the payment (".*") has changed: it is not in the expected state$/,
@@ -1523,7 +1527,7 @@ id ${r[1]} is in use`};let o=e==="E-REQUIRE"&&Hf.exec(n);if(o)return{...t,messag
 exec(n);return s?{...t,message:`${s[2]??"a condition"}: ${s[1]}`}:t}a(Df,"restateRefusal");async function Lf(t,e){
 let n=a(async({id:o})=>(await t.ask(`/v1/keys/${o}`)).client,"owner");if(e.length)return Promise.all(
 e.map(n));let r=(await t.send("/v1/genesis")).headers.get("Juno-Signer");if(r)return new URLSearchParams(
-r).getAll("client");throw new q("the gateway names no client that it signs as: open the ledger with \
+r).getAll("client");throw new L("the gateway names no client that it signs as: open the ledger with \
 a key")}a(Lf,"signerNames");async function Sc(t,e,n){let r=await t.retryRead(u=>Lf(u,e)),{rows:o}=await t.
 run(Uf,[n.text,r.join(",")]),s=["status","code","message","value"].flatMap(u=>{let d=o.filter(([f])=>f===
 u).map(([,f])=>f);return d.length?[[u,d.join(`
@@ -1532,7 +1536,7 @@ fromEntries(s),changes:i};return"expect"in n.body?Df(c):c}a(Sc,"tryCommand");var
 begin:a(()=>{},"begin")},s=new Promise(i=>o.begin=i);this.waiting.add(o),this.admit();try{return await n.
 wait(s),await r()}finally{this.waiting.delete(o),this.running.delete(o),this.admit()}}admit(){for(let e of this.
 waiting){let[n]=this.running;if(n&&(n.alone||e.alone||this.running.size===256))return;this.waiting.delete(
-e),this.running.add(e),e.begin()}}};var qf=64,Ff=256n,Gf=2048n,Wf=1024;async function Et(t){let e=await t.catch(n=>{throw n instanceof q&&
+e),this.running.add(e),e.begin()}}};var qf=64,Ff=256n,Gf=2048n,Wf=1024;async function Et(t){let e=await t.catch(n=>{throw n instanceof L&&
 n.details.code?.startsWith("E-")&&!Ee(n)?new $t(n.details):n});if(e.status!=="applied")throw new $t(
 e);return e}a(Et,"declinable");function $c(t,e){return W(t),se(e,["client","at"]),$e(e,"client","to \
 search the references of all clients"),{reference:t,...e}}a($c,"lookupParameters");var In=class t extends ft{constructor(n,r,o,s){
@@ -1558,7 +1562,7 @@ he ledger with a key");if(o.length&&$e({expires:s},"expires","for a command with
 n))throw new RangeError('a command that expires needs a reference: write Post ref "NAME" \u2026, or Group\
  ref "NAME" { \u2026 }');let u=R(z(this.numbers.next++),z(s||Yr())),d=c.map(({id:y})=>_(y)),f=R(K(d.
 length?258:256,2),_(i.id),u),l=d.length?[z(0),z(d.length),...d]:[],p=R(f,K(r,1),ae(N(n)),...l),m=c.map(
-y=>yt(y,ee,this.hash,p));return R(p,yt(i,ee,this.hash,R(p,...m)),...m)}async submit(n,r){return Et(this.
+y=>yt(y,te,this.hash,p));return R(p,yt(i,te,this.hash,R(p,...m)),...m)}async submit(n,r){return Et(this.
 sendPayload(n,r))}async sendPayload(n,r){if(Rs(n))return this.started().submitDeal(n,r);let{gateway:o}=this.
 started(),s=a(d=>new Ue(n,d),"unknown"),i=a(()=>Za(o,this.hash,n),"taken"),c=n[0]===Ns?Tc:za,u=a(()=>c(
 o,n,i),"attempt");try{return this.remember(await Jr(u,o.limit,s,r))}catch(d){throw!(d instanceof Se)||
@@ -1578,7 +1582,7 @@ r)}async readDeal(n){return this.started().dealer.read(n)}async cosign(n,r){retu
 cosign(n,Ts(r))}async withdrawDeal(n){let r=this.started(),o=await Et(r.sendText(await r.dealer.withdrawal(
 n,!1)));return await r.dealer.warnAfterWithdrawal(n),o}async cancelDeal(n){let r=this.started();return Et(
 r.sendText(await r.dealer.withdrawal(n,!0)))}submitDeal(n,r){let o=a(async()=>this.sendPayload(await this.
-dealer.numbered(n,this.numbers.next++),r).catch(s=>{throw s instanceof q&&s.status===409?new Ce(s.message):
+dealer.numbered(n,this.numbers.next++),r).catch(s=>{throw s instanceof L&&s.status===409?new Ce(s.message):
 s}),"attempt");return this.turns.take(!1,this.gateway.limit,()=>this.renumbering("",o))}sendFirst(n,r){
 let{gateway:o,numbers:s}=this,i=a(()=>{let c=Cs(n,this.hash,s.next,r,Ps);return s.next+=BigInt(r.length),
 Jr(a(()=>kc(o,c,r.length),"once"),o.limit,d=>new Ue(new Uint8Array,d))},"attempt");return this.turns.
@@ -1617,7 +1621,7 @@ date:s,at:c,after:u});if(i.push(...d.balances),d.next===null)break;[c,u]=[d.inde
 !i.length&&!(await o.run($s,[n])).rows.length&&console.warn(`juno: there is no account ${JSON.stringify(
 n)}`),i}postings(n,r={}){return se(r,["start","at"]),Bs(this.gateway,pc,n,r)}openHolds(n,r={}){return se(
 r,["at"]),Bs(this.gateway,mc,n,r)}async lookup(n,r={}){let o=$c(n,r);try{let{entries:s}=await this.gateway.
-get("/v1/journal",o);return s.map(Aa)}catch(s){if(!(s instanceof q)||s.status!==409)throw s;let i=`4\
+get("/v1/journal",o);return s.map(Aa)}catch(s){if(!(s instanceof L)||s.status!==409)throw s;let i=`4\
 09: ${JSON.stringify(n)} is a pending entry: see lookupPending`;throw Object.assign(new Yt(i),{details:s.
 details})}}async lookupPending(n,r={}){let[o,s]=[$c(n,r),this.started()];await s.requireRules([{needs:"\
 a pending entry"}]);let{entries:i}=await s.gateway.get("/v1/pending",o);return i.map(({life:c,...u})=>({
@@ -1634,7 +1638,7 @@ s,this.hash,r,o);if(!i.result)throw new Ye("the receipt holds no result",c);retu
 se(r,["journal","pending","balances"]);let{journal:o,pending:s,balances:i}=r;if(o!==void 0&&o!=="all")
 throw new TypeError('journal: want "all"');if(s!==void 0&&s!=="all")throw new TypeError('pending: wa\
 nt "all"');let c=!!(o??s);return hc(this.gateway,this.hash,n,c,!!s,!!i)}async proveEntry(n,r=[],o){let{
-text:s,r:i}=await this.agreeingReceipt(n.index,[]),c=te(i.before,i.entry.index,i.entry)===n.hash;return h(
+text:s,r:i}=await this.agreeingReceipt(n.index,[]),c=ne(i.before,i.entry.index,i.entry)===n.hash;return h(
 c,`entry ${n.index} of the feed is not the ledger's`),Ze(s,this.hash,r,o)}};function Kf(t,e){if(!globalThis.process?.getBuiltinModule)throw new Error("Scratch needs Node.js");let n=process.
 getBuiltinModule("node:child_process").spawn(t,e),{createInterface:r}=process.getBuiltinModule("node\
 :readline"),o=r({input:n.stdout})[Symbol.asyncIterator](),s="",i=a(u=>s=(s+u).slice(-2e3),"note");n.
@@ -1652,7 +1656,7 @@ clients.includes(e))throw new RangeError(`there is no client ${e}: want one of $
 /keys/${e}.key`,"utf8"))}async ledger(e,n={}){let r=this.token===void 0?{}:{token:this.token};return In.
 open(this.url,{...r,...n,key:this.key(e)})}async advance(e){this.gateway.send(`advance ${qn(e)}`),this.
 newest=await this.gateway.reply()}close(){return this.gateway.stop()}};export{or as Batch,Uo as Books,$t as Declined,In as Ledger,Ge as Newer,zr as NotApplied,Se as NumberTooOld,
-Ce as NumberUsed,Yt as PendingReference,q as Problem,Y as Refused,Us as Scratch,ne as Unavailable,Ue as Unknown,
+Ce as NumberUsed,Yt as PendingReference,L as Problem,Y as Refused,Us as Scratch,Q as Unavailable,Ue as Unknown,
 Ye as UnprovenResult,Nd as credit,Bd as debit,kr as formats,Lt as goodSignature,Wr as isQueryReceipt,
 Re as languageOf,rs as readKey,mf as verify,Ze as verifyAnyResult,Td as verifyExport,vt as verifyQuery,
 Ie as visible,S as whole};
