@@ -125,6 +125,15 @@ func (l *booksLife) createDuringCrash(name string, upload *regexp.Regexp) {
 	if returnsFirst {
 		l.start(old)
 	}
+	// The first takeover of an unfinished book may fail, and a later call must then finish it.
+	refuses := len(l.ledgers) == 0 && l.IntN(2) == 0
+	l.primary.way.disturb(func(r *http.Request) linkFault {
+		if !refuses || r.Method != http.MethodPut || !tailObject.MatchString(r.URL.Path) {
+			return passOn
+		}
+		refuses = false
+		return noRoute
+	})
 	owner := l.primary
 	l.until("the book "+name, func() bool {
 		if returnsFirst && l.IntN(2) == 0 {
@@ -134,6 +143,7 @@ func (l *booksLife) createDuringCrash(name string, upload *regexp.Regexp) {
 		}
 		return l.create(owner, name)
 	})
+	l.primary.way.heal()
 	if !returnsFirst {
 		l.start(old)
 	}

@@ -25,7 +25,7 @@ const benchUpload = 30 * time.Millisecond
 // reach 0.8 of their rate.
 func BenchmarkCommitInArchive(b *testing.B) {
 	for _, load := range []benchLoad{
-		{"1-payer", 1, 200, 1}, {"512-payers", 512, 20_000, 1}, {"4-batches", 4, 200, 1000},
+		{"1-payer", 1, 100, 1}, {"512-payers", 512, 20_000, 1}, {"4-batches", 4, 200, 1000},
 	} {
 		b.Run(load.name, func(b *testing.B) {
 			var with, without benchTotals
