@@ -15,6 +15,7 @@ import (
 	"github.com/johannesboyne/gofakes3"
 	"github.com/johannesboyne/gofakes3/backend/s3mem"
 
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -48,6 +49,18 @@ func (s site) manage(p served, want int, call, body string) {
 	method, path, _ := strings.Cut(call, " ")
 	if status, text := p.call(method, "/-/books/"+path, body); status != want {
 		s.t.Fatalf("%s: status %d, want %d: %s\n%s", call, status, want, text, p.Tail())
+	}
+}
+
+// storeDeletion makes the call DELETE for a path such as "acme/tokens/web", until the archive has
+// the revocation.
+func (s site) storeDeletion(p served, path string) {
+	s.t.Helper()
+	got := testcluster.UntilRevoked(s.t, p.log, func() string {
+		return fmt.Sprint(p.call(http.MethodDelete, "/-/books/"+path, ""))
+	})
+	if got != testcluster.Waiting {
+		s.t.Fatalf("DELETE %s has not waited: %s", path, got)
 	}
 }
 
@@ -105,10 +118,10 @@ func TestNewBookSurvivesItsMachine(t *testing.T) {
 	s.issue(old, "early", "leaked")
 	s.run("backup", "--books", "tenants", "monday")
 	s.issue(old, "early", "later")
-	s.manage(old, http.StatusOK, "DELETE early/tokens/leaked", "")
+	s.storeDeletion(old, "early/tokens/leaked")
 	s.signUp(old, "acme")
 	s.issue(old, "acme", "leaked")
-	s.manage(old, http.StatusOK, "DELETE acme/tokens/leaked", "")
+	s.storeDeletion(old, "acme/tokens/leaked")
 	s.manage(old, http.StatusOK, "PUT empty", "")
 	old.Kill()
 	s.must(os.RemoveAll(s.path("tenants")))
@@ -206,7 +219,7 @@ func TestStandbyFollowsNewBooksAndTokens(t *testing.T) {
 	s.signUp(east, "acme")
 	s.issue(east, "acme", "leaked")
 	s.awaitBook(west.as("acme", "leaked"), http.StatusOK)
-	s.manage(east, http.StatusOK, "DELETE acme/tokens/leaked", "")
+	s.storeDeletion(east, "acme/tokens/leaked")
 	s.awaitBook(west.as("acme", "leaked"), http.StatusUnauthorized)
 	for _, call := range []string{"PUT other", "DELETE acme/tokens/web", "DELETE new/tokens/web"} {
 		s.manage(west, http.StatusServiceUnavailable, call, "")
@@ -214,7 +227,7 @@ func TestStandbyFollowsNewBooksAndTokens(t *testing.T) {
 
 	// The standby has had no time to learn of these changes.
 	s.issue(east, "acme", "late")
-	s.manage(east, http.StatusOK, "DELETE acme/tokens/web", "")
+	s.storeDeletion(east, "acme/tokens/web")
 	s.signUp(east, "young")
 	s.run("promote", "--books", "west")
 	s.wantSecondPayment(west.as("acme", "late"))
@@ -222,7 +235,7 @@ func TestStandbyFollowsNewBooksAndTokens(t *testing.T) {
 	s.wantRefused(west.as("acme", "web"))
 
 	// The replaced gateway is idle, and so does not know yet that it is a standby.
-	s.manage(west, http.StatusOK, "DELETE young/tokens/web", "")
+	s.storeDeletion(west, "young/tokens/web")
 	s.manage(east, http.StatusServiceUnavailable, "PUT young/tokens/stale",
 		`{"role":"read","secret":"`+secretOf("young", "stale")+`"}`)
 	s.manage(east, http.StatusServiceUnavailable, "PUT other", "")
@@ -253,6 +266,9 @@ func TestGatewayWithoutBooksIsNoPrimary(t *testing.T) {
 		}
 		s.must(p.Stop())
 	}
+	// A standby has the directory of a new book before it has the book's tokens.
+	s.must(os.Remove(s.path("copies/acme/tokens")))
+	s.manage(s.serveManaged("copies"), http.StatusServiceUnavailable, "PUT acme", "")
 	s.run("restore", "--books", "vault", "empty")
 	s.run("promote", "--books", "empty")
 	s.manage(s.serveManaged("empty"), http.StatusOK, "PUT other", "")
@@ -285,7 +301,7 @@ func TestManagingWhileTheArchiveIsDown(t *testing.T) {
 	s.manage(p, http.StatusGatewayTimeout, "DELETE acme/tokens/web", "")
 	s.wantRefused(p.as("acme", "web"))
 	s.must(os.Rename(s.path("away"), s.path("vault")))
-	s.manage(p, http.StatusNotFound, "DELETE acme/tokens/web", "")
+	s.storeDeletion(p, "acme/tokens/web")
 	p.Kill()
 	s.run("restore", "--books", "vault", "new", "--master-key", "saved.key")
 	if valid, err := readLogins(s.path("new/acme/tokens")); err != nil || len(valid) > 0 {
@@ -293,7 +309,8 @@ func TestManagingWhileTheArchiveIsDown(t *testing.T) {
 	}
 }
 
-// TestClientsManageBooks gives each library a first address at which nothing listens.
+// TestClientsManageBooks gives each library a first address at which nothing listens, and a second
+// one of a standby that cannot fetch the books, and so knows none of their tokens.
 func TestClientsManageBooks(t *testing.T) {
 	if !*clientsFlag {
 		t.Skip("only with -clients: make test-clients")
@@ -301,6 +318,12 @@ func TestClientsManageBooks(t *testing.T) {
 	s := newSite(t)
 	stopped, p := s.serveManaged("stopped"), s.serveManaged("tenants")
 	stopped.Kill()
-	runWithLibraries(t, "OK\n", "python3", "testdata/clients/books.py", p.token, stopped.url, p.url)
-	runWithLibraries(t, "OK\n", "node", "testdata/clients/books.mjs", p.token, stopped.url, p.url)
+	s.manage(p, http.StatusOK, "PUT first", "")
+	s.must(os.MkdirAll(s.path("standby"), 0o700))
+	s.must(os.WriteFile(s.path("standby/.restoring"), nil, 0o600))
+	standby := s.serveManaged("standby", "--standby")
+	for program, file := range map[string]string{"python3": "books.py", "node": "books.mjs"} {
+		runWithLibraries(t, "OK\n", program, "testdata/clients/"+file, p.token, stopped.url,
+			standby.url, p.url)
+	}
 }

@@ -4,7 +4,6 @@ package main
 
 import (
 	"io/fs"
-	"net/http"
 	"os"
 	"path/filepath"
 	"syscall"
@@ -30,7 +29,7 @@ func TestBooksBelongToTheOwnerOfTheirRoot(t *testing.T) {
 	s.issue(old, "early", "leaked")
 	s.run("backup", "--books", "tenants", "monday")
 	s.run("restore", "--books", "vault", "keyed", "--master-key", "saved.key")
-	s.manage(old, http.StatusOK, "DELETE early/tokens/leaked", "")
+	s.storeDeletion(old, "early/tokens/leaked")
 	s.signUp(old, "late")
 	old.Kill()
 	s.must(filepath.Walk(s.path("vault"), func(path string, _ fs.FileInfo, _ error) error {

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"juno/datadir"
@@ -86,6 +87,57 @@ func TestRevokedTokenWorksNowhere(t *testing.T) {
 	for _, p := range []served{east, north} {
 		s.awaitStatus(p.with("app"), "/v1/accounts/shop", http.StatusOK)
 		want(p, "leaked", http.StatusUnauthorized)
+	}
+}
+
+// TestTokenRevokedByACallWorksNowhere cuts off the standby of some books. Each has lost its token
+// by another call. The first call of the last book is lost with its gateway, and is repeated.
+func TestTokenRevokedByACallWorksNowhere(t *testing.T) {
+	testenv.Long(t)
+	s := newSite(t)
+	s.must(errors.Join(os.Mkdir(s.path("vault"), 0o700), os.Symlink("vault", s.path("mount"))))
+	east := s.serveManaged("east", "--standby")
+	west := s.serveManaged("west", "--standby", "--archive", "mount")
+	const fresh = `{"role":"read","secret":"a-secret-that-has-not-leaked"}`
+	calls := map[string]struct {
+		method, body string
+		want         int
+	}{
+		"deleted":  {http.MethodDelete, "", http.StatusOK},
+		"replaced": {http.MethodPut, fresh, http.StatusOK},
+		"repeated": {http.MethodDelete, "", http.StatusNotFound},
+	}
+	const local = "/v1/accounts/shop?read=local"
+	for book := range calls {
+		s.signUp(east, book)
+		s.awaitBook(west.as(book, "web"), http.StatusOK)
+	}
+	s.must(os.Remove(s.path("mount")))
+	s.storeDeletion(east, "repeated/tokens/web")
+	s.must(east.Stop())
+	east = s.serveManaged("east", "--standby")
+	var calling sync.WaitGroup
+	for book, c := range calls {
+		s.awaitStatus(west.as(book, "web"), local, http.StatusOK)
+		calling.Go(func() {
+			got, text := east.call(c.method, "/-/books/"+book+"/tokens/web", c.body)
+			if got != c.want {
+				t.Errorf("%s: status %d, want %d: %s", book, got, c.want, text)
+			}
+			for _, p := range []served{east, west} {
+				if got, _ := p.as(book, "web").call(http.MethodGet, local, ""); got/100 == 2 {
+					t.Errorf("%s admits the revoked token of %s", p.url, book)
+				}
+			}
+		})
+	}
+	calling.Wait()
+	// The time has passed, so these calls do not wait again.
+	waits := strings.Count(s.output(east), "waiting until")
+	s.manage(east, http.StatusNotFound, "DELETE deleted/tokens/web", "")
+	s.manage(east, http.StatusOK, "PUT replaced/tokens/web", fresh)
+	if strings.Count(s.output(east), "waiting until") != waits {
+		t.Errorf("a call has waited for nothing: %s", s.output(east))
 	}
 }
 

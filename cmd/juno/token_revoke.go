@@ -20,10 +20,6 @@ import (
 	"juno/internal/sys/vfs"
 )
 
-// reloadWithin is how long a gateway may take to notice a revocation in its own directory, and to
-// end the reads of the token.
-const reloadWithin = 2 * time.Second
-
 // revocation is one run of juno token NAME revoke. Unlike an editor, it can wait for the archive.
 type revocation struct {
 	c    cli.Console
@@ -80,7 +76,7 @@ func (t *tokenFlags) revoke(ctx context.Context, c cli.Console) error {
 
 // awaitGateways waits until every gateway has either applied the revocation, or admits no token.
 func (r *revocation) awaitGateways(ctx context.Context, name string) error {
-	wait := reloadWithin
+	wait := revocations.ReloadWithin
 	if takeover.IsBound(vfs.OS{}, r.dir.Path) {
 		wait += revocations.TrustFor
 		fmt.Fprintf(r.c.Err, "note: waiting for %s, until a gateway that cannot read the archive "+

@@ -50,6 +50,9 @@ type bookSet struct {
 	running           sync.WaitGroup // the goroutines of the tenants
 	count             atomic.Int64   // the length of tenants, for other goroutines
 
+	// stopping is closed by freeze.
+	stopping chan struct{}
+
 	// creating is held while a managing call makes a book.
 	creating sync.Mutex
 
@@ -108,7 +111,7 @@ func StartBooks(root string, open Opener, o Options) (*Server, error) {
 func newBookSet(root string, open Opener, o Options, files uint64) *bookSet {
 	s := &bookSet{
 		root: root, options: o, open: open, tenants: map[string]*tenant{},
-		names:    bookroot.NewNames(root),
+		names: bookroot.NewNames(root), stopping: make(chan struct{}),
 		capacity: make(chan struct{}, min(booksMax, files/filesPerBook)),
 		// Few ledgers are opened at a time, because replaying a log takes much memory, and after a
 		// crash every ledger has to replay its log.
@@ -210,6 +213,9 @@ func (s *bookSet) freeze() []*book {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if !s.frozen {
+		close(s.stopping)
+	}
 	s.frozen = true
 	return slices.Collect(maps.Values(*s.served.Load()))
 }

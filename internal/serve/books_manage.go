@@ -30,7 +30,8 @@ import (
 // operator's shell would.
 
 const (
-	// manageWithin bounds a managing call, so that a client library can repeat it in time.
+	// manageWithin bounds a managing call, so that a client library can repeat it in time. The wait
+	// after a revocation comes on top of it.
 	manageWithin = 15 * time.Second
 	// tokenFileBytesMax bounds the file that managing calls can make, which is about 15,000 tokens.
 	// Each change stores the whole file in the archive, and each request searches its tokens.
@@ -106,8 +107,9 @@ func (s *bookSet) hold(ctx context.Context, name string) (*heldBook, error) {
 	case !exists(path):
 		return nil, cmp.Or(s.checkNotServed(name), s.explainAbsent(ctx, name))
 	case !isFile(filepath.Join(path, bookroot.TokensName)):
-		return nil, manage.Errorf(manage.Conflict, "the book %s is closed: it has no file %s", name,
-			bookroot.TokensName)
+		// A standby that is fetching a new book has no tokens for it yet.
+		return nil, cmp.Or(s.checkPrimary(ctx), manage.Errorf(manage.Conflict, "the book %s is "+
+			"closed: it has no file %s", name, bookroot.TokensName))
 	}
 	h := &heldBook{tenant: s.tenantOf(name)}
 	// The first call waits for an attempt that is under way, and the second for the one it asked
@@ -205,17 +207,44 @@ func (s *bookSet) Tokens(ctx context.Context, name string) ([]manage.Token, erro
 
 // PutToken implements manage.Books.
 func (s *bookSet) PutToken(ctx context.Context, name string, t manage.Token, secret string) error {
-	ctx, cancel := context.WithTimeout(ctx, manageWithin)
-	defer cancel()
 	line, err := lineOf(t, secret)
 	if err != nil {
 		return manage.Errorf(manage.Invalid, "%v", err)
 	}
-	h, err := s.hold(ctx, name)
-	if err != nil {
+	existed, changed := false, false
+	held, err := s.holding(ctx, name, func(ctx context.Context, h *heldBook) error {
+		if err := s.checkIssuing(ctx, h); err != nil {
+			return err
+		}
+		return h.editTokens(ctx, func(tokens []byte) ([]byte, error) {
+			_, old := bookroot.Replace(tokens, t.Name, "")
+			next, err := withToken(tokens, t.Name, secret, line)
+			existed, changed = old != nil, !bytes.Equal(next, tokens)
+			return next, err
+		})
+	})
+	if err != nil || !existed {
 		return err
 	}
+	return held.awaitGateways(ctx, changed)
+}
+
+// holding calls do with a held book and a time limit, and returns the book's tenant.
+func (s *bookSet) holding(
+	ctx context.Context, name string, do func(context.Context, *heldBook) error,
+) (*tenant, error) {
+	ctx, cancel := context.WithTimeout(ctx, manageWithin)
+	defer cancel()
+	h, err := s.hold(ctx, name)
+	if err != nil {
+		return nil, err
+	}
 	defer h.release()
+	return h.tenant, do(ctx, h)
+}
+
+// checkIssuing fails unless a restore of a book would bring back a new token.
+func (s *bookSet) checkIssuing(ctx context.Context, h *heldBook) error {
 	if err := h.checkPrimary(ctx); err != nil {
 		return manage.Errorf(manage.Unavailable, "this gateway is not the book's primary: %v", err)
 	}
@@ -225,9 +254,7 @@ func (s *bookSet) PutToken(ctx context.Context, name string, t manage.Token, sec
 	if err := h.awaitFirstRound(ctx); err != nil {
 		return manage.Errorf(manage.Unavailable, "%v", err)
 	}
-	return h.editTokens(ctx, func(tokens []byte) ([]byte, error) {
-		return withToken(tokens, t.Name, secret, line)
-	})
+	return nil
 }
 
 // lineOf returns the line of a token whose secret a caller has chosen.
@@ -265,30 +292,26 @@ func withToken(tokens []byte, name, secret, line string) ([]byte, error) {
 
 // RevokeToken implements manage.Books.
 func (s *bookSet) RevokeToken(ctx context.Context, name, token string) error {
-	ctx, cancel := context.WithTimeout(ctx, manageWithin)
-	defer cancel()
-	h, err := s.hold(ctx, name)
-	if err != nil {
-		return err
-	}
-	defer h.release()
-	// The exchange with the archive may add a line that an earlier primary has stored late, so the
-	// edit is repeated until it finds nothing.
 	found := false
-	for again := true; again; found = found || again {
-		err := h.editTokens(ctx, func(tokens []byte) ([]byte, error) {
-			next, old := bookroot.Replace(tokens, token, "")
-			again = old != nil
-			return next, nil
-		})
-		if err != nil {
-			return err
+	held, err := s.holding(ctx, name, func(ctx context.Context, h *heldBook) (err error) {
+		// The exchange with the archive may add a line that an earlier primary has stored late, so
+		// the edit is repeated until it finds nothing.
+		for again := true; again && err == nil; found = found || again {
+			err = h.editTokens(ctx, func(tokens []byte) ([]byte, error) {
+				next, old := bookroot.Replace(tokens, token, "")
+				again = old != nil
+				return next, nil
+			})
 		}
+		return err
+	})
+	if err == nil {
+		err = held.awaitGateways(ctx, found)
 	}
-	if !found {
+	if err == nil && !found {
 		return manage.Errorf(manage.NoToken, "the book %s has no token %.80q", name, token)
 	}
-	return nil
+	return err
 }
 
 // List implements manage.Books. Unlike juno status --books, it asks the open ledgers.

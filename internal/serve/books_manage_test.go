@@ -9,6 +9,7 @@ import (
 	"sync"
 	"testing"
 
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -20,6 +21,13 @@ func (h *hosted) managed(under ...string) *hosted {
 	h.must(os.WriteFile(h.path(".master-key"), []byte(strings.Repeat("k", 32)), 0o600))
 	return h.run(append(under, testenv.Juno(h), "gateway", "--books", h.root, "--tokens",
 		h.path(".operators"), "--archive", h.path(".vault")))
+}
+
+// revoke makes a managing call that must wait for other gateways, and leaves it waiting.
+func (h *hosted) revoke(request string) {
+	h.Helper()
+	h.want(testcluster.UntilRevoked(h, h.log, func() string { return h.ask("signup", request) }),
+		testcluster.Waiting)
 }
 
 // long is a name whose secret is long enough for a managing call.
@@ -57,20 +65,23 @@ func TestManagingCallsTakeEffectAtOnce(t *testing.T) {
 	h.want(h.ask("signup", "GET /acme/v1/head"), "401")
 	h.want(h.ask(long, "GET /-/books"), "401")
 
-	h.want(h.ask("signup", "PUT "+web+` {"role":"read","accounts":["shop"],"until":"2999-01-01",`+
-		`"secret":"`+secret(long+"2")+`"}`), "200")
+	h.want(h.ask("signup", "DELETE "+web+"-typo"), "404", `"reason":"no_such_token"`)
+	h.want(h.ask("signup", "PUT "+web+`-2 {"role":"read","accounts":["shop"],"secret":"`+
+		secret(long+"3")+`"}`), "200")
+	h.revoke("PUT " + web + ` {"role":"read","accounts":["shop"],"until":"2999-01-01",` +
+		`"secret":"` + secret(long+"2") + `"}`)
 	h.want(h.ask(long, "GET /acme/v1/head"), "401")
 	h.want(h.ask(long+"2", "GET /acme/v1/accounts"), "200")
 	h.want(h.ask(long+"2", "GET /acme/metrics"), "403")
-	h.want(h.ask("signup", "DELETE "+web), "200")
+	h.revoke("DELETE " + web)
 	h.want(h.ask(long+"2", "GET /acme/v1/accounts"), "401")
-	h.want(h.ask("signup", "DELETE "+web), "404", `"reason":"no_such_token"`)
 
 	h.want(h.ask("operator", "PUT /-/books/other"), "403")
 	h.awaitLog("path=/-/books/other status=403")
 	h.want(h.logged(), "", "event=manage token=signup address=127.0.0.1",
-		"method=PUT path="+web+" status=200 role=read accounts=shop",
-		"method=DELETE path="+web+" status=200", "method=GET path=/-/books status=200", "!"+long)
+		"method=PUT path="+web+"-2 status=200 role=read accounts=shop",
+		"method=DELETE path="+web+"-typo status=404", "method=GET path=/-/books status=200",
+		"!"+long)
 }
 
 func TestManagingCallsRefuseBadInput(t *testing.T) {
@@ -134,7 +145,7 @@ func TestManagingCallsRefuseBadInput(t *testing.T) {
 	}
 	h.want(h.ask("", "PUT /-/books/new"), "401")
 	h.want(h.ask("signup", withSecret(long)), "200")
-	h.want(h.ask("signup", withSecret(strings.Repeat("s", 256))), "200")
+	h.revoke(withSecret(strings.Repeat("s", 256)))
 
 	// Without the key that the archive knows, nothing can be added, but a token can be revoked.
 	h.must(os.WriteFile(h.path(".master-key"), []byte(strings.Repeat("x", 32)), 0o600))
@@ -142,7 +153,7 @@ func TestManagingCallsRefuseBadInput(t *testing.T) {
 	h.must(os.Remove(h.path(".master-key")))
 	h.want(h.ask("signup", "PUT /-/books/new"), "409", "/dev/urandom")
 	h.want(h.ask("signup", withSecret(long)), "409", "/dev/urandom")
-	h.want(h.ask("signup", "DELETE /-/books/acme/tokens/web"), "200")
+	h.revoke("DELETE /-/books/acme/tokens/web")
 }
 
 func TestCreationStopsAtTheLimitOfBooks(t *testing.T) {

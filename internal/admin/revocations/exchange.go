@@ -21,6 +21,10 @@ import (
 // outlasts a restart of the store. So a revocation counts everywhere this long after its upload.
 const TrustFor = 30 * time.Second
 
+// ReloadWithin is how long a gateway may take to notice a revocation in its own directory, and to
+// end the reads of the token.
+const ReloadWithin = 2 * time.Second
+
 var (
 	// ErrUnread is wrapped by an error after which a revoked line may still be valid.
 	ErrUnread = errors.New("cannot look for tokens that were revoked on another machine")

@@ -105,6 +105,14 @@ func (d *Directory) Filter(tokens []byte) (_ []byte, names []string) {
 	return bookroot.Revoke(tokens, func(hash string) bool { return revoked[hash] })
 }
 
+// NewestArchived returns the hash of a book's newest revoked line that the archive no longer lists,
+// or "" if there is none.
+func (d *Directory) NewestArchived() string {
+	r := d.read()
+	archived := append([]string{""}, bookroot.Difference(r.Revoked, r.Lines)...)
+	return archived[len(archived)-1]
+}
+
 // Changed reports whether Filter may give another result than at the previous call of Changed.
 func (d *Directory) Changed() bool {
 	now, _ := os.Stat(d.file())

@@ -15,7 +15,7 @@ import (
 
 // Books are the books of one gateway. The methods may run concurrently, and each may be repeated.
 // A method returns nil only once its change is in effect, and in the archive if the book has one.
-// Every error is an *Error.
+// No gateway admits a token that it has revoked by then. Every error is an *Error.
 type Books interface {
 	// Create makes a book unless it exists, and returns the hash of its ledger.
 	Create(ctx context.Context, book string) (juno.ClusterID, error)

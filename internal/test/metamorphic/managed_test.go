@@ -49,6 +49,7 @@ type managedRoot struct {
 	*world
 	t                    *testing.T
 	root, vault, address string
+	log                  string // of the present gateway
 	gateway              *launch.Process
 	// valid has the secret of each token, by book and name. issued has the revoked secrets too.
 	valid  map[string]map[string]string
@@ -75,20 +76,42 @@ func newManagedRoot(t *testing.T, w *world) *managedRoot {
 }
 
 func (m *managedRoot) serve() {
+	m.log = filepath.Join(m.t.TempDir(), "log")
 	m.gateway = testcluster.Serve(m.t, exec.Command(m.program, "gateway", "--books", m.root,
 		"--tokens", filepath.Join(m.temp, "operators"), "--archive", m.vault, "--sign-as", operator,
-		"--listen", m.address), "")
+		"--listen", m.address), m.log)
 }
 
-// call sends a request such as "PUT /-/books/acme", requires a status, and returns the body.
-func (m *managedRoot) call(secret, request, body string, want int) []byte {
+// send makes a request such as "PUT /-/books/acme".
+func (m *managedRoot) send(secret, request, body string) (*http.Response, error) {
 	method, path, _ := strings.Cut(request, " ")
 	r := must(http.NewRequestWithContext(m.ctx, method, "http://"+m.address+path,
 		strings.NewReader(body)))
 	r.Header.Set("Content-Type", "application/json")
 	r.Header.Set("Authorization", "Bearer "+secret)
 	r.Close = true // the gateway is killed between requests
-	response := must(http.DefaultClient.Do(r))
+	return http.DefaultClient.Do(r)
+}
+
+// manage makes a call that may revoke a token. It requires a status, unless the call is left
+// waiting for other gateways, which a call that revokes must be.
+func (m *managedRoot) manage(request, body string, want int, revokes bool) {
+	got := testcluster.UntilRevoked(m.t, m.log, func() string {
+		response, err := m.send(managingSecret, request, body)
+		if err != nil {
+			return err.Error()
+		}
+		defer response.Body.Close()
+		return fmt.Sprint(response.StatusCode)
+	})
+	if got != testcluster.Waiting && (revokes || got != fmt.Sprint(want)) {
+		closedByDefault.failf("%s has ended with %s; it revokes: %t", request, got, revokes)
+	}
+}
+
+// call is send that requires a status, and returns the body.
+func (m *managedRoot) call(secret, request, body string, want int) []byte {
+	response := must(m.send(secret, request, body))
 	defer response.Body.Close()
 	text := must(io.ReadAll(response.Body))
 	if response.StatusCode != want {
@@ -104,16 +127,15 @@ func (m *managedRoot) change(book, name string, revokes bool) {
 	if m.valid[book] == nil {
 		m.valid[book] = map[string]string{}
 	}
-	path := "/-/books/" + book + "/tokens/" + name
+	path, exists := "/-/books/"+book+"/tokens/"+name, m.valid[book][name] != ""
 	if revokes {
-		want := map[bool]int{true: http.StatusNotFound, false: http.StatusOK}
-		m.call(managingSecret, "DELETE "+path, "", want[m.valid[book][name] == ""])
+		m.manage("DELETE "+path, "", http.StatusNotFound, exists)
 		delete(m.valid[book], name)
 		return
 	}
 	secret := fmt.Sprintf("%030d", len(m.issued))
-	m.call(managingSecret, "PUT "+path, fmt.Sprintf(`{"role":"submit","secret":%q}`, secret),
-		http.StatusOK)
+	m.manage("PUT "+path, fmt.Sprintf(`{"role":"submit","secret":%q}`, secret), http.StatusOK,
+		exists)
 	m.valid[book][name], m.issued = secret, append(m.issued, secret)
 	commands := []string{`Post debit "x" 1 USD, credit "y" 1 USD`}
 	if m.paid[book]++; m.paid[book] == 1 {
