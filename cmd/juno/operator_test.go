@@ -66,6 +66,7 @@ func TestOperatorEvents(t *testing.T) {
 		"promote every-failing-write":      operator.Embedded,
 		"move test-copy keys-ahead":        operator.Embedded,
 		"damaged-promotion kept-fork":      operator.Embedded,
+		"duplicate old-key source-ahead":   operator.Embedded,
 		"move keys-ahead":                  operator.OneNode,
 		"services served-copy":             operator.OneNode,
 		"lost-rotation failover":           operator.OneNode,

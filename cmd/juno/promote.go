@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -48,6 +49,9 @@ primary that was closed cleanly and then moved to another disk needs no flag.
 or a list of tokens that DIR cannot take, the command refuses. DIR continues an archive that is only
 a backup, and leaves any other for good: give its next gateway a new, empty --archive.
 
+The rounds of a directory that was promoted, copied or moved refuse every other archive that its
+original has written. To continue one, name it with --archive. DIR may be running for that.
+
 Lost entries may have voided a scheduled payment. So --accept-loss holds deadlines if any entry is
 pending. Send the lost commands again, and then end the hold with juno resume. A halt or the
 revocation of a token is lost too, unless DIR has heard of it. Repeat those before you serve DIR.
@@ -74,6 +78,8 @@ type promotion struct {
 	party                             *cosign.Party
 	path                              string
 	acceptLoss, acceptKeys, hold, yes bool
+	// addedArchive is the value of --archive if the directory had no setting archive, or else "".
+	addedArchive string
 }
 
 func setupPromote(set *flag.FlagSet) cli.Action {
@@ -101,9 +107,14 @@ func setupPromote(set *flag.FlagSet) cli.Action {
 		if err := p.checkDirectory(); err != nil {
 			return err
 		}
+		if done, err := p.continueArchive(ctx, *address); done {
+			return err
+		}
 		added, err := p.useArchive(ctx, *address)
 		if err != nil {
 			return err
+		} else if added {
+			p.addedArchive = *address
 		}
 		defer func() {
 			// A directory that has followed the tail, or may have claimed it, needs the setting.
@@ -142,6 +153,32 @@ func (p *promotion) checkDirectory() error {
 			"&& juno promote NEWDIR", errKey, shellWord(p.path))
 	}
 	return nil
+}
+
+// continueArchive is the promotion of a directory that has taken over without an archive, and now
+// only needs the right to add to it. done is false for any other directory. The address may be a
+// second archive, and the directory's node may be running.
+func (p *promotion) continueArchive(ctx context.Context, address string) (done bool, err error) {
+	if p.hold || backend.IsCopy(p.path) {
+		return false, nil
+	}
+	withGuard(p.c, p.path, func(guard *takeover.Guard) {
+		address = cmp.Or(address, guard.Archive)
+		if done = guard.IsExcludedFrom(ctx, address); !done {
+			return
+		} else if !p.acceptLoss {
+			err = fmt.Errorf("the archive %s belongs to another directory, whose last entries may "+
+				"never have reached it. If %s replaces that directory, stop the other one for "+
+				"good, and add --accept-loss", salvage.NameOf(address), p.path)
+		} else if err = guard.Continue(ctx, address); err == nil && guard.Archive == "" {
+			err = archiver.WriteSetting(p.party.Dir, address)
+		}
+	})
+	if done && err == nil {
+		fmt.Fprintf(p.c.Out, "%s is the primary, and its rounds now continue the archive %s\n",
+			p.path, salvage.NameOf(address))
+	}
+	return done, err
 }
 
 // useArchive stores the address of --archive as the directory's setting archive, and reports

@@ -92,9 +92,7 @@ func (p *promotion) isPrimary(ctx context.Context, guard *takeover.Guard) bool {
 	} else if guard.Archive == "" {
 		return true
 	}
-	store, err := archivefile.Open(guard.Archive)
-	return err == nil && found.Continues() && guard.IsOnlyBackup(ctx) &&
-		guard.CheckContinues(ctx, store, guard.Archive) == nil
+	return !copymark.IsDuplicate(vfs.OS{}, p.path) && found.Continues() && guard.IsOnlyBackup(ctx)
 }
 
 // takeRole claims the tail of the archive, or else takes over without one. Whatever an operator
@@ -108,6 +106,10 @@ func (p *promotion) takeRole(ctx context.Context, l *node.Ledger) (plan startPla
 		}
 	}
 	holds := p.hold || copymark.Read(vfs.OS{}, p.path).HoldDeadlines
+	end, err := p.preview(ctx, l)
+	if err != nil {
+		return plan, err
+	}
 	standby, refusal := p.claim(ctx, l)
 	// loses says that the directory may lack entries which the old primary has acknowledged.
 	loses := refusal != nil && !isWhole(ctx, guard)
@@ -117,7 +119,10 @@ func (p *promotion) takeRole(ctx context.Context, l *node.Ledger) (plan startPla
 		return plan, refusal
 	}
 	if loses {
-		if err := p.takeWhatIsLeft(ctx, l, standby, hadFiles); err != nil {
+		if err = guard.CheckKeysLog(end); err == nil {
+			err = p.takeWhatIsLeft(ctx, l, standby, hadFiles)
+		}
+		if err != nil {
 			return plan, fmt.Errorf("nothing was promoted: %w", err)
 		}
 	}
@@ -184,7 +189,9 @@ func (p *promotion) takeWhatIsLeft(
 // claim makes the directory the primary of its archive's tail. The standby is nil without an
 // archive.
 func (p *promotion) claim(ctx context.Context, l *node.Ledger) (*node.Standby, error) {
-	if l.Internal().Guard().Archive == "" {
+	if guard := l.Internal().Guard(); guard.Archive == "" && guard.Source() != "" {
+		return nil, p.refuseWithoutTail(errors.New("there is no setting archive"), guard.Source())
+	} else if guard.Archive == "" {
 		return nil, fmt.Errorf("%s has no setting archive, so it may lack the last entries, and "+
 			"cannot stop the old primary. If the ledger has an archive, add --archive ARCHIVE. "+
 			"A promotion replaces that primary, so to rehearse, restore with --sandbox. "+
@@ -195,7 +202,26 @@ func (p *promotion) claim(ctx context.Context, l *node.Ledger) (*node.Standby, e
 	if err != nil {
 		return nil, err
 	}
-	return standby, backend.Promote(ctx, l, standby, p.acceptKeys)
+	err = backend.Promote(ctx, l, standby, p.acceptKeys)
+	// A refusal takes the added setting back, so its remedy must repeat --archive.
+	for _, cause := range []error{tail.ErrNone, tail.ErrEnded} {
+		if errors.Is(err, cause) && p.addedArchive != "" {
+			return standby, p.refuseWithoutTail(cause, p.addedArchive)
+		}
+	}
+	return standby, err
+}
+
+// refuseWithoutTail asks for --accept-loss, because the directory cannot claim a tail. archive is
+// empty unless the remedy must name it, in order to take its entries and to continue it.
+func (p *promotion) refuseWithoutTail(cause error, archive string) error {
+	command := "juno promote " + shellWord(p.path) + " --accept-loss"
+	if archive != "" {
+		command += " --archive " + shellWord(salvage.NameOf(archive))
+	}
+	return fmt.Errorf("%w, so %s may lack acknowledged entries, and cannot stop the old primary. "+
+		"A promotion replaces that primary, so to rehearse, restore with --sandbox. Otherwise "+
+		"stop it yourself, and run: %s", cause, p.path, command)
 }
 
 // inheritHalt is for a directory that is about to leave its archive, where its start would have

@@ -93,7 +93,7 @@ func Update(ctx context.Context, o *Options) (last juno.Index, err error) {
 	if err := o.recordHalt(ctx); err != nil {
 		return last, err
 	}
-	if err := o.recordWriters(ctx, last, certified); err != nil {
+	if err := o.recordWriters(ctx, last); err != nil {
 		return last, err
 	}
 	if last, err = o.repair(ctx, last, certified); err != nil {

@@ -66,6 +66,15 @@ func (i internals) ExportTo(ctx context.Context, w io.Writer, r ExportRequest) (
 // and request numbers of the clients.
 func (i internals) Prefix() (*state.Prefix, error) { return state.LoadPrefix(i.l.db().State()) }
 
+// PreviewArchive passes the entries that the archive has after the log to visit, and returns the
+// position of the last one. It appends nothing. It lists only the end of the archive, so a
+// promotion may still find later entries.
+func (i internals) PreviewArchive(
+	ctx context.Context, visit func(*juno.Entry) error,
+) (juno.Pos, error) {
+	return i.l.repairer.Preview(ctx, i.l.log.wal(), i.l.guard.Last().Claimed, visit)
+}
+
 // CheckWritable returns an error that explains why the ledger runs no node, or nil if it runs one.
 func (i internals) CheckWritable() error {
 	if i.l.readOnly {

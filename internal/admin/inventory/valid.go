@@ -54,7 +54,7 @@ func Read(ctx context.Context, dir *datadir.Directory) (*Valid, error) {
 	}
 	for e, err := range log.Entries(after+1, log.LastIndex()+1) {
 		if err == nil {
-			err = v.apply(&e)
+			err = v.Apply(&e)
 		}
 		if err != nil {
 			return nil, err
@@ -70,8 +70,8 @@ func (v *Valid) replaceClients(all []juno.ClientKey) {
 	}
 }
 
-// apply updates the valid keys with one entry. It relies on a client having at most one valid key.
-func (v *Valid) apply(e *juno.Entry) error {
+// Apply updates the valid keys with one entry. It relies on a client having at most one valid key.
+func (v *Valid) Apply(e *juno.Entry) error {
 	switch e.Type {
 	case juno.EntryKeyOp:
 		o, err := juno.ParseKeyOp(e.Payload)

@@ -58,10 +58,7 @@ func (r *run) sourceWithTail(ctx context.Context, setting string) (string, *tail
 		if salvage.KindOf(source) != salvage.Archive {
 			continue
 		}
-		// A source may be the folder of one ledger, and the setting names the archive above it.
-		if above, ok := strings.CutSuffix(strings.TrimRight(source, "/"), r.ledger.String()); ok {
-			source = strings.TrimRight(above, "/")
-		}
+		source = r.archiveAbove(source)
 		if archivefile.Same(source, setting) {
 			break
 		}
@@ -70,6 +67,14 @@ func (r *run) sourceWithTail(ctx context.Context, setting string) (string, *tail
 		}
 	}
 	return "", nil
+}
+
+// archiveAbove returns the archive of a source, which may name the folder of the ledger in it.
+func (r *run) archiveAbove(source string) string {
+	if above, ok := strings.CutSuffix(strings.TrimRight(source, "/"), r.ledger.String()); ok {
+		return strings.TrimRight(above, "/")
+	}
+	return source
 }
 
 // lastObject returns the newest object in the tail of an archive, or nil if none can be read.

@@ -13,6 +13,8 @@ const IdentityName = "identity"
 // identifiedName is the file whose identity is recorded. Nothing ever rewrites it.
 const identifiedName = "genesis"
 
+const identityBytesMax = 256
+
 // identity tells a file from its copies, and stays the same if the file or its directory is
 // renamed. For example, a file with inode 5121 that was created at the beginning of 2027 has
 // {5121, 1798761600000000000}. A field is 0 if the system does not report it. The device is left
@@ -33,14 +35,17 @@ func (a identity) matches(b identity) bool {
 // then on, a copy of those files counts as a copy of the ledger, whichever tool has made it. A
 // snapshot of the whole volume keeps the identity, and so is not recognized.
 func RecordIdentity(fsys vfs.FS, dir string) error {
-	if stored, err := readIdentity(fsys, dir); stored != nil || err != nil {
-		return err
+	stored, err := readIdentity(fsys, dir)
+	if stored == nil && err == nil {
+		var own identity
+		if own, err = identify(filepath.Join(dir, identifiedName)); err == nil {
+			err = controlfile.WriteJSON(fsys, filepath.Join(dir, IdentityName), own)
+		}
 	}
-	own, err := identify(filepath.Join(dir, identifiedName))
 	if err != nil {
 		return err
 	}
-	return controlfile.WriteJSON(fsys, filepath.Join(dir, IdentityName), own)
+	return remove(fsys, dir, StartedName)
 }
 
 // IsDisplaced reports whether a directory has recorded the identity of other files, as after cp -a
@@ -50,12 +55,16 @@ func IsDisplaced(fsys vfs.FS, dir string) bool {
 	if stored == nil {
 		return err != nil
 	}
+	return stored.isElsewhere(dir)
+}
+
+// isElsewhere reports whether a directory's files have another identity than the recorded one.
+func (a identity) isElsewhere(dir string) bool {
 	own, err := identify(filepath.Join(dir, identifiedName))
-	return err != nil || !own.matches(*stored)
+	return err != nil || !own.matches(a)
 }
 
 // readIdentity returns nil if the directory has no record, or with an error.
 func readIdentity(fsys vfs.FS, dir string) (*identity, error) {
-	const bytesMax = 256
-	return controlfile.ReadJSON[*identity](fsys, filepath.Join(dir, IdentityName), bytesMax)
+	return controlfile.ReadJSON[*identity](fsys, filepath.Join(dir, IdentityName), identityBytesMax)
 }

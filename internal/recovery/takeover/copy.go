@@ -44,20 +44,24 @@ func (g *Guard) DescribeCopyBriefly() string {
 		})
 }
 
-// IsMoved reports whether a copy has the files of a primary that was closed cleanly, as after a
-// move to another disk. It then has every entry that the primary had acknowledged.
+// IsMoved reports whether a directory has the files of a primary that was closed cleanly, as after
+// a move to another disk. It then has every entry that the primary had acknowledged.
 func (g *Guard) IsMoved() bool {
-	return copymark.IsDisplaced(g.FS, g.Dir) && !copymark.IsMarked(g.FS, g.Dir)
+	return (copymark.IsDisplaced(g.FS, g.Dir) || copymark.IsDuplicate(g.FS, g.Dir)) &&
+		!copymark.IsMarked(g.FS, g.Dir) && !copymark.IsUnclosed(g.FS, g.Dir)
 }
 
-// MarkUnclosed marks a duplicate of a primary that was running or had crashed, so that IsMoved is
-// false for it. The caller has the directory's lock, and has not opened the log at logPath yet,
-// because closing that would hide the difference.
+// MarkUnclosed marks the files of a primary that was running or had crashed when they were copied,
+// so that IsMoved is false for them. The caller has the directory's lock, and has not opened the
+// log at logPath yet, because closing that would hide the difference.
 func (g *Guard) MarkUnclosed(logPath string) error {
-	if !g.IsMoved() || !g.Alone() || wal.WasClosed(g.FS, logPath) {
+	switch {
+	case !g.IsMoved() || !g.Alone() || wal.WasClosed(g.FS, logPath):
 		return nil
+	case copymark.IsDisplaced(g.FS, g.Dir):
+		return copymark.Set(g.FS, g.Dir)
 	}
-	return copymark.Set(g.FS, g.Dir)
+	return copymark.MarkUnclosed(g.FS, g.Dir)
 }
 
 // TakeoverCommand returns the command that makes a copy of a single-node ledger the primary. source
@@ -77,6 +81,8 @@ func (g *Guard) takeover(address string, c *Comparison, quote func(string) strin
 	hasNone := address == "" && !IsBound(g.FS, g.Dir)
 	if g.Archive == "" && !hasNone {
 		command += " --archive " + quote(cmp.Or(redact.Location(address), "ARCHIVE"))
+	} else if source := g.Source(); hasNone && source != "" {
+		command += " --archive " + quote(source)
 	}
 	// An archive that is empty or out of reach may have a tail, in which a primary still commits.
 	lacksTail := hasNone || c.HasFiles() && !c.HasTail()

@@ -28,8 +28,9 @@ type Attempt struct {
 	Gap     juno.Index
 }
 
-// CheckSources returns an error unless the directory has every entry of its archive, and of the
-// directory from which it took its keys. A source that cannot be reached counts as lost.
+// CheckSources returns an error unless the directory has every entry of its archive, of the archive
+// from which it was restored, and of the directory from which it took its keys. A source that
+// cannot be reached counts as lost.
 func (g *Guard) CheckSources(ctx context.Context, a Attempt) error {
 	address := g.address()
 	if k := g.known(); address == "" && g.otherArchive(k) != "" {
@@ -45,7 +46,14 @@ func (g *Guard) CheckSources(ctx context.Context, a Attempt) error {
 			return err
 		}
 	}
-	return cmp.Or(ctx.Err(), g.checkKeysLog())
+	if source := g.Source(); source != "" && !archivefile.Same(source, location(address)) {
+		if err := g.checkArchive(ctx, g.search(ctx, source, exhaustive), Attempt{}); err != nil {
+			return err
+		}
+	}
+	_, tip := g.Committed()
+	end, _ := g.Pos(tip) // a position that cannot be read agrees with no log
+	return cmp.Or(ctx.Err(), g.CheckKeysLog(end))
 }
 
 func (g *Guard) checkArchive(ctx context.Context, s *search, a Attempt) error {
@@ -66,6 +74,9 @@ func (g *Guard) checkArchive(ctx context.Context, s *search, a Attempt) error {
 			"directory, which cannot be compared: %s. Correct that, and repeat the command. To "+
 			"keep this history, %s", g.Dir, foreign, s.archive, entries(foreign, s.Claimed),
 			s.Unreadable(), s.keep())
+	case s.Claimed > s.Tip && !s.configured && g.Archive != "":
+		return fmt.Errorf("%s lacks %s of the archive %s. To take them, run: juno scrub %[1]s "+
+			"--from %[3]s. %s", g.Dir, entries(s.Tip+1, s.Claimed), s.archive, s.BeyondGap(0))
 	case s.Claimed > s.Tip && !s.configured:
 		return fmt.Errorf("%s lacks %s of the archive %s. To take them, run: %s", g.Dir,
 			entries(s.Tip+1, s.Claimed), s.archive, s.promote(g.Dir))
@@ -116,9 +127,10 @@ func (s *search) addTail(ctx context.Context) error {
 	return nil
 }
 
-// checkKeysLog fails if the directory of the keys has a log that continues this one. It may be the
-// old primary, or a newer backup. A log with another history was ruled out by the restore.
-func (g *Guard) checkKeysLog() error {
+// CheckKeysLog fails if the directory of the keys has a log that goes on after the position end. It
+// may be the old primary, or a newer backup. A log with another history was ruled out by the
+// restore.
+func (g *Guard) CheckKeysLog(end juno.Pos) error {
 	path := tail.ReadState(g.FS, g.Dir).Keys
 	if path == "" {
 		return nil
@@ -128,12 +140,10 @@ func (g *Guard) checkKeysLog() error {
 		return nil
 	}
 	defer log.Close()
-	_, tip := g.Committed()
-	own, errOwn := g.Pos(tip)
-	there, errThere := log.Pos(tip)
-	if errOwn != nil || errThere != nil || own != there || log.LastIndex() == tip {
+	there, err := log.Pos(end.Index)
+	if err != nil || there != end || log.LastIndex() == end.Index {
 		return nil
 	}
 	return fmt.Errorf("%s lacks %s, which the directory of its keys has. To take them, run: juno "+
-		"scrub %[1]s --from %[3]s", g.Dir, entries(tip+1, log.LastIndex()), path)
+		"scrub %[1]s --from %[3]s", g.Dir, entries(end.Index+1, log.LastIndex()), path)
 }

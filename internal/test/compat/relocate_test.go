@@ -56,12 +56,12 @@ func (r release) inPlace(t *testing.T, fixture string) func(name string) string 
 	return func(name string) string { return filepath.Join(top, name) }
 }
 
-// renewIdentities makes each file "identity" under top name the unpacked genesis. Otherwise the
-// directory would count as a copy, and would not show the role or the fence that it has stored.
+// renewIdentities makes each record of an identity under top name the unpacked genesis. Otherwise
+// the directory would count as a copy, and would not show the role or the fence that it has stored.
 func renewIdentities(t *testing.T, top string) {
 	t.Helper()
 	check(t, filepath.WalkDir(top, func(path string, d fs.DirEntry, err error) error {
-		if err != nil || d.Name() != "identity" {
+		if err != nil || d.Name() != "identity" && d.Name() != "identity.started" {
 			return err
 		}
 		genesis, err := os.Stat(filepath.Join(filepath.Dir(path), "genesis"))

@@ -3,10 +3,12 @@ package operator
 import (
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
 	"juno/internal/cli"
+	"juno/internal/directory/copymark"
 )
 
 // These events check what --accept-loss consents to. No command that succeeds may lack a payment
@@ -102,6 +104,67 @@ func (l *life) archiveTestCopy() {
 	l.run("archive", test, "--to", l.vault).exits(1).says("without the archive")
 	l.rehearse()
 	l.must("status", l.nodes[0].path)
+}
+
+// archiveDuplicate lets a tester copy the files of a primary that has no setting archive, and then
+// gives them the jobs of production. The result is then either dropped, or replaces the primary.
+func (l *life) archiveDuplicate() {
+	l.archive()
+	n := l.nodes[0]
+	l.stop(n)
+	// This makes the primary a directory that has never had the setting.
+	l.configure(n.path, "")
+	l.check(os.Remove(filepath.Join(n.path, copymark.IdentityName)))
+	l.check(l.start(n))
+	l.stop(n)
+	test, moved := l.copyFiles(n.path), l.copyFiles(n.path)
+	l.configure(test, oneOf(l.Rand, "", l.settings))
+	l.writeStray(test)
+	l.run("archive", test, "--to", l.vault).exits(1).says("without the archive")
+
+	l.nodes[0], l.copies = &instance{path: moved}, nil
+	l.check(l.start(l.nodes[0]))
+	l.pay()
+	l.settle()
+	l.apply(l.run("archive", moved, "--to", l.vault).exits(1).remedyWith("juno promote"), "")
+	l.whileStopped(l.nodes[0], func() { l.configure(moved, l.settings) })
+	l.rehearse()
+	l.run("archive", test, "--to", l.vault).exits(1).says("forked")
+}
+
+// promoteWithOldKey promotes a backup from before a client has changed its key. The refusal must
+// leave the backup at its point in time.
+func (l *life) promoteWithOldKey() {
+	l.archive()
+	c := l.replicaIn(l.behindCopy(0))
+	l.rotateKey()
+	l.pay()
+	l.archive()
+	l.stop(l.nodes[0])
+	l.copies = nil // they lack the new key
+	l.run("promote", c.path, "--accept-loss").exits(1).says("bank cannot sign")
+	l.wantCopy(c.path, l.paid[:c.has])
+	key, err := os.ReadFile(filepath.Join(l.nodes[0].path, "keys", "bank.key"))
+	l.check(err)
+	l.check(os.WriteFile(filepath.Join(c.path, "keys", "bank.key"), key, 0o600))
+	l.promote(c)
+}
+
+// promoteBehindSource promotes a copy without the setting archive, after the archive from which it
+// was restored has gone on.
+func (l *life) promoteBehindSource() {
+	l.archive()
+	old, path := l.nodes[0], l.newPath("restored")
+	keys := l.saveKeys(l.behindCopy(0))
+	l.configure(keys, "")
+	l.must("restore", l.vault, path, "--keys", keys)
+	l.pay()
+	l.archive()
+	l.stop(old)
+	l.apply(l.run("promote", path, "--accept-loss").exits(1).remedyWith("juno promote"), "")
+	l.configure(path, l.settings)
+	l.continueIn(path)
+	l.wantOnlyPrimary(old.path)
 }
 
 // keepForked lets a snapshot of the primary's volume archive a payment of its own. Neither a
