@@ -100,7 +100,7 @@ func (l *life) serveCopy() {
 	if err == nil {
 		l.Fatal("a copy archives itself")
 	}
-	l.follow(result{t: l.T, said: err.Error()}, `juno promote \S+ --archive \S*vault`)
+	l.follow(result{t: l.T, said: err.Error()}, `juno promote \S+ --archive \S*vault\d*`)
 	l.nodes[0] = n
 	l.check(l.startArchiving(n))
 	l.payWhileArchiving(n)
