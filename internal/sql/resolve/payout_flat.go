@@ -61,8 +61,8 @@ func (t *tracer) ofCounted(call *tree.Expr, in *tree.Select) []use {
 
 // flatUse returns the use of a flat amount for each combination of the joined rows of the history.
 // So a sale may not count once for each of its tags, but an account may count once for each of its
-// sales. Without such rows, orState takes those of the state instead, as for a fee for each
-// account. Without any, the key is the constant NULL.
+// sales. Without such rows, orState takes the rows of the state, as for a fee for each account.
+// Without any, the key is the constant NULL.
 func (t *tracer) flatUse(amount *tree.Expr, in *tree.Select, orState bool) use {
 	rows := t.rowsWithAmounts(in.From, in, false)
 	if rows == nil && orState {
