@@ -81,6 +81,8 @@ var WrittenTables = map[string][]WrittenColumn{
 		{Name: "currency", Kind: Text, Optional: true},
 		{Name: "tags", Kind: Text, Optional: true},
 		{Name: "currencies", Kind: Text, Optional: true},
+		{Name: "min", Kind: Exact, Optional: true},
+		{Name: "max", Kind: Exact, Optional: true},
 	},
 	"postings": {
 		{Name: "account", Kind: Text},
@@ -307,7 +309,7 @@ func (r *writtenRow) returned(column string, given Value) Value {
 	case given.Kind == Null:
 	case column == "date":
 		return TextValue(*r.clauseOf(column))
-	case column == "floor" || column == "ceiling":
+	case slices.Contains(limitColumns, column):
 		if a, err := given.amount(); err == nil {
 			return AmountValue(a)
 		}
@@ -416,7 +418,11 @@ func (v *Value) amount() (Amount, error) {
 
 var journalColumns = [...]string{
 	"payment_id", "reference", "date", "kind", "owner", "floor", "ceiling", "tags", "currencies",
+	"min", "max",
 }
+
+// limitColumns hold an amount or 'none'.
+var limitColumns = []string{"floor", "ceiling", "min", "max"}
 
 var accountKinds = []string{"asset", "liability", "equity", "income", "expense"}
 
@@ -445,7 +451,7 @@ func clauseText(column string, v *Value) (string, error) {
 	switch {
 	case column == "date":
 		return v.day()
-	case column == "floor" || column == "ceiling":
+	case slices.Contains(limitColumns, column):
 		if v.Kind == Text && v.Text == "none" {
 			return v.Text, nil
 		}
@@ -586,7 +592,7 @@ func (r *writtenRow) open() (string, error) {
 	}
 	text := "Open " + syntax.Quote(r.Account) + r.optional("owner", "owner") +
 		r.optional("kind", "kind")
-	for _, limit := range []string{"floor", "ceiling"} {
+	for _, limit := range limitColumns {
 		text += r.optional(limit, limit)
 		// An amount is followed by its currency. An absent limit and "none" have no currency.
 		switch amount := *r.clauseOf(limit); {

@@ -39,6 +39,23 @@ func benchmarkJournal(b *testing.B, format string) {
 		from, to := pairs.pair()
 		w.text(format, from, to, i, 1000+i*1000/b.N)
 	}
+	timePayments(b, l, w)
+	e := mustEngine(b, l)
+	for name, from := range map[string]string{
+		"balances": "balances('1990-01-01')", "reference": "transfers WHERE reference = 'r7'",
+		"tag":     "journal_tags WHERE key = 'order' AND value = '7'",
+		"account": "postings WHERE account = 'a7' AND date BETWEEN '1500-01-01' AND '1600-01-01'",
+	} {
+		text := fmt.Sprint("SELECT count(*) FROM ", from)
+		query(b, e, text)
+		begun := time.Now()
+		query(b, e, text)
+		b.ReportMetric(time.Since(begun).Seconds()*1e3, name+"-ms")
+	}
+}
+
+// timePayments applies and projects the entries that a ledger lacks, a thousand at a time.
+func timePayments(b *testing.B, l *Ledger, w *writer) {
 	b.ResetTimer()
 	used := cpuTime(b)
 	for last := w.log.LastIndex(); l.Applied() < last; {
@@ -52,16 +69,4 @@ func benchmarkJournal(b *testing.B, format string) {
 	}
 	b.StopTimer()
 	b.ReportMetric(float64((cpuTime(b)-used).Microseconds())/float64(b.N), "cpu-us/op")
-	e := mustEngine(b, l)
-	for name, from := range map[string]string{
-		"balances": "balances('1990-01-01')", "reference": "transfers WHERE reference = 'r7'",
-		"tag":     "journal_tags WHERE key = 'order' AND value = '7'",
-		"account": "postings WHERE account = 'a7' AND date BETWEEN '1500-01-01' AND '1600-01-01'",
-	} {
-		text := fmt.Sprint("SELECT count(*) FROM ", from)
-		query(b, e, text)
-		begun := time.Now()
-		query(b, e, text)
-		b.ReportMetric(time.Since(begun).Seconds()*1e3, name+"-ms")
-	}
 }

@@ -164,6 +164,7 @@ func (l *Ledger) cacheWrite(key, value []byte, index juno.Index) {
 	if state.KindOf(key) != state.KindAccount {
 		return
 	}
+	l.controls.noteWrite(key[1:], value, index)
 	c, name := &l.classes, string(key[1:])
 	for _, currency := range c.currencies {
 		c.scratch = state.AppendBalanceKey(c.scratch[:0], name, currency)

@@ -289,7 +289,7 @@ func TestReports(t *testing.T) {
 		{"SELECT * FROM balances(20230131)", "wants a date"},
 		{"SELECT * FROM balances(NULL)", "not NULL"},
 		{"SELECT * FROM balances('2023-01-31', 4)", "wants a text here"},
-		{"SELECT * FROM balances('2023-01-31', 'USD', 4)", "takes other arguments"},
+		{"SELECT * FROM balances('2023-01-31', 'USD', 'a', 4)", "takes other arguments"},
 		{"SELECT * FROM balances('2023-01-31') AS OF 99", "does not exist yet"},
 		{"SELECT * FROM income_statement('2023-02-01', '2023-01-01')", "before the beginning"},
 		{"SELECT * FROM account_statement('asset')", "no account"},

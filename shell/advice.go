@@ -69,7 +69,7 @@ var advices = map[juno.Code]string{
 		"SELECT name, value FROM settings WHERE name IN ('closed_through', 'days_ahead')",
 	juno.CodeStatus: "Frozen and closed accounts neither pay nor receive, blocked ones do not " +
 		"pay, and closing needs zero balances: SELECT name, status, balance FROM accounts",
-	juno.CodeCeiling: "SetAccount changes a ceiling: SELECT name, balance, ceiling FROM accounts",
+	juno.CodeCeiling: "SetAccount changes a limit: SELECT name, max, ceiling FROM accounts",
 	juno.CodeName:    "Choose a name with visible characters that looks like no other account's.",
 	juno.CodeConflict: "The ledger changed after the group's expectation was read. Read again, " +
 		"and send a new group.",

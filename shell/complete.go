@@ -106,7 +106,7 @@ const postExample = `Post ref "inv-17" debit "a" 12.50 USD, credit "b" 12.50 USD
 // taughtVerbs lists the commands that \? shows.
 var taughtVerbs = []verb{
 	{"CreateCurrency ", "CreateCurrency USD 2", "create a currency with 2 decimal places"},
-	{"Open ", `Open "cash" kind asset floor none`, "an account; also owner, ceiling, tag"},
+	{"Open ", `Open "cash" kind asset floor none`, "an account; also owner, min, max, tag"},
 	{"Post ", postExample, "pay; sent again with that ref, it is applied once"},
 	{"AdjustAccount ", "AdjustAccount alice 100 USD", "issue money; -100 USD redeems it"},
 	{"Reverse ", `Reverse "inv-17"`, "undo an entry; with amount, a part of it"},
@@ -116,7 +116,7 @@ var taughtVerbs = []verb{
 	{"Tag ", `Tag "inv-17" "key" "value"`, "set a tag of an earlier entry"},
 	{"Price ", "Price 2026-01-31 USD 0.92 EUR", "set an exchange rate for reports"},
 	{"Assert ", `Assert "a" 5 USD on 2026-01-31`, "record a balance; refused if it is another"},
-	{"SetAccount ", `SetAccount "a" status frozen`, "also kind, floor, ceiling, currencies, tag"},
+	{"SetAccount ", `SetAccount "a" status frozen`, "also kind, min, max, currencies, tag"},
 	{"CloseBooks ", "CloseBooks 2026-01-31", "refuse entries dated on or before that day"},
 	{"SetQuota ", `SetQuota "eve" 500 MiB`, "limit the storage that a client uses"},
 	{"SetScope ", `SetScope "bob" "bob" "shared"`, "limit a client to some accounts"},

@@ -11,8 +11,8 @@ import (
 
 // journalClauses has the keywords of the clauses that Tab offers for a journal command.
 var journalClauses = map[string][]string{
-	"Open":       {"kind", "owner", "floor", "ceiling", "currencies", "tag", "if"},
-	"SetAccount": {"status", "kind", "floor", "ceiling", "currencies", "tag"},
+	"Open":       {"kind", "owner", "min", "max", "floor", "ceiling", "currencies", "tag", "if"},
+	"SetAccount": {"status", "kind", "min", "max", "floor", "ceiling", "currencies", "tag"},
 	"Post":       {"ref", "date", "memo", "tag", "force", "pending", "debit", "credit", "run"},
 	"Reverse": {
 		"of", "index", "ref", "date", "memo", "tag", "amount", "prorata", "debit", "credit",
@@ -45,6 +45,7 @@ var journalValues = map[string][]string{
 	"kind":   {"asset", "liability", "equity", "income", "expense"},
 	"status": {"open", "frozen", "blocked", "closed"},
 	"floor":  {"none"}, "ceiling": {"none"}, "expect": {"unchanged"}, "unchanged": {"since"},
+	"min": {"none"}, "max": {"none"},
 	",": {"debit", "credit"}, "{": journalStatements, ";": journalStatements,
 	"ref": nil, "date": nil, "memo": nil, "tag": nil, "owner": nil, "since": nil,
 	"Open": nil, "Reverse": nil, "CloseBooks": nil, "SetQuota": nil, "SetScope": nil,

@@ -5,8 +5,8 @@ import (
 	"juno/internal/write/typed"
 )
 
-// Condition is an argument of Command.Expect. Version, BalanceMin, BalanceMax and AvailableMin
-// return one. The zero value is invalid.
+// Condition is an argument of Command.Expect. Version, Min, Max, BalanceMin, BalanceMax and
+// AvailableMin return one. The zero value is invalid.
 type Condition struct{ condition typed.Condition }
 
 // Expect returns the command with conditions. The ledger checks them atomically with the command,
@@ -53,4 +53,16 @@ func BalanceMax(account, currency string, amount juno.Amount) Condition {
 // the command.
 func AvailableMin(account, currency string, amount juno.Amount) Condition {
 	return Condition{typed.Condition{Account: account, Currency: currency, AvailableMin: &amount}}
+}
+
+// Min holds if the total of the account and the accounts below it is at least this amount after the
+// command, whatever becomes of their pending entries. The total has the sign of the account's kind.
+// It needs rules version 8.
+func Min(account, currency string, amount juno.Amount) Condition {
+	return Condition{typed.Condition{Account: account, Currency: currency, Min: &amount}}
+}
+
+// Max is like Min, and holds if the total is at most this amount.
+func Max(account, currency string, amount juno.Amount) Condition {
+	return Condition{typed.Condition{Account: account, Currency: currency, Max: &amount}}
 }

@@ -157,6 +157,11 @@ type Methods interface {
 	// An account or a currency that does not exist is a *juno.RefusalError.
 	Balance(ctx context.Context, account, currency string) (juno.Funds, error)
 
+	// Total returns the total of an account and the accounts below it in one currency, in the sign
+	// of the account's kind. The account itself need not exist. It is a *juno.RefusalError if none
+	// of them does, or if the currency does not.
+	Total(ctx context.Context, account, currency string) (juno.Amount, error)
+
 	// Balances returns the balances of the account q.Account, which must not be empty.
 	Balances(ctx context.Context, q juno.BalanceQuery) (juno.BalancePage, error)
 

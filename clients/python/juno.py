@@ -417,7 +417,8 @@ JOURNAL_VERBS = (
 JOURNAL_VERB = re.compile(rf'({JOURNAL_VERBS})([ \t\r\n"{{]|\Z)')
 NEXT_TEXT = r'(?: +"(?:[^"\\]|\\.)*")'
 REFERENCE_FIRST = re.compile(
-    rf"[ \t\r\n]*(Group( +expect{NEXT_TEXT} +[0-9A-Z]+ +version +[0-9]+)* +\{{ +)?"
+    rf"[ \t\r\n]*(Group( +expect{NEXT_TEXT} +"
+    r"([0-9A-Z]+ +version +[0-9]+|(min|max)( +[0-9A-Z.%-]+){2}))* +\{ +)?"
     rf"(Post|Group|(Reverse( +id)?|Capture|Adjust|Void){NEXT_TEXT}"
     rf"|Tag{NEXT_TEXT}{{3}}"
     rf"|Price( +[0-9A-Z.%-]+){{4}}|Assert{NEXT_TEXT}( +[0-9A-Z.%-]+){{2}}"
@@ -2522,13 +2523,17 @@ class Condition:
     """What a write expects of one balance. version is compared before the write, and the bounds
     after it. None is an error, so that an unset variable cannot remove a condition.
 
-    ledger.post(postings, reference="order-17", expect=[Condition("ann", "USD", balance_min=10)])
+    ledger.post(postings, reference="order-17", expect=[Condition("ann", "USD", min=10)])
     """
 
     account: str
     currency: str
     _: KW_ONLY
     version: int | None | EllipsisType = ...  # the type admits Balance.version
+    # These two bound the total of the account and those below it, in the sign of its kind.
+    min: Amount | EllipsisType = ...
+    max: Amount | EllipsisType = ...
+    # These three bound the account's own credits less its debits.
     balance_min: Amount | EllipsisType = ...
     balance_max: Amount | EllipsisType = ...
     available_min: Amount | EllipsisType = ...
@@ -3833,12 +3838,17 @@ class Clauses:
         kind: Kind | None,
         floor: Floor | None,
         ceiling: Ceiling | None,
+        bounds: tuple[Ceiling | None, Ceiling | None],
         currencies: Currencies | None,
         tags: Mapping[str, str] | None,
     ) -> None:
         self.choice("kind", kind, get_args(Kind))
         self.limit("floor", floor, ("none", "0"))
         self.limit("ceiling", ceiling, ("none",))
+        for word, bound in zip(("min", "max"), bounds, strict=True):
+            self.limit(word, bound, ("none",))
+            if word in self.body:
+                self.require("min or max", RULES_CONTROLS)
         self.currencies(currencies)
         self.tags(tags)
 
@@ -3992,15 +4002,17 @@ def field_text(before: str, value: Any) -> str:
     if follows("kind|status"):
         choices = get_args(Kind if follows("kind") else Status)
         return bare_word(value, "|".join(choices), f"one of {choices}")
-    if follows(r"floor|ceiling|batch|SetQuota \?") and value == "none":
+    if follows(r"min|max|floor|ceiling|batch|SetQuota \?") and value == "none":
         return "none"
     if follows(r"Price [^ ]+ [^ ]+|Assert \?"):
         return amount_text(value)
     if follows(r"Price [^ ]+( [^ ]+ [^ ]+)?|Assert \? [^ ]+"):
         return bare_word(value, CURRENCY_PATTERN, "a currency such as USD")
-    if follows(r"floor|ceiling|batch|version|since|index|amount|for|(SetQuota|debit|credit) \?"):
+    if follows("min|max|floor|ceiling|batch|version|since|index|amount|for"):
         return amount_text(value)
-    if follows(r"(floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,"):
+    if follows(r"(SetQuota|debit|credit) \?"):
+        return amount_text(value)
+    if follows(r"(min|max|floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,"):
         return bare_word(value, CURRENCY_PATTERN, "a currency such as USD")
     if follows(r"debit \? all|credit \? rest"):
         return bare_word(value, CURRENCY_PATTERN, "a currency such as USD")
@@ -4042,6 +4054,7 @@ BOUNDS = {
     "balance_max": ("<= (balance", "more than {}"),
     "available_min": (">= (available", "less than {} available"),
 }
+TREE_BOUNDS = ("min", "max")
 
 
 def condition_json(c: Condition) -> dict[str, Any]:
@@ -4055,11 +4068,11 @@ def condition_json(c: Condition) -> dict[str, Any]:
         if type(c.version) is not int or not 0 <= c.version <= VERSION_MAX:
             raise ValueError(f"version is an int from 0, not {c.version!r}")
         given["version"] = c.version
-    for name in BOUNDS:
+    for name in (*TREE_BOUNDS, *BOUNDS):
         if (amount := getattr(c, name)) is not ...:
             given[name] = amount_text(amount)
     if not given:
-        raise ValueError("want version, balance_min, balance_max or available_min")
+        raise ValueError("want version, min, max, balance_min, balance_max or available_min")
     return {"account": c.account, "currency": c.currency} | given
 
 
@@ -4084,7 +4097,8 @@ def unused_id(id: str) -> str:
 
 def with_conditions(write: Write, expect: Iterable[Condition]) -> Write:
     """Returns a write as a group that is refused unless all conditions hold. A version becomes a
-    precondition of the group, and the bounds become one program after the write."""
+    precondition of the group, min and max become its last conditions, and the other bounds become
+    one program after the write."""
     if expect is None or isinstance(expect, Condition):
         raise TypeError("expect is a list of conditions: for none, leave it out")
     conditions: list[dict[str, Any]] = []
@@ -4105,6 +4119,10 @@ def with_conditions(write: Write, expect: Iterable[Condition]) -> Write:
         preconditions = unused_id(write.body["id"]) + preconditions
         if write.rules < RULES_PAYMENTS:
             write = dataclasses.replace(write, needs="an id beside a version", rules=RULES_PAYMENTS)
+    for c, name in itertools.product(conditions, TREE_BOUNDS):
+        if name in c:
+            preconditions += f" expect {quote(c['account'])} {name} {c[name]} {c['currency']}"
+            write = dataclasses.replace(write, needs="min or max", rules=RULES_CONTROLS)
     program = "; Do " + quote("\n".join(forms)) if forms else ""
     needs = "available_min" if any("available_min" in c for c in conditions) else ""
     return dataclasses.replace(
@@ -4366,6 +4384,8 @@ class Commands(Generic[Written]):
         *,
         kind: Kind | None = None,
         owner: str | None = None,
+        min: Ceiling | EllipsisType = ...,
+        max: Ceiling | EllipsisType = ...,
         floor: Floor | None = None,
         ceiling: Ceiling | EllipsisType = ...,
         currencies: Currencies | EllipsisType = ...,
@@ -4374,6 +4394,7 @@ class Commands(Generic[Written]):
         idempotency_key: str | None = None,
     ) -> Written:
         """Creates an account. A limit is "none" or amounts by currency; a floor may also be "0".
+        min and max bound the total of the account and those below it, in the sign of its kind.
         With if_not_exists, an account of the same owner is no error, and stays as it is."""
         c = Clauses("Open")
         c.name("", "name", name)
@@ -4381,7 +4402,9 @@ class Commands(Generic[Written]):
             c.name("owner", "owner", owner)
         most: Ceiling | None = unless_none(ceiling, "ceiling", "for an account without one")
         codes = unless_none(currencies, "currencies", "for an account that takes any")
-        c.settings(kind, floor, most, codes, tags)
+        lowest: Ceiling | None = unless_none(min, "min", "for an account without one")
+        highest: Ceiling | None = unless_none(max, "max", "for an account without one")
+        c.settings(kind, floor, most, (lowest, highest), codes, tags)
         c.later_flag("if not exists", "if_not_exists", if_not_exists, RULES_PARTIES)
         return self._write(c.write("POST", "/v1/accounts"), idempotency_key)
 
@@ -4391,6 +4414,8 @@ class Commands(Generic[Written]):
         *,
         status: Status | None = None,
         kind: Kind | None = None,
+        min: Ceiling | None = None,
+        max: Ceiling | None = None,
         floor: Floor | None = None,
         ceiling: Ceiling | None = None,
         currencies: Currencies | None = None,
@@ -4402,7 +4427,7 @@ class Commands(Generic[Written]):
         c.choice("status", status, get_args(Status))
         if status == "blocked":
             c.needs = "the status blocked"
-        c.settings(kind, floor, ceiling, currencies, tags)
+        c.settings(kind, floor, ceiling, (min, max), currencies, tags)
         if not c.body:
             raise ValueError("no setting to change")
         path = "/v1/accounts/" + urllib.parse.quote(name, safe="").replace(".", "%2E")
@@ -6184,6 +6209,19 @@ class Ledger(Gateway, Commands[Outcome]):
         zero = Decimal(0)
         return Balance(account, kind, currency, zero, zero, zero, zero, zero, version=0)
 
+    def total(self, account: str, currency: str, *, at: int | None = None) -> Decimal | Fraction:
+        """Returns the total of an account and those below it, in the sign of its kind. Raises
+        Problem if none of them exists, or if the currency does not."""
+        quote_name(account, "account")
+        with deadline_after(self._timeout):
+            page = self._get("/v1/balances", account=account, at=at)
+            if "total" not in page:
+                require_account(self, account, page["index"])
+                raise Problem("the gateway gives no totals: it needs release 0.11.0 or later")
+            if currency not in page["total"]:
+                require_currency(self, currency, page["index"])
+        return parse_amount(page["total"].get(currency, "0"))
+
     def balances(
         self,
         account: str | EllipsisType = ...,
@@ -6460,6 +6498,7 @@ class AsyncLedger(Commands[Coroutine[Any, Any, Outcome]]):
     apply_all = as_coroutine(Ledger.apply_all)
     apply_each = as_coroutine(Ledger.apply_each)
     balance = as_coroutine(Ledger.balance)
+    total = as_coroutine(Ledger.total)
     balances = as_coroutine(Ledger.balances)
     lookup = as_coroutine(Ledger.lookup)
     lookup_pending = as_coroutine(Ledger.lookup_pending)

@@ -32,12 +32,16 @@ export interface EntryOptions extends WriteOptions {
 	date?: string;
 	memo?: string;
 }
-/** What a write expects of one balance, such as `{ account: "ann", currency: "USD", balanceMin:
+/** What a write expects of one balance, such as `{ account: "ann", currency: "USD", min:
  * "10" }`. version is compared before the write, and the bounds after it. */
 export interface Condition {
 	account: string;
 	currency: string;
 	version?: number;
+	/** min and max bound the total of the account and those below it, in the sign of its kind. */
+	min?: Amount;
+	max?: Amount;
+	/** The other bounds are on the account's own credits less its debits. */
 	balanceMin?: Amount;
 	balanceMax?: Amount;
 	availableMin?: Amount;
@@ -56,6 +60,10 @@ export interface NewEntry extends Omit<PostOptions, "idempotencyKey"> {
 }
 interface AccountSettings extends WriteOptions {
 	kind?: Kind;
+	/** The lowest total of the account and those below it, by currency and in the sign of its kind. */
+	min?: "none" | Record<string, Amount>;
+	/** The highest such total. */
+	max?: "none" | Record<string, Amount>;
 	/** The lowest balance, by currency. */
 	floor?: "none" | "0" | Record<string, Amount>;
 	/** The highest balance, by currency. */
@@ -1173,6 +1181,11 @@ export declare class Ledger extends Commands<Promise<Outcome>> {
 	balance(account: string, currency: string, options?: {
 		at?: number;
 	}): Promise<Balance>;
+	/** Returns the total of an account and those below it, in the sign of its kind. Throws Problem if
+	 * none of them exists, or if the currency does not. */
+	total(account: string, currency: string, options?: {
+		at?: number;
+	}): Promise<string>;
 	/** Returns the balances of one account through a date and at a log index, or without arguments
 	 * those of all accounts. Warns of an account that does not exist. */
 	balances(...args: [

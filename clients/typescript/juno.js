@@ -1,120 +1,120 @@
 // Built of src by: npm run build
-var Ms=Object.defineProperty;var a=(t,e)=>Ms(t,"name",{value:e,configurable:!0});var Bc=(t,e)=>{for(var n in e)Ms(t,n,{get:e[n],enumerable:!0})};var Nc=a(t=>t/2**32|0,"fromNumH"),Pc=a(t=>t>>>0,"fromNumL");function Hs(t,e,n,r){let o=Nc(n),s=Pc(n);
-t.setUint32(e,r?s:o,r),t.setUint32(e+4,r?o:s,r)}a(Hs,"setU64FromNum");function Cn(t){return t instanceof Uint8Array||ArrayBuffer.isView(t)&&t.constructor.name==="Uint8Arr\
-ay"&&"BYTES_PER_ELEMENT"in t&&t.BYTES_PER_ELEMENT===1}a(Cn,"isBytes");var Un=a(t=>t?`"${t}" `:"","at\
-itle");function Fe(t,e=""){if(typeof t!="number")throw new TypeError(Un(e)+"expected number, got "+typeof t);
-if(!Number.isSafeInteger(t)||t<0)throw new RangeError(Un(e)+"expected integer >= 0, got "+t);return t}
-a(Fe,"anumber");function Ds(t,e=""){if(typeof t!="boolean")throw new TypeError(Un(e)+"expected boolean, got type="+typeof t);
-return t}a(Ds,"abool");function Pe(t,e,n=""){if(Cn(t)&&(e===void 0||t.length===e))return t;e!==void 0&&
-Fe(e,"length");let r=Cn(t),o=e!==void 0?` of length ${e}`:"",s=r?`length=${t.length}`:`type=${typeof t}`,
-i=Un(n)+"expected Uint8Array"+o+", got "+s;throw r?new RangeError(i):new TypeError(i)}a(Pe,"abytes");function ro(t,e=!0){if(e!==!0&&e!==!1)throw new TypeError('"checkFinished" expected boolean, got typ\
+var js=Object.defineProperty;var a=(t,e)=>js(t,"name",{value:e,configurable:!0});var Nc=(t,e)=>{for(var n in e)js(t,n,{get:e[n],enumerable:!0})};var Pc=a(t=>t/2**32|0,"fromNumH"),Ic=a(t=>t>>>0,"fromNumL");function Ds(t,e,n,r){let o=Pc(n),s=Ic(n);
+t.setUint32(e,r?s:o,r),t.setUint32(e+4,r?o:s,r)}a(Ds,"setU64FromNum");function Un(t){return t instanceof Uint8Array||ArrayBuffer.isView(t)&&t.constructor.name==="Uint8Arr\
+ay"&&"BYTES_PER_ELEMENT"in t&&t.BYTES_PER_ELEMENT===1}a(Un,"isBytes");var Mn=a(t=>t?`"${t}" `:"","at\
+itle");function Fe(t,e=""){if(typeof t!="number")throw new TypeError(Mn(e)+"expected number, got "+typeof t);
+if(!Number.isSafeInteger(t)||t<0)throw new RangeError(Mn(e)+"expected integer >= 0, got "+t);return t}
+a(Fe,"anumber");function qs(t,e=""){if(typeof t!="boolean")throw new TypeError(Mn(e)+"expected boolean, got type="+typeof t);
+return t}a(qs,"abool");function Ie(t,e,n=""){if(Un(t)&&(e===void 0||t.length===e))return t;e!==void 0&&
+Fe(e,"length");let r=Un(t),o=e!==void 0?` of length ${e}`:"",s=r?`length=${t.length}`:`type=${typeof t}`,
+i=Mn(n)+"expected Uint8Array"+o+", got "+s;throw r?new RangeError(i):new TypeError(i)}a(Ie,"abytes");function so(t,e=!0){if(e!==!0&&e!==!1)throw new TypeError('"checkFinished" expected boolean, got typ\
 e='+typeof e);if(t.destroyed)throw new Error("hash was destroyed");if(e&&t.finished)throw new Error(
-"digest() was already called")}a(ro,"aexists");function Ls(t,e){Pe(t,void 0,"output");let n=e.outputLen;
-if(!(t.length>=n))throw new RangeError('"output" expected length >= '+n)}a(Ls,"aoutput");function Mn(...t){for(let e=0;e<t.length;e++)t[e].fill(0)}a(Mn,"clean");function oo(t){return new DataView(
-t.buffer,t.byteOffset,t.byteLength)}a(oo,"createView");var qs=typeof Uint8Array.from([]).toHex=="function"&&typeof Uint8Array.fromHex=="function",Ic=Array.
-from({length:256},(t,e)=>e.toString(16).padStart(2,"0"));function M(t){if(Pe(t),qs)return t.toHex();
-let e=[],n="";for(let r of t)e.push(Ic[r]),e.length===4096&&(n+=e.join(""),e.length=0);return n+e.join(
-"")}a(M,"bytesToHex");function js(t){return t>=48&&t<=57?t-48:t>=65&&t<=70?t-55:t>=97&&t<=102?t-87:void 0}
-a(js,"asciiToBase16");function Je(t){if(typeof t!="string")throw new TypeError("hex string expected,\
- got "+typeof t);if(qs)try{return Uint8Array.fromHex(t)}catch(o){throw o instanceof SyntaxError?new RangeError(
+"digest() was already called")}a(so,"aexists");function Fs(t,e){Ie(t,void 0,"output");let n=e.outputLen;
+if(!(t.length>=n))throw new RangeError('"output" expected length >= '+n)}a(Fs,"aoutput");function Hn(...t){for(let e=0;e<t.length;e++)t[e].fill(0)}a(Hn,"clean");function io(t){return new DataView(
+t.buffer,t.byteOffset,t.byteLength)}a(io,"createView");var Gs=typeof Uint8Array.from([]).toHex=="function"&&typeof Uint8Array.fromHex=="function",Cc=Array.
+from({length:256},(t,e)=>e.toString(16).padStart(2,"0"));function M(t){if(Ie(t),Gs)return t.toHex();
+let e=[],n="";for(let r of t)e.push(Cc[r]),e.length===4096&&(n+=e.join(""),e.length=0);return n+e.join(
+"")}a(M,"bytesToHex");function Ls(t){return t>=48&&t<=57?t-48:t>=65&&t<=70?t-55:t>=97&&t<=102?t-87:void 0}
+a(Ls,"asciiToBase16");function Je(t){if(typeof t!="string")throw new TypeError("hex string expected,\
+ got "+typeof t);if(Gs)try{return Uint8Array.fromHex(t)}catch(o){throw o instanceof SyntaxError?new RangeError(
 o.message):o}let e=t.length,n=e/2;if(e%2)throw new RangeError("hex string expected, got unpadded hex\
- of length "+e);let r=new Uint8Array(n);for(let o=0,s=0;o<n;o++,s+=2){let i=js(t.charCodeAt(s)),c=js(
+ of length "+e);let r=new Uint8Array(n);for(let o=0,s=0;o<n;o++,s+=2){let i=Ls(t.charCodeAt(s)),c=Ls(
 t.charCodeAt(s+1));if(i===void 0||c===void 0){let u=t[s]+t[s+1];throw new RangeError('hex string exp\
-ected, got non-hex character "'+u+'" at index '+s)}r[o]=i*16+c}return r}a(Je,"hexToBytes");function R(...t){let e=0;for(let r=0;r<t.length;r++){let o=t[r];Pe(o),e+=o.length}let n=new Uint8Array(
-e);for(let r=0,o=0;r<t.length;r++){let s=t[r];n.set(s,o),o+=s.length}return n}a(R,"concatBytes");function so(t,e,n,r=!1){let o=Uint8Array.prototype,s=Object.getPrototypeOf,i=ArrayBuffer.isView,c=Object.
+ected, got non-hex character "'+u+'" at index '+s)}r[o]=i*16+c}return r}a(Je,"hexToBytes");function k(...t){let e=0;for(let r=0;r<t.length;r++){let o=t[r];Ie(o),e+=o.length}let n=new Uint8Array(
+e);for(let r=0,o=0;r<t.length;r++){let s=t[r];n.set(s,o),o+=s.length}return n}a(k,"concatBytes");function ao(t,e,n,r=!1){let o=Uint8Array.prototype,s=Object.getPrototypeOf,i=ArrayBuffer.isView,c=Object.
 prototype.hasOwnProperty,u=Object.getOwnPropertyDescriptor(s(o),Symbol.toStringTag).get;return Object.
 freeze(Object.assign(a((f,l)=>r&&l!==void 0||!i(f)||s(f)!==o||u.call(f)!=="Uint8Array"||c.call(f,"le\
 ngth")||c.call(f,"buffer")||c.call(f,"byteOffset")||c.call(f,"byteLength")||f.length>e?t(f,l):n(f,f.
-length),"oneShot"),t))}a(so,"_wrapShortHash");function Cc(t,e,n){let r=e(void 0);return t.outputLen=
+length),"oneShot"),t))}a(ao,"_wrapShortHash");function Uc(t,e,n){let r=e(void 0);return t.outputLen=
 r.outputLen,t.blockLen=r.blockLen,t.canXOF=r.canXOF,t.create=o=>e(o),n&&Object.assign(t,n),Object.freeze(
-t)}a(Cc,"_initHasher");function io(t,e){return Cc(a((r,o)=>{let s=t(o);try{return s.update(r).digest()}catch(i){
-throw s.destroy(),i}},"hashC"),t,e)}a(io,"_createHasher");function Fs(t=32){Fe(t,"bytesLength");let e=typeof globalThis=="object"?globalThis.crypto:null;if(typeof e?.
+t)}a(Uc,"_initHasher");function co(t,e){return Uc(a((r,o)=>{let s=t(o);try{return s.update(r).digest()}catch(i){
+throw s.destroy(),i}},"hashC"),t,e)}a(co,"_createHasher");function Ws(t=32){Fe(t,"bytesLength");let e=typeof globalThis=="object"?globalThis.crypto:null;if(typeof e?.
 getRandomValues!="function")throw new Error("crypto.getRandomValues must be defined");if(t>65536)throw new RangeError(
-`"bytesLength" expected <= 65536, got ${t}`);return e.getRandomValues(new Uint8Array(t))}a(Fs,"rando\
-mBytes");var ao=a(t=>({oid:Uint8Array.from([6,9,96,134,72,1,101,3,4,2,t])}),"oidNist");var Wt=class{static{a(this,"HashMD")}blockLen;outputLen;canXOF=!1;padOffset;isLE;buffer;view;finished=!1;length=0;pos=0;destroyed=!1;constructor(e,n,r,o){
-Fe(e,"blockLen"),Fe(n,"outputLen"),Fe(r,"padOffset"),Ds(o,"isLE"),this.blockLen=e,this.outputLen=n,this.
-padOffset=r,this.isLE=o,this.buffer=new Uint8Array(e),this.view=oo(this.buffer)}update(e){ro(this),Pe(
+`"bytesLength" expected <= 65536, got ${t}`);return e.getRandomValues(new Uint8Array(t))}a(Ws,"rando\
+mBytes");var uo=a(t=>({oid:Uint8Array.from([6,9,96,134,72,1,101,3,4,2,t])}),"oidNist");var Wt=class{static{a(this,"HashMD")}blockLen;outputLen;canXOF=!1;padOffset;isLE;buffer;view;finished=!1;length=0;pos=0;destroyed=!1;constructor(e,n,r,o){
+Fe(e,"blockLen"),Fe(n,"outputLen"),Fe(r,"padOffset"),qs(o,"isLE"),this.blockLen=e,this.outputLen=n,this.
+padOffset=r,this.isLE=o,this.buffer=new Uint8Array(e),this.view=io(this.buffer)}update(e){so(this),Ie(
 e);let{view:n,buffer:r,blockLen:o}=this,s=e.length,i=!1;for(let c=0;c<s;){let u=Math.min(o-this.pos,
 s-c);if(u===o){if(s-c<2*o&&e.byteLength-c>=o){r.set(s===o?e:e.subarray(c,c+o)),this.process(n,0),r.fill(
-0),c+=o,i=!0;continue}let d=oo(e);for(;o<=s-c;c+=o)this.process(d,c);i=!0;continue}r.set(c===0&&u===
+0),c+=o,i=!0;continue}let d=io(e);for(;o<=s-c;c+=o)this.process(d,c);i=!0;continue}r.set(c===0&&u===
 s?e:e.subarray(c,c+u),this.pos),this.pos+=u,c+=u,this.pos===o&&(this.process(n,0),this.pos=0,i=!0)}return this.
-length+=e.length,i&&this.roundClean(),this}digestInto(e){ro(this),Ls(e,this),this.finished=!0;let{buffer:n,
+length+=e.length,i&&this.roundClean(),this}digestInto(e){so(this),Fs(e,this),this.finished=!0;let{buffer:n,
 view:r,blockLen:o,isLE:s}=this,{pos:i}=this;n[i++]=128,n.fill(0,i),this.padOffset>o-i&&(this.process(
-r,0),n.fill(0)),Hs(r,o-8,this.length*8,s),this.process(r,0),this.roundClean();let c=this.outputLen,u=c/
+r,0),n.fill(0)),Ds(r,o-8,this.length*8,s),this.process(r,0),this.roundClean();let c=this.outputLen,u=c/
 4,d=this.get();if(c%4||u>d.length)throw new Error("invalid outputLen");for(let f=0,l=0;f<u;f++,l+=4){
 let p=d[f];s?(e[l]=p,e[l+1]=p>>>8,e[l+2]=p>>>16,e[l+3]=p>>>24):(e[l]=p>>>24,e[l+1]=p>>>16,e[l+2]=p>>>
 8,e[l+3]=p)}}digest(){let{buffer:e,outputLen:n}=this;this.digestInto(e);let r=e.slice(0,n);return this.
 destroy(),r}_cloneIntoMeta(e){let{buffer:n,length:r,finished:o,destroyed:s,pos:i}=this;return e.destroyed=
-s,e.finished=o,e.length=r,e.pos=i,i&&e.buffer.set(n),e}clone(){return this._cloneInto()}};function co(t,e,n){
+s,e.finished=o,e.length=r,e.pos=i,i&&e.buffer.set(n),e}clone(){return this._cloneInto()}};function fo(t,e,n){
 let r=0;for(let o=2,s=0;s<t.length;o++){let i=2;for(;o%i;)i++;if(i===o){let c=e(o)%1*4294967296|0;t[s++]=
-c,r=(r<<5)-r+c|0}}if(r!==n)throw new Error("invalid SHA2 constants");return t}a(co,"_primeRoots");var uo=co(
-new Uint32Array(8),Math.sqrt,-1516613119);var fo=Uint32Array.from([1779033703,4089235720,3144134277,2227873595,1013904242,4271175723,2773480762,
-1595750129,1359893119,2917565137,2600822924,725511199,528734635,4215389547,1541459225,327033209]);var Gs=co(new Int32Array(64),Math.cbrt,-366505483),Hn=new Int32Array(new ArrayBuffer(64)),ho=!1;function zs(t,e,n){
-t[e]=n>>>24,t[e+1]=n>>>16,t[e+2]=n>>>8,t[e+3]=n}a(zs,"setBig32");var Uc=new Int32Array(8);function Vs(t,e){
+c,r=(r<<5)-r+c|0}}if(r!==n)throw new Error("invalid SHA2 constants");return t}a(fo,"_primeRoots");var ho=fo(
+new Uint32Array(8),Math.sqrt,-1516613119);var lo=Uint32Array.from([1779033703,4089235720,3144134277,2227873595,1013904242,4271175723,2773480762,
+1595750129,1359893119,2917565137,2600822924,725511199,528734635,4215389547,1541459225,327033209]);var Ks=fo(new Int32Array(64),Math.cbrt,-366505483),jn=new Int32Array(new ArrayBuffer(64)),po=!1;function Ys(t,e,n){
+t[e]=n>>>24,t[e+1]=n>>>16,t[e+2]=n>>>8,t[e+3]=n}a(Ys,"setBig32");var Mc=new Int32Array(8);function Zs(t,e){
 let n=t[0],r=t[1],o=t[2],s=t[3],i=t[4],c=t[5],u=t[6],d=t[7],f=0,l=0;for(let p=0;p<64;p+=2){let m=p&15,
 y=e[m];if(p>=16){let T=e[m+1&15],w=e[m+14&15];y=(y+((T>>>7|T<<25)^(T>>>18|T<<14)^T>>>3)|0)+(e[m+9&15]+
-((w>>>17|w<<15)^(w>>>19|w<<13)^w>>>10)|0)|0,e[m]=y}f=((d+Gs[p]|0)+y|0)+(u^i&(c^u))|0,f=f+((i>>>6|i<<
+((w>>>17|w<<15)^(w>>>19|w<<13)^w>>>10)|0)|0,e[m]=y}f=((d+Ks[p]|0)+y|0)+(u^i&(c^u))|0,f=f+((i>>>6|i<<
 26)^(i>>>11|i<<21)^(i>>>25|i<<7))|0,l=((n>>>2|n<<30)^(n>>>13|n<<19)^(n>>>22|n<<10))+(n&r^o&(n^r))|0,
 d=u,u=c,c=i,i=s+f|0,s=o,o=r,r=n,n=f+l|0;let g=p+1&15,x=e[g];if(p>=16){let T=e[g+1&15],w=e[g+14&15];x=
 (x+((T>>>7|T<<25)^(T>>>18|T<<14)^T>>>3)|0)+(e[g+9&15]+((w>>>17|w<<15)^(w>>>19|w<<13)^w>>>10)|0)|0,e[g]=
-x}f=((d+Gs[p+1]|0)+x|0)+(u^i&(c^u))|0,f=f+((i>>>6|i<<26)^(i>>>11|i<<21)^(i>>>25|i<<7))|0,l=((n>>>2|n<<
+x}f=((d+Ks[p+1]|0)+x|0)+(u^i&(c^u))|0,f=f+((i>>>6|i<<26)^(i>>>11|i<<21)^(i>>>25|i<<7))|0,l=((n>>>2|n<<
 30)^(n>>>13|n<<19)^(n>>>22|n<<10))+(n&r^o&(n^r))|0,d=u,u=c,c=i,i=s+f|0,s=o,o=r,r=n,n=f+l|0}t[0]=n+t[0]|
 0,t[1]=r+t[1]|0,t[2]=o+t[2]|0,t[3]=s+t[3]|0,t[4]=i+t[4]|0,t[5]=c+t[5]|0,t[6]=u+t[6]|0,t[7]=d+t[7]|0}
-a(Vs,"sha256Compress");function Mc(t,e,n,r,o,s){s.set(n);for(let c=0;;c+=64){let u=Math.min(64,Math.
+a(Zs,"sha256Compress");function Hc(t,e,n,r,o,s){s.set(n);for(let c=0;;c+=64){let u=Math.min(64,Math.
 max(0,e-c)),d=0;for(;d+4<=u;d+=4){let m=c+d;o[d>>>2]=t[m]<<24|t[m+1]<<16|t[m+2]<<8|t[m+3]}for(let m=d>>>
 2;m<16;m++)o[m]=0;let f=0,l=24;for(;d<u;d++,l-=8)f|=t[c+d]<<l;e>=c&&u<64&&(o[d>>>2]=f|128<<l);let p=e-
-c<56;if(p&&(o[15]=e*8),Vs(s,o),p)break}let i=new Uint8Array(r);for(let c=0;c<r;c+=4)zs(i,c,s[c>>>2]);
-return i}a(Mc,"sha256OneShotCore");function Hc(t,e,n,r){let o=!ho,s=o?Hn:new Int32Array(16),i=o?Uc:new Int32Array(
-8);o&&(ho=!0);try{return Mc(t,e,n,r,s,i)}finally{for(let c=0;c<16;c++)s[c]=0;for(let c=0;c<8;c++)i[c]=
-0;o&&(ho=!1)}}a(Hc,"sha256HashOneShot");function jc(t,e){let n=t.outputLen;return so(t,119,(r,o)=>Hc(
-r,o,e,n))}a(jc,"sha256Wrap");var po=class extends Wt{static{a(this,"SHA2_32B")}S;constructor(e,n){super(
+c<56;if(p&&(o[15]=e*8),Zs(s,o),p)break}let i=new Uint8Array(r);for(let c=0;c<r;c+=4)Ys(i,c,s[c>>>2]);
+return i}a(Hc,"sha256OneShotCore");function jc(t,e,n,r){let o=!po,s=o?jn:new Int32Array(16),i=o?Mc:new Int32Array(
+8);o&&(po=!0);try{return Hc(t,e,n,r,s,i)}finally{for(let c=0;c<16;c++)s[c]=0;for(let c=0;c<8;c++)i[c]=
+0;o&&(po=!1)}}a(jc,"sha256HashOneShot");function Dc(t,e){let n=t.outputLen;return ao(t,119,(r,o)=>jc(
+r,o,e,n))}a(Dc,"sha256Wrap");var go=class extends Wt{static{a(this,"SHA2_32B")}S;constructor(e,n){super(
 64,e,8,!1);let r=new Int32Array(8);r.set(n),this.S=r}get(){return this.S}_cloneInto(e){return(e||=new this.
-constructor).S.set(this.S),this._cloneIntoMeta(e)}process(e,n){for(let r=0;r<16;r++,n+=4)Hn[r]=e.getInt32(
-n,!1);Vs(this.S,Hn)}roundClean(){for(let e=0;e<16;e++)Hn[e]=0}destroy(){this.destroyed=!0,this.buffer.
-fill(0);for(let e=0;e<8;e++)this.S[e]=0}},mo=class extends po{static{a(this,"_SHA256")}constructor(){
-super(32,uo)}};var Ws=(()=>{let t=new Uint32Array(160),e=BigInt,n=e(2),r=e(3),o=e(2**32);for(let s=2,i=0;i<160;s++){
+constructor).S.set(this.S),this._cloneIntoMeta(e)}process(e,n){for(let r=0;r<16;r++,n+=4)jn[r]=e.getInt32(
+n,!1);Zs(this.S,jn)}roundClean(){for(let e=0;e<16;e++)jn[e]=0}destroy(){this.destroyed=!0,this.buffer.
+fill(0);for(let e=0;e<8;e++)this.S[e]=0}},yo=class extends go{static{a(this,"_SHA256")}constructor(){
+super(32,ho)}};var zs=(()=>{let t=new Uint32Array(160),e=BigInt,n=e(2),r=e(3),o=e(2**32);for(let s=2,i=0;i<160;s++){
 let c=2;for(;s%c;)c++;if(c<s)continue;let u=e(s)<<e(192),d=e(Math.ceil(Math.cbrt(s)*2**40))<<e(24),f;
-do f=d,d=(n*f+u/(f*f))/r;while(d<f);t[i++]=Number(f/o),t[i++]=Number(f%o)}return t})(),jn=new Uint32Array(
-16),Dn=new Uint32Array(16),Dc=new Int32Array(16),lo=!1;function Ys(t,e,n){let r=t[0]|0,o=t[1]|0,s=t[2]|
+do f=d,d=(n*f+u/(f*f))/r;while(d<f);t[i++]=Number(f/o),t[i++]=Number(f%o)}return t})(),Dn=new Uint32Array(
+16),Ln=new Uint32Array(16),Lc=new Int32Array(16),mo=!1;function Xs(t,e,n){let r=t[0]|0,o=t[1]|0,s=t[2]|
 0,i=t[3]|0,c=t[4]|0,u=t[5]|0,d=t[6]|0,f=t[7]|0,l=t[8]|0,p=t[9]|0,m=t[10]|0,y=t[11]|0,g=t[12]|0,x=t[13]|
 0,T=t[14]|0,w=t[15]|0;for(let E=0;E<80;E++){let v=E&15;if(E>=16){let A=e[v+1&15],B=n[v+1&15],H=e[v+14&
-15],D=n[v+14&15],oe=A>>>1^B<<31^A>>>8^B<<24^A>>>7,fe=A<<31^B>>>1^A<<24^B>>>8^A<<25^B>>>7,le=H>>>19^D<<
+15],D=n[v+14&15],se=A>>>1^B<<31^A>>>8^B<<24^A>>>7,fe=A<<31^B>>>1^A<<24^B>>>8^A<<25^B>>>7,le=H>>>19^D<<
 13^H<<3^D>>>29^H>>>6,ge=H<<13^D>>>19^H>>>29^D<<3^H<<26^D>>>6,ye=n[v+9&15]+n[v]+(fe>>>0)+(ge>>>0);e[v]=
-e[v+9&15]+e[v]+oe+le+(ye/2**32|0),n[v]=ye}let b=l>>>14^p<<18^l>>>18^p<<14^l<<23^p>>>9,I=l<<18^p>>>14^
-l<<14^p>>>18^l>>>9^p<<23,$=(w>>>0)+Ws[2*E+1]+n[v]+((x^p&(y^x))>>>0)+(I>>>0),q=T+Ws[2*E]+e[v]+(g^l&(m^
+e[v+9&15]+e[v]+se+le+(ye/2**32|0),n[v]=ye}let b=l>>>14^p<<18^l>>>18^p<<14^l<<23^p>>>9,I=l<<18^p>>>14^
+l<<14^p>>>18^l>>>9^p<<23,$=(w>>>0)+zs[2*E+1]+n[v]+((x^p&(y^x))>>>0)+(I>>>0),q=T+zs[2*E]+e[v]+(g^l&(m^
 g))+b,U=r>>>28^o<<4^r<<30^o>>>2^r<<25^o>>>7,P=r<<4^o>>>28^r>>>2^o<<30^r>>>7^o<<25,G=r&s^c&(r^s),F=o&
 i^u&(o^i);T=g,w=x,g=m,x=y,m=l,y=p;let C=(f>>>0)+$;l=d+q+(C/2**32|0)|0,p=C|0,d=c,f=u,c=s,u=i,s=r,i=o;
-let k=$+(P>>>0)+(F>>>0);r=q+U+G+(k/2**32|0)|0,o=k|0}let O=(t[1]>>>0)+(o>>>0);t[0]+=r+(O/2**32|0),t[1]=
+let R=$+(P>>>0)+(F>>>0);r=q+U+G+(R/2**32|0)|0,o=R|0}let O=(t[1]>>>0)+(o>>>0);t[0]+=r+(O/2**32|0),t[1]=
 O,O=(t[3]>>>0)+(i>>>0),t[2]+=s+(O/2**32|0),t[3]=O,O=(t[5]>>>0)+(u>>>0),t[4]+=c+(O/2**32|0),t[5]=O,O=
 (t[7]>>>0)+(f>>>0),t[6]+=d+(O/2**32|0),t[7]=O,O=(t[9]>>>0)+(p>>>0),t[8]+=l+(O/2**32|0),t[9]=O,O=(t[11]>>>
 0)+(y>>>0),t[10]+=m+(O/2**32|0),t[11]=O,O=(t[13]>>>0)+(x>>>0),t[12]+=g+(O/2**32|0),t[13]=O,O=(t[15]>>>
-0)+(w>>>0),t[14]+=T+(O/2**32|0),t[15]=O}a(Ys,"sha512Compress");function Ks(t,e,n){if(n+4<=e)return t[n]<<
+0)+(w>>>0),t[14]+=T+(O/2**32|0),t[15]=O}a(Xs,"sha512Compress");function Vs(t,e,n){if(n+4<=e)return t[n]<<
 24|t[n+1]<<16|t[n+2]<<8|t[n+3];let r=0;for(let o=0;o<4&&n+o<=e;o++)r|=(n+o<e?t[n+o]:128)<<24-8*o;return r}
-a(Ks,"sha512PaddedWord");function Lc(t,e,n,r,o,s,i){o.set(n);let c=e<112?128:256;for(let d=0;d<c;d+=
-128){for(let f=0;f<16;f++)s[f]=Ks(t,e,d+f*8),i[f]=Ks(t,e,d+f*8+4);d+128===c&&(i[15]=e*8),Ys(o,s,i)}let u=new Uint8Array(
-r);for(let d=0;d<r;d+=4)zs(u,d,o[d>>>2]);return u}a(Lc,"sha512OneShotCore");function qc(t,e,n,r){let o=!lo,
-s=o?Dc:new Int32Array(16),i=o?jn:new Uint32Array(16),c=o?Dn:new Uint32Array(16);o&&(lo=!0);try{return Lc(
-t,e,n,r,s,i,c)}finally{Mn(s,i,c),o&&(lo=!1)}}a(qc,"sha512HashOneShot");function Fc(t,e){let n=t.outputLen;
-return so(t,239,(r,o)=>qc(r,o,e,n))}a(Fc,"sha512Wrap");var go=class extends Wt{static{a(this,"SHA2_6\
+a(Vs,"sha512PaddedWord");function qc(t,e,n,r,o,s,i){o.set(n);let c=e<112?128:256;for(let d=0;d<c;d+=
+128){for(let f=0;f<16;f++)s[f]=Vs(t,e,d+f*8),i[f]=Vs(t,e,d+f*8+4);d+128===c&&(i[15]=e*8),Xs(o,s,i)}let u=new Uint8Array(
+r);for(let d=0;d<r;d+=4)Ys(u,d,o[d>>>2]);return u}a(qc,"sha512OneShotCore");function Fc(t,e,n,r){let o=!mo,
+s=o?Lc:new Int32Array(16),i=o?Dn:new Uint32Array(16),c=o?Ln:new Uint32Array(16);o&&(mo=!0);try{return qc(
+t,e,n,r,s,i,c)}finally{Hn(s,i,c),o&&(mo=!1)}}a(Fc,"sha512HashOneShot");function Gc(t,e){let n=t.outputLen;
+return ao(t,239,(r,o)=>Fc(r,o,e,n))}a(Gc,"sha512Wrap");var wo=class extends Wt{static{a(this,"SHA2_6\
 4B")}S;constructor(e,n){super(128,e,16,!1),this.S=new Int32Array(n)}get(){return this.S}_cloneInto(e){
 return(e||=new this.constructor).S.set(this.S),this._cloneIntoMeta(e)}process(e,n){for(let r=0;r<16;r++,
-n+=8)jn[r]=e.getUint32(n),Dn[r]=e.getUint32(n+4);Ys(this.S,jn,Dn)}roundClean(){Mn(jn,Dn)}destroy(){this.
-destroyed=!0,Mn(this.buffer,this.S)}},yo=class extends go{static{a(this,"_SHA512")}constructor(){super(
-64,fo)}};var Kt=jc(io(()=>new mo,ao(1)),uo);var wo=Fc(io(()=>new yo,ao(3)),fo);var Y=class extends Error{static{a(this,"Refused")}constructor(e,n){super(e&&Ie(e),n)}},Ge=class extends Y{static{
-a(this,"Newer")}constructor(e){super(`${e} is newer than this program: upgrade it`)}};function kt(t,e,n){
+n+=8)Dn[r]=e.getUint32(n),Ln[r]=e.getUint32(n+4);Xs(this.S,Dn,Ln)}roundClean(){Hn(Dn,Ln)}destroy(){this.
+destroyed=!0,Hn(this.buffer,this.S)}},xo=class extends wo{static{a(this,"_SHA512")}constructor(){super(
+64,lo)}};var Kt=Dc(co(()=>new yo,uo(1)),ho);var bo=Gc(co(()=>new xo,uo(3)),lo);var Y=class extends Error{static{a(this,"Refused")}constructor(e,n){super(e&&Ce(e),n)}},Ge=class extends Y{static{
+a(this,"Newer")}constructor(e){super(`${e} is newer than this program: upgrade it`)}};function Rt(t,e,n){
 let r=typeof t=="string"&&new RegExp(`^${e} ([1-9]\\d{0,8})$`).exec(t);if(r&&Number(r[1])>n)throw new Ge(
-`the format "${t}"`)}a(kt,"refuseNewerFormat");var Gc=" -~\xA3\xA5\xA7\xB0\u20AC\xC0-\xD6\xD8-\xF6\xF8-\u0130\u0134-\u0137\u0139-\u013E\u0141-\u0148\u014A-\u017E\u0218-\u021B\u3041-\u3096\u30A1-\u30FA\u4E00-\u9FFF\uAC00-\uD7A3",
-Zs="\u0386\u0388-\u038A\u038C\u038E-\u03A1\u03A3-\u03CE\u0400-\u045F\u0490\u0491",Wc=/[ΔΘΛΞΣΨΩάέήίδζθλξπςφψωόύώБГДЖИЙЛПФЦЧШЩЪЫЭЮЯбвджзийлмнтфцчшщъыэюя]/,
-Kc=new RegExp(`[A-Za-z${Zs}]+|[^${Gc}]`,"g"),zc=new RegExp(`^[${Zs}]+$`);function Ie(t){let e=a(n=>"\
-\\u"+n.charCodeAt(0).toString(16).padStart(4,"0"),"escape");return t.replace(Kc,n=>zc.test(n)&&Wc.test(
-n)?n:n.replace(/[^ -~]/g,e))}a(Ie,"visible");function h(t,e){if(!t)throw new Y(e)}a(h,"want");function _(t,e){
+`the format "${t}"`)}a(Rt,"refuseNewerFormat");var Wc=" -~\xA3\xA5\xA7\xB0\u20AC\xC0-\xD6\xD8-\xF6\xF8-\u0130\u0134-\u0137\u0139-\u013E\u0141-\u0148\u014A-\u017E\u0218-\u021B\u3041-\u3096\u30A1-\u30FA\u4E00-\u9FFF\uAC00-\uD7A3",
+Js="\u0386\u0388-\u038A\u038C\u038E-\u03A1\u03A3-\u03CE\u0400-\u045F\u0490\u0491",Kc=/[ΔΘΛΞΣΨΩάέήίδζθλξπςφψωόύώБГДЖИЙЛПФЦЧШЩЪЫЭЮЯбвджзийлмнтфцчшщъыэюя]/,
+zc=new RegExp(`[A-Za-z${Js}]+|[^${Wc}]`,"g"),Vc=new RegExp(`^[${Js}]+$`);function Ce(t){let e=a(n=>"\
+\\u"+n.charCodeAt(0).toString(16).padStart(4,"0"),"escape");return t.replace(zc,n=>Vc.test(n)&&Kc.test(
+n)?n:n.replace(/[^ -~]/g,e))}a(Ce,"visible");function h(t,e){if(!t)throw new Y(e)}a(h,"want");function _(t,e){
 let n=typeof t=="string"&&t.length%2===0&&/^[0-9a-f]*$/.test(t);return h(n&&(e??t.length/2)*2===t.length,
-"bad hexadecimal digits"),Je(t)}a(_,"unhex");var N=a(t=>new TextEncoder().encode(t),"utf8"),Vc=new TextDecoder(
-"utf-8",{fatal:!0,ignoreBOM:!0});function xo(t){try{return Vc.decode(t)}catch{throw new Y("a text th\
-at is not UTF-8")}}a(xo,"fromUTF8");function j(t,...e){let n=e.map(r=>typeof r=="string"?Je(r):r);return M(
-Kt(R(N(t),...n)))}a(j,"hash");function K(t,e){return Je(BigInt(t).toString(16).padStart(2*e,"0"))}a(
+"bad hexadecimal digits"),Je(t)}a(_,"unhex");var N=a(t=>new TextEncoder().encode(t),"utf8"),Yc=new TextDecoder(
+"utf-8",{fatal:!0,ignoreBOM:!0});function vo(t){try{return Yc.decode(t)}catch{throw new Y("a text th\
+at is not UTF-8")}}a(vo,"fromUTF8");function j(t,...e){let n=e.map(r=>typeof r=="string"?Je(r):r);return M(
+Kt(k(N(t),...n)))}a(j,"hash");function K(t,e){return Je(BigInt(t).toString(16).padStart(2*e,"0"))}a(
 K,"fixed");function z(t){let e=[],n=BigInt(t);for(;n>=128n;n>>=7n)e.push(Number(n&127n)|128);return Uint8Array.
-from([...e,Number(n)])}a(z,"uvarint");var ae=a(t=>R(z(t.length),t),"sized"),me=2n**64n-1n,zt=2n**63n-
+from([...e,Number(n)])}a(z,"uvarint");var ae=a(t=>k(z(t.length),t),"sized"),me=2n**64n-1n,zt=2n**63n-
 1n,pe=a((t,e)=>t.index===e.index&&t.hash===e.hash,"same"),Qe=class{constructor(e){this.data=e}data;static{
 a(this,"Reader")}at=0;bytes(e){return h(e<=this.data.length-this.at,`${e} bytes wanted at ${this.at}\
 , fewer are left`),this.at+=e,this.data.subarray(this.at-e,this.at)}hex(e){return M(this.bytes(e))}u64(e=me){
@@ -124,91 +124,91 @@ rogram knows ${e}`),n}version(...e){let[n,r]=[this.data[this.at]??0,Math.max(...
 `version ${n} at ${this.at+1}, after ${r},`);return this.byte(...e)}uvarint(e=me){let n=0n;for(let r=0n;;r+=
 7n){h(r<70n,"a number that never ends");let o=this.bytes(1)[0];if(n|=BigInt(o&127)<<r,!(o>127))return h(
 n<=e,`${n} at ${this.at}, at most ${e}`),h(o>0||r===0n,"a number that is longer than it has to be"),
-n}}sized(e){return this.bytes(Number(this.uvarint(BigInt(e))))}text(e){return xo(this.sized(e))}line(){
+n}}sized(e){return this.bytes(Number(this.uvarint(BigInt(e))))}text(e){return vo(this.sized(e))}line(){
 let e=this.text(256);return h(!/[\0-\x1f\x7f-\x9f]/.test(e),"a name with control characters"),e}name(){
 let e=this.line();return h(e,"an empty name"),e}position(){return{index:this.u64(),hash:this.hex(32)}}list(e,n){
 let r=[];for(let o=this.uvarint(BigInt(e));o>0n;o--)r.push(n(this));return r}since(e){return this.data.
 subarray(e,this.at)}};function S(t,e){let n=new Qe(t),r=e(n);return h(n.at===t.length,`${t.length-n.
-at} bytes left over`),r}a(S,"whole");function Ln(t){let e=t.map(n=>M(N(n)));return e.every((n,r)=>r===
-0||e[r-1]<n)}a(Ln,"ascend");var Yc=/^(-?\d+)(?:\.(\d+)|%(0*[1-9]\d*))?$/;var Vt={debit:"all",credit:"rest"},Xs=a((t,e)=>e?Xs(e,t%e):t,"gcd");function ke(t){if(typeof t!="str\
+at} bytes left over`),r}a(S,"whole");function qn(t){let e=t.map(n=>M(N(n)));return e.every((n,r)=>r===
+0||e[r-1]<n)}a(qn,"ascend");var Zc=/^(-?\d+)(?:\.(\d+)|%(0*[1-9]\d*))?$/;var Vt={debit:"all",credit:"rest"},Qs=a((t,e)=>e?Qs(e,t%e):t,"gcd");function Ee(t){if(typeof t!="str\
 ing"&&typeof t!="bigint")throw new TypeError(`an amount is a string or a bigint, not the ${typeof t}\
- ${t}`);let e=String(t),n=e.length<=1e3&&Yc.exec(e);if(!n)throw new RangeError(`"${e.slice(0,80)}" i\
+ ${t}`);let e=String(t),n=e.length<=1e3&&Zc.exec(e);if(!n)throw new RangeError(`"${e.slice(0,80)}" i\
 s not an amount such as 12.50 or 1%3`);let[,r="",o="",s]=n,i=BigInt(r.replace("-","")+o),c=s?BigInt(
-s):10n**BigInt(o.length),[u,d]=[i&&e[0]==="-"?"-":"",Xs(i,c)];[i,c]=[i/d,c/d];for(let f=0,l=1n;1n<<BigInt(
+s):10n**BigInt(o.length),[u,d]=[i&&e[0]==="-"?"-":"",Qs(i,c)];[i,c]=[i/d,c/d];for(let f=0,l=1n;1n<<BigInt(
 f)<=c;f++,l*=10n){if(l%c)continue;let p=String(i*l/c).padStart(f+1,"0");return u+(f?`${p.slice(0,-f)}\
-.${p.slice(-f)}`:p)}return`${u}${i}%${c}`}a(ke,"amountText");var Zc=/^(\d{4}-\d\d-\d\d)[T ]((?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d)(?:\.(\d{1,9}))?(?:Z|([+-](?:[01]\d|2[0-3]))(?::?([0-5]\d))?)$/;var bo={day:86400,hour:3600,minute:60,second:1};function Xc(t){let[,e,n,r="",o="+00",s="00"]=Zc.exec(
+.${p.slice(-f)}`:p)}return`${u}${i}%${c}`}a(Ee,"amountText");var Xc=/^(\d{4}-\d\d-\d\d)[T ]((?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d)(?:\.(\d{1,9}))?(?:Z|([+-](?:[01]\d|2[0-3]))(?::?([0-5]\d))?)$/;var Eo={day:86400,hour:3600,minute:60,second:1};function Jc(t){let[,e,n,r="",o="+00",s="00"]=Xc.exec(
 t)??[];if(!e||!new Date(e).toJSON()?.startsWith(e))throw new RangeError(`"${t.slice(0,80)}" is no ti\
 me with its zone: want 2027-01-08T12:00:00Z`);let i=Number(r.padEnd(9,"0"));return Date.parse(`${e}T${n}${o}\
-:${s}`)+Math.ceil(i/1e6)}a(Xc,"parseTime");function Rt(t){if(typeof t!="string"&&!(t instanceof Date))
-throw new TypeError(`a deadline is a Date or a string, not ${t}`);let e=typeof t=="string"?Xc(t):t.getTime();
+:${s}`)+Math.ceil(i/1e6)}a(Jc,"parseTime");function kt(t){if(typeof t!="string"&&!(t instanceof Date))
+throw new TypeError(`a deadline is a Date or a string, not ${t}`);let e=typeof t=="string"?Jc(t):t.getTime();
 if(e>0&&e<=0xe677d21fdbff)return new Date(e).toISOString().replace(/\.?0*Z/,"Z");throw new RangeError(
-`${t} is not in the years 1970 to 9999`)}a(Rt,"untilText");function qn(t){let e=typeof t=="string"&&
+`${t} is not in the years 1970 to 9999`)}a(kt,"untilText");function Fn(t){let e=typeof t=="string"&&
 /^(\d+) +(day|hour|minute|second)s?$/.exec(t);if(!e)throw new RangeError(`"${String(t).slice(0,80)}"\
- is not a duration such as "7 days"`);let n=Number(e[1])*bo[e[2]];if(n===0||n>36500*bo.day)throw new RangeError(
-`${t}: want a duration from 1 second to 36500 days`);let[r,o]=Object.entries(bo).find(([,s])=>n%s===
-0);return`${n/o} ${r}s`}a(qn,"durationText");var ct="##CODE",Jc=/^(Create(Account|Currency)|AdjustAccount|ObserveAccounts?|CommandInputQuery|EnableContracts)([ \t\r\n]|$)/,
-Eo=/^(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag|Price|Assert)([ \t\r\n"{]|$)/,
-Qc=/"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)/gs;function Re(t){let e=t.replace(/^[ \t\r\n]+/,""),
-n=e.includes(ct);if(Eo.test(e)&&(!n||Js(e,!1)))return 3;if(n&&/^[(;]/.test(e)&&Js(e,!0))return 2;if(Jc.
-test(e))return 0;let r=[...e.matchAll(Qc)].some(o=>o[1]);return e.startsWith("transfer(")||n||r?1:2}
-a(Re,"languageOf");var eu=/^[ \t\r\n]*(?:(;|\((?![A-Z0-9]))|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag|Price|Assert)(?:["{]|[ \t\r\n]+(?:force[ \t\r\n]+)?(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect|pending)[ \t\r\n"{(])))/,
-tu=/^[ \t\r\n]*(?:transfer\((?:"(?:[^"\\]|\\.)*"|[^"()])*\)[ \t\r\n]*$|AdjustAccount[ \t\r\n]+(?:"(?:[^"\\]|\\.)*"|[^" \t\r\n]+[ \t\r\n])[^"]*$|(?:;[^\n]*\n[ \t\r\n]*)*(\())/s;
-function Fn(t){let e=Re(t),[n,r]=[t.indexOf(ct),t.lastIndexOf(ct)];if(n<0)return e;let o=/^(\ntransfer\(|transfer\(.*\n\)$)/s.
-test(t.slice(n+ct.length));if(e===1&&!o&&nu(t.slice(0,n))||(e!==1||r>n)&&ru(t.slice(r+ct.length)))throw new TypeError(
+ is not a duration such as "7 days"`);let n=Number(e[1])*Eo[e[2]];if(n===0||n>36500*Eo.day)throw new RangeError(
+`${t}: want a duration from 1 second to 36500 days`);let[r,o]=Object.entries(Eo).find(([,s])=>n%s===
+0);return`${n/o} ${r}s`}a(Fn,"durationText");var ct="##CODE",Qc=/^(Create(Account|Currency)|AdjustAccount|ObserveAccounts?|CommandInputQuery|EnableContracts)([ \t\r\n]|$)/,
+Ao=/^(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag|Price|Assert)([ \t\r\n"{]|$)/,
+eu=/"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)/gs;function ke(t){let e=t.replace(/^[ \t\r\n]+/,""),
+n=e.includes(ct);if(Ao.test(e)&&(!n||ei(e,!1)))return 3;if(n&&/^[(;]/.test(e)&&ei(e,!0))return 2;if(Qc.
+test(e))return 0;let r=[...e.matchAll(eu)].some(o=>o[1]);return e.startsWith("transfer(")||n||r?1:2}
+a(ke,"languageOf");var tu=/^[ \t\r\n]*(?:(;|\((?![A-Z0-9]))|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag|Price|Assert)(?:["{]|[ \t\r\n]+(?:force[ \t\r\n]+)?(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect|pending)[ \t\r\n"{(])))/,
+nu=/^[ \t\r\n]*(?:transfer\((?:"(?:[^"\\]|\\.)*"|[^"()])*\)[ \t\r\n]*$|AdjustAccount[ \t\r\n]+(?:"(?:[^"\\]|\\.)*"|[^" \t\r\n]+[ \t\r\n])[^"]*$|(?:;[^\n]*\n[ \t\r\n]*)*(\())/s;
+function Gn(t){let e=ke(t),[n,r]=[t.indexOf(ct),t.lastIndexOf(ct)];if(n<0)return e;let o=/^(\ntransfer\(|transfer\(.*\n\)$)/s.
+test(t.slice(n+ct.length));if(e===1&&!o&&ru(t.slice(0,n))||(e!==1||r>n)&&ou(t.slice(r+ct.length)))throw new TypeError(
 `the text has two readings: ${ct} may end a memo, or be part of a comment or a string; write such a \
-memo with post()`);return e}a(Fn,"onlyLanguageOf");function nu(t){let e=eu.exec(t);if(!e)return!1;let{
-quoted:n,comment:r,loose:o}=vo(t,e[1]?-1/0:1);return e[1]&&o?!1:n||r&&!vo(t,1/0).closed}a(nu,"opensC\
-ode");function ru(t){let e=tu.exec(t);return e!==null&&(!e[1]||vo(t,-1/0).closed)}a(ru,"isWhole");function vo(t,e){
+memo with post()`);return e}a(Gn,"onlyLanguageOf");function ru(t){let e=tu.exec(t);if(!e)return!1;let{
+quoted:n,comment:r,loose:o}=Oo(t,e[1]?-1/0:1);return e[1]&&o?!1:n||r&&!Oo(t,1/0).closed}a(ru,"opensC\
+ode");function ou(t){let e=nu.exec(t);return e!==null&&(!e[1]||Oo(t,-1/0).closed)}a(ou,"isWhole");function Oo(t,e){
 let[n,r,o,s]=[0,!1,!1,!1];for(let i=0;i<t.length;i++){let c=t[i];o?o=c!==`
 `:r&&c==="\\"?i++:r?r=c!=='"':c===";"?o=n>=e:c==="("?n++:c===")"?n--:` 	\r
-`.includes(c)||([r,s]=[c==='"',s||n<=0])}return{closed:n===0&&!r,quoted:r,comment:o,loose:s}}a(vo,"o\
-penAtEnd");function Js(t,e){let[n,r,o]=[0,!1,!1];for(let s=0;s<t.length;s++){let i=t[s];if(o)o=i!==`\
+`.includes(c)||([r,s]=[c==='"',s||n<=0])}return{closed:n===0&&!r,quoted:r,comment:o,loose:s}}a(Oo,"o\
+penAtEnd");function ei(t,e){let[n,r,o]=[0,!1,!1];for(let s=0;s<t.length;s++){let i=t[s];if(o)o=i!==`\
 
 `;else if(r&&i==="\\")s++;else if(i==='"')r=!r;else{if(r)continue;if(i===";")o=e||n>0;else if(i==="(")
-n++;else if(i===")")n--;else if(i==="\\"||t.startsWith(ct,s))return!1}}return!r&&n===0}a(Js,"marksAr\
-eText");function Qs(t){let[e=""]=t.replace(/"(?:[^"\\]|\\.)*"/gs,'""').split("(",1),n=/[ \t\r\n"](all|prorata|by)\b/.
-exec(e);return n&&Re(t)===3?n[1]:void 0}a(Qs,"newestWord");var Oo=/^([ \t\r\n]*[A-Za-z]+)[ \t\r\n]+by[ \t\r\n]*("(?:[^"\\]|\\.)*")(.*)$/s,
-ou=/^[ \t\r\n]*(Group( +expect +"([^"\\]|\\.)*" +[0-9A-Z]+ +version +[0-9]+)* +\{ +)?(Post|Group|(Reverse( +id)?|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2}( +cleared)? +on +[0-9-]+( +cleared)?)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/,
-St=a(t=>ou.test(t.replace(Oo,"$1$3"))&&Re(t)===3,"isIdempotent");var L=class extends Error{static{a(this,"Problem")}status=0;details={};retryAfter=0},$t=class extends L{constructor(n){
+n++;else if(i===")")n--;else if(i==="\\"||t.startsWith(ct,s))return!1}}return!r&&n===0}a(ei,"marksAr\
+eText");function ti(t){let[e=""]=t.replace(/"(?:[^"\\]|\\.)*"/gs,'""').split("(",1),n=/[ \t\r\n"](all|prorata|by)\b/.
+exec(e);return n&&ke(t)===3?n[1]:void 0}a(ti,"newestWord");var To=/^([ \t\r\n]*[A-Za-z]+)[ \t\r\n]+by[ \t\r\n]*("(?:[^"\\]|\\.)*")(.*)$/s,
+su=/^[ \t\r\n]*(Group( +expect +"([^"\\]|\\.)*" +([0-9A-Z]+ +version +[0-9]+|(min|max)( +[0-9A-Z.%-]+){2}))* +\{ +)?(Post|Group|(Reverse( +id)?|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2}( +cleared)? +on +[0-9-]+( +cleared)?)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/,
+St=a(t=>su.test(t.replace(To,"$1$3"))&&ke(t)===3,"isIdempotent");var L=class extends Error{static{a(this,"Problem")}status=0;details={};retryAfter=0},$t=class extends L{constructor(n){
 super(`${n.code} ${n.message??n.title??""}`);this.details=n;this.code=String(n.code)}details;static{
-a(this,"Declined")}status=422;code},Q=class extends L{static{a(this,"Unavailable")}},Ce=class extends L{static{
+a(this,"Declined")}status=422;code},Q=class extends L{static{a(this,"Unavailable")}},Ue=class extends L{static{
 a(this,"NumberUsed")}status=409},Se=class extends L{static{a(this,"NumberTooOld")}status=409},Yt=class extends L{static{
-a(this,"PendingReference")}status=409},Ue=class extends Error{constructor(n,r,o){let i=`call again w\
+a(this,"PendingReference")}status=409},Me=class extends Error{constructor(n,r,o){let i=`call again w\
 ith the same reference, or if it has none, ${o?`repeat the call with the idempotency key ${JSON.stringify(
 o)}`:"submit the same payload again"}`;super(`the command may be in the ledger: ${i}`,{cause:r});this.
-payload=n;this.idempotencyKey=o}payload;idempotencyKey;static{a(this,"Unknown")}};function ei(t,e){let n=[
+payload=n;this.idempotencyKey=o}payload;idempotencyKey;static{a(this,"Unknown")}};function ni(t,e){let n=[
 408,429].includes(t)||t>=500?Q:L,r=new n(`${t}: ${e}`);r.status=t;try{r.details={...JSON.parse(e)}}catch{}
-return r}a(ei,"problemOf");var Gn=a(t=>t instanceof L&&t.status===422&&"index"in t.details,"isLogged\
+return r}a(ni,"problemOf");var Wn=a(t=>t instanceof L&&t.status===422&&"index"in t.details,"isLogged\
 Refusal");function Zt(t,e,n){return Object.assign(new L(`${t}: ${n}`),{status:t,details:{title:n,code:e}})}
-a(Zt,"codedProblem");function Ee(t){return t instanceof DOMException&&t.name==="TimeoutError"||t instanceof
-TypeError||t instanceof Q}a(Ee,"isLost");var Wn=3,ti=4,_t=5,ut=6,Kn=7,su=8,ni=su,ri=Array.from({length:ni-Wn+1},(t,e)=>Wn+e);async function oi(t){
+a(Zt,"codedProblem");function Oe(t){return t instanceof DOMException&&t.name==="TimeoutError"||t instanceof
+TypeError||t instanceof Q}a(Oe,"isLost");var Kn=3,ri=4,_t=5,ut=6,zn=7,Xt=8,oi=Xt,si=Array.from({length:oi-Kn+1},(t,e)=>Kn+e);async function ii(t){
 let e="SELECT value FROM settings WHERE name = 'rules_version'";try{let[n]=(await t.run(e,[])).rows;
-return n&&Number(n[0])}catch{return}}a(oi,"rulesOf");async function si(t,e){let n=await oi(t);if(n&&
-n>ni)throw new Ge(`entry ${e} cannot be checked: rules version ${n}`)}a(si,"refuseNewerRules");async function ii(t,e,n){
-let r=await oi(t);if(r===void 0||r>=n)return r!==void 0;throw Zt(422,"E-LANG",`${e} needs rules vers\
-ion ${n}: run juno upgrade`)}a(ii,"requireRules");var We="[A-Z][A-Z0-9]{0,31}",Vn="asset|liability|equity|income|expense",Yn="open|blocked|frozen|clos\
+return n&&Number(n[0])}catch{return}}a(ii,"rulesOf");async function ai(t,e){let n=await ii(t);if(n&&
+n>oi)throw new Ge(`entry ${e} cannot be checked: rules version ${n}`)}a(ai,"refuseNewerRules");async function ci(t,e,n){
+let r=await ii(t);if(r===void 0||r>=n)return r!==void 0;throw Zt(422,"E-LANG",`${e} needs rules vers\
+ion ${n}: run juno upgrade`)}a(ci,"requireRules");var We="[A-Z][A-Z0-9]{0,31}",Yn="asset|liability|equity|income|expense",Zn="open|blocked|frozen|clos\
 ed",iu={'"':'\\"',"\\":"\\\\","\n":"\\n"};function W(t){if(typeof t!="string")throw new TypeError(`w\
 ant a string, not ${t}`);if(/\p{Surrogate}/u.test(t))throw new RangeError("a text has an unpaired su\
 rrogate");if(t.includes("\0"))throw new RangeError("a text contains a zero byte");let e=a(n=>iu[n]??
 `\\u{${n.charCodeAt(0).toString(16)}}`,"escape");return`"${t.replace(/["\\]|[^ -\uffff]|#(?=#CODE)/g,
-e)}"`}a(W,"quote");var To=a(t=>t.startsWith("Group")&&Re(t)===3,"isGroup"),ko=a(t=>Re(t)===3?t:`Do ${W(
-t)}`,"asStatement");function Ro(t,e){return To(e)?t+e.slice(5):`${t} { ${ko(e)} }`}a(Ro,"inGroup");var Zn=a(
-(t,e)=>Ro(`Group key ${W(e)}`,t),"withKey");function se(t,e){if(Object.prototype.toString.call(t)!==
+e)}"`}a(W,"quote");var ko=a(t=>t.startsWith("Group")&&ke(t)===3,"isGroup"),So=a(t=>ke(t)===3?t:`Do ${W(
+t)}`,"asStatement");function $o(t,e){return ko(e)?t+e.slice(5):`${t} { ${So(e)} }`}a($o,"inGroup");var Xn=a(
+(t,e)=>$o(`Group key ${W(e)}`,t),"withKey");function re(t,e){if(Object.prototype.toString.call(t)!==
 "[object Object]")throw new TypeError(`want an object of options, not ${t}`);for(let n of Object.keys(
-t))if(!e.includes(n))throw new TypeError(`there is no option ${n}`)}a(se,"checkNames");var dt=a((t,e)=>se(
-t,[...e,"idempotencyKey"]),"checkOptions");function Xt(t,e){let n=t.idempotencyKey,r="an idempotency\
+t))if(!e.includes(n))throw new TypeError(`there is no option ${n}`)}a(re,"checkNames");var dt=a((t,e)=>re(
+t,[...e,"idempotencyKey"]),"checkOptions");function Jt(t,e){let n=t.idempotencyKey,r="an idempotency\
  key: 1 to 200 visible ASCII characters";if(n!==void 0)return ce(n,"[!-~]{1,200}",r);let o=e.find(i=>i.
 paysAgain&&(i.unset||"idempotencyKey"in t));if(!o)return;let s=o.unset??"idempotencyKey";throw new TypeError(
-`${s} has no value, so a retry would pay again: set it, or leave it out`)}a(Xt,"keyOf");function $e(t,e,n){
-let r=t[e];if(e in t&&r==null)throw new TypeError(`${e} is ${r}: set it, or leave it out ${n}`)}a($e,
-"refuseUnset");var ai=256;function Me(t,e){let n=W(t);if(t==="")throw new RangeError(`${e} is empty`);
-if(N(t).length>ai)throw new RangeError(`${e} has more than ${ai} bytes`);if(/\p{Cc}/u.test(t))throw new RangeError(
-`${e} has a control character`);return n}a(Me,"quoteName");function ce(t,e,n){if(typeof t=="string"&&
+`${s} has no value, so a retry would pay again: set it, or leave it out`)}a(Jt,"keyOf");function _e(t,e,n){
+let r=t[e];if(e in t&&r==null)throw new TypeError(`${e} is ${r}: set it, or leave it out ${n}`)}a(_e,
+"refuseUnset");var ui=256;function $e(t,e){let n=W(t);if(t==="")throw new RangeError(`${e} is empty`);
+if(N(t).length>ui)throw new RangeError(`${e} has more than ${ui} bytes`);if(/\p{Cc}/u.test(t))throw new RangeError(
+`${e} has a control character`);return n}a($e,"quoteName");function ce(t,e,n){if(typeof t=="string"&&
 new RegExp(`^(${e})$`).test(t))return t;throw new RangeError(`"${String(t).slice(0,80)}" is not ${n}`)}
-a(ce,"bareWord");function Jt(t){if(ce(t,"(?!0000)\\d{4}-\\d\\d-\\d\\d","a date such as 2026-01-31"),
-new Date(t).toJSON()?.startsWith(t))return t;throw new RangeError(`there is no day ${t}`)}a(Jt,"date\
-Text");function ci(t){if(Object.prototype.toString.call(t)!=="[object Object]")throw new TypeError(`\
-want a plain object, not ${t}`);return Object.entries(t).sort(([e],[n])=>M(N(e))<M(N(n))?-1:1)}a(ci,
+a(ce,"bareWord");function Qt(t){if(ce(t,"(?!0000)\\d{4}-\\d\\d-\\d\\d","a date such as 2026-01-31"),
+new Date(t).toJSON()?.startsWith(t))return t;throw new RangeError(`there is no day ${t}`)}a(Qt,"date\
+Text");function di(t){if(Object.prototype.toString.call(t)!=="[object Object]")throw new TypeError(`\
+want a plain object, not ${t}`);return Object.entries(t).sort(([e],[n])=>M(N(e))<M(N(n))?-1:1)}a(di,
 "sorted");var Ke=class{static{a(this,"Clauses")}words;body={};needs;rules;constructor(e,n,r){this.words=
 [e],dt(n,r)}write(e,n){let{words:r,body:o,needs:s,rules:i}=this;return{text:r.join(" "),method:e,path:n,
 body:o,needs:s,rules:i}}payment(e,n){let r=n.reference===void 0&&n.id===void 0,o=r?["reference","id"].
@@ -218,215 +218,220 @@ this.laterFlag("force","force",e,n)}index(e){if(typeof e!="number"||"payment_id"
 "index is a number, and goes with the entry's reference");this.words.push("index",ce(String(e),"[1-9\
 ]\\d{0,14}","a log index")),this.body.index=e,this.require("naming an entry by its index",ut)}reversal(e,n,r){
 let[o,s]=[typeof n=="object",r.of!==void 0];if(o&&s)throw new TypeError("a payment id names an entry\
- without of");(o||s)&&this.require("Reverse with of or a payment id",_t),typeof n=="object"?(se(n,["\
+ without of");(o||s)&&this.require("Reverse with of or a payment id",_t),typeof n=="object"?(re(n,["\
 paymentId"]),this.name("id","payment_id",n.paymentId)):this.name("",e,n),this.amendment(r)}name(e,n,r){
-this.words.push(`${e} ${Me(r,n)}`.trimStart()),this.body[n]=r}choice(e,n,r){n!==void 0&&(this.words.
-push(e,ce(n,r,`one of ${r}`)),this.body[e]=n)}money(e,n){let r=ke(e);return this.words.push(r,ce(n,We,
+this.words.push(`${e} ${$e(r,n)}`.trimStart()),this.body[n]=r}choice(e,n,r){n!==void 0&&(this.words.
+push(e,ce(n,r,`one of ${r}`)),this.body[e]=n)}money(e,n){let r=Ee(e);return this.words.push(r,ce(n,We,
 "a currency such as USD")),r}limit(e,n,r){if(n===void 0||typeof n=="string")return this.choice(e,n,r);
-let o={};for(let[s,i]of ci(n))this.words.push(e),o[s]=this.money(i,s),this.body[e]=o}tags(e={}){for(let[
-n,r]of ci(e))this.words.push("tag",Me(n,"the key of a tag"),W(r)),this.body.tags={...e}}header({id:e,
+let o={};for(let[s,i]of di(n))this.words.push(e),o[s]=this.money(i,s),this.body[e]=o}tags(e={}){for(let[
+n,r]of di(e))this.words.push("tag",$e(n,"the key of a tag"),W(r)),this.body.tags={...e}}header({id:e,
 reference:n,date:r,memo:o,tags:s}){e!==void 0&&this.name("id","id",e),n!==void 0&&this.name("ref","r\
-eference",n),r!==void 0&&this.words.push("date",this.body.date=Jt(r)),o!==void 0&&o!==""&&this.words.
+eference",n),r!==void 0&&this.words.push("date",this.body.date=Qt(r)),o!==void 0&&o!==""&&this.words.
 push("memo",W(this.body.memo=o)),this.tags(s)}postings(e){if(!e.length)throw new RangeError("an entr\
 y has no postings");this.body.postings=e.map(({account:n,side:r,amount:o,currency:s},i)=>{if(i&&this.
 words.push(`${this.words.pop()},`),this.words.push(ce(r,"debit|credit","debit or credit")),this.words.
-push(Me(n,"account")),o===Vt[r])return this.words.push(o,ce(s,We,"a currency such as USD")),this.require(
-"all",Kn),{account:n,[r]:o,currency:s};let c=this.money(o,s);if(c[0]!=="-")return{account:n,[r]:c,currency:s};
+push($e(n,"account")),o===Vt[r])return this.words.push(o,ce(s,We,"a currency such as USD")),this.require(
+"all",zn),{account:n,[r]:o,currency:s};let c=this.money(o,s);if(c[0]!=="-")return{account:n,[r]:c,currency:s};
 throw new RangeError(`${c}: a posting has no sign; swap debit and credit instead`)})}word(e){this.words.
 push(e)}flag(e,n,r=!1){if(typeof r!="boolean")throw new TypeError(`${n} is true or false, not ${r}`);
 r&&(this.words.push(e),this.body[n]=!0)}deadline({until:e,duration:n}){if(e!==void 0&&n!==void 0)throw new RangeError(
-"want until or duration, not both");return e!==void 0&&this.name("until","until",Rt(e)),n!==void 0&&
-this.words.push("for",this.body.for=qn(n)),e!==void 0||n!==void 0}amendment(e){e.of!==void 0&&this.name(
+"want until or duration, not both");return e!==void 0&&this.name("until","until",kt(e)),n!==void 0&&
+this.words.push("for",this.body.for=Fn(n)),e!==void 0||n!==void 0}amendment(e){e.of!==void 0&&this.name(
 "of","of",e.of),e.index!==void 0&&this.index(e.index),this.header(e)}part({amount:e,currency:n,prorata:r,
 postings:o}){if(e===void 0&&n===void 0){if(r)throw new RangeError("prorata needs the amount to divid\
 e");return o!==void 0&&this.postings(o),o!==void 0}if(e===void 0||n===void 0||o!==void 0)throw new RangeError(
 "want an amount with its currency, or else postings");this.words.push("amount");let s=this.money(e,n);
 if(s[0]==="-")throw new RangeError(`${s}: the amount has no sign`);return Object.assign(this.body,{amount:s,
-currency:n}),this.laterFlag("prorata","prorata",r,Kn),!0}currencies(e){if(e===void 0)return;if(this.
+currency:n}),this.laterFlag("prorata","prorata",r,zn),!0}currencies(e){if(e===void 0)return;if(this.
 needs="the setting currencies",e==="any")return this.choice("currencies",e,"any");if(!Array.isArray(
 e)||!e.length||new Set(e).size<e.length)throw new RangeError('currencies: want "any", or a list of o\
 ne or more different currencies');let n=e.map(r=>ce(r,We,"a currency such as USD")).sort();this.words.
-push("currencies",n.join(", ")),this.body.currencies=n}settings({kind:e,floor:n,ceiling:r,currencies:o,
-tags:s}){this.choice("kind",e,Vn),this.limit("floor",n,"none|0"),this.limit("ceiling",r,"none"),this.
-currencies(o),this.tags(s)}},Xn=["id","reference","date","memo","tags"],ui=["kind","floor","ceiling",
-"currencies","tags"],So=["of","reference","memo"],zn=["amount","currency","postings"],Ao=["until","d\
-uration"];function Jn(t,e){let n=new Ke("Post",e,[...Xn,"force","expect"]);return n.header(e),n.force(
-e.force),n.postings(t),n.payment("/v1/journal",e)}a(Jn,"post");function Qn(t){let e=!St(t);return{text:t,
-method:"POST",path:"/v1/commands",body:{text:t},paysAgain:e,...er(t)}}a(Qn,"command");function er(t){
-let e=Qs(t);return e?{needs:e,rules:Kn}:{}}a(er,"needsOf");function di(t,e){let n=new Ke("Reverse",e,
-[...Xn,"of","index","force","expect"]);return n.reversal("reverses",t,e),n.force(e.force,ut),n.write(
-"POST","/v1/journal/reversals")}a(di,"reverse");function tr(t,e,n,r){let o=new Ke(t,n,r);return o.name(
-"","entry",e),o.needs=t,o}a(tr,"about");function fi(t,e){let n=[...Xn,...zn,"prorata","of","index","\
-force","expect"],r=new Ke("Reverse",e,n);if(r.needs="reversing a part of an entry",r.reversal("entry",
-t,e),!r.part(e))throw new RangeError("a refund has an amount or postings; reverse takes back all");return r.
-force(e.force,ut),r.payment("/v1/journal/refunds",e)}a(fi,"refund");function hi(t,e,n,r){let o=tr("T\
-ag",t,r,So);return o.name("","key",e),o.word(W(o.body.value=n)),o.amendment(r),o.write("POST","/v1/j\
-ournal/tags")}a(hi,"tag");function li(t,e){if(e?.reference===void 0)throw new RangeError("a pending \
-entry needs a reference");let n=["reference","memo","tags",...Ao,"holder","scheduled","expect"],r=new Ke(
-"Post",e,n);if(r.needs="a pending entry",r.header(e),r.word("pending"),!r.deadline(e)){if(e.scheduled)
-throw new RangeError("a scheduled payment needs until or duration");for(let o of Ao)$e(e,o,"to reser\
-ve the money without a deadline")}return e.holder!==void 0&&r.name("holder","holder",e.holder),r.flag(
-"then capture","scheduled",e.scheduled),r.postings(t),r.write("POST","/v1/pending")}a(li,"postPendin\
-g");function pi(t,e){let n=[...Xn,...zn,"prorata","of","keep","force","expect"],r=tr("Capture",t,e,n);
-r.amendment(e);let o=!r.part(e),s=zn.find(c=>c in e);if(o&&s)throw new TypeError(`${s} is undefined:\
- set it, or leave it out to capture everything. For an optional amount, write { ...(amount !== undef\
-ined && { amount, currency }) }`);if(o&&e.keep)throw new RangeError("keep needs an amount or posting\
-s: without them nothing is left");r.flag("keep","keep",e.keep),r.force(e.force);let i="/v1/pending/c\
-aptures";return e.keep||e.force?r.payment(i,e):r.write("POST",i)}a(pi,"capture");function mi(t,e){let n=[
-...So,...zn,"prorata",...Ao,"expect"],r=tr("Adjust",t,e,n);r.amendment(e);let o=r.part(e);if(!r.deadline(
-e)&&!o)throw new RangeError("adjust needs an amount, postings or a deadline");return r.write("POST",
-"/v1/pending/adjustments")}a(mi,"adjust");function gi(t,e){let n=tr("Void",t,e,[...So,"index","expec\
-t"]);return n.amendment(e),n.write("POST","/v1/pending/voids")}a(gi,"voidEntry");function yi(t,e){let n=new Ke(
-"Open",e,[...ui,"owner","ifNotExists"]);return n.name("","name",t),e.owner!==void 0&&n.name("owner",
-"owner",e.owner),$e(e,"ceiling","for an account without one"),$e(e,"currencies","for an account that\
- takes any"),n.settings(e),n.laterFlag("if not exists","if_not_exists",e.ifNotExists,ut),n.write("PO\
-ST","/v1/accounts")}a(yi,"openAccount");function wi(t,e){let n=`SetAccount ${Me(t,"name")}`,r=new Ke(
-n,e,[...ui,"status"]);if(r.choice("status",e.status,Yn),e.status==="blocked"&&(r.needs="the status b\
-locked"),r.settings(e),!Object.keys(r.body).length)throw new RangeError("no setting to change");let o=r.
-write("PATCH",`/v1/accounts/${encodeURIComponent(t)}`);return t!=="."&&t!==".."?o:{...o,method:"POST",
-path:"/v1/commands",body:{text:o.text}}}a(wi,"setAccount");var au=/"(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|[^\s"'(){},;?][^\s"'(){},;]*|\S/s,cu=/"(?:[^"\\]|\\.)*"|;[^\n]*|[()]/gs,
+push("currencies",n.join(", ")),this.body.currencies=n}settings({kind:e,min:n,max:r,floor:o,ceiling:s,
+currencies:i,tags:c}){this.choice("kind",e,Yn),this.limit("floor",o,"none|0"),this.limit("ceiling",s,
+"none");for(let[u,d]of Object.entries({min:n,max:r}))this.limit(u,d,"none"),u in this.body&&this.require(
+"min or max",Xt);this.currencies(i),this.tags(c)}},Jn=["id","reference","date","memo","tags"],fi=["k\
+ind","min","max","floor","ceiling","currencies","tags"],_o=["of","reference","memo"],Vn=["amount","c\
+urrency","postings"],Ro=["until","duration"];function Qn(t,e){let n=new Ke("Post",e,[...Jn,"force","\
+expect"]);return n.header(e),n.force(e.force),n.postings(t),n.payment("/v1/journal",e)}a(Qn,"post");
+function er(t){let e=!St(t);return{text:t,method:"POST",path:"/v1/commands",body:{text:t},paysAgain:e,
+...tr(t)}}a(er,"command");function tr(t){let e=ti(t);return e?{needs:e,rules:zn}:{}}a(tr,"needsOf");
+function hi(t,e){let n=new Ke("Reverse",e,[...Jn,"of","index","force","expect"]);return n.reversal("\
+reverses",t,e),n.force(e.force,ut),n.write("POST","/v1/journal/reversals")}a(hi,"reverse");function nr(t,e,n,r){
+let o=new Ke(t,n,r);return o.name("","entry",e),o.needs=t,o}a(nr,"about");function li(t,e){let n=[...Jn,
+...Vn,"prorata","of","index","force","expect"],r=new Ke("Reverse",e,n);if(r.needs="reversing a part \
+of an entry",r.reversal("entry",t,e),!r.part(e))throw new RangeError("a refund has an amount or post\
+ings; reverse takes back all");return r.force(e.force,ut),r.payment("/v1/journal/refunds",e)}a(li,"r\
+efund");function pi(t,e,n,r){let o=nr("Tag",t,r,_o);return o.name("","key",e),o.word(W(o.body.value=
+n)),o.amendment(r),o.write("POST","/v1/journal/tags")}a(pi,"tag");function mi(t,e){if(e?.reference===
+void 0)throw new RangeError("a pending entry needs a reference");let n=["reference","memo","tags",...Ro,
+"holder","scheduled","expect"],r=new Ke("Post",e,n);if(r.needs="a pending entry",r.header(e),r.word(
+"pending"),!r.deadline(e)){if(e.scheduled)throw new RangeError("a scheduled payment needs until or d\
+uration");for(let o of Ro)_e(e,o,"to reserve the money without a deadline")}return e.holder!==void 0&&
+r.name("holder","holder",e.holder),r.flag("then capture","scheduled",e.scheduled),r.postings(t),r.write(
+"POST","/v1/pending")}a(mi,"postPending");function gi(t,e){let n=[...Jn,...Vn,"prorata","of","keep",
+"force","expect"],r=nr("Capture",t,e,n);r.amendment(e);let o=!r.part(e),s=Vn.find(c=>c in e);if(o&&s)
+throw new TypeError(`${s} is undefined: set it, or leave it out to capture everything. For an option\
+al amount, write { ...(amount !== undefined && { amount, currency }) }`);if(o&&e.keep)throw new RangeError(
+"keep needs an amount or postings: without them nothing is left");r.flag("keep","keep",e.keep),r.force(
+e.force);let i="/v1/pending/captures";return e.keep||e.force?r.payment(i,e):r.write("POST",i)}a(gi,"\
+capture");function yi(t,e){let n=[..._o,...Vn,"prorata",...Ro,"expect"],r=nr("Adjust",t,e,n);r.amendment(
+e);let o=r.part(e);if(!r.deadline(e)&&!o)throw new RangeError("adjust needs an amount, postings or a\
+ deadline");return r.write("POST","/v1/pending/adjustments")}a(yi,"adjust");function wi(t,e){let n=nr(
+"Void",t,e,[..._o,"index","expect"]);return n.amendment(e),n.write("POST","/v1/pending/voids")}a(wi,
+"voidEntry");function xi(t,e){let n=new Ke("Open",e,[...fi,"owner","ifNotExists"]);n.name("","name",
+t),e.owner!==void 0&&n.name("owner","owner",e.owner);for(let r of["min","max","ceiling"])_e(e,r,"for\
+ an account without one");return _e(e,"currencies","for an account that takes any"),n.settings(e),n.
+laterFlag("if not exists","if_not_exists",e.ifNotExists,ut),n.write("POST","/v1/accounts")}a(xi,"ope\
+nAccount");function bi(t,e){let n=`SetAccount ${$e(t,"name")}`,r=new Ke(n,e,[...fi,"status"]);if(r.choice(
+"status",e.status,Zn),e.status==="blocked"&&(r.needs="the status blocked"),r.settings(e),!Object.keys(
+r.body).length)throw new RangeError("no setting to change");let o=r.write("PATCH",`/v1/accounts/${encodeURIComponent(
+t)}`);return t!=="."&&t!==".."?o:{...o,method:"POST",path:"/v1/commands",body:{text:o.text}}}a(bi,"s\
+etAccount");var au=/"(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|[^\s"'(){},;?][^\s"'(){},;]*|\S/s,cu=/"(?:[^"\\]|\\.)*"|;[^\n]*|[()]/gs,
 uu=["id","ref","date","memo","kind","owner","status","of","holder","until"],du={"\n":"\\n","#":"\\u{2\
-3}"},$o=a(t=>t==="?"||t.length>1&&t[0]==="'","isValue"),_o=class{constructor(e,n){this.rest=e;this.args=
+3}"},Bo=a(t=>t==="?"||t.length>1&&t[0]==="'","isValue"),No=class{constructor(e,n){this.rest=e;this.args=
 n}rest;args;static{a(this,"Template")}unset;peek(){return au.exec(this.rest)?.[0]??""}take(){let e=this.
 peek();return this.rest=this.rest.trimStart().slice(e.length),e}value(e){if(e!=="?")return e.slice(1,
 -1).replaceAll("''","'");if(!this.args.length)throw new RangeError("there are more parameters than a\
-rguments");return this.args.shift()}journal(){let e=[],n=[];for(let o=this.take();o;o=this.take()){if($o(
+rguments");return this.args.shift()}journal(){let e=[],n=[];for(let o=this.take();o;o=this.take()){if(Bo(
 o)){let s=this.value(o),i=uu.includes(e.at(-1))&&e.at(-2)!=="Reverse";if(s===null&&i){let c=e.pop();
 if(n.pop(),c==="until"&&e.includes("pending"))throw new TypeError("until is null: set it, or leave i\
 t out for no deadline");(c==="id"||c==="ref")&&(this.unset=c);continue}e.push(fu(n.slice(-4).join(" "),
 s))}else if(/^(".*"|[{},;]|[A-Za-z0-9.%-]+)$/s.test(o))e.push(o==="run"?`run ${this.program()}`:o);else
-throw new RangeError(`syntax error near ${o.slice(0,80)}; a parameter is ?`);n.push($o(o)||o[0]==='"'?
+throw new RangeError(`syntax error near ${o.slice(0,80)}; a parameter is ?`);n.push(Bo(o)||o[0]==='"'?
 "?":o)}let r=a((o,s)=>["id","ref","key"].includes(o)&&e[s-1]!=="Reverse","identifies");return e.some(
 r)&&(this.unset=void 0),e.reduce((o,s)=>o+(",;".includes(s)?"":" ")+s)}program(){if(this.peek()!=="("){
 let r=this.argument();if(r[0]!=="(")throw new RangeError("want a call such as module.function!(?, 12\
 .50)");return r}let e=this.rest.trimStart(),n=0;for(let{0:r,index:o}of e.matchAll(cu))if(n+=+(r==="(")-
 +(r===")"),!n)return this.rest=e.slice(o+1),e.slice(0,o+1);throw new RangeError("a parenthesis is no\
-t closed")}argument(){let e=this.take();if($o(e))return hu(this.value(e));if(/^-?\d/.test(e))return ke(
+t closed")}argument(){let e=this.take();if(Bo(e))return hu(this.value(e));if(/^-?\d/.test(e))return Ee(
 e);if(ce(e,"[A-Za-z_][\\w.!?>-]*","a function, a number, a 'text' or a parameter ?"),this.peek()!=="\
 (")return/^(null|true|false)$/i.test(e)?e.toLowerCase().replace("null","none"):e;this.take();let n=[
 e];for(;this.peek()!==")";){if(n.length>1&&this.take()!==",")throw new RangeError(`want a comma or )\
- after an argument of ${e}`);n.push(this.argument())}return this.take(),`(${n.join(" ")})`}};function bi(t,e){
-let n=new _o(t,[...e]),r=Eo.test(n.peek())?n.journal():n.program();if(n.peek())throw new RangeError(
+ after an argument of ${e}`);n.push(this.argument())}return this.take(),`(${n.join(" ")})`}};function Ei(t,e){
+let n=new No(t,[...e]),r=Ao.test(n.peek())?n.journal():n.program();if(n.peek())throw new RangeError(
 `syntax error near ${n.peek().slice(0,80)}`);if(n.args.length)throw new RangeError("there are more a\
-rguments than parameters; none is inside (\u2026) or quotes");return{...Qn(r),unset:n.unset}}a(bi,"b\
-indCommand");function Bo(t){if(Number.isSafeInteger(t))return String(t);let e=typeof t=="object"&&t&&
-"type"in t&&t.type==="amount";return ke(e?t.value:t)}a(Bo,"numberText");function fu(t,e){let n=a(o=>new RegExp(
-`(^| )(${o.source})$`).test(t),"follows"),r=e;return n(/date|CloseBooks|Price|on/)?Jt(r):n(/until/)?
-W(Rt(r)):n(/kind/)?ce(r,Vn,`one of ${Vn}`):n(/status/)?ce(r,Yn,`one of ${Yn}`):n(/floor|ceiling|batch|SetQuota \?/)&&
-e==="none"?e:n(/Price [^ ]+ [^ ]+|Assert \?/)?Bo(e):n(/Price [^ ]+( [^ ]+ [^ ]+)?|Assert \? [^ ]+/)?
-ce(r,We,"a currency such as USD"):n(/floor|ceiling|batch|version|since|index|amount|for|(SetQuota|debit|credit) \?/)?
-Bo(e):n(/(floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,/)?ce(r,We,"a curre\
-ncy such as USD"):n(/debit \? all|credit \? rest/)?ce(r,We,"a currency such as USD"):n(/SetQuota \? [^ ]+/)?
+rguments than parameters; none is inside (\u2026) or quotes");return{...er(r),unset:n.unset}}a(Ei,"b\
+indCommand");function Po(t){if(Number.isSafeInteger(t))return String(t);let e=typeof t=="object"&&t&&
+"type"in t&&t.type==="amount";return Ee(e?t.value:t)}a(Po,"numberText");function fu(t,e){let n=a(o=>new RegExp(
+`(^| )(${o.source})$`).test(t),"follows"),r=e;return n(/date|CloseBooks|Price|on/)?Qt(r):n(/until/)?
+W(kt(r)):n(/kind/)?ce(r,Yn,`one of ${Yn}`):n(/status/)?ce(r,Zn,`one of ${Zn}`):n(/min|max|floor|ceiling|batch|SetQuota \?/)&&
+e==="none"?e:n(/Price [^ ]+ [^ ]+|Assert \?/)?Po(e):n(/Price [^ ]+( [^ ]+ [^ ]+)?|Assert \? [^ ]+/)?
+ce(r,We,"a currency such as USD"):n(/min|max|floor|ceiling|batch|version|since|index|amount|for|(SetQuota|debit|credit) \?/)?
+Po(e):n(/(min|max|floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,/)?ce(r,We,
+"a currency such as USD"):n(/debit \? all|credit \? rest/)?ce(r,We,"a currency such as USD"):n(/SetQuota \? [^ ]+/)?
 ce(r,"[KMGT]iB","KiB, MiB, GiB or TiB"):W(r)}a(fu,"fieldText");function hu(t){return t===null?"none":
 typeof t=="boolean"?String(t):t instanceof Uint8Array?`0h${M(t)}`:t instanceof Date?`@${t.toISOString()}`:
-typeof t!="string"?Bo(t):(W(t),`"${t.replace(/["\\\n#]/g,e=>du[e]??`\\${e}`)}"`)}a(hu,"programText");var vi=[["balanceMin","balance_min",">= (balance","less than",""],["balanceMax","balance_max","<= (b\
+typeof t!="string"?Po(t):(W(t),`"${t.replace(/["\\\n#]/g,e=>du[e]??`\\${e}`)}"`)}a(hu,"programText");var Oi=[["balanceMin","balance_min",">= (balance","less than",""],["balanceMax","balance_max","<= (b\
 alance","more than",""],["availableMin","available_min",">= (available","less than"," available"]];function lu(t,e){
-se(t,["account","currency","version",...vi.map(([s])=>s)]);let n=Me(t.account,"account"),r=ce(t.currency,
-We,"a currency such as USD"),o={json:{account:t.account,currency:r},precondition:"",forms:[]};if("ve\
-rsion"in t){if(!Number.isSafeInteger(t.version)||t.version<0)throw new RangeError(`version is a whol\
-e number from 0, not ${t.version}`);o.json.version=t.version,o.precondition=` expect ${n} ${r} versi\
-on ${t.version}`}for(let[s,i,c,u,d]of vi){if(!(s in t))continue;let f=ke(t[s]),l=`${e}.${i}: ${t.account}\
- would have ${u} ${f} ${r}${d}`;o.json[i]=f,o.forms.push(`(require (${c} ${n} "${r}") ${f}) ${W(l)})`)}
-if(o.precondition||o.forms.length)return o;throw new RangeError("want version, balanceMin, balanceMa\
-x or availableMin")}a(lu,"check");function pu(t){let e=j("juno1/key-state",ae(N(`id	${t}`)),ae(N("fa\
-lse")));return` expect ${W(t)} state "id:${e.slice(0,40)}"`}a(pu,"unusedID");function He(t,e){$e(e,"\
-expect","for a write without conditions");let{expect:n=[]}=e;if(!Array.isArray(n))throw new TypeError(
-"expect is a list of conditions");let r=Array.from(n,(f,l)=>{try{return lu(f,`expect[${l}]`)}catch(p){
-throw p instanceof Error&&(p.message=`expect[${l}]: ${p.message}`),p}});if(!r.length)return t;let o=r.
-flatMap(f=>f.forms),s=o.length?`; Do ${W(o.join(`
-`))}`:"",i=r.map(f=>f.precondition).join("");i&&"id"in t.body&&(i=pu(String(t.body.id))+i,(t.rules??
-0)<_t&&(t={...t,needs:"an id beside a version",rules:_t}));let c=`Group${i} { ${t.text}${s} }`,u=r.some(
-f=>"available_min"in f.json)?"available_min":void 0,d={...t.body,expect:r.map(f=>f.json)};return{...t,
-text:c,body:d,needs:t.needs??u}}a(He,"withConditions");var ft=class{static{a(this,"Commands")}post(e,n={}){return this.write(n,()=>He(Jn(e,n),n))}call(e,...n){
-let r=typeof e=="string"?{text:e}:e;return this.write(r,()=>(dt(r,["text"]),bi(r.text,n)))}command(e,n={}){
-return this.write(n,()=>(dt(n,[]),W(e),Qn(Fn(e)===3?e.trimStart():e)))}reverse(e,n={}){return this.write(
-n,()=>He(di(e,n),n))}refund(e,n){return this.write(n,()=>He(fi(e,n),n))}tag(e,n,r,o={}){return this.
-write(o,()=>hi(e,n,r,o))}postPending(e,n){return this.write(n,()=>He(li(e,n),n))}capture(e,n={}){return this.
-write(n,()=>He(pi(e,n),n))}adjust(e,n){return this.write(n,()=>He(mi(e,n),n))}void(e,n={}){return this.
-write(n,()=>He(gi(e,n),n))}openAccount(e,n={}){return this.write(n,()=>yi(e,n))}setAccount(e,n){return this.
-write(n,()=>wi(e,n))}},nr=class extends ft{constructor(n){super();this.write=n}write;static{a(this,"\
-ForwardedCommands")}};var Ei=11e4,No=1e4,mu=15<<20,gu=65e3;function yu(t,e){try{let{postings:n,...r}=t;if(!n)throw new TypeError(
+re(t,["account","currency","version","min","max",...Oi.map(([i])=>i)]);let n=$e(t.account,"account"),
+r=ce(t.currency,We,"a currency such as USD"),s={json:{account:t.account,currency:r},precondition:"",
+treeBounds:"",forms:[]};if("version"in t){if(!Number.isSafeInteger(t.version)||t.version<0)throw new RangeError(
+`version is a whole number from 0, not ${t.version}`);s.json.version=t.version,s.precondition=` expe\
+ct ${n} ${r} version ${t.version}`}for(let i of["min","max"]){if(!(i in t))continue;let c=Ee(t[i]);s.
+json[i]=c,s.treeBounds+=` expect ${n} ${i} ${c} ${r}`}for(let[i,c,u,d,f]of Oi){if(!(i in t))continue;
+let l=Ee(t[i]),p=`${e}.${c}: ${t.account} would have ${d} ${l} ${r}${f}`;s.json[c]=l,s.forms.push(`(\
+require (${u} ${n} "${r}") ${l}) ${W(p)})`)}if(s.precondition||s.treeBounds||s.forms.length)return s;
+throw new RangeError("want version, min, max, balanceMin, balanceMax or availableMin")}a(lu,"check");
+function pu(t){let e=j("juno1/key-state",ae(N(`id	${t}`)),ae(N("false")));return` expect ${W(t)} sta\
+te "id:${e.slice(0,40)}"`}a(pu,"unusedID");function He(t,e){_e(e,"expect","for a write without condi\
+tions");let{expect:n=[]}=e;if(!Array.isArray(n))throw new TypeError("expect is a list of conditions");
+let r=Array.from(n,(l,p)=>{try{return lu(l,`expect[${p}]`)}catch(m){throw m instanceof Error&&(m.message=
+`expect[${p}]: ${m.message}`),m}});if(!r.length)return t;let o=r.flatMap(l=>l.forms),s=o.length?`; D\
+o ${W(o.join(`
+`))}`:"",i=r.map(l=>l.precondition).join("");i&&"id"in t.body&&(i=pu(String(t.body.id))+i,(t.rules??
+0)<_t&&(t={...t,needs:"an id beside a version",rules:_t}));let c=r.map(l=>l.treeBounds).join("");c&&
+(t={...t,needs:"min or max",rules:Xt});let u=`Group${i}${c} { ${t.text}${s} }`,d=r.some(l=>"availabl\
+e_min"in l.json)?"available_min":void 0,f={...t.body,expect:r.map(l=>l.json)};return{...t,text:u,body:f,
+needs:t.needs??d}}a(He,"withConditions");var ft=class{static{a(this,"Commands")}post(e,n={}){return this.write(n,()=>He(Qn(e,n),n))}call(e,...n){
+let r=typeof e=="string"?{text:e}:e;return this.write(r,()=>(dt(r,["text"]),Ei(r.text,n)))}command(e,n={}){
+return this.write(n,()=>(dt(n,[]),W(e),er(Gn(e)===3?e.trimStart():e)))}reverse(e,n={}){return this.write(
+n,()=>He(hi(e,n),n))}refund(e,n){return this.write(n,()=>He(li(e,n),n))}tag(e,n,r,o={}){return this.
+write(o,()=>pi(e,n,r,o))}postPending(e,n){return this.write(n,()=>He(mi(e,n),n))}capture(e,n={}){return this.
+write(n,()=>He(gi(e,n),n))}adjust(e,n){return this.write(n,()=>He(yi(e,n),n))}void(e,n={}){return this.
+write(n,()=>He(wi(e,n),n))}openAccount(e,n={}){return this.write(n,()=>xi(e,n))}setAccount(e,n){return this.
+write(n,()=>bi(e,n))}},rr=class extends ft{constructor(n){super();this.write=n}write;static{a(this,"\
+ForwardedCommands")}};var Ai=11e4,Io=1e4,mu=15<<20,gu=65e3;function yu(t,e){try{let{postings:n,...r}=t;if(!n)throw new TypeError(
 "want an object with postings");if("idempotencyKey"in r)throw new TypeError("only the batch has an i\
-dempotencyKey");return He(Jn(n,r),r)}catch(n){throw n instanceof Error&&(n.message=`entries[${e}]: ${n.
-message}`),n}}a(yu,"entryWrite");var rr=class{static{a(this,"WriteList")}all=[];size=0;add(e){let n=this.
-size+N(e.text).length;if(this.all.length===Ei||n>mu)throw new RangeError(`a batch holds at most ${Ei}\
- entries, 15 MiB of text`);this.all.push(e),this.size=n}},or=class extends ft{static{a(this,"Batch")}list=new rr;get length(){
+dempotencyKey");return He(Qn(n,r),r)}catch(n){throw n instanceof Error&&(n.message=`entries[${e}]: ${n.
+message}`),n}}a(yu,"entryWrite");var or=class{static{a(this,"WriteList")}all=[];size=0;add(e){let n=this.
+size+N(e.text).length;if(this.all.length===Ai||n>mu)throw new RangeError(`a batch holds at most ${Ai}\
+ entries, 15 MiB of text`);this.all.push(e),this.size=n}},sr=class extends ft{static{a(this,"Batch")}list=new or;get length(){
 return this.list.all.length}write(e,n){let r=n();if("idempotencyKey"in e)throw new TypeError("only t\
-he batch has an idempotencyKey");this.list.add(r)}};function Qt(t){if(!(t instanceof or))throw new TypeError(
-"want a Batch");return[...t.list.all]}a(Qt,"writesOf");function Oi(t){let e=new rr;for(let[n,r]of t.
-entries())e.add(yu(r,n));return e.all}a(Oi,"entryWrites");var Ai=a(t=>t.map(e=>ko(e.text)).join("; "),
-"statements"),sr=a(t=>!t.some(e=>To(e.text))&&N(Ai(t)).length<=gu,"fitsGroup"),Po=a(t=>({entries:t.map(
-e=>e.path==="/v1/journal"?e.body:{type:"command",text:e.text})}),"batchBody");function en(t){return{
-text:`Group { ${Ai(t)} }`,method:"POST",path:"/v1/batches",body:Po(t)}}a(en,"batchWrite");function Ti(t,e){
+he batch has an idempotencyKey");this.list.add(r)}};function en(t){if(!(t instanceof sr))throw new TypeError(
+"want a Batch");return[...t.list.all]}a(en,"writesOf");function Ti(t){let e=new or;for(let[n,r]of t.
+entries())e.add(yu(r,n));return e.all}a(Ti,"entryWrites");var Ri=a(t=>t.map(e=>So(e.text)).join("; "),
+"statements"),ir=a(t=>!t.some(e=>ko(e.text))&&N(Ri(t)).length<=gu,"fitsGroup"),Co=a(t=>({entries:t.map(
+e=>e.path==="/v1/journal"?e.body:{type:"command",text:e.text})}),"batchBody");function tn(t){return{
+text:`Group { ${Ri(t)} }`,method:"POST",path:"/v1/batches",body:Co(t)}}a(tn,"batchWrite");function ki(t,e){
 let{status:n,message:r=""}=t,[o="",s=1]=/^statement (\d+) of the group: /.exec(r)??[];if(n!=="refuse\
 d"||!o&&e>1)return t;let i=Number(s)-1;return{...t,entry:i,message:`entries[${i}]: ${r.slice(o.length)}`}}
-a(Ti,"nameRefusedEntry");var Io=class{static{a(this,"Health")}answeredAt=-1/0;probedAt=-1/0;downAt=-1/0;unfitAt=-1/0;cancellations=0;countedAt=-1/0;answered(){
+a(ki,"nameRefusedEntry");var Uo=class{static{a(this,"Health")}answeredAt=-1/0;probedAt=-1/0;downAt=-1/0;unfitAt=-1/0;cancellations=0;countedAt=-1/0;answered(){
 this.answeredAt=performance.now(),this.cancellations=0}},Bt=class{static{a(this,"Addresses")}urls;current;identities=new Map;healths;ledger;signer;constructor(e){
 if(this.urls=Array.isArray(e)?[...new Set(e)]:[e],!this.urls.length||this.urls.some(n=>n==null))throw new TypeError(
 "want the URL of a gateway, or a list of them");this.current=this.urls[0],this.healths=new Map(this.
-urls.map(n=>[n,new Io]))}health(e){return this.healths.get(e)}after(e){let n=this.urls.indexOf(e);return[
+urls.map(n=>[n,new Uo]))}health(e){return this.healths.get(e)}after(e){let n=this.urls.indexOf(e);return[
 ...this.urls.slice(n+1),...this.urls.slice(0,n)]}failed(e){this.health(e).cancellations=0,this.identities.
 delete(e),this.current===e&&(this.current=this.urls[(this.urls.indexOf(e)+1)%this.urls.length])}check(e,n,r){
 let o=n.get("Juno-Ledger")??"";if(this.ledger??=o,o!==this.ledger)throw new Q(`${e} serves another l\
 edger, ${o}`);if(!r)return;let s=n.get("Juno-Signer")??`the unnamed signer of ${e}`;if(this.signer??=
-s,s!==this.signer)throw new Q(`${e} could pay again: it signs as ${s}, not as ${this.signer}`)}};var wu=18,xu=864e5,Co=6e4;function Si(t){if(t===null)return 0;let e=/^\d+$/.test(t)?Number(t)*1e3:Date.
-parse(t)-Date.now();return e>0?e:0}a(Si,"retryAfterOf");var ht=a(t=>t instanceof L&&t.status===429,"\
+s,s!==this.signer)throw new Q(`${e} could pay again: it signs as ${s}, not as ${this.signer}`)}};var wu=18,xu=864e5,Mo=6e4;function _i(t){if(t===null)return 0;let e=/^\d+$/.test(t)?Number(t)*1e3:Date.
+parse(t)-Date.now();return e>0?e:0}a(_i,"retryAfterOf");var ht=a(t=>t instanceof L&&t.status===429,"\
 isOverload");function Nt(t){return ht(t)?t.retryAfter:t instanceof Error?Nt(t.cause):0}a(Nt,"request\
-edPause");var ki=a(()=>new DOMException("the call has timed out","TimeoutError"),"timedOut"),Ri=new WeakMap;
-function bu(t){let e=Ri.get(t);if(e)return e;let n=new Set;return t.addEventListener("abort",()=>n.forEach(
-r=>r())),Ri.set(t,n),n}a(bu,"waitersOf");var ze=class t{constructor(e,n,r=1/0){this.timeout=e;this.signal=
+edPause");var Si=a(()=>new DOMException("the call has timed out","TimeoutError"),"timedOut"),$i=new WeakMap;
+function bu(t){let e=$i.get(t);if(e)return e;let n=new Set;return t.addEventListener("abort",()=>n.forEach(
+r=>r())),$i.set(t,n),n}a(bu,"waitersOf");var ze=class t{constructor(e,n,r=1/0){this.timeout=e;this.signal=
 n;this.deadline=r;if(e!==void 0&&(typeof e!="number"||!(e>0&&e<=xu)))throw new RangeError(`timeout i\
 s ${e}: want more than 0 ms, and at most a day`)}timeout;signal;deadline;static{a(this,"Limit")}started(){
 let e=performance.now()+(this.timeout??1/0);return new t(this.timeout,this.signal,Math.min(this.deadline,
 e))}get left(){return this.deadline-performance.now()}check(){if(this.signal?.throwIfAborted(),this.
-left<=0)throw ki()}async wait(e,n=1/0,r){let o=a(()=>{},"fail"),s=new Promise((f,l)=>o=l),i=a(()=>o(
-this.signal?.reason),"aborted"),c=Math.max(Math.min(n,this.left),0),u=c<1/0?setTimeout(()=>o(ki()),c):
+left<=0)throw Si()}async wait(e,n=1/0,r){let o=a(()=>{},"fail"),s=new Promise((f,l)=>o=l),i=a(()=>o(
+this.signal?.reason),"aborted"),c=Math.max(Math.min(n,this.left),0),u=c<1/0?setTimeout(()=>o(Si()),c):
 void 0,d=this.signal&&bu(this.signal).add(i);this.signal?.aborted&&i();try{return await Promise.race(
 [s,e])}catch(f){throw r?.(),f}finally{clearTimeout(u),d?.delete(i)}}async pause(e){let n,r=new Promise(
 o=>n=setTimeout(o,e));await this.wait(r,1/0,()=>clearTimeout(n))}async backOff(e,n,r){let{left:o}=this,
-s=o===1/0;if(n>=(r??(s?wu:1/0)))return!1;let i=Math.max(50*2**Math.min(n,5),Nt(e));if(i>(s?Co:o))return!1;
-let c=Math.min(i/4,(o-i)/2)*Math.random();return this.pause(i+c).then(()=>!0,()=>!1)}};var ir=500,$i=2e3,vu=45e3,Eu=3,Bi=6e4,tn=class{constructor(e,n,r){this.url=e;this.patience=r.started().
-left/2;let[o,s]=[n(e,this.controller.signal),r.timeout];this.result=r.wait(o,s??Bi,()=>this.controller.
+s=o===1/0;if(n>=(r??(s?wu:1/0)))return!1;let i=Math.max(50*2**Math.min(n,5),Nt(e));if(i>(s?Mo:o))return!1;
+let c=Math.min(i/4,(o-i)/2)*Math.random();return this.pause(i+c).then(()=>!0,()=>!1)}};var ar=500,Bi=2e3,vu=45e3,Eu=3,Pi=6e4,nn=class{constructor(e,n,r){this.url=e;this.patience=r.started().
+left/2;let[o,s]=[n(e,this.controller.signal),r.timeout];this.result=r.wait(o,s??Pi,()=>this.controller.
 abort()),this.ended=this.result.then(()=>({attempt:this}),i=>({attempt:this,error:i}))}url;static{a(
-this,"Attempt")}began=performance.now();controller=new AbortController;patience;result;ended},ar=class{constructor(e,n,r){
+this,"Attempt")}began=performance.now();controller=new AbortController;patience;result;ended},cr=class{constructor(e,n,r){
 this.addresses=e;this.isFit=n;this.limit=r}addresses;isFit;limit;static{a(this,"Failover")}async send(e,n){
-let{attempt:r,error:o,repeated:s}=await this.answer(e);if(s&&n&&o instanceof L&&!Gn(o)){let i=`${r.url}\
+let{attempt:r,error:o,repeated:s}=await this.answer(e);if(s&&n&&o instanceof L&&!Wn(o)){let i=`${r.url}\
  refuses a write that another may execute`;throw new Q(i,{cause:o})}return r.result}async read(e){let{
 addresses:n,limit:r}=this,o=performance.now(),s;for(let i=n.urls.length;i>0;i--){let c;try{({attempt:c}=
-await this.answer(e))}catch(u){if(r.signal?.throwIfAborted(),!s||!Ee(u)||ht(u))throw u;continue}if(n.
+await this.answer(e))}catch(u){if(r.signal?.throwIfAborted(),!s||!Oe(u)||ht(u))throw u;continue}if(n.
 health(c.url).unfitAt<o)return c.result;if(c.url===s?.url)break;s??=c,n.failed(c.url)}return n.current=
-s.url,s.result}async answer(e){let{addresses:n,limit:r}=this;r.check();let o=new tn(n.current,e,r);if(n.
+s.url,s.result}async answer(e){let{addresses:n,limit:r}=this;r.check();let o=new nn(n.current,e,r);if(n.
 urls.length===1)return{attempt:o,error:null,repeated:!1};let s=await this.race(o,e);return n.health(
 s.attempt.url).answered(),s.attempt!==o&&n.failed(o.url),s.repeated&&(n.current=s.attempt.url),s}async race(e,n){
 let{addresses:r,limit:o}=this,s=r.after(e.url).map(u=>({url:u,freeAt:0})),[i,c]=[[e],!1];try{for(;;){
 let u=Math.max(...i.map(g=>this.trust(g.url,g.patience,g.began))),d=s.findIndex(({freeAt:g})=>g<=performance.
-now());!u&&i.includes(e)&&d>=0&&(o.check(),i.push(new tn(s.splice(d,1)[0].url,n,o)),c=!0);let f=Promise.
-race(i.map(g=>g.ended)),l=await _i(f,Math.min(u||1/0,ir));if(!l)continue;let{attempt:p,error:m}=l;if(i=
-i.filter(g=>g!==p),"error"in l&&o.signal?.throwIfAborted(),!Ee(m))return{attempt:p,error:m,repeated:c};
-if(!i.length)throw m;ht(m)||r.failed(p.url);let y=Math.max(Nt(m),ir);s.push({url:p.url,freeAt:performance.
-now()+y})}}catch(u){throw Ee(u)?ht(u)||r.failed(e.url):this.countCancellation(e.url,e.began),u}finally{
-for(let u of i)u.controller.abort()}}async readFeed(e,n){let r=this.limit.wait(n,Bi);if(this.addresses.
-urls.length===1)return r;let o=performance.now();do{let s=await _i(r,ir);if(s)return s}while(this.trust(
+now());!u&&i.includes(e)&&d>=0&&(o.check(),i.push(new nn(s.splice(d,1)[0].url,n,o)),c=!0);let f=Promise.
+race(i.map(g=>g.ended)),l=await Ni(f,Math.min(u||1/0,ar));if(!l)continue;let{attempt:p,error:m}=l;if(i=
+i.filter(g=>g!==p),"error"in l&&o.signal?.throwIfAborted(),!Oe(m))return{attempt:p,error:m,repeated:c};
+if(!i.length)throw m;ht(m)||r.failed(p.url);let y=Math.max(Nt(m),ar);s.push({url:p.url,freeAt:performance.
+now()+y})}}catch(u){throw Oe(u)?ht(u)||r.failed(e.url):this.countCancellation(e.url,e.began),u}finally{
+for(let u of i)u.controller.abort()}}async readFeed(e,n){let r=this.limit.wait(n,Pi);if(this.addresses.
+urls.length===1)return r;let o=performance.now();do{let s=await Ni(r,ar);if(s)return s}while(this.trust(
 e,vu,o));throw this.addresses.failed(e),new Q(`the feed of ${e} is silent`)}trust(e,n,r){let o=performance.
-now()-r;return o>=ir&&this.probe(e),this.addresses.health(e).downAt>r?0:Math.max(n-o,0)}countCancellation(e,n){
+now()-r;return o>=ar&&this.probe(e),this.addresses.health(e).downAt>r?0:Math.max(n-o,0)}countCancellation(e,n){
 let r=this.addresses.health(e);n>=r.countedAt&&(r.cancellations++,r.countedAt=performance.now()),r.cancellations>=
 Eu&&this.addresses.failed(e),this.probe(e)}async probe(e){let[n,r]=[this.addresses.health(e),performance.
-now()];r<n.probedAt+$i||(n.probedAt=r,await new tn(e,this.isFit,new ze($i)).result.catch(s=>s instanceof
+now()];r<n.probedAt+Bi||(n.probedAt=r,await new nn(e,this.isFit,new ze(Bi)).result.catch(s=>s instanceof
 L&&![502,504].includes(s.status))||n.answeredAt>=r)||(this.addresses.failed(e),n.downAt=performance.
-now())}};function _i(t,e){let n,r=new Promise(o=>{n=setTimeout(()=>o(void 0),e+1)});return Promise.race(
-[t,r]).finally(()=>clearTimeout(n))}a(_i,"within");var It=a(t=>btoa(Array.from(t,e=>String.fromCharCode(e)).join("")),"toBase64"),nn=a(t=>Uint8Array.from(
-atob(t),e=>e.charCodeAt(0)),"fromBase64"),Ni=a((t,e)=>t+(t.includes("?")?"&":"?")+e,"withParameter"),
+now())}};function Ni(t,e){let n,r=new Promise(o=>{n=setTimeout(()=>o(void 0),e+1)});return Promise.race(
+[t,r]).finally(()=>clearTimeout(n))}a(Ni,"within");var It=a(t=>btoa(Array.from(t,e=>String.fromCharCode(e)).join("")),"toBase64"),rn=a(t=>Uint8Array.from(
+atob(t),e=>e.charCodeAt(0)),"fromBase64"),Ii=a((t,e)=>t+(t.includes("?")?"&":"?")+e,"withParameter"),
 Pt=class t{constructor(e,n,r,o={}){this.addresses=e;this.token=n;this.limit=r;this.wishes=o}addresses;token;limit;wishes;static{
 a(this,"Gateway")}withLimit(e,n={}){let{balances:r=this.wishes.balances,read:o=this.wishes.read}=n;return new t(
 this.addresses,this.token,e,{balances:r,read:o})}get failover(){let e=a(async(n,r)=>{let o=await(await this.
 request(n,"/livez?verbose=1",{signal:r})).text();try{return!JSON.parse(o).unfit}catch{return!0}},"is\
-Fit");return new ar(this.addresses,e,this.limit)}open(e){let n=this.checked(!1,async(r,o)=>({url:r,response:await this.
+Fit");return new cr(this.addresses,e,this.limit)}open(e){let n=this.checked(!1,async(r,o)=>({url:r,response:await this.
 request(r,e,{signal:o})}));return this.failover.send(n,!1)}async send(e,n,r="POST",o){let s=n?{method:r,
 body:JSON.stringify(n)}:{},i=!!n&&!e.startsWith("/v1/query"),c=this.checked(o!==void 0,async(u,d)=>{
 let f=await this.request(u,e,{...s,signal:d},o);return{headers:f.headers,text:await f.text()}});return i?
 this.failover.send(c,!0):this.failover.read(c)}async ask(e,n,r="POST",o){return JSON.parse((await this.
-send(e,n,r,o)).text)}async askWrite(e,n,r="POST",o){this.wishes.balances&&(e=Ni(e,"balances=1"));try{
-return await this.ask(e,n,r,o)}catch(s){if(!Gn(s))throw s;let i={...s.details,status:"refused"};return delete i.
+send(e,n,r,o)).text)}async askWrite(e,n,r="POST",o){this.wishes.balances&&(e=Ii(e,"balances=1"));try{
+return await this.ask(e,n,r,o)}catch(s){if(!Wn(s))throw s;let i={...s.details,status:"refused"};return delete i.
 title,i}}checked(e,n){let{addresses:r}=this,o=r.urls.length>1;return async(s,i)=>(o&&r.check(s,await this.
 identity(s,i),e),n(s,i))}async identity(e,n){let r=this.addresses.identities.get(e);try{return r??await this.
 fetchIdentity(e,n)}catch(o){if(!(o instanceof L&&o.status===401))throw o;let s=this.addresses.after(
@@ -435,228 +440,228 @@ e).map(i=>this.fetchIdentity(i,n));throw await Promise.any(s).catch(()=>Promise.
 enesis",{signal:n});return await r.text(),this.addresses.identities.set(e,r.headers),r.headers}async request(e,n,r,o){
 let s={"Content-Type":"application/json"};this.token&&(s.Authorization=`Bearer ${this.token}`),o&&(s["\
 Idempotency-Key"]=o);let i=await fetch(String(e).replace(/\/+$/,"")+n,{headers:s,...r});if(i.headers.
-has("Juno-Unfit")&&(this.addresses.health(e).unfitAt=performance.now()),i.ok)return i;let c=ei(i.status,
-await i.text());throw c.retryAfter=Si(i.headers.get("Retry-After")),c}async retryRead(e){let n=this.
-limit.started();for(let r=0,o=0;;)try{return await e(this.withLimit(n))}catch(s){if(!Ee(s))throw s;let i=n.
+has("Juno-Unfit")&&(this.addresses.health(e).unfitAt=performance.now()),i.ok)return i;let c=ni(i.status,
+await i.text());throw c.retryAfter=_i(i.headers.get("Retry-After")),c}async retryRead(e){let n=this.
+limit.started();for(let r=0,o=0;;)try{return await e(this.withLimit(n))}catch(s){if(!Oe(s))throw s;let i=n.
 timeout&&!(s instanceof L&&s.status===500),c=ht(s)?await n.backOff(s,++r):++o<this.addresses.urls.length+
 +(s instanceof TypeError)||i&&await n.backOff(s,o);if(n.check(),!c)throw s}}get(e,n={}){let o=Object.
 entries(n).filter(([,s])=>s!==void 0).map(([s,i])=>`${s}=${encodeURIComponent(i)}`).join("&");return this.
-read(o?`${e}?${o}`:e)}async run(e,n){return this.read("/v1/query",rn(e,n))}async read(e,n){this.wishes.
-read&&(e=Ni(e,`read=${this.wishes.read}`));let r=await this.retryRead(i=>i.ask(e,n)),{warnings:o=[],
+read(o?`${e}?${o}`:e)}async run(e,n){return this.read("/v1/query",on(e,n))}async read(e,n){this.wishes.
+read&&(e=Ii(e,`read=${this.wishes.read}`));let r=await this.retryRead(i=>i.ask(e,n)),{warnings:o=[],
 lacks:s}=r;for(let i of o)console.warn(`juno: ${i}`);return s&&console.warn(`juno: the result lacks \
-entries 1 to ${s}, which are not held there`),r}};function rn(t,e){let n=e.map(o=>typeof o=="bigint"?
-Ou(o):o),r={...typeof t=="string"?{sql:t}:t,args:n};return delete r.limited,r}a(rn,"questionBody");var Ou=a(
-t=>({type:BigInt.asIntN(64,t)===t?"integer":"amount",value:String(t)}),"bigArgument");var Pi=["secret","accounts","client","until"],Au=6e4,Uo=class{static{a(this,"Books")}gateway;constructor(e,n){
-se(n,["token","timeout"]),this.gateway=new Pt(new Bt(e),n.token,new ze(n.timeout))}async create(e){return(await this.
+entries 1 to ${s}, which are not held there`),r}};function on(t,e){let n=e.map(o=>typeof o=="bigint"?
+Ou(o):o),r={...typeof t=="string"?{sql:t}:t,args:n};return delete r.limited,r}a(on,"questionBody");var Ou=a(
+t=>({type:BigInt.asIntN(64,t)===t?"integer":"amount",value:String(t)}),"bigArgument");var Ci=["secret","accounts","client","until"],Au=6e4,Ho=class{static{a(this,"Books")}gateway;constructor(e,n){
+re(n,["token","timeout"]),this.gateway=new Pt(new Bt(e),n.token,new ze(n.timeout))}async create(e){return(await this.
 manage("PUT",`/${Ct(e)}`)).ledger}async list(){return(await this.manage("GET","")).books}async tokens(e){
-return(await this.manage("GET",`/${Ct(e)}/tokens`)).tokens}async putToken(e,n,r,o={}){se(o,Pi);for(let c of Pi)
-$e(o,c,"to get the default");let s=o.secret??M(crypto.getRandomValues(new Uint8Array(20))),i=`/${Ct(
+return(await this.manage("GET",`/${Ct(e)}/tokens`)).tokens}async putToken(e,n,r,o={}){re(o,Ci);for(let c of Ci)
+_e(o,c,"to get the default");let s=o.secret??M(crypto.getRandomValues(new Uint8Array(20))),i=`/${Ct(
 e)}/tokens/${Ct(n)}`;return await this.manage("PUT",i,JSON.stringify({...o,role:r,secret:s})),s}async revokeToken(e,n){
 await this.manage("DELETE",`/${Ct(e)}/tokens/${Ct(n)}`)}async manage(e,n,r){let{addresses:o}=this.gateway,
 s=this.gateway.limit.started();for(let i=1,c=!1;;i++){let u=o.current,d=AbortSignal.timeout(Math.ceil(
 Math.max(Math.min(s.left,Au),0)));try{return await(await this.gateway.request(u,`/-/books${n}`,{method:e,
 body:r,signal:d})).json()}catch(f){let l=f instanceof L?f:void 0;if(c&&l?.details.reason==="no_such_\
-token")return;if(!Ee(f))throw f;if(o.failed(u),c||=Tu(f),i<o.urls.length||await s.backOff(f,i))continue;
+token")return;if(!Oe(f))throw f;if(o.failed(u),c||=Tu(f),i<o.urls.length||await s.backOff(f,i))continue;
 throw l??new Q(`no gateway has answered: ${String(f)}`,{cause:f})}}}};function Tu(t){return t instanceof
 L?t.status!==503:t.cause?.code!=="ECONNREFUSED"}a(Tu,"mayHaveActed");function Ct(t){if(typeof t!="st\
 ring"||["",".",".."].includes(t))throw new TypeError(`${JSON.stringify(t)} is not the name of a book\
- or a token`);return encodeURIComponent(t)}a(Ct,"segment");var ku=ArrayBuffer,ee=Uint8Array,cr=Uint16Array,Ru=Int16Array;var ur=Int32Array,Mo=a(function(t,e,n){if(ee.prototype.slice)return ee.prototype.slice.call(t,e,n);(e==
+ or a token`);return encodeURIComponent(t)}a(Ct,"segment");var Ru=ArrayBuffer,ee=Uint8Array,ur=Uint16Array,ku=Int16Array;var dr=Int32Array,jo=a(function(t,e,n){if(ee.prototype.slice)return ee.prototype.slice.call(t,e,n);(e==
 null||e<0)&&(e=0),(n==null||n>t.length)&&(n=t.length);var r=new ee(n-e);return r.set(t.subarray(e,n)),
-r},"slc"),sn=a(function(t,e,n,r){if(ee.prototype.fill)return ee.prototype.fill.call(t,e,n,r);for((n==
+r},"slc"),an=a(function(t,e,n,r){if(ee.prototype.fill)return ee.prototype.fill.call(t,e,n,r);for((n==
 null||n<0)&&(n=0),(r==null||r>t.length)&&(r=t.length);n<r;++n)t[n]=e;return t},"fill"),Su=a(function(t,e,n,r){
 if(ee.prototype.copyWithin)return ee.prototype.copyWithin.call(t,e,n,r);for((n==null||n<0)&&(n=0),(r==
 null||r>t.length)&&(r=t.length);n<r;)t[e++]=t[n++]},"cpw");var $u=["invalid zstd data","window size too large (>2046MB)","invalid block type","FSE accuracy too\
  high","match distance too far back","unexpected EOF"],X=a(function(t,e,n){var r=new Error(e||$u[t]);
-if(r.code=t,Error.captureStackTrace&&Error.captureStackTrace(r,X),!n)throw r;return r},"err"),Ii=a(function(t,e,n){
+if(r.code=t,Error.captureStackTrace&&Error.captureStackTrace(r,X),!n)throw r;return r},"err"),Ui=a(function(t,e,n){
 for(var r=0,o=0;r<n;++r)o|=t[e++]<<(r<<3);return o},"rb"),_u=a(function(t,e){return(t[e]|t[e+1]<<8|t[e+
 2]<<16|t[e+3]<<24)>>>0},"b4"),Bu=a(function(t,e){var n=t[0]|t[1]<<8|t[2]<<16;if(n==3126568&&t[3]==253){
-var r=t[4],o=r>>5&1,s=r>>2&1,i=r&3,c=r>>6;r&8&&X(0);var u=6-o,d=i==3?4:i,f=Ii(t,u,d);u+=d;var l=c?1<<
-c:o,p=Ii(t,u,l)+(c==1&&256),m=p;if(!o){var y=1<<10+(t[5]>>3);m=y+(y>>3)*(t[5]&7)}m>2145386496&&X(1);
+var r=t[4],o=r>>5&1,s=r>>2&1,i=r&3,c=r>>6;r&8&&X(0);var u=6-o,d=i==3?4:i,f=Ui(t,u,d);u+=d;var l=c?1<<
+c:o,p=Ui(t,u,l)+(c==1&&256),m=p;if(!o){var y=1<<10+(t[5]>>3);m=y+(y>>3)*(t[5]&7)}m>2145386496&&X(1);
 var g=new ee((e==1?p||m:e?0:m)+12);return g[0]=1,g[4]=4,g[8]=8,{b:u+l,y:0,l:0,d:f,w:e&&e!=1?e:g.subarray(
-12),e:m,o:new ur(g.buffer,0,3),u:p,c:s,m:Math.min(131072,m)}}else if((n>>4|t[3]<<20)==25481893)return _u(
-t,4)+8;X(0)},"rzfh"),lt=a(function(t){for(var e=0;1<<e<=t;++e);return e-1},"msb"),an=a(function(t,e,n){
-var r=(e<<3)+4,o=(t[e]&15)+5;o>n&&X(3);for(var s=1<<o,i=s,c=-1,u=-1,d=-1,f=s,l=new ku(512+(s<<2)),p=new Ru(
-l,0,256),m=new cr(l,0,256),y=new cr(l,512,s),g=512+(s<<1),x=new ee(l,g,s),T=new ee(l,g+s);c<255&&i>0;){
+12),e:m,o:new dr(g.buffer,0,3),u:p,c:s,m:Math.min(131072,m)}}else if((n>>4|t[3]<<20)==25481893)return _u(
+t,4)+8;X(0)},"rzfh"),lt=a(function(t){for(var e=0;1<<e<=t;++e);return e-1},"msb"),cn=a(function(t,e,n){
+var r=(e<<3)+4,o=(t[e]&15)+5;o>n&&X(3);for(var s=1<<o,i=s,c=-1,u=-1,d=-1,f=s,l=new Ru(512+(s<<2)),p=new ku(
+l,0,256),m=new ur(l,0,256),y=new ur(l,512,s),g=512+(s<<1),x=new ee(l,g,s),T=new ee(l,g+s);c<255&&i>0;){
 var w=lt(i+1),O=r>>3,E=(1<<w+1)-1,v=(t[O]|t[O+1]<<8|t[O+2]<<16)>>(r&7)&E,b=(1<<w)-1,I=E-i-1,$=v&b;if($<
 I?(r+=w,v=$):(r+=w+1,v>b&&(v-=I)),p[++c]=--v,v==-1?(i+=v,x[--f]=c):i-=v,!v)do{var q=r>>3;u=(t[q]|t[q+
 1]<<8)>>(r&7)&3,r+=2,c+=u}while(u==3)}(c>255||i)&&X(0);for(var U=0,P=(s>>1)+(s>>3)+3,G=s-1,F=0;F<=c;++F){
 var C=p[F];if(C<1){m[F]=-C;continue}for(d=0;d<C;++d){x[U]=F;do U=U+P&G;while(U>=f)}}for(U&&X(0),d=0;d<
-s;++d){var k=m[x[d]]++,A=T[d]=o-lt(k);y[d]=(k<<A)-s}return[r+7>>3,{b:o,s:x,n:T,t:y}]},"rfse"),Nu=a(function(t,e){
-var n=0,r=-1,o=new ee(292),s=t[e],i=o.subarray(0,256),c=o.subarray(256,268),u=new cr(o.buffer,268);if(s<
-128){var d=an(t,e+1,6),f=d[0],l=d[1];e+=s;var p=f<<3,m=t[e];m||X(0);for(var y=0,g=0,x=l.b,T=x,w=(++e<<
+s;++d){var R=m[x[d]]++,A=T[d]=o-lt(R);y[d]=(R<<A)-s}return[r+7>>3,{b:o,s:x,n:T,t:y}]},"rfse"),Nu=a(function(t,e){
+var n=0,r=-1,o=new ee(292),s=t[e],i=o.subarray(0,256),c=o.subarray(256,268),u=new ur(o.buffer,268);if(s<
+128){var d=cn(t,e+1,6),f=d[0],l=d[1];e+=s;var p=f<<3,m=t[e];m||X(0);for(var y=0,g=0,x=l.b,T=x,w=(++e<<
 3)-8+lt(m);w-=x,!(w<p);){var O=w>>3;if(y+=(t[O]|t[O+1]<<8)>>(w&7)&(1<<x)-1,i[++r]=l.s[y],w-=T,w<p)break;
 O=w>>3,g+=(t[O]|t[O+1]<<8)>>(w&7)&(1<<T)-1,i[++r]=l.s[g],x=l.n[y],y=l.t[y],T=l.n[g],g=l.t[g]}++r>255&&
 X(0)}else{for(r=s-127;n<r;n+=2){var E=t[++e];i[n]=E>>4,i[n+1]=E&15}++e}var v=0;for(n=0;n<r;++n){var b=i[n];
 b>11&&X(0),v+=b&&1<<b-1}var I=lt(v)+1,$=1<<I,q=$-v;for(q&q-1&&X(0),i[r++]=lt(q)+1,n=0;n<r;++n){var b=i[n];
 ++c[i[n]=b&&I+1-b]}var U=new ee($<<1),P=U.subarray(0,$),G=U.subarray($);for(u[I]=0,n=I;n>0;--n){var F=u[n];
-sn(G,n,F,u[n-1]=F+c[n]*(1<<I-n))}for(u[0]!=$&&X(0),n=0;n<r;++n){var C=i[n];if(C){var k=u[C];sn(P,n,k,
-u[C]=k+(1<<I-C))}}return[e,{n:G,b:I,s:P}]},"rhu"),Pu=an(new ee([81,16,99,140,49,198,24,99,12,33,196,
-24,99,102,102,134,70,146,4]),0,6)[1],Iu=an(new ee([33,20,196,24,99,140,33,132,16,66,8,33,132,16,66,8,
-33,68,68,68,68,68,68,68,68,36,9]),0,6)[1],Cu=an(new ee([32,132,16,66,102,70,68,68,68,68,36,73,2]),0,
-5)[1],Ui=a(function(t,e){for(var n=t.length,r=new ur(n),o=0;o<n;++o)r[o]=e,e+=1<<t[o];return r},"b2b\
-l"),Ho=new ee(new ur([0,0,0,0,16843009,50528770,134678020,202050057,269422093]).buffer,0,36),Uu=Ui(Ho,
-0),jo=new ee(new ur([0,0,0,0,0,0,0,0,16843009,50528770,117769220,185207048,252579084,16]).buffer,0,53),
-Mu=Ui(jo,3),on=a(function(t,e,n){var r=t.length,o=e.length,s=t[r-1],i=(1<<n.b)-1,c=-n.b;s||X(0);for(var u=0,
+an(G,n,F,u[n-1]=F+c[n]*(1<<I-n))}for(u[0]!=$&&X(0),n=0;n<r;++n){var C=i[n];if(C){var R=u[C];an(P,n,R,
+u[C]=R+(1<<I-C))}}return[e,{n:G,b:I,s:P}]},"rhu"),Pu=cn(new ee([81,16,99,140,49,198,24,99,12,33,196,
+24,99,102,102,134,70,146,4]),0,6)[1],Iu=cn(new ee([33,20,196,24,99,140,33,132,16,66,8,33,132,16,66,8,
+33,68,68,68,68,68,68,68,68,36,9]),0,6)[1],Cu=cn(new ee([32,132,16,66,102,70,68,68,68,68,36,73,2]),0,
+5)[1],Hi=a(function(t,e){for(var n=t.length,r=new dr(n),o=0;o<n;++o)r[o]=e,e+=1<<t[o];return r},"b2b\
+l"),Do=new ee(new dr([0,0,0,0,16843009,50528770,134678020,202050057,269422093]).buffer,0,36),Uu=Hi(Do,
+0),Lo=new ee(new dr([0,0,0,0,0,0,0,0,16843009,50528770,117769220,185207048,252579084,16]).buffer,0,53),
+Mu=Hi(Lo,3),sn=a(function(t,e,n){var r=t.length,o=e.length,s=t[r-1],i=(1<<n.b)-1,c=-n.b;s||X(0);for(var u=0,
 d=n.b,f=(r<<3)-8+lt(s)-d,l=-1;f>c&&l<o;){var p=f>>3,m=(t[p]|t[p+1]<<8|t[p+2]<<16)>>(f&7);u=(u<<d|m)&
 i,e[++l]=n.s[u],f-=d=n.n[u]}(f!=c||l+1!=o)&&X(0)},"dhu"),Hu=a(function(t,e,n){var r=6,o=e.length,s=o+
-3>>2,i=s<<1,c=s+i;on(t.subarray(r,r+=t[0]|t[1]<<8),e.subarray(0,s),n),on(t.subarray(r,r+=t[2]|t[3]<<
-8),e.subarray(s,i),n),on(t.subarray(r,r+=t[4]|t[5]<<8),e.subarray(i,c),n),on(t.subarray(r),e.subarray(
+3>>2,i=s<<1,c=s+i;sn(t.subarray(r,r+=t[0]|t[1]<<8),e.subarray(0,s),n),sn(t.subarray(r,r+=t[2]|t[3]<<
+8),e.subarray(s,i),n),sn(t.subarray(r,r+=t[4]|t[5]<<8),e.subarray(i,c),n),sn(t.subarray(r),e.subarray(
 c),n)},"dhu4"),ju=a(function(t,e,n){var r,o=e.b,s=t[o],i=s>>1&3;e.l=s&1;var c=s>>3|t[o+1]<<5|t[o+2]<<
-13,u=(o+=3)+c;if(i==1)return o>=t.length?void 0:(e.b=o+1,n?(sn(n,t[o],e.y,e.y+=c),n):sn(new ee(c),t[o]));
-if(!(u>t.length)){if(i==0)return e.b=u,n?(n.set(t.subarray(o,u),e.y),e.y+=c,n):Mo(t,o,u);if(i==2){var d=t[o],
+13,u=(o+=3)+c;if(i==1)return o>=t.length?void 0:(e.b=o+1,n?(an(n,t[o],e.y,e.y+=c),n):an(new ee(c),t[o]));
+if(!(u>t.length)){if(i==0)return e.b=u,n?(n.set(t.subarray(o,u),e.y),e.y+=c,n):jo(t,o,u);if(i==2){var d=t[o],
 f=d&3,l=d>>2&3,p=d>>4,m=0,y=0;f<2?l&1?p|=t[++o]<<4|(l&2&&t[++o]<<12):p=d>>3:(y=l,l<2?(p|=(t[++o]&63)<<
 4,m=t[o]>>6|t[++o]<<2):l==2?(p|=t[++o]<<4|(t[++o]&3)<<12,m=t[o]>>2|t[++o]<<6):(p|=t[++o]<<4|(t[++o]&
 63)<<12,m=t[o]>>6|t[++o]<<2|t[++o]<<10)),++o;var g=n?n.subarray(e.y,e.y+e.m):new ee(e.m),x=g.length-
-p;if(f==0)g.set(t.subarray(o,o+=p),x);else if(f==1)sn(g,t[o++],x);else{var T=e.h;if(f==2){var w=Nu(t,
-o);m+=o-(o=w[0]),e.h=T=w[1]}else T||X(0);(y?Hu:on)(t.subarray(o,o+=m),g.subarray(x),T)}var O=t[o++];
+p;if(f==0)g.set(t.subarray(o,o+=p),x);else if(f==1)an(g,t[o++],x);else{var T=e.h;if(f==2){var w=Nu(t,
+o);m+=o-(o=w[0]),e.h=T=w[1]}else T||X(0);(y?Hu:sn)(t.subarray(o,o+=m),g.subarray(x),T)}var O=t[o++];
 if(O){O==255?O=(t[o++]|t[o++]<<8)+32512:O>127&&(O=O-128<<8|t[o++]);var E=t[o++];E&3&&X(0);for(var v=[
 Iu,Cu,Pu],b=2;b>-1;--b){var I=E>>(b<<1)+2&3;if(I==1){var $=new ee([0,0,t[o++]]);v[b]={s:$.subarray(2,
-3),n:$.subarray(0,1),t:new cr($.buffer,0,1),b:0}}else I==2?(r=an(t,o,9-(b&1)),o=r[0],v[b]=r[1]):I==3&&
-(e.t||X(0),v[b]=e.t[b])}var q=e.t=v,U=q[0],P=q[1],G=q[2],F=t[u-1];F||X(0);var C=(u<<3)-8+lt(F)-G.b,k=C>>
-3,A=0,B=(t[k]|t[k+1]<<8)>>(C&7)&(1<<G.b)-1;k=(C-=P.b)>>3;var H=(t[k]|t[k+1]<<8)>>(C&7)&(1<<P.b)-1;k=
-(C-=U.b)>>3;var D=(t[k]|t[k+1]<<8)>>(C&7)&(1<<U.b)-1;for(++O;--O;){var oe=G.s[B],fe=G.n[B],le=U.s[D],
-ge=U.n[D],ye=P.s[H],qe=P.n[H];k=(C-=ye)>>3;var it=1<<ye,we=it+((t[k]|t[k+1]<<8|t[k+2]<<16|t[k+3]<<24)>>>
-(C&7)&it-1);k=(C-=jo[le])>>3;var Xe=Mu[le]+((t[k]|t[k+1]<<8|t[k+2]<<16)>>(C&7)&(1<<jo[le])-1);k=(C-=
-Ho[oe])>>3;var at=Uu[oe]+((t[k]|t[k+1]<<8|t[k+2]<<16)>>(C&7)&(1<<Ho[oe])-1);if(k=(C-=fe)>>3,B=G.t[B]+
-((t[k]|t[k+1]<<8)>>(C&7)&(1<<fe)-1),k=(C-=ge)>>3,D=U.t[D]+((t[k]|t[k+1]<<8)>>(C&7)&(1<<ge)-1),k=(C-=
-qe)>>3,H=P.t[H]+((t[k]|t[k+1]<<8)>>(C&7)&(1<<qe)-1),we>3)e.o[2]=e.o[1],e.o[1]=e.o[0],e.o[0]=we-=3;else{
+3),n:$.subarray(0,1),t:new ur($.buffer,0,1),b:0}}else I==2?(r=cn(t,o,9-(b&1)),o=r[0],v[b]=r[1]):I==3&&
+(e.t||X(0),v[b]=e.t[b])}var q=e.t=v,U=q[0],P=q[1],G=q[2],F=t[u-1];F||X(0);var C=(u<<3)-8+lt(F)-G.b,R=C>>
+3,A=0,B=(t[R]|t[R+1]<<8)>>(C&7)&(1<<G.b)-1;R=(C-=P.b)>>3;var H=(t[R]|t[R+1]<<8)>>(C&7)&(1<<P.b)-1;R=
+(C-=U.b)>>3;var D=(t[R]|t[R+1]<<8)>>(C&7)&(1<<U.b)-1;for(++O;--O;){var se=G.s[B],fe=G.n[B],le=U.s[D],
+ge=U.n[D],ye=P.s[H],qe=P.n[H];R=(C-=ye)>>3;var it=1<<ye,we=it+((t[R]|t[R+1]<<8|t[R+2]<<16|t[R+3]<<24)>>>
+(C&7)&it-1);R=(C-=Lo[le])>>3;var Xe=Mu[le]+((t[R]|t[R+1]<<8|t[R+2]<<16)>>(C&7)&(1<<Lo[le])-1);R=(C-=
+Do[se])>>3;var at=Uu[se]+((t[R]|t[R+1]<<8|t[R+2]<<16)>>(C&7)&(1<<Do[se])-1);if(R=(C-=fe)>>3,B=G.t[B]+
+((t[R]|t[R+1]<<8)>>(C&7)&(1<<fe)-1),R=(C-=ge)>>3,D=U.t[D]+((t[R]|t[R+1]<<8)>>(C&7)&(1<<ge)-1),R=(C-=
+qe)>>3,H=P.t[H]+((t[R]|t[R+1]<<8)>>(C&7)&(1<<qe)-1),we>3)e.o[2]=e.o[1],e.o[1]=e.o[0],e.o[0]=we-=3;else{
 var Ot=we-(at!=0);Ot?(we=Ot==3?e.o[0]-1:e.o[Ot],Ot>1&&(e.o[2]=e.o[1]),e.o[1]=e.o[0],e.o[0]=we):we=e.
-o[0]}for(var b=0;b<at;++b)g[A+b]=g[x+b];A+=at,x+=at;var At=A-we;if(At<0){var Tt=-At,_c=e.e+At;Tt>Xe&&
-(Tt=Xe);for(var b=0;b<Tt;++b)g[A+b]=e.w[_c+b];A+=Tt,Xe-=Tt,At=0}for(var b=0;b<Xe;++b)g[A+b]=g[At+b];
-A+=Xe}if(A!=x)for(;x<g.length;)g[A++]=g[x++];else A=g.length;n?e.y+=A:g=Mo(g,0,A)}else if(n){if(e.y+=
-p,x)for(var b=0;b<p;++b)g[b]=g[x+b]}else x&&(g=Mo(g,x));return e.b=u,g}X(2)}},"rzb"),Ci=a(function(t,e){
+o[0]}for(var b=0;b<at;++b)g[A+b]=g[x+b];A+=at,x+=at;var At=A-we;if(At<0){var Tt=-At,Bc=e.e+At;Tt>Xe&&
+(Tt=Xe);for(var b=0;b<Tt;++b)g[A+b]=e.w[Bc+b];A+=Tt,Xe-=Tt,At=0}for(var b=0;b<Xe;++b)g[A+b]=g[At+b];
+A+=Xe}if(A!=x)for(;x<g.length;)g[A++]=g[x++];else A=g.length;n?e.y+=A:g=jo(g,0,A)}else if(n){if(e.y+=
+p,x)for(var b=0;b<p;++b)g[b]=g[x+b]}else x&&(g=jo(g,x));return e.b=u,g}X(2)}},"rzb"),Mi=a(function(t,e){
 if(t.length==1)return t[0];for(var n=new ee(e),r=0,o=0;r<t.length;++r){var s=t[r];n.set(s,o),o+=s.length}
-return n},"cct");var Mi=(function(){function t(e){this.ondata=e,this.c=[],this.l=0,this.z=0}return a(t,"Decompress"),
+return n},"cct");var ji=(function(){function t(e){this.ondata=e,this.c=[],this.l=0,this.z=0}return a(t,"Decompress"),
 t.prototype.push=function(e,n){if(typeof this.s=="number"){var r=Math.min(e.length,this.s);e=e.subarray(
 r),this.s-=r}var o=e.length,s=o+this.l;if(!this.s){if(n){if(!s){this.ondata(new ee(0),!0);return}s<5&&
-X(5)}else if(s<18){this.c.push(e),this.l=s;return}if(this.l&&(this.c.push(e),e=Ci(this.c,s),this.c=[],
+X(5)}else if(s<18){this.c.push(e),this.l=s;return}if(this.l&&(this.c.push(e),e=Mi(this.c,s),this.c=[],
 this.l=0),typeof(this.s=Bu(e))=="number")return this.push(e,n)}if(typeof this.s!="number"){if(s<(this.
-z||3)){n&&X(5),this.c.push(e),this.l=s;return}if(this.l&&(this.c.push(e),e=Ci(this.c,s),this.c=[],this.
+z||3)){n&&X(5),this.c.push(e),this.l=s;return}if(this.l&&(this.c.push(e),e=Mi(this.c,s),this.c=[],this.
 l=0),!this.z&&s<(this.z=e[this.s.b]&2?4:3+(e[this.s.b]>>3|e[this.s.b+1]<<5|e[this.s.b+2]<<13))){n&&X(
 5),this.c.push(e),this.l=s;return}else this.z=0;for(;;){var i=ju(e,this.s);if(i)this.ondata(i,!1),Su(
 this.s.w,0,i.length),this.s.w.set(i,this.s.w.length-i.length);else{n&&X(5);var c=e.subarray(this.s.b);
 this.s.b=0,this.c.push(c),this.l+=c.length;return}if(this.s.l){var u=e.subarray(this.s.b);this.s=this.
-s.c*4,this.push(u,n);return}}}else n&&X(5)},t})();var kr={};Bc(kr,{CONFIG:()=>Be,TYPES:()=>Ae,chainHash:()=>ne,readAnswer:()=>is,readBatchHead:()=>rt,
-readCertificate:()=>Ve,readChange:()=>wn,readCommand:()=>de,readEntry:()=>De,readGenesis:()=>Ne,readHeader:()=>wt,
-readKeyChange:()=>xn,readMembership:()=>Or,readModeChange:()=>ss,readProof:()=>Ar,readResult:()=>Tr});var Ut=5n<<48n,cn=a(t=>t>Ut&&t-Ut<253402300800000n,"isDealTag");function un(t,e,n,r){return R(K(258,
-2),_(t),z(e),z(n),r)}a(un,"cosignedBody");function fr(t,e,n=()=>{}){if(!Array.isArray(t))throw new TypeError(`"${e}" expected array, got type=${typeof t}`);
-for(let r=0;r<t.length;r++)n(t[r],`${e}[${r}]`);return t}a(fr,"aarray");var he=a((t,e,n)=>Pe(t,e,n),
+s.c*4,this.push(u,n);return}}}else n&&X(5)},t})();var kr={};Nc(kr,{CONFIG:()=>Ne,TYPES:()=>Te,chainHash:()=>ne,readAnswer:()=>cs,readBatchHead:()=>rt,
+readCertificate:()=>Ve,readChange:()=>xn,readCommand:()=>de,readEntry:()=>De,readGenesis:()=>Pe,readHeader:()=>wt,
+readKeyChange:()=>bn,readMembership:()=>Ar,readModeChange:()=>as,readProof:()=>Tr,readResult:()=>Rr});var Ut=5n<<48n,un=a(t=>t>Ut&&t-Ut<253402300800000n,"isDealTag");function dn(t,e,n,r){return k(K(258,
+2),_(t),z(e),z(n),r)}a(dn,"cosignedBody");function hr(t,e,n=()=>{}){if(!Array.isArray(t))throw new TypeError(`"${e}" expected array, got type=${typeof t}`);
+for(let r=0;r<t.length;r++)n(t[r],`${e}[${r}]`);return t}a(hr,"aarray");var he=a((t,e,n)=>Ie(t,e,n),
 "abytes"),Mt=Fe;function et(t,e="object"){if(t===null||typeof t!="object"||Array.isArray(t)||ArrayBuffer.isView(t)||
 Object.prototype.toString.call(t)!=="[object Object]")throw new TypeError(e==="object"?"expected val\
-id options object":`"${e}" expected object, got type=${typeof t}`);return t}a(et,"aobject");var Hi=a(
-(t,e)=>Object.prototype.hasOwnProperty.call(t,e),"hasOwn");function Z(t,e){let n=t;if(Hi(n,e))return t[e];
-if(e in n){for(let r=Object.getPrototypeOf(n);r!==null;r=Object.getPrototypeOf(r))if(Hi(r,e)){if(r===
+id options object":`"${e}" expected object, got type=${typeof t}`);return t}a(et,"aobject");var Di=a(
+(t,e)=>Object.prototype.hasOwnProperty.call(t,e),"hasOwn");function Z(t,e){let n=t;if(Di(n,e))return t[e];
+if(e in n){for(let r=Object.getPrototypeOf(n);r!==null;r=Object.getPrototypeOf(r))if(Di(r,e)){if(r===
 Object.prototype)return;throw new TypeError(`param "${String(e)}" is invalid: expected own property`)}}}
 a(Z,"_getOwnOption");function pt(t,e){if(typeof t!="function")throw new TypeError(`"${e}" is invalid\
-: expected function, got ${typeof t}`);return t}a(pt,"afunction");var Di=M,Do=a((...t)=>R(...t),"con\
-catBytes"),Li=a(t=>Je(t),"hexToBytes"),dn=Cn,Lo=a(t=>Fs(t),"randomBytes"),dr=BigInt(0),ji=BigInt(1),
-Du=a(t=>t?`"${t}" `:"","atitle");function Oe(t,e=""){if(typeof t!="boolean")throw new TypeError(Du(e)+
-"expected boolean, got type="+typeof t);return t}a(Oe,"abool");function Lu(t){if(typeof t=="bigint"){
+: expected function, got ${typeof t}`);return t}a(pt,"afunction");var qi=M,qo=a((...t)=>k(...t),"con\
+catBytes"),Fi=a(t=>Je(t),"hexToBytes"),fn=Un,Fo=a(t=>Ws(t),"randomBytes"),fr=BigInt(0),Li=BigInt(1),
+Du=a(t=>t?`"${t}" `:"","atitle");function Ae(t,e=""){if(typeof t!="boolean")throw new TypeError(Du(e)+
+"expected boolean, got type="+typeof t);return t}a(Ae,"abool");function Lu(t){if(typeof t=="bigint"){
 if(!tt(t))throw new RangeError("positive bigint expected, got "+t)}else Mt(t);return t}a(Lu,"abignum\
-ber");function fn(t,e=""){if(typeof t!="number"){let n=e&&`"${e}" `;throw new TypeError(n+"expected \
+ber");function hn(t,e=""){if(typeof t!="number"){let n=e&&`"${e}" `;throw new TypeError(n+"expected \
 number, got type="+typeof t)}if(!Number.isSafeInteger(t)){let n=e&&`"${e}" `;throw new RangeError(n+
-"expected safe integer, got "+t)}}a(fn,"asafenumber");function qi(t){if(typeof t!="string")throw new TypeError("hex string expected, got "+typeof t);return t===
-""?dr:BigInt("0x"+t)}a(qi,"hexToNumber");function hr(t){return qi(M(t))}a(hr,"bytesToNumberBE");function Ht(t){
-return qi(M(nt(Pe(t)).reverse()))}a(Ht,"bytesToNumberLE");function qo(t,e){if(Fe(e),e===0)throw new Error(
+"expected safe integer, got "+t)}}a(hn,"asafenumber");function Gi(t){if(typeof t!="string")throw new TypeError("hex string expected, got "+typeof t);return t===
+""?fr:BigInt("0x"+t)}a(Gi,"hexToNumber");function lr(t){return Gi(M(t))}a(lr,"bytesToNumberBE");function Ht(t){
+return Gi(M(nt(Ie(t)).reverse()))}a(Ht,"bytesToNumberLE");function Go(t,e){if(Fe(e),e===0)throw new Error(
 "zero output length is invalid");t=Lu(t);let n=e*2,r=t.toString(16);if(r.length>n)throw new RangeError(
-"number is too large");return Je(r.padStart(n,"0"))}a(qo,"numberToBytesBE");function Fi(t,e){return qo(
-t,e).reverse()}a(Fi,"numberToBytesLE");function nt(t){return Uint8Array.from(he(t))}a(nt,"copyBytes");function tt(t){return typeof t=="bigint"&&dr<=t}a(tt,"isPosBig");function Fo(t,e,n){return tt(t)&&tt(
-e)&&tt(n)&&e<=t&&t<n}a(Fo,"inRange");function Go(t,e,n,r){if(!Fo(e,n,r))throw new RangeError("expect\
-ed valid "+t+": "+n+" <= n < "+r+", got "+e)}a(Go,"aInRange");function Wo(t){if(t<dr)throw new Error(
-"expected non-negative bigint, got "+t);return t===dr?0:t.toString(2).length}a(Wo,"bitLen");var Gi=a(t=>(Mt(t,"n"),(ji<<BigInt(t))-ji),"bitMask");function je(t,e={},n={},r="object"){et(t,r),et(e,"fields"),et(n,"optFields");function o(i,c,u){let d=r===
+"number is too large");return Je(r.padStart(n,"0"))}a(Go,"numberToBytesBE");function Wi(t,e){return Go(
+t,e).reverse()}a(Wi,"numberToBytesLE");function nt(t){return Uint8Array.from(he(t))}a(nt,"copyBytes");function tt(t){return typeof t=="bigint"&&fr<=t}a(tt,"isPosBig");function Wo(t,e,n){return tt(t)&&tt(
+e)&&tt(n)&&e<=t&&t<n}a(Wo,"inRange");function Ko(t,e,n,r){if(!Wo(e,n,r))throw new RangeError("expect\
+ed valid "+t+": "+n+" <= n < "+r+", got "+e)}a(Ko,"aInRange");function zo(t){if(t<fr)throw new Error(
+"expected non-negative bigint, got "+t);return t===fr?0:t.toString(2).length}a(zo,"bitLen");var Ki=a(t=>(Mt(t,"n"),(Li<<BigInt(t))-Li),"bitMask");function je(t,e={},n={},r="object"){et(t,r),et(e,"fields"),et(n,"optFields");function o(i,c,u){let d=r===
 "object"?`param "${String(i)}"`:`"${r}.${String(i)}"`,f;if(!u&&c==="function")f=t[i];else try{f=Z(t,
 i)}catch{throw new TypeError(`${d} is invalid: expected own property`)}if(u&&f===void 0)return;let l=typeof f;
 if(l!==c||f===null)throw new TypeError(`${d} is invalid: expected ${c}, got ${l}`)}a(o,"checkField");
 let s=a((i,c)=>Object.entries(i).forEach(([u,d])=>o(u,d,c)),"iter");s(e,!1),s(n,!0)}a(je,"validateOb\
-ject");var ue=BigInt(0),J=BigInt(1),mt=BigInt(2),zi=BigInt(3),Ko=BigInt(4),Vi=BigInt(5),qu=BigInt(7),Yi=BigInt(
-8),Fu=BigInt(9),Gu=BigInt(15),Zi=BigInt(16),Wu=BigInt("0x10000000000000000");function re(t,e){if(e<=
-ue)throw new Error("mod: expected positive modulus, got "+e);let n=t%e;return n>=ue?n:e+n}a(re,"mod");
+ject");var ue=BigInt(0),J=BigInt(1),mt=BigInt(2),Yi=BigInt(3),Vo=BigInt(4),Zi=BigInt(5),qu=BigInt(7),Xi=BigInt(
+8),Fu=BigInt(9),Gu=BigInt(15),Ji=BigInt(16),Wu=BigInt("0x10000000000000000");function oe(t,e){if(e<=
+ue)throw new Error("mod: expected positive modulus, got "+e);let n=t%e;return n>=ue?n:e+n}a(oe,"mod");
 function Ku(t,e,n){if(n<=J)throw new Error("pow: expected modulus > 1, got "+n);if(typeof e!="bigint")
 throw new TypeError("invalid exponent: expected bigint, got "+typeof e);if(e<ue)throw new Error("inv\
 alid exponent, negatives unsupported");if(e===ue)return J;if(e===J)return t;let r=t%n;if(r<ue&&(r+=n),
 e<Wu){let c=J;for(;e>ue;)e&J&&(c=c*r%n),r=r*r%n,e>>=J;return c}let o=[];for(;e>ue;)o.push(Number(e&Gu)),
-e>>=Ko;let s=new Array(16);s[0]=J,s[1]=r;for(let c=2;c<16;c++)s[c]=s[c-1]*r%n;let i=s[o[o.length-1]];
+e>>=Vo;let s=new Array(16);s[0]=J,s[1]=r;for(let c=2;c<16;c++)s[c]=s[c-1]*r%n;let i=s[o[o.length-1]];
 for(let c=o.length-2;c>=0;c--){i=i*i%n,i=i*i%n,i=i*i%n,i=i*i%n;let u=o[c];u!==0&&(i=i*s[u]%n)}return i}
-a(Ku,"pow");function _e(t,e,n){if(n<=J)throw new Error("pow2: expected modulus > 1, got "+n);if(e<ue)
+a(Ku,"pow");function Be(t,e,n){if(n<=J)throw new Error("pow2: expected modulus > 1, got "+n);if(e<ue)
 throw new Error("pow2: expected non-negative exponent, got "+e);let r=t;for(;e-- >ue;)r*=r,r%=n;return r}
-a(_e,"pow2");function Wi(t,e){if(t===ue)throw new Error("invert: expected non-zero number");if(e<=J)
-throw new Error("invert: expected modulus > 1, got "+e);let n=re(t,e),r=e,o=ue,s=J;for(;n!==ue;){let c=r/
-n,u=r-n*c,d=o-s*c;r=n,n=u,o=s,s=d}if(r!==J)throw new Error("invert: does not exist");return re(o,e)}
-a(Wi,"invert");function zo(t,e,n){let r=t;if(!r.eql(r.sqr(e),n))throw new Error("Cannot find square root")}a(zo,"as\
-sertIsSquare");function Vo(t,e){if((t&J)===ue)throw new Error(e+": expected odd modulus, got "+t)}a(
-Vo,"aoddModulus");function Xi(t,e){let n=t,r=(n.ORDER+J)/Ko,o=n.pow(e,r);return zo(n,o,e),o}a(Xi,"sq\
-rt3mod4");function zu(t,e){let n=t,r=(n.ORDER-Vi)/Yi,o=n.mul(e,mt),s=n.pow(o,r),i=n.mul(e,s),c=n.mul(
-n.mul(i,mt),s),u=n.mul(i,n.sub(c,n.ONE));return zo(n,u,e),u}a(zu,"sqrt5mod8");function Vu(t){let e=mr(
-t),n=Ji(t),r=n(e,e.neg(e.ONE)),o=n(e,r),s=n(e,e.neg(r)),i=(t+qu)/Zi;return((c,u)=>{let d=c,f=d.pow(u,
+a(Be,"pow2");function zi(t,e){if(t===ue)throw new Error("invert: expected non-zero number");if(e<=J)
+throw new Error("invert: expected modulus > 1, got "+e);let n=oe(t,e),r=e,o=ue,s=J;for(;n!==ue;){let c=r/
+n,u=r-n*c,d=o-s*c;r=n,n=u,o=s,s=d}if(r!==J)throw new Error("invert: does not exist");return oe(o,e)}
+a(zi,"invert");function Yo(t,e,n){let r=t;if(!r.eql(r.sqr(e),n))throw new Error("Cannot find square root")}a(Yo,"as\
+sertIsSquare");function Zo(t,e){if((t&J)===ue)throw new Error(e+": expected odd modulus, got "+t)}a(
+Zo,"aoddModulus");function Qi(t,e){let n=t,r=(n.ORDER+J)/Vo,o=n.pow(e,r);return Yo(n,o,e),o}a(Qi,"sq\
+rt3mod4");function zu(t,e){let n=t,r=(n.ORDER-Zi)/Xi,o=n.mul(e,mt),s=n.pow(o,r),i=n.mul(e,s),c=n.mul(
+n.mul(i,mt),s),u=n.mul(i,n.sub(c,n.ONE));return Yo(n,u,e),u}a(zu,"sqrt5mod8");function Vu(t){let e=gr(
+t),n=ea(t),r=n(e,e.neg(e.ONE)),o=n(e,r),s=n(e,e.neg(r)),i=(t+qu)/Ji;return((c,u)=>{let d=c,f=d.pow(u,
 i),l=d.mul(f,r),p=d.mul(f,o),m=d.mul(f,s),y=d.eql(d.sqr(l),u),g=d.eql(d.sqr(p),u);f=d.cmov(f,l,y),l=
-d.cmov(m,p,g);let x=d.eql(d.sqr(l),u),T=d.cmov(f,l,x);return zo(d,T,u),T})}a(Vu,"sqrt9mod16");function Ji(t){
-if(t<zi)throw new Error("sqrt is not defined for small field");Vo(t,"tonelliShanks");let e=t-J,n=0;for(;e%
-mt===ue;)e/=mt,n++;let r=mt,o=mr(t);for(;hn(o,r)===1;)if(r++>1e3)throw new Error("Cannot find square\
- root: probably non-prime P");if(n===1)return Xi;let s=o.pow(r,e),i=(e+J)/mt;return a(function(u,d){
-let f=u;if(f.is0(d))return d;if(hn(f,d)!==1)throw new Error("Cannot find square root");let l=n,p=f.mul(
+d.cmov(m,p,g);let x=d.eql(d.sqr(l),u),T=d.cmov(f,l,x);return Yo(d,T,u),T})}a(Vu,"sqrt9mod16");function ea(t){
+if(t<Yi)throw new Error("sqrt is not defined for small field");Zo(t,"tonelliShanks");let e=t-J,n=0;for(;e%
+mt===ue;)e/=mt,n++;let r=mt,o=gr(t);for(;ln(o,r)===1;)if(r++>1e3)throw new Error("Cannot find square\
+ root: probably non-prime P");if(n===1)return Qi;let s=o.pow(r,e),i=(e+J)/mt;return a(function(u,d){
+let f=u;if(f.is0(d))return d;if(ln(f,d)!==1)throw new Error("Cannot find square root");let l=n,p=f.mul(
 f.ONE,s),m=f.pow(d,e),y=f.pow(d,i);for(;!f.eql(m,f.ONE);){if(f.is0(m))throw new Error("Cannot find s\
 quare root: probably non-prime P");let g=1,x=f.sqr(m);for(;!f.eql(x,f.ONE);)if(g++,x=f.sqr(x),g===l)
 throw new Error("Cannot find square root");let T=J<<BigInt(l-g-1),w=f.pow(p,T);l=g,p=f.sqr(w),m=f.mul(
-m,p),y=f.mul(y,w)}return y},"tonelliSlow")}a(Ji,"tonelliShanks");function Yu(t){return Vo(t,"Fp.sqrt"),
-t%Ko===zi?Xi:t%Yi===Vi?zu:t%Zi===Fu?Vu(t):Ji(t)}a(Yu,"FpSqrt");var Qi=a((t,e)=>(re(t,e)&J)===J,"isNe\
+m,p),y=f.mul(y,w)}return y},"tonelliSlow")}a(ea,"tonelliShanks");function Yu(t){return Zo(t,"Fp.sqrt"),
+t%Vo===Yi?Qi:t%Xi===Zi?zu:t%Ji===Fu?Vu(t):ea(t)}a(Yu,"FpSqrt");var ta=a((t,e)=>(oe(t,e)&J)===J,"isNe\
 gativeLE"),Zu=["create","isValid","is0","neg","inv","sqrt","sqr","eql","add","sub","mul","pow","div",
 "addN","subN","mulN","sqrN"];function jt(t){if(et(t,"field"),typeof t.ORDER!="bigint")throw new TypeError(
-'param "ORDER" is invalid: expected bigint, got '+typeof t.ORDER);fn(t.BYTES,"BYTES"),fn(t.BITS,"BIT\
+'param "ORDER" is invalid: expected bigint, got '+typeof t.ORDER);hn(t.BYTES,"BYTES"),hn(t.BITS,"BIT\
 S");for(let e of Zu)pt(t[e],"field."+e);if(t.BYTES<1||t.BITS<1)throw new Error("invalid field: expec\
 ted BYTES/BITS > 0");if(t.ORDER<=J)throw new Error("invalid field: expected ORDER > 1, got "+t.ORDER);
-return t}a(jt,"validateField");function pr(t,e,n=!1){jt(t),fr(e,"nums"),Oe(n,"passZero");let r=t,o=new Array(e.length).fill(n?r.ZERO:
+return t}a(jt,"validateField");function mr(t,e,n=!1){jt(t),hr(e,"nums"),Ae(n,"passZero");let r=t,o=new Array(e.length).fill(n?r.ZERO:
 void 0),s=e.reduce((c,u,d)=>r.is0(u)?c:(o[d]=c,r.mul(c,u)),r.ONE),i=r.inv(s);return e.reduceRight((c,u,d)=>r.
-is0(u)?c:(o[d]=r.mul(c,o[d]),r.mul(c,u)),i),o}a(pr,"FpInvertBatch");function hn(t,e){jt(t);let n=t;Vo(n.ORDER,"FpLegendre");let r=(n.ORDER-J)/mt,o=n.pow(e,r),s=n.eql(o,
+is0(u)?c:(o[d]=r.mul(c,o[d]),r.mul(c,u)),i),o}a(mr,"FpInvertBatch");function ln(t,e){jt(t);let n=t;Zo(n.ORDER,"FpLegendre");let r=(n.ORDER-J)/mt,o=n.pow(e,r),s=n.eql(o,
 n.ONE),i=n.eql(o,n.ZERO),c=n.eql(o,n.neg(n.ONE));if(!s&&!i&&!c)throw new Error("invalid Legendre sym\
-bol result");return s?1:i?0:-1}a(hn,"FpLegendre");function Xu(t,e){if(e!==void 0&&Mt(e),t<=ue)throw new Error("invalid n length: expected positive n, \
+bol result");return s?1:i?0:-1}a(ln,"FpLegendre");function Xu(t,e){if(e!==void 0&&Mt(e),t<=ue)throw new Error("invalid n length: expected positive n, \
 got "+t);if(e!==void 0&&e<1)throw new Error("invalid n length: expected positive bit length, got "+e);
-let n=Wo(t);if(e!==void 0&&e<n)throw new Error(`invalid n length: expected nBitLength (${e}) >= bitL\
+let n=zo(t);if(e!==void 0&&e<n)throw new Error(`invalid n length: expected nBitLength (${e}) >= bitL\
 en(n) (${n})`);let r=e!==void 0?e:n,o=Math.ceil(r/8);return{nBitLength:r,nByteLength:o}}a(Xu,"nLengt\
-h");var Ki=new WeakMap,lr=class{static{a(this,"_Field")}ORDER;BITS;BYTES;isLE;ZERO=ue;ONE=J;_lengths;_mod;constructor(e,n={}){
+h");var Vi=new WeakMap,pr=class{static{a(this,"_Field")}ORDER;BITS;BYTES;isLE;ZERO=ue;ONE=J;_lengths;_mod;constructor(e,n={}){
 if(e<=J)throw new Error("invalid field: expected ORDER > 1, got "+e);let r;this.isLE=!1,je(n,{},{BITS:"\
 number",sqrt:"function",isLE:"boolean",allowedLengths:"object",modFromBytes:"boolean"});let o=Z(n,"B\
 ITS"),s=Z(n,"sqrt"),i=Z(n,"isLE"),c=Z(n,"allowedLengths"),u=Z(n,"modFromBytes");typeof o=="number"&&
 (r=o),typeof s=="function"&&Object.defineProperty(this,"sqrt",{value:s,enumerable:!0}),typeof i=="bo\
 olean"&&(this.isLE=i),c&&(this._lengths=Object.freeze(c.slice())),typeof u=="boolean"&&(this._mod=u);
 let{nBitLength:d,nByteLength:f}=Xu(e,r);if(f>2048)throw new Error("invalid field: expected ORDER of \
-<= 2048 bytes");this.ORDER=e,this.BITS=d,this.BYTES=f,Object.freeze(this)}create(e){return re(e,this.
+<= 2048 bytes");this.ORDER=e,this.BITS=d,this.BYTES=f,Object.freeze(this)}create(e){return oe(e,this.
 ORDER)}isValid(e){if(typeof e!="bigint")throw new TypeError("invalid field element: expected bigint,\
  got "+typeof e);return ue<=e&&e<this.ORDER}is0(e){return e===ue}isValidNot0(e){return!this.is0(e)&&
-this.isValid(e)}isOdd(e){return(e&J)===J}neg(e){return re(-e,this.ORDER)}eql(e,n){return e===n}sqr(e){
-return re(e*e,this.ORDER)}add(e,n){return re(e+n,this.ORDER)}sub(e,n){return re(e-n,this.ORDER)}mul(e,n){
-return re(e*n,this.ORDER)}pow(e,n){return Ku(e,n,this.ORDER)}div(e,n){return re(e*Wi(n,this.ORDER),this.
-ORDER)}sqrN(e){return e*e}addN(e,n){return e+n}subN(e,n){return e-n}mulN(e,n){return e*n}inv(e){return Wi(
-e,this.ORDER)}sqrt(e){let n=Ki.get(this);return n||Ki.set(this,n=Yu(this.ORDER)),n(this,e)}toBytes(e){
-return this.isLE?Fi(e,this.BYTES):qo(e,this.BYTES)}fromBytes(e,n=!1){he(e),Oe(n,"skipValidation");let{
+this.isValid(e)}isOdd(e){return(e&J)===J}neg(e){return oe(-e,this.ORDER)}eql(e,n){return e===n}sqr(e){
+return oe(e*e,this.ORDER)}add(e,n){return oe(e+n,this.ORDER)}sub(e,n){return oe(e-n,this.ORDER)}mul(e,n){
+return oe(e*n,this.ORDER)}pow(e,n){return Ku(e,n,this.ORDER)}div(e,n){return oe(e*zi(n,this.ORDER),this.
+ORDER)}sqrN(e){return e*e}addN(e,n){return e+n}subN(e,n){return e-n}mulN(e,n){return e*n}inv(e){return zi(
+e,this.ORDER)}sqrt(e){let n=Vi.get(this);return n||Vi.set(this,n=Yu(this.ORDER)),n(this,e)}toBytes(e){
+return this.isLE?Wi(e,this.BYTES):Go(e,this.BYTES)}fromBytes(e,n=!1){he(e),Ae(n,"skipValidation");let{
 _lengths:r,BYTES:o,isLE:s,ORDER:i,_mod:c}=this;if(r){if(e.length<1||!r.includes(e.length)||e.length>
 o)throw new Error("Field.fromBytes: expected "+r+" bytes, got "+e.length);let d=new Uint8Array(o);d.
 set(e,s?0:d.length-e.length),e=d}if(e.length!==o)throw new Error("Field.fromBytes: expected "+o+" by\
-tes, got "+e.length);let u=s?Ht(e):hr(e);if(c&&(u=re(u,i)),!n&&!this.isValid(u))throw new Error("inv\
-alid field element: outside of range 0..ORDER");return u}invertBatch(e){return pr(this,e,!0)}cmov(e,n,r){
-return Oe(r,"condition"),r?n:e}};function mr(t,e={}){return Object.freeze(lr.prototype),new lr(t,e)}
-a(mr,"Field");var Xo=BigInt(0),ln=BigInt(1),Ju=BigInt(4),Yo=16,ea=128,Qu=5,ta=2**31;function pn(t){let e=t;if(typeof e!=
+tes, got "+e.length);let u=s?Ht(e):lr(e);if(c&&(u=oe(u,i)),!n&&!this.isValid(u))throw new Error("inv\
+alid field element: outside of range 0..ORDER");return u}invertBatch(e){return mr(this,e,!0)}cmov(e,n,r){
+return Ae(r,"condition"),r?n:e}};function gr(t,e={}){return Object.freeze(pr.prototype),new pr(t,e)}
+a(gr,"Field");var Qo=BigInt(0),pn=BigInt(1),Ju=BigInt(4),Xo=16,na=128,Qu=5,ra=2**31;function mn(t){let e=t;if(typeof e!=
 "function")throw new TypeError('"Point" expected constructor, got type='+typeof t);pt(e.fromAffine,"\
 Point.fromAffine"),pt(e.fromBytes,"Point.fromBytes"),pt(e.fromHex,"Point.fromHex"),et(e.BASE,"Point.\
-BASE"),et(e.ZERO,"Point.ZERO"),jt(e.Fp),jt(e.Fn)}a(pn,"validatePointCons");function ra(t,e){pn(t),oa(
-e,t);let n=pr(t.Fp,e.map(r=>r.Z));return e.map((r,o)=>t.fromAffine(r.toAffine(n[o])))}a(ra,"normaliz\
+BASE"),et(e.ZERO,"Point.ZERO"),jt(e.Fp),jt(e.Fn)}a(mn,"validatePointCons");function sa(t,e){mn(t),ia(
+e,t);let n=mr(t.Fp,e.map(r=>r.Z));return e.map((r,o)=>t.fromAffine(r.toAffine(n[o])))}a(sa,"normaliz\
 eZ");function ed(t,e,n=1){if(Mt(t,"windowSize"),t<n||t>e)throw new RangeError("invalid window size, \
-expected ["+n+".."+e+"], got W="+t)}a(ed,"validateW");function td(t,e){let n=t*(4*e+128);if(n>ta)throw new RangeError(
-"invalid window size: table would need ~"+Math.ceil(n/2**20)+" MiB, max "+ta/2**20+" MiB")}a(td,"val\
-idateTableBytes");function nd(t,e){if(t!==void 0){pt(t,"randomBytes");try{let n=t(e);if(!dn(n)||n.length!==
-e)return}catch{return}return t}}a(nd,"probeRandomBytes");function oa(t,e){fr(t,"points"),t.forEach((n,r)=>{
-if(!(n instanceof e))throw new Error("invalid point at index "+r)})}a(oa,"validateMSMPoints");function rd(t,e,n){
+expected ["+n+".."+e+"], got W="+t)}a(ed,"validateW");function td(t,e){let n=t*(4*e+128);if(n>ra)throw new RangeError(
+"invalid window size: table would need ~"+Math.ceil(n/2**20)+" MiB, max "+ra/2**20+" MiB")}a(td,"val\
+idateTableBytes");function nd(t,e){if(t!==void 0){pt(t,"randomBytes");try{let n=t(e);if(!fn(n)||n.length!==
+e)return}catch{return}return t}}a(nd,"probeRandomBytes");function ia(t,e){hr(t,"points"),t.forEach((n,r)=>{
+if(!(n instanceof e))throw new Error("invalid point at index "+r)})}a(ia,"validateMSMPoints");function rd(t,e,n){
 if(!Array.isArray(t))throw new Error("array of scalars expected");t.forEach((r,o)=>{if(!(n===void 0?
 e.isValid(r):tt(r)&&r<n))throw new Error("invalid scalar at index "+o)})}a(rd,"validateMSMScalars");
-var sa=new WeakMap;function Zo(t){return sa.get(t)||1}a(Zo,"getWindowSize");function od(t,e){let n=t.
+var aa=new WeakMap;function Jo(t){return aa.get(t)||1}a(Jo,"getWindowSize");function od(t,e){let n=t.
 double(),r=[t];for(let o=1;o<e;o++)r.push(r[o-1].add(n));return r}a(od,"oddMultiples");function sd(t,e){
-let n=2**e,r=n/2,o=BigInt(n-1),s=[];for(;t>Xo;){let i=0;t&ln&&(i=Number(t&o),i>=r&&(i-=n),t-=BigInt(
-i)),s.push(i),t>>=ln}return s}a(sd,"wnafDigits");function id(t,e,n){let r=2**e,o=r/2,s=BigInt(r-1),i=BigInt(
-e),c=[];for(let u=0;u<n;u++){let d=Number(t&s);t>>=i,d>o&&(d-=r,t+=ln),c.push(d)}if(t!==Xo)throw new Error(
+let n=2**e,r=n/2,o=BigInt(n-1),s=[];for(;t>Qo;){let i=0;t&pn&&(i=Number(t&o),i>=r&&(i-=n),t-=BigInt(
+i)),s.push(i),t>>=pn}return s}a(sd,"wnafDigits");function id(t,e,n){let r=2**e,o=r/2,s=BigInt(r-1),i=BigInt(
+e),c=[];for(let u=0;u<n;u++){let d=Number(t&s);t>>=i,d>o&&(d-=r,t+=pn),c.push(d)}if(t!==Qo)throw new Error(
 "invalid wnaf");return c}a(id,"signedWindowDigits");function ad(t,e,n){let r=0;for(let s of n)r=Math.
 max(r,s.length);let o=t;for(let s=r-1;s>=0;s--){s!==r-1&&(o=o.double());for(let i=0;i<n.length;i++){
 let c=n[i][s];if(c){let u=e[i][Math.abs(c)-1>>1];o=o.add(c<0?u.negate():u)}}}return o}a(ad,"wnafWalk");
-var gr=class{static{a(this,"ScalarMultiplier")}Point;BASE;ZERO;randomBytes;wnafPrecomputes=new WeakMap;baseCanBeBlinded;bits;constructor(e,n){
-pn(e),this.randomBytes=nd(n,Yo),this.Point=e,this.BASE=e.BASE,this.ZERO=e.ZERO,this.bits=e.Fn.BITS}buildWnafTable(e,n,r){
+var yr=class{static{a(this,"ScalarMultiplier")}Point;BASE;ZERO;randomBytes;wnafPrecomputes=new WeakMap;baseCanBeBlinded;bits;constructor(e,n){
+mn(e),this.randomBytes=nd(n,Xo),this.Point=e,this.BASE=e.BASE,this.ZERO=e.ZERO,this.bits=e.Fn.BITS}buildWnafTable(e,n,r){
 let o=Math.ceil(r/n)+1,s=2**(n-1),i=[],c=e;for(let u=0;u<o;u++){let d=c;for(let f=0;f<s;f++)i.push(d),
 d=d.add(c);c=i[i.length-1].double()}return{W:n,bits:r,windows:o,comp:i}}wnafCachedCT(e,n){let{W:r,windows:o,
 comp:s}=e,i=2**(r-1),c=id(n,r,o),u=this.ZERO,d=this.BASE;for(let f=0;f<o;f++){let l=c[f],p=f*i,m=Math.
@@ -665,353 +670,353 @@ abs(l)-1,y=s[p];for(let x=1;x<i;x++)y=x===m?s[p+x]:y;let g=y.negate();l===0?d=d.
 W===e&&c.bits===r);return i||(i=this.buildWnafTable(n,e,r),typeof o=="function"&&(i={...i,comp:o(i.comp)}),
 s||(s=[],this.wnafPrecomputes.set(n,s)),s.push(i)),i}assertPoint(e){if(!(e instanceof this.Point))throw new TypeError(
 '"point" expected Point instance, got type='+typeof e)}validateMulInput(e,n){if(this.assertPoint(e),
-!Fo(n,ln,this.Point.Fn.ORDER))throw new Error("invalid scalar")}runCT(e,n,r,o){let s=Zo(e);return s===
+!Wo(n,pn,this.Point.Fn.ORDER))throw new Error("invalid scalar")}runCT(e,n,r,o){let s=Jo(e);return s===
 1?this.fixedWindowCT(e,n,r):this.wnafCachedCT(this.getWnafPrecomputes(s,e,r,o),n)}mulCT(e,n,r){return this.
 validateMulInput(e,n),this.runCT(e,n,this.bits,r)}mulCTBlinded(e,n,r){if(this.validateMulInput(e,n),
 this.randomBytes===void 0)throw new Error("randomBytes is required for scalar blinding");let o=this.
-Point.Fn.BITS+ea,s=this.randomBytes(Yo);if(!dn(s)||s.length!==Yo)throw new Error("randomBytes return\
-ed invalid byte array");s[0]=s[0]&63|128;let i=n+hr(s)*this.Point.Fn.ORDER;return this.runCT(e,i,o,r)}fixedWindowCT(e,n,r){
-let o=Qu,s=1<<o,i=Gi(o),c=new Array(s);c[0]=this.ZERO;for(let f=1;f<s;f++)c[f]=c[f-1].add(e);let u=Math.
+Point.Fn.BITS+na,s=this.randomBytes(Xo);if(!fn(s)||s.length!==Xo)throw new Error("randomBytes return\
+ed invalid byte array");s[0]=s[0]&63|128;let i=n+lr(s)*this.Point.Fn.ORDER;return this.runCT(e,i,o,r)}fixedWindowCT(e,n,r){
+let o=Qu,s=1<<o,i=Ki(o),c=new Array(s);c[0]=this.ZERO;for(let f=1;f<s;f++)c[f]=c[f-1].add(e);let u=Math.
 ceil(r/o),d=this.ZERO;for(let f=u-1;f>=0;f--){if(f!==u-1)for(let m=0;m<o;m++)d=d.double();let l=Number(
 n>>BigInt(f*o)&i),p=c[0];for(let m=1;m<s;m++)p=m===l?c[m]:p;d=d.add(p)}return{p:d,f:d}}shouldBlind(e,n){
-return this.randomBytes===void 0?!1:n===ln?!0:e!==this.BASE?!1:(this.baseCanBeBlinded===void 0&&(this.
+return this.randomBytes===void 0?!1:n===pn?!0:e!==this.BASE?!1:(this.baseCanBeBlinded===void 0&&(this.
 baseCanBeBlinded=this.mulUnsafe(this.BASE,this.Point.Fn.ORDER).is0()),this.baseCanBeBlinded)}mulSecret(e,n,r,o){
 return this.shouldBlind(e,r)?this.mulCTBlinded(e,n,o):this.mulCT(e,n,o)}mulUnsafe(e,n,r){if(this.assertPoint(
-e),!tt(n))throw new Error("invalid scalar");let o=Zo(e);if(o===1||n>=this.Point.Fn.ORDER)return cd(this.
+e),!tt(n))throw new Error("invalid scalar");let o=Jo(e);if(o===1||n>=this.Point.Fn.ORDER)return cd(this.
 Point,[e],[n],!0);let s=this.getWnafPrecomputes(o,e,this.bits,r);return this.wnafCachedCT(s,n).p}setWindowSize(e,n){
-this.assertPoint(e),ed(n,this.bits);let r=Math.ceil((this.bits+ea)/n)+1;td(r*2**(n-1),this.Point.Fp.
-BYTES),sa.set(e,n),this.wnafPrecomputes.delete(e)}hasWindowSize(e){return Zo(e)!==1}};function cd(t,e,n,r=!1){
-if(pn(t),oa(e,t),Oe(r,"allowOversized"),rd(n,t.Fn,r?t.Fn.ORDER**Ju:void 0),e.length!==n.length)throw new Error(
+this.assertPoint(e),ed(n,this.bits);let r=Math.ceil((this.bits+na)/n)+1;td(r*2**(n-1),this.Point.Fp.
+BYTES),aa.set(e,n),this.wnafPrecomputes.delete(e)}hasWindowSize(e){return Jo(e)!==1}};function cd(t,e,n,r=!1){
+if(mn(t),ia(e,t),Ae(r,"allowOversized"),rd(n,t.Fn,r?t.Fn.ORDER**Ju:void 0),e.length!==n.length)throw new Error(
 "arrays of points and scalars must have equal length");let o=e.map(i=>od(i,4)),s=n.map(i=>sd(i,4));return ad(
-t.ZERO,o,s)}a(cd,"mulAddUnsafe");function na(t,e,n){if(e){if(e.ORDER!==t)throw new Error("Field.ORDER must match order: Fp == p, Fn =\
-= n");return jt(e),e}else return mr(t,{isLE:n})}a(na,"createField");function ia(t,e,n={},r){if(t!=="\
+t.ZERO,o,s)}a(cd,"mulAddUnsafe");function oa(t,e,n){if(e){if(e.ORDER!==t)throw new Error("Field.ORDER must match order: Fp == p, Fn =\
+= n");return jt(e),e}else return gr(t,{isLE:n})}a(oa,"createField");function ca(t,e,n={},r){if(t!=="\
 weierstrass"&&t!=="edwards")throw new Error('expected curve type "weierstrass" or "edwards"');if(r===
 void 0&&(r=t==="edwards"),!e||typeof e!="object")throw new Error(`expected valid ${t} CURVE object`);
 je(n);let o=t==="weierstrass"?"b":"d",s={};for(let u of["p","n","h","Gx","Gy","a",o]){let d=Z(e,u);d!==
-void 0&&(s[u]=d)}for(let u of["p","n","h"]){let d=s[u];if(!(tt(d)&&d!==Xo))throw new Error(`CURVE.${u}\
- must be positive bigint`)}let i=na(s.p,Z(n,"Fp"),r),c=na(s.n,Z(n,"Fn"),r);for(let u of["Gx","Gy","a",
+void 0&&(s[u]=d)}for(let u of["p","n","h"]){let d=s[u];if(!(tt(d)&&d!==Qo))throw new Error(`CURVE.${u}\
+ must be positive bigint`)}let i=oa(s.p,Z(n,"Fp"),r),c=oa(s.n,Z(n,"Fn"),r);for(let u of["Gx","Gy","a",
 o])if(!i.isValid(s[u]))throw new Error(`CURVE.${u} must be valid field element of CURVE.Fp`);return e=
-Object.freeze({...e,...s}),{CURVE:e,Fp:i,Fn:c}}a(ia,"createCurveFields");function aa(t,e){return a(function(r){
-let o=t(r);return{secretKey:o,publicKey:e(o)}},"keygen")}a(aa,"createKeygen");var yr=BigInt(0),mn=BigInt(1),wr=BigInt(2),ud=BigInt(4),ca=BigInt(8);function dd(t,e,n,r){let o=t.sqr(
+Object.freeze({...e,...s}),{CURVE:e,Fp:i,Fn:c}}a(ca,"createCurveFields");function ua(t,e){return a(function(r){
+let o=t(r);return{secretKey:o,publicKey:e(o)}},"keygen")}a(ua,"createKeygen");var wr=BigInt(0),gn=BigInt(1),xr=BigInt(2),ud=BigInt(4),da=BigInt(8);function dd(t,e,n,r){let o=t.sqr(
 n),s=t.sqr(r),i=t.add(t.mul(e.a,o),s),c=t.add(t.ONE,t.mul(e.d,t.mul(o,s)));return t.eql(i,c)}a(dd,"i\
-sEdValidXY");function ua(t,e={}){je(e,{},{FpFnLE:"boolean"},"extraOpts");let n=e,r=ia("edwards",t,n,
-Z(n,"FpFnLE")),{Fp:o,Fn:s}=r,i=r.CURVE,{h:c}=i;if(hn(o,i.a)!==1)throw new Error("edwards: CURVE.a mu\
-st be a square in Fp for complete addition formulas");if(hn(o,i.d)!==-1)throw new Error("edwards: CU\
+sEdValidXY");function fa(t,e={}){je(e,{},{FpFnLE:"boolean"},"extraOpts");let n=e,r=ca("edwards",t,n,
+Z(n,"FpFnLE")),{Fp:o,Fn:s}=r,i=r.CURVE,{h:c}=i;if(ln(o,i.a)!==1)throw new Error("edwards: CURVE.a mu\
+st be a square in Fp for complete addition formulas");if(ln(o,i.d)!==-1)throw new Error("edwards: CU\
 RVE.d must be a non-square in Fp for complete addition formulas");je(n,{},{uvRatio:"function",randomBytes:"\
-function"});let u=Z(n,"randomBytes")??Lo,d=Z(n,"uvRatio"),f=wr<<BigInt(o.BYTES*8)-mn;if(!o.isLE)throw new RangeError(
-"edwards: Fp must be little-endian");if(o.ORDER>=f>>mn)throw new RangeError("edwards: Fp needs a spa\
+function"});let u=Z(n,"randomBytes")??Fo,d=Z(n,"uvRatio"),f=xr<<BigInt(o.BYTES*8)-gn;if(!o.isLE)throw new RangeError(
+"edwards: Fp must be little-endian");if(o.ORDER>=f>>gn)throw new RangeError("edwards: Fp needs a spa\
 re top bit for the sign of x, use wider Fp");function l(O){if(!o.isOdd)throw new Error("Field does n\
 ot have .isOdd()");return o.isOdd(O)}a(l,"isOdd");let p=d===void 0?(O,E)=>{try{return{isValid:!0,value:o.
-sqrt(o.div(O,E))}}catch{return{isValid:!1,value:yr}}}:d;if(!dd(o,i,i.Gx,i.Gy))throw new Error("bad c\
+sqrt(o.div(O,E))}}catch{return{isValid:!1,value:wr}}}:d;if(!dd(o,i,i.Gx,i.Gy))throw new Error("bad c\
 urve params: generator point");let m=o.eql(i.a,o.neg(o.ONE))?O=>o.neg(O):o.eql(i.a,o.ONE)?O=>O:O=>o.
-mul(i.a,O);function y(O,E,v=!1){let b=v?mn:yr;return Go("coordinate "+O,E,b,o.ORDER),E}a(y,"acoord");
+mul(i.a,O);function y(O,E,v=!1){let b=v?gn:wr;return Ko("coordinate "+O,E,b,o.ORDER),E}a(y,"acoord");
 function g(O){if(!(O instanceof x))throw new Error("EdwardsPoint expected")}a(g,"aedpoint");class x{static{
 a(this,"Point")}static BASE=new x(i.Gx,i.Gy,o.ONE,o.mul(i.Gx,i.Gy));static ZERO=new x(o.ZERO,o.ONE,o.
 ONE,o.ZERO);static Fp=o;static Fn=s;X;Y;Z;T;constructor(E,v,b,I){this.X=y("x",E),this.Y=y("y",v),this.
 Z=y("z",b,!0),this.T=y("t",I),Object.freeze(this)}static CURVE(){return i}static fromAffine(E){if(E instanceof
 x)throw new Error("extended point not allowed");let{x:v,y:b}=E||{};return y("x",v),y("y",b),new x(v,
-b,o.ONE,o.mul(v,b))}static fromBytes(E,v=!1){let b=o.BYTES,{a:I,d:$}=i;E=nt(he(E,b,"point")),Oe(v,"z\
-ip215");let q=nt(E),U=E[b-1];q[b-1]=U&-129;let P=Ht(q),G=v?f:o.ORDER;Go("point.y",P,yr,G);let F=o.sqr(
-P),C=o.sub(F,o.ONE),k=o.sub(o.mulN($,F),I),{isValid:A,value:B}=p(C,k);if(!A)throw new RangeError("ba\
+b,o.ONE,o.mul(v,b))}static fromBytes(E,v=!1){let b=o.BYTES,{a:I,d:$}=i;E=nt(he(E,b,"point")),Ae(v,"z\
+ip215");let q=nt(E),U=E[b-1];q[b-1]=U&-129;let P=Ht(q),G=v?f:o.ORDER;Ko("point.y",P,wr,G);let F=o.sqr(
+P),C=o.sub(F,o.ONE),R=o.sub(o.mulN($,F),I),{isValid:A,value:B}=p(C,R);if(!A)throw new RangeError("ba\
 d point: invalid y coordinate");let H=l(B),D=(U&128)!==0;if(!v&&o.is0(B)&&D)throw new RangeError("ba\
 d point: x=0 and x_0=1");return D!==H&&(B=o.neg(B)),x.fromAffine({x:B,y:v?o.create(P):P})}static fromHex(E,v=!1){
-return x.fromBytes(Li(E),v)}get x(){return this.toAffine().x}get y(){return this.toAffine().y}precompute(E=6,v=!0){
-return Oe(v,"isLazy"),w.setWindowSize(this,E),v||this.multiply(wr),this}assertValidity(){let E=this,
+return x.fromBytes(Fi(E),v)}get x(){return this.toAffine().x}get y(){return this.toAffine().y}precompute(E=6,v=!0){
+return Ae(v,"isLazy"),w.setWindowSize(this,E),v||this.multiply(xr),this}assertValidity(){let E=this,
 {a:v,d:b}=i;if(E.is0())throw new RangeError("bad point: ZERO");let{X:I,Y:$,Z:q,T:U}=E,P=o.sqr(I),G=o.
-sqr($),F=o.sqr(q),C=o.sqr(F),k=o.mul(P,v),A=o.mul(o.add(k,G),F),B=o.add(C,o.mul(b,o.mul(P,G)));if(!o.
+sqr($),F=o.sqr(q),C=o.sqr(F),R=o.mul(P,v),A=o.mul(o.add(R,G),F),B=o.add(C,o.mul(b,o.mul(P,G)));if(!o.
 eql(A,B))throw new RangeError("bad point: equation left != right (1)");let H=o.mul(I,$),D=o.mul(q,U);
 if(!o.eql(H,D))throw new RangeError("bad point: equation left != right (2)")}equals(E){g(E);let{X:v,
 Y:b,Z:I}=this,{X:$,Y:q,Z:U}=E,P=o.mul(v,U),G=o.mul($,I),F=o.mul(b,U),C=o.mul(q,I);return o.eql(P,G)&&
 o.eql(F,C)}is0(){return this.equals(x.ZERO)}negate(){return new x(o.neg(this.X),this.Y,this.Z,o.neg(
-this.T))}double(){let{X:E,Y:v,Z:b}=this,I=o.sqr(E),$=o.sqr(v),q=o.mul(o.sqr(b),wr),U=m(I),P=o.addN(E,
-v),G=o.sub(o.subN(o.sqr(P),I),$),F=o.addN(U,$),C=o.subN(F,q),k=o.subN(U,$),A=o.mul(G,C),B=o.mul(F,k),
-H=o.mul(G,k),D=o.mul(C,F);return new x(A,B,D,H)}add(E){g(E);let{d:v}=i,{X:b,Y:I,Z:$,T:q}=this,{X:U,Y:P,
-Z:G,T:F}=E,C=o.mul(b,U),k=o.mul(I,P),A=o.mul(o.mulN(q,v),F),B=o.mul($,G),H=o.sub(o.subN(o.mulN(o.addN(
-b,I),o.addN(U,P)),C),k),D=o.subN(B,A),oe=o.addN(B,A),fe=o.sub(k,m(C)),le=o.mul(H,D),ge=o.mul(oe,fe),
-ye=o.mul(H,fe),qe=o.mul(D,oe);return new x(le,ge,qe,ye)}subtract(E){return g(E),this.add(E.negate())}multiply(E){
+this.T))}double(){let{X:E,Y:v,Z:b}=this,I=o.sqr(E),$=o.sqr(v),q=o.mul(o.sqr(b),xr),U=m(I),P=o.addN(E,
+v),G=o.sub(o.subN(o.sqr(P),I),$),F=o.addN(U,$),C=o.subN(F,q),R=o.subN(U,$),A=o.mul(G,C),B=o.mul(F,R),
+H=o.mul(G,R),D=o.mul(C,F);return new x(A,B,D,H)}add(E){g(E);let{d:v}=i,{X:b,Y:I,Z:$,T:q}=this,{X:U,Y:P,
+Z:G,T:F}=E,C=o.mul(b,U),R=o.mul(I,P),A=o.mul(o.mulN(q,v),F),B=o.mul($,G),H=o.sub(o.subN(o.mulN(o.addN(
+b,I),o.addN(U,P)),C),R),D=o.subN(B,A),se=o.addN(B,A),fe=o.sub(R,m(C)),le=o.mul(H,D),ge=o.mul(se,fe),
+ye=o.mul(H,fe),qe=o.mul(D,se);return new x(le,ge,qe,ye)}subtract(E){return g(E),this.add(E.negate())}multiply(E){
 if(!s.isValidNot0(E))throw new RangeError("invalid scalar: expected 1 <= sc < curve.n");let{p:v,f:b}=w.
 mulSecret(this,E,c,T);return T([v,b])[0]}multiplyUnsafe(E){if(!s.isValid(E))throw new RangeError("in\
-valid scalar: expected 0 <= sc < curve.n");return E===yr?x.ZERO:this.is0()||E===mn?this:w.mulUnsafe(
+valid scalar: expected 0 <= sc < curve.n");return E===wr?x.ZERO:this.is0()||E===gn?this:w.mulUnsafe(
 this,E,T)}isSmallOrder(){return this.clearCofactor().is0()}isTorsionFree(){return w.mulUnsafe(this,i.
 n).is0()}toAffine(E){let v=this,b=E;if(b!=null&&typeof b!="bigint")throw new TypeError('"invertedZ" \
-expected bigint, got type='+typeof b);let{X:I,Y:$,Z:q}=v,U=v.is0();b==null&&(b=U?o.create(ca):o.inv(
+expected bigint, got type='+typeof b);let{X:I,Y:$,Z:q}=v,U=v.is0();b==null&&(b=U?o.create(da):o.inv(
 q));let P=o.mul(I,b),G=o.mul($,b),F=o.mul(q,b);if(U)return{x:o.ZERO,y:o.ONE};if(!o.eql(F,o.ONE))throw new Error(
-"invZ was invalid");return{x:P,y:G}}clearCofactor(){return c===mn?this:c===wr?this.double():c===ud?this.
-double().double():c===ca?this.double().double().double():this.multiplyUnsafe(c)}toBytes(){let{x:E,y:v}=this.
-toAffine(),b=o.toBytes(v);return b[b.length-1]|=l(E)?128:0,b}toHex(){return Di(this.toBytes())}toString(){
-return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let T=a(O=>ra(x,O),"normalize"),w=new gr(x,u);return w.
-bits>=6&&x.BASE.precompute(6),Object.freeze(x.prototype),Object.freeze(x),x}a(ua,"edwards");function da(t,e,n={}){if(pn(t),typeof e!="function")throw new Error('"hash" function param is requir\
+"invZ was invalid");return{x:P,y:G}}clearCofactor(){return c===gn?this:c===xr?this.double():c===ud?this.
+double().double():c===da?this.double().double().double():this.multiplyUnsafe(c)}toBytes(){let{x:E,y:v}=this.
+toAffine(),b=o.toBytes(v);return b[b.length-1]|=l(E)?128:0,b}toHex(){return qi(this.toBytes())}toString(){
+return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let T=a(O=>sa(x,O),"normalize"),w=new yr(x,u);return w.
+bits>=6&&x.BASE.precompute(6),Object.freeze(x.prototype),Object.freeze(x),x}a(fa,"edwards");function ha(t,e,n={}){if(mn(t),typeof e!="function")throw new Error('"hash" function param is requir\
 ed');let r=e,o=n;je(o,{},{adjustScalarBytes:"function",randomBytes:"function",domain:"function",prehash:"\
 function",zip215:"boolean",mapToCurve:"function",toMontgomery:"function",toMontgomerySecret:"functio\
 n"});let s=Z(o,"prehash"),{BASE:i,Fp:c,Fn:u}=t;if(!u.isLE)throw new RangeError("eddsa: Fn must be li\
-ttle-endian");let d=r.outputLen,f=2*c.BYTES;if(d!==void 0&&(fn(d,"hash.outputLen"),d!==f))throw new Error(
-`hash.outputLen must be ${f}, got ${d}`);let l=Z(o,"randomBytes")??Lo,p=Z(o,"toMontgomery"),m=Z(o,"t\
+ttle-endian");let d=r.outputLen,f=2*c.BYTES;if(d!==void 0&&(hn(d,"hash.outputLen"),d!==f))throw new Error(
+`hash.outputLen must be ${f}, got ${d}`);let l=Z(o,"randomBytes")??Fo,p=Z(o,"toMontgomery"),m=Z(o,"t\
 oMontgomerySecret"),y=Z(o,"adjustScalarBytes"),g=y===void 0?A=>A:y,x=Z(o,"domain"),T=x===void 0?(A,B,H)=>{
-if(Oe(H,"phflag"),B.length||H)throw new Error("Contexts/pre-hash are not supported");return A}:x;function w(A){
+if(Ae(H,"phflag"),B.length||H)throw new Error("Contexts/pre-hash are not supported");return A}:x;function w(A){
 return u.create(Ht(A))}a(w,"modN_LE");function O(A){let B=P.secretKey;he(A,P.secretKey,"secretKey");
-let H=he(r(A),2*B,"hashedSecretKey"),D=g(H.slice(0,B)),oe=H.slice(B,2*B),fe=w(D);return{head:D,prefix:oe,
-scalar:fe}}a(O,"getPrivateScalar");function E(A){let{head:B,prefix:H,scalar:D}=O(A),oe=i.multiply(D),
-fe=oe.toBytes();return{head:B,prefix:H,scalar:D,point:oe,pointBytes:fe}}a(E,"getExtendedPublicKey");
-function v(A){return E(A).pointBytes}a(v,"getPublicKey");function b(A=Uint8Array.of(),...B){let H=Do(
+let H=he(r(A),2*B,"hashedSecretKey"),D=g(H.slice(0,B)),se=H.slice(B,2*B),fe=w(D);return{head:D,prefix:se,
+scalar:fe}}a(O,"getPrivateScalar");function E(A){let{head:B,prefix:H,scalar:D}=O(A),se=i.multiply(D),
+fe=se.toBytes();return{head:B,prefix:H,scalar:D,point:se,pointBytes:fe}}a(E,"getExtendedPublicKey");
+function v(A){return E(A).pointBytes}a(v,"getPublicKey");function b(A=Uint8Array.of(),...B){let H=qo(
 ...B);return w(r(T(H,he(A,void 0,"context"),!!s)))}a(b,"hashDomainToScalar");function I(A,B,H={}){je(
 H,{},{},"options"),A=nt(he(A,void 0,"message"));let D=Z(H,"context");D!==void 0&&(D=nt(he(D,void 0,"\
-context"))),s&&(A=s(A));let{prefix:oe,scalar:fe,pointBytes:le}=E(B),ge=b(D,oe,A),ye=i.multiply(ge).toBytes(),
-qe=b(D,ye,le,A),it=u.create(ge+qe*fe);if(!u.isValid(it))throw new Error("sign failed: invalid s");let we=Do(
+context"))),s&&(A=s(A));let{prefix:se,scalar:fe,pointBytes:le}=E(B),ge=b(D,se,A),ye=i.multiply(ge).toBytes(),
+qe=b(D,ye,le,A),it=u.create(ge+qe*fe);if(!u.isValid(it))throw new Error("sign failed: invalid s");let we=qo(
 ye,u.toBytes(it));return he(we,P.signature,"result")}a(I,"sign");let $={zip215:Z(o,"zip215")};function q(A,B,H,D=$){
-je(D);let oe=Z(D,"context"),fe=Z(D,"zip215"),le=fe===void 0?!!$.zip215:fe,ge=P.signature;A=nt(he(A,ge,
-"signature")),B=he(B,void 0,"message"),H=nt(he(H,P.publicKey,"publicKey")),le!==void 0&&Oe(le,"zip21\
-5"),T(Uint8Array.of(),oe===void 0?Uint8Array.of():he(oe,void 0,"context"),!!s),s&&(B=s(B));let ye=ge/
+je(D);let se=Z(D,"context"),fe=Z(D,"zip215"),le=fe===void 0?!!$.zip215:fe,ge=P.signature;A=nt(he(A,ge,
+"signature")),B=he(B,void 0,"message"),H=nt(he(H,P.publicKey,"publicKey")),le!==void 0&&Ae(le,"zip21\
+5"),T(Uint8Array.of(),se===void 0?Uint8Array.of():he(se,void 0,"context"),!!s),s&&(B=s(B));let ye=ge/
 2,qe=A.subarray(0,ye),it=Ht(A.subarray(ye,ge)),we,Xe,at;try{we=t.fromBytes(H,le),Xe=t.fromBytes(qe,le),
-at=i.multiplyUnsafe(it)}catch{return!1}if(!le&&we.isSmallOrder())return!1;let Ot=b(oe,qe,H,B);return Xe.
+at=i.multiplyUnsafe(it)}catch{return!1}if(!le&&we.isSmallOrder())return!1;let Ot=b(se,qe,H,B);return Xe.
 add(we.multiplyUnsafe(Ot)).subtract(at).clearCofactor().is0()}a(q,"verify");let U=c.BYTES,P={secretKey:U,
 publicKey:U,signature:2*U,seed:U};function G(A){return A=A===void 0?l(P.seed):A,he(A,P.seed,"seed")}
-a(G,"randomSecretKey");function F(A){return dn(A)&&A.length===P.secretKey}a(F,"isValidSecretKey");function C(A,B){
-B!==void 0&&Oe(B,"zip215");try{return!!t.fromBytes(A,B===void 0?$.zip215:B)}catch{return!1}}a(C,"isV\
-alidPublicKey");let k={getExtendedPublicKey:E,randomSecretKey:G,isValidSecretKey:F,isValidPublicKey:C,
+a(G,"randomSecretKey");function F(A){return fn(A)&&A.length===P.secretKey}a(F,"isValidSecretKey");function C(A,B){
+B!==void 0&&Ae(B,"zip215");try{return!!t.fromBytes(A,B===void 0?$.zip215:B)}catch{return!1}}a(C,"isV\
+alidPublicKey");let R={getExtendedPublicKey:E,randomSecretKey:G,isValidSecretKey:F,isValidPublicKey:C,
 toMontgomery(A){if(p===void 0)throw new Error("Montgomery conversion is not supported for this curve");
 return p(t.fromBytes(A))},toMontgomerySecret(A){if(m===void 0)throw new Error("Montgomery conversion\
- is not supported for this curve");return m(A)}};return Object.freeze(P),Object.freeze(k),Object.freeze(
-{keygen:aa(G,v),getPublicKey:v,sign:I,verify:q,utils:k,Point:t,lengths:P})}a(da,"eddsa");var Jo=BigInt(1),fa=BigInt(2);var fd=BigInt(5),hd=BigInt(8),Qo=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
-fffffed"),ld={p:Qo,n:BigInt("0x1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed"),h:hd,
+ is not supported for this curve");return m(A)}};return Object.freeze(P),Object.freeze(R),Object.freeze(
+{keygen:ua(G,v),getPublicKey:v,sign:I,verify:q,utils:R,Point:t,lengths:P})}a(ha,"eddsa");var es=BigInt(1),la=BigInt(2);var fd=BigInt(5),hd=BigInt(8),ts=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
+fffffed"),ld={p:ts,n:BigInt("0x1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed"),h:hd,
 a:BigInt("0x7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffec"),d:BigInt("0x52036cee2\
 b6ffe738cc740797779e89800700a4d4141d8ab75eb4dca135978a3"),Gx:BigInt("0x216936d3cd6e53fec0a4e231fdd6d\
 c5c692cc7609525a7b2c9562d608f25d51a"),Gy:BigInt("0x6666666666666666666666666666666666666666666666666\
-666666666666658")};function pd(t){let e=BigInt(10),n=BigInt(20),r=BigInt(40),o=BigInt(80),s=Qo,c=t*t%
-s*t%s,u=_e(c,fa,s)*c%s,d=_e(u,Jo,s)*t%s,f=_e(d,fd,s)*d%s,l=_e(f,e,s)*f%s,p=_e(l,n,s)*l%s,m=_e(p,r,s)*
-p%s,y=_e(m,o,s)*m%s,g=_e(y,o,s)*m%s,x=_e(g,e,s)*f%s;return{pow_p_5_8:_e(x,fa,s)*t%s,b2:c}}a(pd,"ed25\
-519_pow_2_252_3");function pa(t){return t[0]&=248,t[31]&=127,t[31]|=64,t}a(pa,"adjustScalarBytes");var ha=BigInt(
-"19681161376707505956807079304988542015446066515923890162744021073123829784752");function md(t,e){let n=Qo,
-r=re(e*e*e,n),o=re(r*r*e,n),s=pd(t*o).pow_p_5_8,i=re(t*r*s,n),c=re(e*i*i,n),u=i,d=re(i*ha,n),f=c===t,
-l=c===re(-t,n),p=c===re(-t*ha,n);return f&&(i=u),(l||p)&&(i=d),Qi(i,n)&&(i=re(-i,n)),{isValid:f||l,value:i}}
-a(md,"uvRatio");var es=ua(ld,{uvRatio:md}),la=es.Fp;function gd(t){let{y:e}=t;return la.toBytes(la.div(
-Jo+e,Jo-e))}a(gd,"toMontgomery");function yd(t){let e=es.Fp.BYTES;return Pe(t,e),pa(wo(t.subarray(0,
-e))).slice(0,e)}a(yd,"toMontgomerySecret");function wd(t){return da(es,wo,Object.assign({adjustScalarBytes:pa,toMontgomery:gd,toMontgomerySecret:yd,
-zip215:!0},t))}a(wd,"ed");var gn=wd({});var Dt=globalThis.process?.versions?.node?await import("node:crypto"):void 0,ns=a(t=>crypto.getRandomValues(
+666666666666658")};function pd(t){let e=BigInt(10),n=BigInt(20),r=BigInt(40),o=BigInt(80),s=ts,c=t*t%
+s*t%s,u=Be(c,la,s)*c%s,d=Be(u,es,s)*t%s,f=Be(d,fd,s)*d%s,l=Be(f,e,s)*f%s,p=Be(l,n,s)*l%s,m=Be(p,r,s)*
+p%s,y=Be(m,o,s)*m%s,g=Be(y,o,s)*m%s,x=Be(g,e,s)*f%s;return{pow_p_5_8:Be(x,la,s)*t%s,b2:c}}a(pd,"ed25\
+519_pow_2_252_3");function ga(t){return t[0]&=248,t[31]&=127,t[31]|=64,t}a(ga,"adjustScalarBytes");var pa=BigInt(
+"19681161376707505956807079304988542015446066515923890162744021073123829784752");function md(t,e){let n=ts,
+r=oe(e*e*e,n),o=oe(r*r*e,n),s=pd(t*o).pow_p_5_8,i=oe(t*r*s,n),c=oe(e*i*i,n),u=i,d=oe(i*pa,n),f=c===t,
+l=c===oe(-t,n),p=c===oe(-t*pa,n);return f&&(i=u),(l||p)&&(i=d),ta(i,n)&&(i=oe(-i,n)),{isValid:f||l,value:i}}
+a(md,"uvRatio");var ns=fa(ld,{uvRatio:md}),ma=ns.Fp;function gd(t){let{y:e}=t;return ma.toBytes(ma.div(
+es+e,es-e))}a(gd,"toMontgomery");function yd(t){let e=ns.Fp.BYTES;return Ie(t,e),ga(bo(t.subarray(0,
+e))).slice(0,e)}a(yd,"toMontgomerySecret");function wd(t){return ha(ns,bo,Object.assign({adjustScalarBytes:ga,toMontgomery:gd,toMontgomerySecret:yd,
+zip215:!0},t))}a(wd,"ed");var yn=wd({});var Dt=globalThis.process?.versions?.node?await import("node:crypto"):void 0,os=a(t=>crypto.getRandomValues(
 new Uint8Array(t)),"randomBytes");function Lt(t,e,n){if(Dt){let o={kty:"OKP",crv:"Ed25519",x:Buffer.
 from(t,"hex").toString("base64url")};try{let s=Dt.createPublicKey({key:o,format:"jwk"});if(Dt.verify(
-null,e,s,n))return!0}catch{}}return gn.verify(n,e,_(t,32),{zip215:!0})}a(Lt,"goodSignature");function xe(t){
-let e=!1;try{e=!gn.Point.fromHex(t,!1).isSmallOrder()}catch{}h(e,`${t} is no public key, or a weak o\
-ne`)}a(xe,"checkKey");var V=a(t=>j("",t).slice(0,16),"keyID"),xr="0".repeat(16),te=1,gt=2,ma=3,ga=7,
-br=9,ya=10,yn=11,vr=15;function Er(t,e,n){return R(N("juno1"),K(t,1),_(e),n)}a(Er,"toBeSigned");function be(t,e,n,r,o,s){
-let i=Lt(t,Er(e,n,r),o);h(i,`the signature of ${s} is not one of key ${V(t)}`)}a(be,"checkSignature");
-function rs(t){let e="this client reads plain key files only";h(!t.includes("BEGIN OPENSSH PRIVATE K\
+null,e,s,n))return!0}catch{}}return yn.verify(n,e,_(t,32),{zip215:!0})}a(Lt,"goodSignature");function xe(t){
+let e=!1;try{e=!yn.Point.fromHex(t,!1).isSmallOrder()}catch{}h(e,`${t} is no public key, or a weak o\
+ne`)}a(xe,"checkKey");var V=a(t=>j("",t).slice(0,16),"keyID"),br="0".repeat(16),te=1,gt=2,ya=3,wa=7,
+vr=9,xa=10,wn=11,Er=15;function Or(t,e,n){return k(N("juno1"),K(t,1),_(e),n)}a(Or,"toBeSigned");function be(t,e,n,r,o,s){
+let i=Lt(t,Or(e,n,r),o);h(i,`the signature of ${s} is not one of key ${V(t)}`)}a(be,"checkSignature");
+function ss(t){let e="this client reads plain key files only";h(!t.includes("BEGIN OPENSSH PRIVATE K\
 EY"),`this is an encrypted or OpenSSH key; ${e}: see juno key decrypt`),h(!t.includes("signer ssh-ag\
 ent"),`this file names a key in an SSH agent; ${e}`);let n=/^juno key 1\npublic ([0-9a-f]{64})\nsecret ([0-9a-f]{64})\n$/.
-exec(t);h(n,"this is no key file");let r=_(n[2]),o=M(gn.getPublicKey(r));return h(o===n[1],"the publ\
-ic key in the file is not that of the secret"),{secret:r,id:V(o)}}a(rs,"readKey");var xd="302e020100\
-300506032b657004220420",ts=new WeakMap;function yt(t,e,n,r){let o=Er(e,n,r);if(!Dt)return gn.sign(o,
-t.secret);if(!ts.has(t.secret)){let s=Buffer.from(xd+M(t.secret),"hex");ts.set(t.secret,Dt.createPrivateKey(
-{key:s,format:"der",type:"pkcs8"}))}return new Uint8Array(Dt.sign(null,o,ts.get(t.secret)))}a(yt,"si\
-gn");var Ae=["","term-start","command","batch","config","key","mode","noop"],Be=4;function wt(t){let[e,n,
+exec(t);h(n,"this is no key file");let r=_(n[2]),o=M(yn.getPublicKey(r));return h(o===n[1],"the publ\
+ic key in the file is not that of the secret"),{secret:r,id:V(o)}}a(ss,"readKey");var xd="302e020100\
+300506032b657004220420",rs=new WeakMap;function yt(t,e,n,r){let o=Or(e,n,r);if(!Dt)return yn.sign(o,
+t.secret);if(!rs.has(t.secret)){let s=Buffer.from(xd+M(t.secret),"hex");rs.set(t.secret,Dt.createPrivateKey(
+{key:s,format:"der",type:"pkcs8"}))}return new Uint8Array(Dt.sign(null,o,rs.get(t.secret)))}a(yt,"si\
+gn");var Te=["","term-start","command","batch","config","key","mode","noop"],Ne=4;function wt(t){let[e,n,
 r]=[t.u64(),t.u64(zt),t.version(1,2,3,4,5,6,7)];return{term:e,time:n,type:r,payloadHash:t.hex(32)}}a(
 wt,"readHeader");function De(t){let[e,n,r]=[t.u64(),t.u64(),t.u64(zt)],[o,s]=[t.version(1,2,3,4,5,6,
 7),t.sized(524288)];return h(e,"entry 0"),{index:e,term:n,time:r,type:o,payload:s,payloadHash:j("",s)}}
-a(De,"readEntry");function ne(t,e,n){let r=R(K(e,8),K(n.term,8),K(n.time,8),K(n.type,1));return j("j\
-uno1/entry",t,r,n.payloadHash)}a(ne,"chainHash");function Or(t){let e=t.at;t.version(1);let n=t.u32(),
+a(De,"readEntry");function ne(t,e,n){let r=k(K(e,8),K(n.term,8),K(n.time,8),K(n.type,1));return j("j\
+uno1/entry",t,r,n.payloadHash)}a(ne,"chainHash");function Ar(t){let e=t.at;t.version(1);let n=t.u32(),
 r=a(w=>({node:w.u32(),address:w.line(),key:w.hex(32)}),"member"),[o,s]=[t.list(100,r),t.list(1e3,r)],
 i=t.list(100,w=>({name:w.name(),key:w.hex(32)})),[c,u]=[Number(t.uvarint(100n)),t.u32()];h(t.uvarint(),
 "no checkpoints");let d=[...o,...s,...i].map(w=>w.key),f=new Map(d.map(w=>[V(w),w])),l=new Map(o.map(
 w=>[w.node,w.key])),p=[...o,...s].map(w=>w.node);for(let w of[o,s]){let O=w.every((E,v)=>v===0||w[v-
-1].node<E.node);h(O,"nodes that are not in order")}h(Ln(i.map(w=>w.name)),"administrators that are n\
+1].node<E.node);h(O,"nodes that are not in order")}h(qn(i.map(w=>w.name)),"administrators that are n\
 ot in order"),h(!p.includes(0)&&new Set(p).size===p.length,"a node twice, or node 0"),h(f.size===d.length&&
-!f.has(xr),"a key that is there twice"),h(c<=i.length,"more approvals wanted than there are administ\
+!f.has(br),"a key that is there twice"),h(c<=i.length,"more approvals wanted than there are administ\
 rators"),h(l.has(u),"a first leader who does not vote");let m=new Map(i.map(w=>[V(w.key),w.key])),y=new Map(
 i.map(w=>[V(w.key),w.name])),g=Math.floor((o.length-1)/3),x=Math.ceil((o.length+g+1)/2),T=j("juno1/c\
 onfig",t.since(e));return{epoch:n,voters:l,admins:m,names:y,keys:f,threshold:c,faulty:g,quorum:x,hash:T}}
-a(Or,"readMembership");function Ne(t){let e=t.version(1,2,3),n=e===3?t.at:t.at-1,r=e===3?t.byte(1,2):
-e;t.u64(zt);let o=t.bytes(32),s=t.byte(0,1)===1,i=Or(t),c=wa(t),u=r===2?t.byte(1,2):0,d=a((w,O)=>String.
+a(Ar,"readMembership");function Pe(t){let e=t.version(1,2,3),n=e===3?t.at:t.at-1,r=e===3?t.byte(1,2):
+e;t.u64(zt);let o=t.bytes(32),s=t.byte(0,1)===1,i=Ar(t),c=ba(t),u=r===2?t.byte(1,2):0,d=a((w,O)=>String.
 fromCharCode(...o.subarray(w,O)),"tag"),f=u===2&&d(0,11)==="juno1/rules"&&o[11]>=3,l=f?o[11]:0,p=f&&
 d(12,20)==="/protect";h(!p||i.threshold,"client protection without administrators"),h(i.epoch===0,"a\
- genesis of a later epoch");let m=new Set(c.map(w=>V(w.key)));h(m.size===c.length&&!m.has(xr),"a cli\
+ genesis of a later epoch");let m=new Set(c.map(w=>V(w.key)));h(m.size===c.length&&!m.has(br),"a cli\
 ent's key that is there twice");for(let w of i.keys.values())xe(w);let y=j("juno1/genesis",t.since(n)),
 g=e===3?t.list(64,bd):[];h(e!==3||g.length,"a recovered ledger without a recovery");let[x,T]=[y,0];for(let{
 ends:w,predecessor:O,term:E,next:v,at:b}of g)T+=w.length+1,h(O===x,"a recovery of another ledger"),h(
 Number(E>>32n)+1===T&&v.epoch===T,"a recovery of another epoch"),x=b.hash;return{ledger:x,open:s,membership:i,
-clients:c,upgraded:f,rules:l,protects:p,origin:y,recoveries:g}}a(Ne,"readGenesis");function wa(t){let e=t.
+clients:c,upgraded:f,rules:l,protects:p,origin:y,recoveries:g}}a(Pe,"readGenesis");function ba(t){let e=t.
 list(1e4,n=>({name:n.name(),role:n.byte(1,2),key:n.hex(32)}));h(new Set(e.map(n=>n.name)).size===e.length,
-"a client twice");for(let{key:n}of e)xe(n);return e}a(wa,"readClients");function bd(t){let e=a(w=>({
-before:w.hex(32),entry:De(w),certificate:os(w)}),"end"),n=t.list(65536,e),[r,o,s]=[t.u64(),t.u64(zt),
-t.sized(524288)],i=t.byte(0,1)?os(t):void 0,[c,u]=[qt(t,100),qt(t,100)],d=S(s,w=>{let O=w.version(2,
-3)===3,[E,v]=[w.hex(32),Or(w)],[b,I]=[w.hex(32),w.position()],$=O?w.byte(...Array.from({length:15},(G,F)=>F+
-1)):0,[q,U,P]=[!!($&1),!!($&4),!!($&8)];return P&&wa(w),{previous:E,next:v,predecessor:b,head:I,halted:q,
+"a client twice");for(let{key:n}of e)xe(n);return e}a(ba,"readClients");function bd(t){let e=a(w=>({
+before:w.hex(32),entry:De(w),certificate:is(w)}),"end"),n=t.list(65536,e),[r,o,s]=[t.u64(),t.u64(zt),
+t.sized(524288)],i=t.byte(0,1)?is(t):void 0,[c,u]=[qt(t,100),qt(t,100)],d=S(s,w=>{let O=w.version(2,
+3)===3,[E,v]=[w.hex(32),Ar(w)],[b,I]=[w.hex(32),w.position()],$=O?w.byte(...Array.from({length:15},(G,F)=>F+
+1)):0,[q,U,P]=[!!($&1),!!($&4),!!($&8)];return P&&ba(w),{previous:E,next:v,predecessor:b,head:I,halted:q,
 rewound:U,sandbox:P}}),{head:f,next:l}=d;h(f.index<2n**63n-1n,"a recovery after too many entries");for(let w of l.
-keys.values())xe(w);let[p,m]=[f.index+1n,j("",s)],y={index:p,hash:ne(f.hash,p,{term:r,time:o,type:Be,
+keys.values())xe(w);let[p,m]=[f.index+1n,j("",s)],y={index:p,hash:ne(f.hash,p,{term:r,time:o,type:Ne,
 payloadHash:m})},g=a(w=>M(K(w,8)),"u64"),x=`${g(r)}${g(o)}04${m}`,T=`010201${g(r)}${g(p)}${y.hash}00${f.
 hash}${x}00`;return{ends:n,term:r,time:o,certificate:i,approvals:c,halts:u,...d,at:y,end:T}}a(bd,"re\
 adRecovery");function vd(t){let e=t.at;t.version(1);let[n,r,o]=[t.u64(),t.u32(),t.byte(0,1,2,3)],s=o&
 1?t.position():void 0,i=o&2?t.position():void 0,c=t.position();h(r,"a vote of node 0");let u=t.since(
 e);return{term:n,node:r,accepted:s,prepared:i,committed:c,body:u,key:t.hex(8),signature:t.bytes(64)}}
-a(vd,"readVote");function Ve(t){let e=Ar(t);return h(e.before&&e.first,"a certificate that does not \
-stand alone"),{...e,before:e.before,first:e.first}}a(Ve,"readCertificate");function Ar(t){let e=os(t);
-return h(!e.prepare,"no commit certificate"),e}a(Ar,"readProof");function os(t){let e=t.at;t.version(
+a(vd,"readVote");function Ve(t){let e=Tr(t);return h(e.before&&e.first,"a certificate that does not \
+stand alone"),{...e,before:e.before,first:e.first}}a(Ve,"readCertificate");function Tr(t){let e=is(t);
+return h(!e.prepare,"no commit certificate"),e}a(Tr,"readProof");function is(t){let e=t.at;t.version(
 1);let[n,r]=[t.byte(1,2)===1,t.byte(0,1)],[o,s,i]=[t.u64(),t.position(),t.list(100,vd)];if(!r)return{
 term:o,at:s,votes:i,headers:[],prepare:n,bytes:t.since(e)};let[c,u]=[t.hex(32),wt(t)],d=[u,...t.list(
-65536,wt)];return{term:o,at:s,votes:i,before:c,first:u,headers:d,prepare:n,bytes:t.since(e)}}a(os,"r\
-eadAny");function qt(t,e=1200){let n=t.list(e,r=>({id:r.hex(8),signature:r.bytes(64)}));return h(Ln(
-n.map(r=>r.id)),"approvals that are not in order"),n}a(qt,"readApprovals");function wn(t){t.version(
-1);let[e,n]=[t.hex(32),Or(t)],r=t.since(0);return{previous:e,next:n,body:r,possessed:qt(t),approvals:qt(
-t)}}a(wn,"readChange");function ss(t){let e=t.version(1,2,3,4),[n,r]=[e===2,e===4],o=n?t.version(...ri):
+65536,wt)];return{term:o,at:s,votes:i,before:c,first:u,headers:d,prepare:n,bytes:t.since(e)}}a(is,"r\
+eadAny");function qt(t,e=1200){let n=t.list(e,r=>({id:r.hex(8),signature:r.bytes(64)}));return h(qn(
+n.map(r=>r.id)),"approvals that are not in order"),n}a(qt,"readApprovals");function xn(t){t.version(
+1);let[e,n]=[t.hex(32),Ar(t)],r=t.since(0);return{previous:e,next:n,body:r,possessed:qt(t),approvals:qt(
+t)}}a(xn,"readChange");function as(t){let e=t.version(1,2,3,4),[n,r]=[e===2,e===4],o=n?t.version(...si):
 0,[s,i]=[!n&&!r&&t.byte(0,1)===1,t.uvarint()],[c,u]=e===3?[!1,s]:[s,void 0];t.text(1024);let d=t.since(
-0);return{upgrade:n,rules:o,halted:c,holds:r,protects:u,nonce:i,body:d,approvals:qt(t,100)}}a(ss,"re\
+0);return{upgrade:n,rules:o,halted:c,holds:r,protects:u,nonce:i,body:d,approvals:qt(t,100)}}a(as,"re\
 adModeChange");function de(t){t.version(1);let[e,n,r,o]=[t.byte(0,1,2),t.hex(8),t.uvarint(),t.uvarint()],
 [s,i,c]=[t.at,t.bytes(1)[0],t.text(65536)],u=e===2?t.uvarint():0n,d=e===2?t.list(63,w=>w.hex(8)):[];
-h(e!==2||u||d.length,"a long form without a reason"),h(Ln(d)&&!d.includes(n),"cosigners that are not\
- in order"),h(r,"request 0");let[f,l]=[t.since(0),t.since(s)],p=d.length>0&&cn(o),m=p?un(n,o,1n,l):f,
-y=e===1?new Uint8Array:t.bytes(64),g=d.map(()=>t.bytes(64)),x=R(f,...g);return{kind:te,...{form:e,key:n,
+h(e!==2||u||d.length,"a long form without a reason"),h(qn(d)&&!d.includes(n),"cosigners that are not\
+ in order"),h(r,"request 0");let[f,l]=[t.since(0),t.since(s)],p=d.length>0&&un(o),m=p?dn(n,o,1n,l):f,
+y=e===1?new Uint8Array:t.bytes(64),g=d.map(()=>t.bytes(64)),x=k(f,...g);return{kind:te,...{form:e,key:n,
 request:r,expires:o,language:i,text:c,gas:u,cosigners:d},cosigned:m,cosignatures:g,body:x,signature:y,
 terms:l,deal:p}}a(de,"readCommand");function rt(t){let e=t.version(1,2)===2,[n,r,o]=[t.hex(8),t.uvarint(),
 t.uvarint(e?110000n:4095n)];h(o&&r&&r+o<=me,"a batch without commands or numbers");let[s,i]=[t.hex(32),
 t.since(0)];return{kind:gt,atomic:e,key:n,first:r,count:o,root:s,body:i,signature:t.bytes(64)}}a(rt,
-"readBatchHead");function xn(t){let e=t.version(1,2),[n,r,o]=[t.byte(1,3,e===1?2:4),t.hex(8),t.uvarint()],
-s=t.at,[i,c,u]=[t.name(),t.byte(1,2),t.hex(32)],d=R(N("juno1/request"),t.since(s),K(0,1)),f=t.hex(8),
-l=R(N("juno1/key-approval"),K(n,1),t.since(s)),p=t.since(0),m=t.bytes(64),y=e===2?qt(t,100):[];h(o,"\
+"readBatchHead");function bn(t){let e=t.version(1,2),[n,r,o]=[t.byte(1,3,e===1?2:4),t.hex(8),t.uvarint()],
+s=t.at,[i,c,u]=[t.name(),t.byte(1,2),t.hex(32)],d=k(N("juno1/request"),t.since(s),K(0,1)),f=t.hex(8),
+l=k(N("juno1/key-approval"),K(n,1),t.since(s)),p=t.since(0),m=t.bytes(64),y=e===2?qt(t,100):[];h(o,"\
 request 0"),h(/[^0]/.test(u)===(n!==3),"with or without a new key"),h(m.some(Boolean)===(n!==3),"wit\
-h or without a proof of possession"),h(f!==xr==(n!==1),"with or without a key that ends");let g=t.since(
-0);return{kind:ya,key:r,request:o,...{action:n,client:i,role:c,fresh:u,ends:f,unsigned:p,possessed:m},
-...{version:e,requested:d,approved:l,approvals:y},body:g,signature:t.bytes(64)}}a(xn,"readKeyChange");
-function Tr(t){let e=t.at,n=t.version(1,2),[r,o,s]=[t.byte(1,2),t.text(32),t.text(65536)];n===2&&(h(
+h or without a proof of possession"),h(f!==br==(n!==1),"with or without a key that ends");let g=t.since(
+0);return{kind:xa,key:r,request:o,...{action:n,client:i,role:c,fresh:u,ends:f,unsigned:p,possessed:m},
+...{version:e,requested:d,approved:l,approvals:y},body:g,signature:t.bytes(64)}}a(bn,"readKeyChange");
+function Rr(t){let e=t.at,n=t.version(1,2),[r,o,s]=[t.byte(1,2),t.text(32),t.text(65536)];n===2&&(h(
 t.uvarint(),"a program that cost nothing"),t.text(128),t.bytes(32));let i=j("juno1/result",t.since(e)),
 c=t.text(65536);return h((r===1?/^$/:/^E(-[A-Z0-9]+)+$/).test(o),`status ${r}, code ${o}`),{code:o,value:s,
-message:c,hash:i}}a(Tr,"readResult");function is(t){t.version(1);let[e,n,r,o]=[t.u32(),t.name(),t.u64(),
-t.hex(32)],s=t.position();h(e&&r&&s.index,"an answer of nobody or to nothing");let i=t.since(0),c=Tr(
-t),u={node:e,client:n,request:r,command:o,at:s,result:c},d=R(i,_(c.hash));return{...u,body:d,key:t.hex(
-8),signature:t.bytes(64)}}a(is,"readAnswer");var Rr="assumed: nobody has the keys of a third or more of the voters of any epoch, however old: who\
+message:c,hash:i}}a(Rr,"readResult");function cs(t){t.version(1);let[e,n,r,o]=[t.u32(),t.name(),t.u64(),
+t.hex(32)],s=t.position();h(e&&r&&s.index,"an answer of nobody or to nothing");let i=t.since(0),c=Rr(
+t),u={node:e,client:n,request:r,command:o,at:s,result:c},d=k(i,_(c.hash));return{...u,body:d,key:t.hex(
+8),signature:t.bytes(64)}}a(cs,"readAnswer");var Sr="assumed: nobody has the keys of a third or more of the voters of any epoch, however old: who\
 ever has can write another history from there on, and only an entry that you know shows it",ve=a(t=>Number(
-t>>32n),"epochOf");function bn(t){t.slice(1).forEach((e,n)=>{let r=t[n],o=ve(r.term)+(r.type===Be?1:
+t>>32n),"epochOf");function vn(t){t.slice(1).forEach((e,n)=>{let r=t[n],o=ve(r.term)+(r.type===Ne?1:
 0);h(ve(e.term)===o,"an entry of another epoch"),h(e.term>=r.term&&e.time>=r.time,"a term or a time \
-that goes back")})}a(bn,"checkOrder");function Sr(t,e,n){let r=[];for(let i of n.headers){let c=n.at.
+that goes back")})}a(vn,"checkOrder");function $r(t,e,n){let r=[];for(let i of n.headers){let c=n.at.
 index+BigInt(r.length);if(c>>64n)break;r.push(ne(r.at(-1)??n.before,c,i))}h(n.at.index&&r[0]===n.at.
-hash,"a certificate of another entry than it brings"),bn(n.headers);let o=n.first.type===Be&&ve(n.first.
+hash,"a certificate of another entry than it brings"),vn(n.headers);let o=n.first.type===Ne&&ve(n.first.
 term)===ve(n.term);h(n.first.term===n.term||o,"a certificate of another term than its entry"),h(ve(n.
 term)===e.epoch,`a certificate not of epoch ${e.epoch}`);let s=[];for(let i of n.votes){let[c,u]=[`n\
 ode${i.node}`,e.voters.get(i.node)],d=u&&!s.includes(i.node)&&i.term===n.term;h(d,`a vote of ${c} th\
 at does not count`),s.push(i.node);let f=a(l=>l&&r[Number(l.index-n.at.index)]===l.hash,"on");h(f(i.
 prepared)||n.prepare&&f(i.accepted),`a vote of ${c} for something else`),h(i.key===V(u),`a vote unde\
-r a key that is not that of ${c}`),be(u,ma,t,i.body,i.signature,c)}return h(s.length>=e.quorum,`${s.
-length} votes, ${e.quorum} are a quorum`),s}a(Sr,"checkCertificate");function xa(t){return{members:t.
-membership,begin:{index:0n,hash:t.origin},time:0n}}a(xa,"firstEpoch");function vn(t,e,n){let{entry:r,
-before:o,certificate:s}=n,i=e.members,c={index:r.index,hash:ne(o,r.index,r)};h(r.type===Be&&pe(c,s.at),
+r a key that is not that of ${c}`),be(u,ya,t,i.body,i.signature,c)}return h(s.length>=e.quorum,`${s.
+length} votes, ${e.quorum} are a quorum`),s}a($r,"checkCertificate");function va(t){return{members:t.
+membership,begin:{index:0n,hash:t.origin},time:0n}}a(va,"firstEpoch");function En(t,e,n){let{entry:r,
+before:o,certificate:s}=n,i=e.members,c={index:r.index,hash:ne(o,r.index,r)};h(r.type===Ne&&pe(c,s.at),
 "an epoch that ends with another entry");let u=r.index>e.begin.index&&r.time>=e.time;h(u,"an epoch t\
 hat ends too early"),h(r.index>1n||o===e.begin.hash,"a first entry that follows no genesis"),h(!s.prepare,
-"an epoch whose end is not committed"),Sr(t,i,s);let d=S(r.payload,wn);return as(t,i,d),{members:d.next,
-begin:c,time:r.time}}a(vn,"nextEpoch");function as(t,e,n){let{next:r,approvals:o,possessed:s,body:i}=n;
+"an epoch whose end is not committed"),$r(t,i,s);let d=S(r.payload,xn);return us(t,i,d),{members:d.next,
+begin:c,time:r.time}}a(En,"nextEpoch");function us(t,e,n){let{next:r,approvals:o,possessed:s,body:i}=n;
 h(n.previous===e.hash,"a change of other members"),h(r.epoch===e.epoch+1,"an epoch that is not the n\
-ext one"),ot(t,e,br,i,o);let c=[...r.keys.keys()].filter(u=>!e.keys.has(u));h(c.length===s.length,"n\
+ext one"),ot(t,e,vr,i,o);let c=[...r.keys.keys()].filter(u=>!e.keys.has(u));h(c.length===s.length,"n\
 ot one proof of possession for each new key");for(let{id:u,signature:d}of s){let f=r.keys.get(u);h(f&&
-c.includes(u),"a proof of possession of a key that is not new"),xe(f),be(f,vr,t,i,d,"a proof of poss\
-ession")}}a(as,"checkChange");function ot(t,e,n,r,o){let s=e.threshold>0&&o.length>=e.threshold;h(s,
+c.includes(u),"a proof of possession of a key that is not new"),xe(f),be(f,Er,t,i,d,"a proof of poss\
+ession")}}a(us,"checkChange");function ot(t,e,n,r,o){let s=e.threshold>0&&o.length>=e.threshold;h(s,
 "a change that too few approved");for(let{id:i,signature:c}of o){let u=e.admins.get(i);h(u,`an appro\
-val by ${i}, who is no administrator`),be(u,n,t,r,c,"an approval")}}a(ot,"checkApprovals");function $r(t,e,n){
+val by ${i}, who is no administrator`),be(u,n,t,r,c,"an approval")}}a(ot,"checkApprovals");function _r(t,e,n){
 let r=st(e,n.term,n.at),o=e[r.members.epoch+1];if(o?.recovery){if(M(n.bytes)===o.recovery.end)return{
 members:r.members,voted:[]};h(n.term<=o.recovery.term,"a certificate of a later term than the ledger\
- was recovered from")}let s=Sr(t,r.members,n),i=!o||n.first.type!==Be||pe(n.at,o.begin);return h(i,"\
+ was recovered from")}let s=$r(t,r.members,n),i=!o||n.first.type!==Ne||pe(n.at,o.begin);return h(i,"\
 an epoch with two ends"),h(n.first.time>=r.time,"an entry older than its epoch"),{members:r.members,
-voted:s}}a($r,"checkFinal");function st(t,e,n){let r=ve(e),[o,s]=[t[r],t[r+1]];h(o,`epoch ${r}, whos\
+voted:s}}a(_r,"checkFinal");function st(t,e,n){let r=ve(e),[o,s]=[t[r],t[r+1]];h(o,`epoch ${r}, whos\
 e members are not proven`),h(n.index>o.begin.index,`an entry of epoch ${r} before it began`);let i=!s||
 n.index<s.begin.index||pe(n,s.begin);return h(i,`an entry of epoch ${r} after it ended`),o}a(st,"inF\
-orce");function _r(t,e,n,r){let[o,s]=[t,0];for(;n>1n;e/=2n,n=(n+1n)/2n){if((e^1n)>=n)continue;let i=r[s++];
+orce");function Br(t,e,n,r){let[o,s]=[t,0];for(;n>1n;e/=2n,n=(n+1n)/2n){if((e^1n)>=n)continue;let i=r[s++];
 h(i!==void 0,"a path that is too short"),o=e%2n===0n?j("",o,i):j("",i,o)}return h(s===r.length,"a \
-path that is too long"),o}a(_r,"merkleRoot");function Ft(t){if(t!=="unpinned"){if(typeof t!="string"||!t)throw new TypeError('ledger: want the ha\
+path that is too long"),o}a(Br,"merkleRoot");function Ft(t){if(t!=="unpinned"){if(typeof t!="string"||!t)throw new TypeError('ledger: want the ha\
 sh of the ledger that you mean, or "unpinned" to accept any ledger');return t}}a(Ft,"readPin");function Le(t){let e=146097n*86400000n,n=new Date(Number(t%e)).toISOString();return(BigInt(n.slice(0,
 4))+400n*(t/e)).toString().padStart(4,"0")+n.slice(4)}a(Le,"timeText");var xt=a(t=>`${t>>32n}.${t&0xffffffffn}`,
-"termText");function cs(t){if(t.threshold)return t;let e=new Map([...t.voters.values()].map(n=>[V(n),n]));return{
-...t,admins:e,threshold:e.size}}a(cs,"adminsOrVoters");function En(t,e){return t.recoveries.find(r=>ve(
-e)<=ve(r.term))?.predecessor??t.ledger}a(En,"idOf");function bt(t,e=[]){let n=[xa(t)],r=a(s=>ne(s.before,
+"termText");function ds(t){if(t.threshold)return t;let e=new Map([...t.voters.values()].map(n=>[V(n),n]));return{
+...t,admins:e,threshold:e.size}}a(ds,"adminsOrVoters");function On(t,e){return t.recoveries.find(r=>ve(
+e)<=ve(r.term))?.predecessor??t.ledger}a(On,"idOf");function bt(t,e=[]){let n=[va(t)],r=a(s=>ne(s.before,
 s.entry.index,s.entry)+M(s.certificate.bytes),"name"),o=[];for(let s of t.recoveries){for(let{before:i,
 entry:c,certificate:u}of s.ends){h(u.before&&u.first,"a certificate that does not stand alone");let d={
-before:i,entry:c,certificate:{...u,before:u.before,first:u.first}};n.push(vn(s.predecessor,n.at(-1),
+before:i,entry:c,certificate:{...u,before:u.before,first:u.first}};n.push(En(s.predecessor,n.at(-1),
 d)),o.push(r(d))}n.push(Ed(n,s)),o.push(s.at.hash+s.end)}return e.forEach((s,i)=>{i>=o.length?n.push(
-vn(t.ledger,n.at(-1),s)):h(r(s)===o[i],"an end of an epoch that is not the genesis's")}),n}a(bt,"pro\
+En(t.ledger,n.at(-1),s)):h(r(s)===o[i],"an end of an epoch that is not the genesis's")}),n}a(bt,"pro\
 veEpochs");function Ed(t,e){let[{members:n,begin:r,time:o},s]=[t.at(-1),e.certificate],[i,c,u]=[r,BigInt(
 n.epoch)<<32n,o];if(s){let{before:y,first:g}=s;h(y&&g,"a certificate that does not stand alone"),st(
-t,s.term,s.at),Sr(e.predecessor,n,{...s,before:y,first:g}),i=g.type===Be?{index:s.at.index-1n,hash:y}:
+t,s.term,s.at),$r(e.predecessor,n,{...s,before:y,first:g}),i=g.type===Ne?{index:s.at.index-1n,hash:y}:
 s.at,[c,u]=[s.term,g.time>u?g.time:u]}h(pe(e.head,i),"a recovery after another entry than the certif\
 ied one"),h(e.term===c&&e.time>=u,"a recovery of another term, or before its head"),h(e.previous===n.
-hash,"a recovery of other members");let d=e.rewound?cs(n):n,f=R(_("0101"),z(me),ae(N(`superseded by \
-ledger ${e.at.hash}`)));e.sandbox||(ot(e.predecessor,d,br,_("02"+e.at.hash),e.approvals),ot(e.predecessor,
-d,yn,f,e.halts));let l=i.index;if(s?.prepare){let y=s.votes.map(x=>x.committed.index).sort((x,T)=>x>
+hash,"a recovery of other members");let d=e.rewound?ds(n):n,f=k(_("0101"),z(me),ae(N(`superseded by \
+ledger ${e.at.hash}`)));e.sandbox||(ot(e.predecessor,d,vr,_("02"+e.at.hash),e.approvals),ot(e.predecessor,
+d,wn,f,e.halts));let l=i.index;if(s?.prepare){let y=s.votes.map(x=>x.committed.index).sort((x,T)=>x>
 T?-1:+(x<T)),g=y[n.faulty]>r.index?y[n.faulty]:r.index;g<l&&(l=g)}let p=[...n.names].filter(([y])=>e.
 approvals.some(g=>g.id===y)),m={...e,committed:l,names:p.map(([,y])=>y)};return{members:e.next,begin:e.
-at,time:e.time,recovery:m}}a(Ed,"recoveredEpoch");function ba(t){let e=t.flatMap(n=>n.recovery??[]);
-return e.slice(e.map(n=>n.sandbox).lastIndexOf(!0)+1)}a(ba,"recoveriesOf");function Od(t){let e=t.filter(
+at,time:e.time,recovery:m}}a(Ed,"recoveredEpoch");function Ea(t){let e=t.flatMap(n=>n.recovery??[]);
+return e.slice(e.map(n=>n.sandbox).lastIndexOf(!0)+1)}a(Ea,"recoveriesOf");function Od(t){let e=t.filter(
 n=>n.recovery?.sandbox).at(-1)?.recovery;return e?[`proven: ledger ${e.at.hash} is a SANDBOX, which \
 anybody can make: a copy for tests of ledger ${e.predecessor} up to entry ${e.head.index}, and not i\
-ts successor`]:[]}a(Od,"sandboxSentences");function Br(t){let e=ba(t).map(r=>`proven: ledger ${r.at.
+ts successor`]:[]}a(Od,"sandboxSentences");function Nr(t){let e=Ea(t).map(r=>`proven: ledger ${r.at.
 hash} continues ledger ${r.predecessor} after entry ${r.head.index}/${r.head.hash}, by a recovery da\
-ted ${Le(r.time)} that `+(r.names.length?`these administrators of epoch ${ve(r.term)} approved: ${Ie(
+ted ${Le(r.time)} that `+(r.names.length?`these administrators of epoch ${ve(r.term)} approved: ${Ce(
 r.names.join(", "))}`:"every voter approved")+(r.rewound?"; a point-in-time restore left any later e\
 ntries behind":""));return e.length&&e.push("not proven: that a recovery lost no entries, or that no\
- other ledger continues the same one"),[...Od(t),...e]}a(Br,"recoverySentences");function Nr(t,e,n){
-let r=e&&S(e,Ne),o=[void 0,t.ledger,r?.ledger].includes(n);return h(o,`it is of ledger ${t.ledger}`),
-r}a(Nr,"readSuccessor");function Pr(t,e,n){if(!e)return Br(t.epochs);let r=bt(e);if(e.ledger!==t.ledger){
-let s=ba(r).find(u=>u.predecessor===t.ledger);h(s,`it is of ledger ${t.ledger}, which the successor \
+ other ledger continues the same one"),[...Od(t),...e]}a(Nr,"recoverySentences");function Pr(t,e,n){
+let r=e&&S(e,Pe),o=[void 0,t.ledger,r?.ledger].includes(n);return h(o,`it is of ledger ${t.ledger}`),
+r}a(Pr,"readSuccessor");function Ir(t,e,n){if(!e)return Nr(t.epochs);let r=bt(e);if(e.ledger!==t.ledger){
+let s=Ea(r).find(u=>u.predecessor===t.ledger);h(s,`it is of ledger ${t.ledger}, which the successor \
 does not continue`);let c=t.epochs.slice(0,ve(s.term)+1).every((u,d)=>pe(u.begin,r[d].begin));h(c,"t\
 wo histories: an epoch with two ends"),Ad(t,s)}let o=[`proven: entry ${t.index} is in the history of\
  ledger ${e.ledger}`];return n!==e.ledger&&o.push("not proven: that this is the successor you mean; \
-compare its hash"),[...o,...Br(r)]}a(Pr,"lineage");function Ad(t,e){let n=t.chain[Number(e.head.index-
+compare its hash"),[...o,...Nr(r)]}a(Ir,"lineage");function Ad(t,e){let n=t.chain[Number(e.head.index-
 t.index)];n!==e.head.hash&&(h(t.index<e.head.index&&t.term<=e.term,`lost in the recovery: the receip\
 t proves entry ${t.index} of ledger ${t.ledger}, and ledger ${e.at.hash} does not have it: that one \
 continues after entry ${e.head.index}/${e.head.hash}`),h(t.index<=e.committed||!n&&t.committedIn<=e.
 term,`the genesis does not show whether the entry is inherited: the entries after ${e.committed} wer\
 e only prepared when ledger ${t.ledger} was recovered; verify the successor's directory or export wi\
-th --known ${t.index}/${t.chain[0]}`))}a(Ad,"checkInherited");function Td(t,e){let n=Ft(e),r=new TextDecoder().decode(t.subarray(0,16));kt(r.split(`
+th --known ${t.index}/${t.chain[0]}`))}a(Ad,"checkInherited");function Td(t,e){let n=Ft(e),r=new TextDecoder().decode(t.subarray(0,16));Rt(r.split(`
 `)[0],"juno carrier",3);let o=/^juno carrier ([123])\n\0$/.exec(r);h(o,"this is no export");let s=Sd(
-Rd(t.subarray(16)),o[1]!=="1",n),{ledger:i,tip:c}=s;s.settle(!0),h(pe(s.proven,c),`nothing proves th\
+kd(t.subarray(16)),o[1]!=="1",n),{ledger:i,tip:c}=s;s.settle(!0),h(pe(s.proven,c),`nothing proves th\
 e entries behind ${s.proven.index}`);let u=[`proven: entries 1 to ${c.index} are in ledger ${i}, and\
  none is missing`,`proven: the chain hash of the last one is ${c.hash}`,`proven: clients signed ${s.
 signed} commands and changes of keys, each there once`,"not checked: what came of them; juno verify \
-executes them again",...Br(s.epochs),Rr];return n||u.push("not proven: that this is the ledger you m\
-ean; compare its hash"),u}a(Td,"verifyExport");var kd=1<<29;function Rd(t){let e=[],n=0,r=new Mi(o=>{
-n+=o.length,h(n<=kd,"more than 512 MiB of contents, which juno verify can check"),e.push(o)});try{return r.
-push(t,!0),R(...e)}catch(o){throw o instanceof Y?o:new Y(`this export is damaged: ${o}`)}}a(Rd,"unpa\
-ck");var[Ir,us,ds,fs,va]=[1,4,5,6,7];function Sd(t,e,n){let r=new Qe(t),o=e?[Ir,va,us,fs]:[Ir,us,ds,
-fs],s,i=-1;for(;;){let c=r.at,u=r.byte(1,2,3,4,5,6,7);h(u!==2&&u!==3,"it begins with a state: only w\
-hole ledgers are checked here");let d=new Qe(r.bytes(r.u32()));r.bytes(4);let f=o.indexOf(e&&u===ds?
-us:u),l=f>i||f===i&&u!==Ir;if(h(d.data.length&&l,`a frame of type ${u} in the wrong place`),i=f,u===
-Ir){let p=S(d.data,Ne);h((n??p.ledger)===p.ledger,`it is of ledger ${p.ledger}`),s=new ls(p);continue}
-if(h(s,"an export without a genesis"),u===fs){let[p,m,y]=[d.u64(),d.u64(),d.hex(32)],g=!p&&m===s.tip.
+executes them again",...Nr(s.epochs),Sr];return n||u.push("not proven: that this is the ledger you m\
+ean; compare its hash"),u}a(Td,"verifyExport");var Rd=1<<29;function kd(t){let e=[],n=0,r=new ji(o=>{
+n+=o.length,h(n<=Rd,"more than 512 MiB of contents, which juno verify can check"),e.push(o)});try{return r.
+push(t,!0),k(...e)}catch(o){throw o instanceof Y?o:new Y(`this export is damaged: ${o}`)}}a(kd,"unpa\
+ck");var[Cr,fs,hs,ls,Oa]=[1,4,5,6,7];function Sd(t,e,n){let r=new Qe(t),o=e?[Cr,Oa,fs,ls]:[Cr,fs,hs,
+ls],s,i=-1;for(;;){let c=r.at,u=r.byte(1,2,3,4,5,6,7);h(u!==2&&u!==3,"it begins with a state: only w\
+hole ledgers are checked here");let d=new Qe(r.bytes(r.u32()));r.bytes(4);let f=o.indexOf(e&&u===hs?
+fs:u),l=f>i||f===i&&u!==Cr;if(h(d.data.length&&l,`a frame of type ${u} in the wrong place`),i=f,u===
+Cr){let p=S(d.data,Pe);h((n??p.ledger)===p.ledger,`it is of ledger ${p.ledger}`),s=new ms(p);continue}
+if(h(s,"an export without a genesis"),u===ls){let[p,m,y]=[d.u64(),d.u64(),d.hex(32)],g=!p&&m===s.tip.
 index&&d.at===d.data.length;return h(g&&y===j("",t.subarray(0,c)),"an export that was changed"),h(r.
-at===t.length,"something behind the end"),s}if(u===va)s.end(S(d.data,$d));else if(u===ds)s.record(d,
+at===t.length,"something behind the end"),s}if(u===Oa)s.end(S(d.data,$d));else if(u===hs)s.record(d,
 e);else for(;d.at<d.data.length;)s.append(De(d))}}a(Sd,"readFrames");function $d(t){let[e,n]=[t.hex(
-32),De(t)];return{before:e,entry:n,certificate:Ve(t)}}a($d,"readEnd");var hs=2,Ea=4096n,ls=class{constructor(e){
+32),De(t)];return{before:e,entry:n,certificate:Ve(t)}}a($d,"readEnd");var ps=2,Aa=4096n,ms=class{constructor(e){
 this.genesis=e;this.ledger=e.ledger,this.signing=e.origin,this.epochs=bt(e),this.tip=this.proven={index:0n,
 hash:e.origin},this.hashes=[e.origin],this.members=e.membership,this.upgraded=e.upgraded,this.rules=
 e.rules,this.protection={on:e.protects,nonce:0n};for(let{name:n,role:r,key:o}of e.clients)this.keys.
 set(V(o),{client:n,role:r,key:o}),this.lines.set(n,[V(o)])}genesis;static{a(this,"Log")}ledger;epochs;tip;proven;signed=0;hashes;headers=[
 void 0];waiting=[];keys=new Map;requests=new Map;members;mode={halted:!1,nonce:0n};upgraded;rules;protection;lines=new Map;batch;signing;end(e){
-let n=Number(e.certificate.term>>32n),r=this.epochs[n+1];if(!r){this.epochs.push(vn(this.ledger,this.
+let n=Number(e.certificate.term>>32n),r=this.epochs[n+1];if(!r){this.epochs.push(En(this.ledger,this.
 epochs.at(-1),e));return}let{index:o}=e.entry,s={index:o,hash:ne(e.before,o,e.entry)};h(pe(r.begin,s),
 `epoch ${n} with two ends`)}record(e,n){let[r,o]=[e.bytes(1)[0],e.u64()],s=e.bytes(e.data.length-e.at);
-if(h(!n||o<=this.tip.index,"a record before its entry"),r===32){let i=S(s,Ar);h(i.at.index===o,"a re\
+if(h(!n||o<=this.tip.index,"a record before its entry"),r===32){let i=S(s,Tr);h(i.at.index===o,"a re\
 cord that speaks of another entry"),this.waiting.push(i),this.settle(!1)}else if(r===33){let[i,c]=S(
-s,l=>(l.version(1),[l.sized(524288),Ve(l)])),{first:u,before:d}=c,f=u.type===Be&&u.payloadHash===j("",
+s,l=>(l.version(1),[l.sized(524288),Ve(l)])),{first:u,before:d}=c,f=u.type===Ne&&u.payloadHash===j("",
 i);h(f&&c.at.index===o,"a record that speaks of another entry"),this.end({before:d,certificate:c,entry:{
 index:o,payload:i,...u}})}}settle(e){for(;this.waiting.length;){let n=this.waiting[0],o=n.votes.map(
 l=>l.prepared?.index??0n).reduce((l,p)=>l>p?l:p,n.at.index);if(!(o<=this.tip.index&&Number(n.term>>32n)<
 this.epochs.length)&&!e)return;this.waiting.shift();let i=Number(n.at.index);h(this.hashes[i]===n.at.
 hash&&i,`a certificate of an entry ${i} that is not there`);let c=n.before??this.hashes[i-1],u=n.first??
-this.headers[i],d=this.headers.slice(i,Number(o)+1),f=n.first?n.headers:d;$r(En(this.genesis,n.term),
+this.headers[i],d=this.headers.slice(i,Number(o)+1),f=n.first?n.headers:d;_r(On(this.genesis,n.term),
 this.epochs,{...n,before:c,first:u,headers:f}),n.at.index>this.proven.index&&(this.proven=n.at)}if(e){
 h(!this.batch?.head.atomic,"an atomic batch that is not complete");for(let{begin:n}of this.epochs){let r=this.
 hashes[Number(n.index)];h((r??n.hash)===n.hash,"an epoch that ended with another entry")}}}append(e){
 h(e.index===this.tip.index+1n,`entry ${e.index} behind entry ${this.tip.index}`);let n=this.headers.
-at(-1);n&&bn([n,e]);let r=this.genesis.recoveries.find(i=>i.at.index===e.index);r?this.recover(e,r):
+at(-1);n&&vn([n,e]);let r=this.genesis.recoveries.find(i=>i.at.index===e.index);r?this.recover(e,r):
 this.judge(e);let{payload:o,...s}=e;this.headers.push(s),this.tip={index:e.index,hash:ne(this.tip.hash,
 e.index,e)},this.hashes.push(this.tip.hash)}recover(e,n){h(!this.batch,"a batch that is not complete"),
 h(ne(this.tip.hash,e.index,e)===n.at.hash,"another entry than the recovery"),h(!n.sandbox,"a sandbox\
 , whose exports only juno verify checks"),[this.signing,this.members]=[n.at.hash,n.next],this.mode.nonce===
 me&&(this.mode={halted:!1,nonce:0n}),n.halted&&this.rules>=5&&(this.mode={halted:!0,nonce:this.mode.
-nonce||1n})}judge(e){let n=Ae[e.type];if(n==="command")return this.command(e);if(h(!this.batch,"a ba\
+nonce||1n})}judge(e){let n=Te[e.type];if(n==="command")return this.command(e);if(h(!this.batch,"a ba\
 tch that is not complete"),n==="batch"){let r=S(e.payload,rt);h(!this.mode.halted,"a batch while the\
  ledger is halted"),h(this.rules>=4||!r.atomic,"an atomic batch before rules version 4"),this.check(
 this.signer(r.key,e),r),this.batch={head:r,leaves:[]}}else if(n==="key")this.changeKey(e);else if(n===
-"config"){let r=S(e.payload,wn);as(this.signing,this.members,r),this.members=r.next}else if(n==="mod\
-e"){let r=S(e.payload,ss);if(r.protects!==void 0){h(this.upgraded,"client protection before rules ve\
+"config"){let r=S(e.payload,xn);us(this.signing,this.members,r),this.members=r.next}else if(n==="mod\
+e"){let r=S(e.payload,as);if(r.protects!==void 0){h(this.upgraded,"client protection before rules ve\
 rsion 3"),h(r.nonce>this.protection.nonce,"a change of protection that was there before"),ot(this.signing,
-this.members,yn,r.body,r.approvals),this.protection={on:r.protects,nonce:r.nonce};return}h(r.nonce>this.
+this.members,wn,r.body,r.approvals),this.protection={on:r.protects,nonce:r.nonce};return}h(r.nonce>this.
 mode.nonce,"a halt or resume that was there before"),h(this.rules>=5||!r.holds,"held deadlines befor\
-e rules version 5");let s=r.upgrade||this.rules>=5&&!r.halted?cs(this.members):this.members;ot(this.
-signing,s,yn,r.body,r.approvals),this.mode=r,this.upgraded||=r.upgrade,this.rules=Math.max(this.rules,
+e rules version 5");let s=r.upgrade||this.rules>=5&&!r.halted?ds(this.members):this.members;ot(this.
+signing,s,wn,r.body,r.approvals),this.mode=r,this.upgraded||=r.upgrade,this.rules=Math.max(this.rules,
 r.rules)}else h(e.payload.length===(n==="noop"?0:32),`${n} with another payload`)}command(e){let n=S(
 e.payload,de);h(!this.mode.halted,"a command while the ledger is halted");let r=this.signer(n.key,e);
 if(h(!n.expires||n.expires>=e.index,"a command that came too late"),this.use(r.client,n.request),h(n.
@@ -1021,86 +1026,86 @@ mmand that is not the next one of its batch"),h(!o.atomic||e.time===this.headers
 omic batch of two times"),s.push(j("\0",e.payload)),!(s.length<o.count)&&(h(_d(s)===o.root,"a batch \
 of other commands than were signed"),this.batch=void 0)}signer(e,n){let r=this.keys.get(e);return h(
 r&&n.index<=(r.until??n.index),`entry ${n.index} by key ${e}`),r}check(e,n){be(e.key,n.kind,this.signing,
-n.body,n.signature,e.client)}use(e,n){let r=this.requests.get(e)??{highest:0n,used:[]},o=Number(n%Ea),
-s=r.highest-n<Ea&&r.used[o]!==n;h(n>r.highest||s,`request ${n} of ${e} is there twice`),r.used[o]=n,
-n>r.highest&&(r.highest=n),this.requests.set(e,r),this.signed++}changeKey(e){let n=S(e.payload,xn),r=this.
+n.body,n.signature,e.client)}use(e,n){let r=this.requests.get(e)??{highest:0n,used:[]},o=Number(n%Aa),
+s=r.highest-n<Aa&&r.used[o]!==n;h(n>r.highest||s,`request ${n} of ${e} is there twice`),r.used[o]=n,
+n>r.highest&&(r.highest=n),this.requests.set(e,r),this.signed++}changeKey(e){let n=S(e.payload,bn),r=this.
 signer(n.key,e);this.check(r,n),h(n.version===1||this.upgraded,"a key change of version 2 before rul\
 es version 3");let o=this.lines.get(n.client)??[],s=this.keys.get(o.at(-1)??""),i=s&&s.until===void 0;
 if(n.action===1)h(!s||n.version===1&&!i,"a name that is taken");else{let f=n.version===2?o.includes(
 n.ends):o.at(-1)===n.ends;h(f&&(i||n.action===4),"a key that has ended, or is another's")}if(this.checkAuthority(
 n,r,s),this.use(r.client,n.request),i&&(s.until=e.index),n.action===3)return;let c=V(n.fresh);xe(n.fresh),
 h(!this.keys.has(c),"a new key that is not new");let[u,d]=n.version===1?[this.signing,n.unsigned]:["\
-00".repeat(32),n.requested];be(n.fresh,vr,u,d,n.possessed,"a new key"),this.keys.set(c,{client:n.client,
+00".repeat(32),n.requested];be(n.fresh,Er,u,d,n.possessed,"a new key"),this.keys.set(c,{client:n.client,
 role:n.role,key:n.fresh}),n.action===2?o.push(c):this.lines.set(n.client,[c])}checkAuthority(e,n,r){
 let o=n.client===e.client;if(h(!(o&&e.action===4),"a key that its own client replaced"),e.approvals.
 length)ot(this.signing,this.members,e.kind,e.approved,e.approvals);else if(e.action===2)h(o&&n.role===
-e.role,"a key that somebody else rotated");else if(!(o&&e.action===3)){h(n.role===hs,"a key that a c\
-lient changed for another");let s=e.action===3?r?.role===hs:r||e.role===hs;h(!(this.protection.on&&s),
+e.role,"a key that somebody else rotated");else if(!(o&&e.action===3)){h(n.role===ps,"a key that a c\
+lient changed for another");let s=e.action===3?r?.role===ps:r||e.role===ps;h(!(this.protection.on&&s),
 "a key change that administrators must approve")}}};function _d(t){for(;t.length>1;){let e=[];for(let n=0;n<
 t.length;n+=2){let[r,o]=[t[n],t[n+1]];e.push(o===void 0?r:j("",r,o))}t=e}return t[0]}a(_d,"rootOf");function Bd(t,e,n){return{account:t,side:"debit",amount:e,currency:n}}a(Bd,"debit");function Nd(t,e,n){
-return{account:t,side:"credit",amount:e,currency:n}}a(Nd,"credit");function Oa(t){let e=typeof t.debit==
-"string"?"debit":"credit";return{account:t.account,side:e,amount:t[e],currency:t.currency}}a(Oa,"pos\
-tingOf");function ps(t){return t?{life:t.map(e=>({...e,postings:e.postings.map(Oa)}))}:{}}a(ps,"life\
-Of");function Aa({life:t,...e}){return{...e,tags:e.tags??{},postings:e.postings.map(Oa),...ps(t)}}a(
-Aa,"postedEntry");var Ta=4,Pd=100,Id=/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s,:{}[\]"]+/g;function Cd(t){let e=t[0]===255&&
-t[1]===254,n=t[0]===254&&t[1]===255;return!e&&!n?xo(t).replace(/^\ufeff/,""):new TextDecoder(e?"utf-\
+return{account:t,side:"credit",amount:e,currency:n}}a(Nd,"credit");function Ta(t){let e=typeof t.debit==
+"string"?"debit":"credit";return{account:t.account,side:e,amount:t[e],currency:t.currency}}a(Ta,"pos\
+tingOf");function gs(t){return t?{life:t.map(e=>({...e,postings:e.postings.map(Ta)}))}:{}}a(gs,"life\
+Of");function Ra({life:t,...e}){return{...e,tags:e.tags??{},postings:e.postings.map(Ta),...gs(t)}}a(
+Ra,"postedEntry");var ka=4,Pd=100,Id=/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s,:{}[\]"]+/g;function Cd(t){let e=t[0]===255&&
+t[1]===254,n=t[0]===254&&t[1]===255;return!e&&!n?vo(t).replace(/^\ufeff/,""):new TextDecoder(e?"utf-\
 16le":"utf-16be",{fatal:!0}).decode(t)}a(Cd,"decode");function Ud(t){h(t.length<=Pd,"a number of mor\
 e than 100 characters");let e=/^(-?\d+)\.?(\d*)[eE]?(.*)$/.exec(t);h(e,`${t}, which no receipt has`);
 let[,n="",r="",o]=e,s=(n+r).replace(/0+$/,"");if(s===""||s==="-")return 0n;let i=Number(o)+n.length-
 s.length,c=i>=0&&i<20?BigInt(s+"0".repeat(i)):-1n;return h(c>=0n&&c<=me,`${t} is not an integer from\
- 0 to 2^64-1`),c}a(Ud,"exactInteger");function On(t,e=!1){let n=Cd(t);JSON.parse(n);let r=n.matchAll(
+ 0 to 2^64-1`),c}a(Ud,"exactInteger");function An(t,e=!1){let n=Cd(t);JSON.parse(n);let r=n.matchAll(
 Id),o=a(()=>r.next().value[0],"next");function s(i,c){if(i[0]==='"'){let d=JSON.parse(i);return h(!/\p{Surrogate}/u.
 test(d),"an unpaired surrogate"),d}if(e&&i==="null")return null;if(i!=="{"&&i!=="[")return Ud(i);if(h(
-c<Ta,`nested more than ${Ta} levels deep`),i==="["){let d=[];for(;(i=o())!=="]";)d.push(s(i,c+1));return d}
+c<ka,`nested more than ${ka} levels deep`),i==="["){let d=[];for(;(i=o())!=="]";)d.push(s(i,c+1));return d}
 let u=Object.create(null);for(;(i=o())!=="}";){let d=s(i,c);h(!(d in u),`duplicate key ${JSON.stringify(
-d.slice(0,40))}`),u[d]=s(o(),c+1)}return u}return a(s,"read"),s(o(),0)}a(On,"parseJSON");function ie(t){
+d.slice(0,40))}`),u[d]=s(o(),c+1)}return u}return a(s,"read"),s(o(),0)}a(An,"parseJSON");function ie(t){
 return typeof t=="string"?JSON.stringify(t):typeof t!="object"||t===null?String(t):Array.isArray(t)?
 `[${t.map(ie)}]`:`{${Object.keys(t).filter(n=>t[n]!==void 0).sort().map(n=>`${ie(n)}:${ie(t[n])}`)}}`}
-a(ie,"canonical");var ka=/"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+/gs,Md=/\\u\{0*((?:10|[0-9a-fA-F])?[0-9a-fA-F]{1,4})\}|\\(.)/g,
+a(ie,"canonical");var Sa=/"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+/gs,Md=/\\u\{0*((?:10|[0-9a-fA-F])?[0-9a-fA-F]{1,4})\}|\\(.)/g,
 Hd=/^Group(?: (?:key|digest|nonce) "(?:[^"\\]|\\.)*")+ \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}$/s,jd=/^Group \{ Do ("(?:[^"\\]|\\.)*") \}$/s,
 Dd={n:`
-`,r:"\r",t:"	"},Ld=["Do","Post","Reverse","Capture","Adjust","Void"],Tn={pending:"placed",Adjust:"ad\
-justed",Void:"voided"},Te=a(t=>t.slice(1,-1).replace(Md,(e,n,r="")=>n?String.fromCodePoint(parseInt(
-n,16)):Dd[r]??r),"unquote");function Cr(t){let[,e,n,r=""]=Oo.exec(t)??[];return!e||!n?[void 0,t]:[Te(
-n),e+(/^[^ \t\r\n"{]/.test(r)?" ":"")+r]}a(Cr,"cutCaller");function Ra(t){let[,e]=jd.exec(t)??[];return e?
-Te(e):t}a(Ra,"unwrapped");function Sa(t){let e=t.match(ka)??[];return e[0]==="Group"&&e.slice(0,e.indexOf(
-"{")).includes("key")}a(Sa,"hasIdempotencyKey");function $a(t){let[,e,n=t]=Hd.exec(t)??[];return e?Te(
-e):n}a($a,"withoutIdempotencyKey");function _a(t,e,n,r){let o=0;for(let s of Hr(t,r)){if(s.verb==="D\
-o")return!0;if(Tn[s.verb])continue;let i=e[o++];if(!i||!Ia(s,i,n))return!1;if(s.runs)return!0}return o===
-e.length}a(_a,"journalMatches");function Ba(t,e,n){let r=0;for(let o of Hr(t,n)){let{verb:s,target:i,
-header:c,runs:u}=o;if(u)return!0;let d=Tn[s],f=Ur(o,e[r]?.actor),l={event:d,reference:i??c.reference,
-actor:f};if(d&&ie({...e[r++]})!==ie(l))return!1}return r===e.length}a(Ba,"pendingMatches");function Ur(t,e){
-return(t.verb==="Reverse"||t.hasIndex)&&!t.hasOf?e:t.of}a(Ur,"expectedActor");function Na(t,e){let n={
-...t[0],memo:void 0,postings:void 0};return t.length===1&&ie(n)===ie({date:e})}a(Na,"isPlainEntry");
-function Pa({journal:t,pending:e},n){if(!t)return(e??[]).every(({event:s})=>s==="expired");let[r]=t;
-if(e||t.length!==1||!r?.captures||!r.captures_actor)return!1;let o=Ca("Capture",r.captures,r.captures_actor);
-return o.header.reference=r.captures,Mr(r.postings)&&Ia(o,r,n)}a(Pa,"isDeadlineStep");function Ia(t,e,n){
+`,r:"\r",t:"	"},Ld=["Do","Post","Reverse","Capture","Adjust","Void"],Rn={pending:"placed",Adjust:"ad\
+justed",Void:"voided"},Re=a(t=>t.slice(1,-1).replace(Md,(e,n,r="")=>n?String.fromCodePoint(parseInt(
+n,16)):Dd[r]??r),"unquote");function Ur(t){let[,e,n,r=""]=To.exec(t)??[];return!e||!n?[void 0,t]:[Re(
+n),e+(/^[^ \t\r\n"{]/.test(r)?" ":"")+r]}a(Ur,"cutCaller");function $a(t){let[,e]=jd.exec(t)??[];return e?
+Re(e):t}a($a,"unwrapped");function _a(t){let e=t.match(Sa)??[];return e[0]==="Group"&&e.slice(0,e.indexOf(
+"{")).includes("key")}a(_a,"hasIdempotencyKey");function Ba(t){let[,e,n=t]=Hd.exec(t)??[];return e?Re(
+e):n}a(Ba,"withoutIdempotencyKey");function Na(t,e,n,r){let o=0;for(let s of jr(t,r)){if(s.verb==="D\
+o")return!0;if(Rn[s.verb])continue;let i=e[o++];if(!i||!Ua(s,i,n))return!1;if(s.runs)return!0}return o===
+e.length}a(Na,"journalMatches");function Pa(t,e,n){let r=0;for(let o of jr(t,n)){let{verb:s,target:i,
+header:c,runs:u}=o;if(u)return!0;let d=Rn[s],f=Mr(o,e[r]?.actor),l={event:d,reference:i??c.reference,
+actor:f};if(d&&ie({...e[r++]})!==ie(l))return!1}return r===e.length}a(Pa,"pendingMatches");function Mr(t,e){
+return(t.verb==="Reverse"||t.hasIndex)&&!t.hasOf?e:t.of}a(Mr,"expectedActor");function Ia(t,e){let n={
+...t[0],memo:void 0,postings:void 0};return t.length===1&&ie(n)===ie({date:e})}a(Ia,"isPlainEntry");
+function Ca({journal:t,pending:e},n){if(!t)return(e??[]).every(({event:s})=>s==="expired");let[r]=t;
+if(e||t.length!==1||!r?.captures||!r.captures_actor)return!1;let o=Ma("Capture",r.captures,r.captures_actor);
+return o.header.reference=r.captures,Hr(r.postings)&&Ua(o,r,n)}a(Ca,"isDeadlineStep");function Ua(t,e,n){
 let r={date:n,...t.header},{tags:o}=t;return t.verb==="Reverse"&&(r.reverses=t.target??e.reverses),t.
 verb==="Reverse"&&!t.header.date&&e.date>n&&(r.date=e.date),t.verb==="Capture"&&([r.captures,r.captures_actor]=
 [t.target,t.of],r.memo??=e.memo,o=[...new Map([...Object.entries(e.tags??{}),...o])].filter(([,c])=>c)),
-o.length&&(r.tags=Object.fromEntries(o)),ie({...e,postings:void 0})===ie(r)&&qd(t,e.postings)}a(Ia,"\
+o.length&&(r.tags=Object.fromEntries(o)),ie({...e,postings:void 0})===ie(r)&&qd(t,e.postings)}a(Ua,"\
 entryMatches");function qd({verb:t,amount:e,postings:n},r){if(e){let i=["debit","credit"].map(c=>({...e,
-side:c,account:""}));return An(r,i,"side","currency")}if(!n.length)return!0;if(t!=="Post")return An(
-r,n,"account","side","currency");let o=r.map(i=>({...i,amount:ke(i.amount)})),s=n.map((i,c)=>ms(i)?{
-...i,amount:o[c]?.amount}:i);return ie(o)===ie(s)&&Mr(r)}a(qd,"postingsMatch");var ms=a(t=>t.amount===
-Vt[t.side],"isComputed");function Mr(t){let e=a(r=>t.filter(o=>o.side===r),"side");return t.every(r=>!r.
-amount.startsWith("-"))&&An(e("debit"),e("credit"),"currency")}a(Mr,"isBalanced");function An(t,e,...n){
+side:c,account:""}));return Tn(r,i,"side","currency")}if(!n.length)return!0;if(t!=="Post")return Tn(
+r,n,"account","side","currency");let o=r.map(i=>({...i,amount:Ee(i.amount)})),s=n.map((i,c)=>ys(i)?{
+...i,amount:o[c]?.amount}:i);return ie(o)===ie(s)&&Hr(r)}a(qd,"postingsMatch");var ys=a(t=>t.amount===
+Vt[t.side],"isComputed");function Hr(t){let e=a(r=>t.filter(o=>o.side===r),"side");return t.every(r=>!r.
+amount.startsWith("-"))&&Tn(e("debit"),e("credit"),"currency")}a(Hr,"isBalanced");function Tn(t,e,...n){
 let r=new Map;for(let[o,s]of[...t,...e].entries()){let i=JSON.stringify(n.map(g=>s[g])),[c,u]=r.get(
-i)??[0n,1n],[d="",f="1"]=ke(s.amount).split("%"),[l="",p=""]=d.split("."),[m,y]=[BigInt(l+p),BigInt(
+i)??[0n,1n],[d="",f="1"]=Ee(s.amount).split("%"),[l="",p=""]=d.split("."),[m,y]=[BigInt(l+p),BigInt(
 f)*10n**BigInt(p.length)];r.set(i,[c*y+(o<t.length?m:-m)*u,u*y])}return[...r.values()].every(([o])=>o===
-0n)}a(An,"sameTotals");function Ca(t,e,n){return{verb:t,target:e,of:n,header:{},tags:[],postings:[]}}
-a(Ca,"newStatement");function*Hr(t,e){let n=t.matchAll(ka),r=a(()=>n.next().value?.[0]??"","next");for(let o=r();o;o=
-r()){if(!Ld.includes(o))continue;let s=o==="Do"||o==="Post"?"":r(),i=s.startsWith('"')?Te(s):void 0,
-c=Ca(o,i,e);for(let u=r();!c.runs&&!["",";","}"].includes(u);u=r())Fd(c,u,r);yield c}}a(Hr,"readStat\
+0n)}a(Tn,"sameTotals");function Ma(t,e,n){return{verb:t,target:e,of:n,header:{},tags:[],postings:[]}}
+a(Ma,"newStatement");function*jr(t,e){let n=t.matchAll(Sa),r=a(()=>n.next().value?.[0]??"","next");for(let o=r();o;o=
+r()){if(!Ld.includes(o))continue;let s=o==="Do"||o==="Post"?"":r(),i=s.startsWith('"')?Re(s):void 0,
+c=Ma(o,i,e);for(let u=r();!c.runs&&!["",";","}"].includes(u);u=r())Fd(c,u,r);yield c}}a(jr,"readStat\
 ements");function Fd(t,e,n){if(e==="run"&&(t.runs=!0),e==="force"&&(t.force=!0),e==="pending"&&(t.verb=
-e),e==="of"&&([t.of,t.hasOf]=[Te(n()),!0]),e==="index"&&(t.hasIndex=!0),e==="date"&&(t.header.date=n()),
-e==="ref"&&(t.header.reference=Te(n())),e==="memo"&&(t.header.memo=Te(n())||void 0),e==="tag"&&t.tags.
-push([Te(n()),Te(n())]),e==="amount"&&(t.amount={amount:n(),currency:n()}),e==="debit"||e==="credit"){
-let[r,o,s]=[Te(n()),n(),n()],i=o===Vt[e]?o:ke(o);t.postings.push({account:r,side:e,amount:i,currency:s})}}
-a(Fd,"readClause");var Ua="assumed: one of these witnesses is honest, and has forgotten nothing: whoever has the keys o\
-f all of them can show another history",Ma=/[ +\u0085\u00a0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000]/;
-function gs(t){let e="";try{e=atob(t??"")}catch{}return h(t&&btoa(e)===t,"bad base64"),Uint8Array.from(
-e,n=>n.charCodeAt(0))}a(gs,"unbase64");function jr({checkpoint:t,path:e}){h(N(t).length<=65536,"a ch\
+e),e==="of"&&([t.of,t.hasOf]=[Re(n()),!0]),e==="index"&&(t.hasIndex=!0),e==="date"&&(t.header.date=n()),
+e==="ref"&&(t.header.reference=Re(n())),e==="memo"&&(t.header.memo=Re(n())||void 0),e==="tag"&&t.tags.
+push([Re(n()),Re(n())]),e==="amount"&&(t.amount={amount:n(),currency:n()}),e==="debit"||e==="credit"){
+let[r,o,s]=[Re(n()),n(),n()],i=o===Vt[e]?o:Ee(o);t.postings.push({account:r,side:e,amount:i,currency:s})}}
+a(Fd,"readClause");var Ha="assumed: one of these witnesses is honest, and has forgotten nothing: whoever has the keys o\
+f all of them can show another history",ja=/[ +\u0085\u00a0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000]/;
+function ws(t){let e="";try{e=atob(t??"")}catch{}return h(t&&btoa(e)===t,"bad base64"),Uint8Array.from(
+e,n=>n.charCodeAt(0))}a(ws,"unbase64");function Dr({checkpoint:t,path:e}){h(N(t).length<=65536,"a ch\
 eckpoint of more than 64 KiB"),h(!/[\0-\x09\x0b-\x1f]/.test(t),"a checkpoint with control characters"),
 h(e.length<=64,"a path that is too long"),e.forEach(d=>_(d,32));let n=t.lastIndexOf(`
 
@@ -1108,15 +1113,15 @@ h(e.length<=64,"a path that is too long"),e.forEach(d=>_(d,32));let n=t.lastInde
 `),o=t.slice(n+2).split(`
 `);h(o.pop()===""&&o.length>0&&o.length<=100,"a note without signatures"),h(r.length>=3&&r.every(Boolean),
 "a checkpoint without origin, size and root"),h(/^(0|[1-9][0-9]{0,18})$/.test(r[1]),"a size that is \
-no number");let[s,i]=[BigInt(r[1]),gs(r[2])];h(s<2n**63n&&i.length===32,"a size or a root that canno\
-t be");let c=o.map(d=>{let[f,l,...p]=d.split(" ");h(f==="\u2014"&&l&&!Ma.test(l),"a signature of nob\
-ody");let m=gs(p.join(" "));return h(m.length>=5,"a signature that is none"),{name:l,data:m}});return{
-text:t.slice(0,n+1),origin:r[0],size:s,root:M(i),signatures:c,path:e}}a(jr,"readSeen");function Dr(t){
-let[e,n,...r]=t.split("+"),o=gs(r.join("+"));h(e&&!Ma.test(e)&&o.length===33&&o[0]===4,"no key of a \
+no number");let[s,i]=[BigInt(r[1]),ws(r[2])];h(s<2n**63n&&i.length===32,"a size or a root that canno\
+t be");let c=o.map(d=>{let[f,l,...p]=d.split(" ");h(f==="\u2014"&&l&&!ja.test(l),"a signature of nob\
+ody");let m=ws(p.join(" "));return h(m.length>=5,"a signature that is none"),{name:l,data:m}});return{
+text:t.slice(0,n+1),origin:r[0],size:s,root:M(i),signatures:c,path:e}}a(Dr,"readSeen");function Lr(t){
+let[e,n,...r]=t.split("+"),o=ws(r.join("+"));h(e&&!ja.test(e)&&o.length===33&&o[0]===4,"no key of a \
 witness");let s=M(o.subarray(1));return xe(s),h(j(e+`
-`,o).slice(0,8)===n,`a part of the key of ${e} is wrong`),{name:e,id:n,key:s}}a(Dr,"readWitness");function Lr(t,e,n,r,o){
+`,o).slice(0,8)===n,`a part of the key of ${e} is wrong`),{name:e,id:n,key:s}}a(Lr,"readWitness");function qr(t,e,n,r,o){
 if(t){h(t.origin==="juno/"+e,"a checkpoint of another ledger"),h(n.index<=t.size,"an entry that witn\
-esses have not seen");let c=_r(j("\0",n.hash),n.index-1n,t.size,t.path);h(c===t.root,"an entry that \
+esses have not seen");let c=Br(j("\0",n.hash),n.index-1n,t.size,t.path);h(c===t.root,"an entry that \
 is not the one that witnesses have seen")}if(!r.length)return h(!o,`${o} of 0 witnesses: name their \
 keys`),t?["not checked: which witnesses have seen it; name their keys"]:[];h(t,"a receipt that says \
 nothing of witnesses");let s=new Map;for(let{name:c,data:u}of t.signatures){let d=r.find(y=>y.name===
@@ -1127,12 +1132,12 @@ ${t.text}`),p=u.length===76&&f<=253402300799n;h(p&&Lt(d.key,l,u.subarray(12)),`$
 t`);let m=new Date(Number(f)*1e3).toISOString();s.set(d.key,`${c} has seen it in the one history tha\
 t it knows, at ${m} or before`)}let i=new Set(r.map(c=>c.key)).size===r.length;return h(i,"two witne\
 sses with the same key"),h(o>=1&&o<=r.length,`${o} of ${r.length} witnesses`),h(s.size>=o,`${s.size}\
- witnesses have cosigned, want ${o}`),[...s.values()].map(c=>`proven: ${c}`)}a(Lr,"checkSeen");function qr(t,e){if(e===void 0)return[];let n=/^[1-9]\d{0,19}\/[0-9a-f]{64}$/.test(e);h(n,"known: wa\
+ witnesses have cosigned, want ${o}`),[...s.values()].map(c=>`proven: ${c}`)}a(qr,"checkSeen");function Fr(t,e){if(e===void 0)return[];let n=/^[1-9]\d{0,19}\/[0-9a-f]{64}$/.test(e);h(n,"known: wa\
 nt the index of an entry, a slash and its whole hash");let r=BigInt(e.slice(0,-65)),o=t.index+BigInt(
 t.chain.length-1),s=`the receipt has the chain hashes of entries ${t.index} to ${o}`;h(t.index<=r&&r<=
 o,`${s}, and not of the known entry ${r}`);let i=t.chain[Number(r-t.index)]===e.slice(-64);return h(
 i,`a receipt of another history: its entry ${r} is not the known one`),[`proven: entry ${t.index} is\
- in the history that leads to the entry ${r} that you know`]}a(qr,"checkKnown");var Gd=/--[^\n]*|\/\*.*?(?:\*\/|$)|'[^']*'|"[^"]*"|[eE]'|[uU]&|\$\d+\b|[\w\P{ASCII}]+|[^ \t\r\n]/gsu,
+ in the history that leads to the entry ${r} that you know`]}a(Fr,"checkKnown");var Gd=/--[^\n]*|\/\*.*?(?:\*\/|$)|'[^']*'|"[^"]*"|[eE]'|[uU]&|\$\d+\b|[\w\P{ASCII}]+|[^ \t\r\n]/gsu,
 Wd=/^(?:[`[$]$|[eE]'|[uU]&|\/\*.*\/\*|--.*\r.)/s,Kd=`
   account_changes account_statement accounts accounts_history assertions balance balance_sheet
   balance_sheet_by balances callers commands currencies diffs entry_references events guards
@@ -1148,7 +1153,7 @@ owner,selects:!1}),s=d):u===")"&&o.length>1?o.pop():u==="select"?f.selects=!0:u=
 "("&&["select",","].includes(l)?r.push([f.owner,"balance("]):(p||u==="join"||u==="table")&&r.push([f.
 owner,e(d+1)+(e(d+2)==="("?"(":"")])});let c=new Set([""]);for(let[u,d]of r.reverse())c.has(u)&&c.add(
 d);return{own:n,used:c}}a(zd,"outline");function Vd(t,e){let n=a(r=>[r,`${r}(`,`"${r}"`].some(o=>e.has(
-o))&&!t.includes(r),"isUsed");return new Set(t).size===t.length&&Kd.some(n)}a(Vd,"readsLedger");function Ha(t,e){
+o))&&!t.includes(r),"isUsed");return new Set(t).size===t.length&&Kd.some(n)}a(Vd,"readsLedger");function Da(t,e){
 let n=t.match(Gd)??[],r=n.filter(f=>!/^(?:--|\/\*|[`[\]])/.test(f)).map(f=>f.toLowerCase()),o=r[0]===
 "explain"||n.some(f=>Wd.test(f)),{scope:s,timezone:i="UTC"}=e,{own:c,used:u}=zd(r),d=[];return s&&d.
 push(`not proven: anything about accounts outside the scope ${JSON.stringify(s)}; the statement was \
@@ -1156,9 +1161,9 @@ answered as if they did not exist`),(o||!Vd(c,u))&&d.push("not proven: that the 
 out the ledger; the statement does not plainly read one of its tables"),c.length&&d.push(`not proven\
 : that these are tables of the ledger, since the statement defines them itself: ${JSON.stringify(c.join(
 ", "))}`),i!=="UTC"&&!i.includes("@")&&d.push("not proven: which version of the time zone data the n\
-odes used"),d}a(Ha,"queryLimits");var ys=["any","integer","text","amount","real","bytes","boolean","index","time"],Yd=ys.slice(1,6),Zd={
-any:"text",index:"integer",time:"text"};function Fr(t){return h(ys.includes(t),"an unknown type"),Uint8Array.
-of(ys.indexOf(t))}a(Fr,"typeByte");function kn(t){return h(typeof t=="string","a text that is not a \
+odes used"),d}a(Da,"queryLimits");var xs=["any","integer","text","amount","real","bytes","boolean","index","time"],Yd=xs.slice(1,6),Zd={
+any:"text",index:"integer",time:"text"};function Gr(t){return h(xs.includes(t),"an unknown type"),Uint8Array.
+of(xs.indexOf(t))}a(Gr,"typeByte");function kn(t){return h(typeof t=="string","a text that is not a \
 string"),ae(N(t))}a(kn,"textBytes");function Xd(t){if(!Number.isFinite(t))return String(t);if(t===0)
 return Object.is(t,-0)?"-0.0":"0.0";let e=Math.abs(t);return e<1e-4||e>=1e16?t.toExponential().replace(
 /([+-])(\d)$/,"$10$2"):Number.isInteger(t)?`${t}.0`:String(t)}a(Xd,"realText");function Jd(t){let e=new Uint8Array(
@@ -1167,52 +1172,52 @@ return Object.is(t,-0)?"-0.0":"0.0";let e=Math.abs(t);return e<1e-4||e>=1e16?t.t
 at is not of type real")),e}a(Jd,"realBytes");function Qd(t,e){if(t==="time"){let r=/^\d{4}-/.test(e)?
 Date.parse(e):NaN,o=!Number.isNaN(r)&&new Date(r).toISOString()===e;return h(o,"a value that is not \
 of type time"),BigInt(r)}let n=/^(0|-?[1-9]\d{0,18})$/.test(e)&&BigInt.asIntN(64,BigInt(e))===BigInt(
-e);return h(n,`a value that is not of type ${t}`),BigInt(e)}a(Qd,"integerOf");function ja(t){return h(
-t==="true"||t==="false","a value that is not of type boolean"),+(t==="true")}a(ja,"truth");function ws(t,e){
-h(typeof e=="string"&&t!=="any","a value that is not a string, or has no type");let n=Fr(t);return t===
-"text"||t==="amount"?R(n,kn(e)):t==="bytes"?R(n,ae(_(e))):t==="real"?R(n,Jd(e)):t==="boolean"?R(n,K(
-ja(e),1)):R(n,K(BigInt.asUintN(64,Qd(t,e)),8))}a(ws,"valueBytes");var xs=a(t=>JSON.stringify(Object.
-keys(t).sort()),"fieldsOf");function Da(t){if(xs(t)==='["type","value"]')return ws(t.type,t.value);h(
-xs(t)==='["hex","type"]'&&["text","amount"].includes(t.type),"a bad value");let e=_(t.hex),n=new TextDecoder(
-"utf-8",{ignoreBOM:!0}).decode(e);return h(M(N(n))!==t.hex,"UTF-8 in hexadecimal digits"),R(Fr(t.type),
-ae(e))}a(Da,"typedBytes");function La({name:t,...e}){let n=t===void 0||t!==null&&/^[A-Za-z_]\w{0,63}$/.
-test(t);h(n,"an argument with a name that no parameter has");let r=e.type==="null"&&xs(e)==='["type"\
-]';return R(kn(t??""),r?Uint8Array.of(0):Da(e))}a(La,"argumentBytes");function qa(t,e){let n=Zd[t]??
-t;if(e===null)return Uint8Array.of(0);if(typeof e=="string")return n==="boolean"?ws("integer",String(
-ja(e))):ws(n,e);let o=n==="boolean"&&e.type==="integer"&&/^[01]$/.test(e.value??"")||e.type===n&&e.value!==
-void 0;return h(Yd.includes(e.type)&&!o,"a cell with a type that it cannot have"),Da(e)}a(qa,"cellBy\
-tes");var Gr="juno query receipt 1",ef=18,tf=1e6,Fa=["dialect","timezone","quotients","parameters","user",
-"database","scope"],bs=/^[ \t\r\n]*set/i,nf="assumed: nobody has the keys of a third or more of the \
+e);return h(n,`a value that is not of type ${t}`),BigInt(e)}a(Qd,"integerOf");function La(t){return h(
+t==="true"||t==="false","a value that is not of type boolean"),+(t==="true")}a(La,"truth");function bs(t,e){
+h(typeof e=="string"&&t!=="any","a value that is not a string, or has no type");let n=Gr(t);return t===
+"text"||t==="amount"?k(n,kn(e)):t==="bytes"?k(n,ae(_(e))):t==="real"?k(n,Jd(e)):t==="boolean"?k(n,K(
+La(e),1)):k(n,K(BigInt.asUintN(64,Qd(t,e)),8))}a(bs,"valueBytes");var vs=a(t=>JSON.stringify(Object.
+keys(t).sort()),"fieldsOf");function qa(t){if(vs(t)==='["type","value"]')return bs(t.type,t.value);h(
+vs(t)==='["hex","type"]'&&["text","amount"].includes(t.type),"a bad value");let e=_(t.hex),n=new TextDecoder(
+"utf-8",{ignoreBOM:!0}).decode(e);return h(M(N(n))!==t.hex,"UTF-8 in hexadecimal digits"),k(Gr(t.type),
+ae(e))}a(qa,"typedBytes");function Fa({name:t,...e}){let n=t===void 0||t!==null&&/^[A-Za-z_]\w{0,63}$/.
+test(t);h(n,"an argument with a name that no parameter has");let r=e.type==="null"&&vs(e)==='["type"\
+]';return k(kn(t??""),r?Uint8Array.of(0):qa(e))}a(Fa,"argumentBytes");function Ga(t,e){let n=Zd[t]??
+t;if(e===null)return Uint8Array.of(0);if(typeof e=="string")return n==="boolean"?bs("integer",String(
+La(e))):bs(n,e);let o=n==="boolean"&&e.type==="integer"&&/^[01]$/.test(e.value??"")||e.type===n&&e.value!==
+void 0;return h(Yd.includes(e.type)&&!o,"a cell with a type that it cannot have"),qa(e)}a(Ga,"cellBy\
+tes");var Wr="juno query receipt 1",ef=18,tf=1e6,Wa=["dialect","timezone","quotients","parameters","user",
+"database","scope"],Es=/^[ \t\r\n]*set/i,nf="assumed: nobody has the keys of a third or more of the \
 voters of any epoch, however old: whoever has can sign any rows, at an entry of that epoch or an inv\
-ented one";function Wr(t){try{let e=typeof t=="string"?N(t):t;return e.length>32<<20?!1:On(e,!0).format.
-startsWith(Gr.slice(0,-1))}catch{return!1}}a(Wr,"isQueryReceipt");function rf(t){let e=t.at;t.version(
+ented one";function Kr(t){try{let e=typeof t=="string"?N(t):t;return e.length>32<<20?!1:An(e,!0).format.
+startsWith(Wr.slice(0,-1))}catch{return!1}}a(Kr,"isQueryReceipt");function rf(t){let e=t.at;t.version(
 1);let n={node:t.u32(),term:t.u64(),asked:t.hex(32),at:t.position()};return h(n.node,"a reading of n\
 o node"),{...n,answer:t.hex(32),body:t.since(e),key:t.hex(8),signature:t.bytes(64)}}a(rf,"readReadin\
-g");function of({sql:t,settings:e,args:n,at:r}){let o=a(([u,d])=>Fa.includes(u)&&d!=="","known"),s=typeof e==
-"object"&&!Array.isArray(e);h(s&&Object.entries(e).every(o),"a bad setting"),h(typeof t=="string"&&!bs.
+g");function of({sql:t,settings:e,args:n,at:r}){let o=a(([u,d])=>Wa.includes(u)&&d!=="","known"),s=typeof e==
+"object"&&!Array.isArray(e);h(s&&Object.entries(e).every(o),"a bad setting"),h(typeof t=="string"&&!Es.
 test(t),"a statement with settings in its text"),h(typeof r=="bigint"&&r>0n,"a statement that was no\
-t asked at an entry");let i=Fa.filter(u=>u in e).map(u=>`${u} = '${e[u].replaceAll("'","''")}'`).join(
+t asked at an entry");let i=Wa.filter(u=>u in e).map(u=>`${u} = '${e[u].replaceAll("'","''")}'`).join(
 ", "),c=Kt.create().update(N("juno1/typed-query"));return c.update(kn(i?`SET STATEMENT ${i} FOR ${t}`:
-t)),c.update(z(0)).update(K(r,8)).update(z(n.length)),n.forEach(u=>c.update(La(u))),M(c.digest())}a(
+t)),c.update(z(0)).update(K(r,8)).update(z(n.length)),n.forEach(u=>c.update(Fa(u))),M(c.digest())}a(
 of,"questionHash");function sf({columns:t,rows:e}){h(t.length&&e.length*t.length<=tf,"no columns, or\
  too many cells");let n=Kt.create().update(N("juno1/rows")).update(z(t.length));return t.forEach(({name:r,
-type:o})=>n.update(kn(r)).update(Fr(o))),e.forEach(r=>{h(Array.isArray(r)&&r.length===t.length,"a ro\
-w of another width"),n.update(Uint8Array.of(1)),r.forEach((o,s)=>n.update(qa(t[s].type,o)))}),M(n.update(
-Uint8Array.of(0)).update(K(e.length,8)).digest())}a(sf,"rowsHash");function af(t){kt(t.format,"juno \
-query receipt",1),h(t.format===Gr,`this program knows the format "${Gr}"`),h(t.epochs.length<=4096&&
+type:o})=>n.update(kn(r)).update(Gr(o))),e.forEach(r=>{h(Array.isArray(r)&&r.length===t.length,"a ro\
+w of another width"),n.update(Uint8Array.of(1)),r.forEach((o,s)=>n.update(Ga(t[s].type,o)))}),M(n.update(
+Uint8Array.of(0)).update(K(e.length,8)).digest())}a(sf,"rowsHash");function af(t){Rt(t.format,"juno \
+query receipt",1),h(t.format===Wr,`this program knows the format "${Wr}"`),h(t.epochs.length<=4096&&
 t.readings.length<=100,"too many epochs or readings");let{index:e,previous_hash:n}=t.position;h(typeof e==
 "bigint","an index that is no number");let r=S(_(t.position.header),wt);return{words:t,genesis:S(_(t.
-genesis),Ne),ends:t.epochs.map(o=>({before:M(_(o.previous_hash,32)),entry:S(_(o.entry),De),certificate:S(
+genesis),Pe),ends:t.epochs.map(o=>({before:M(_(o.previous_hash,32)),entry:S(_(o.entry),De),certificate:S(
 _(o.certificate),Ve)})),header:r,asked:of(t.query),at:{index:e,hash:ne(M(_(n,32)),e,r)},answer:sf(t),
-readings:t.readings.map(o=>S(_(o.bytes),rf)),seen:t.witnessed===void 0?void 0:jr(t.witnessed)}}a(af,
+readings:t.readings.map(o=>S(_(o.bytes),rf)),seen:t.witnessed===void 0?void 0:Dr(t.witnessed)}}a(af,
 "readParts");function cf(t){let e=t.words,{sql:n,settings:r,args:o,at:s}=e.query,{previous_hash:i,header:c}=e.
-position,[u,d]=[xt(t.header.term),Le(t.header.time)];return{format:Gr,cluster:t.genesis.ledger,query:{
+position,[u,d]=[xt(t.header.term),Le(t.header.time)];return{format:Wr,cluster:t.genesis.ledger,query:{
 sql:n,settings:r,args:o,at:s},columns:e.columns.map(({name:f,type:l})=>({name:f,type:l})),rows:e.rows,
 position:{...t.at,term:u,time:d,previous_hash:i,header:c},readings:t.readings.map((f,l)=>({node:`nod\
 e${f.node}`,bytes:e.readings[l].bytes})),epochs:e.epochs.map(({previous_hash:f,entry:l,certificate:p},m)=>({
 index:t.ends[m].entry.index,previous_hash:f,entry:l,certificate:p})),genesis:e.genesis,witnessed:e.witnessed&&
 {checkpoint:e.witnessed.checkpoint,path:e.witnessed.path}}}a(cf,"inWords");function uf(t){h(t.length<=
-32<<20,"a receipt of more than 32 MiB");try{let e=On(t,!0),n=af(e);return h(ie(e)===ie(cf(n)),"words\
+32<<20,"a receipt of more than 32 MiB");try{let e=An(t,!0),n=af(e);return h(ie(e)===ie(cf(n)),"words\
  that are not those of its bytes"),n}catch(e){throw e instanceof Y?e:new Y(`this is no query receipt\
 : ${e}`)}}a(uf,"readQueryReceipt");function df(t,e){let n=[];for(let o of t.readings){let[s,i]=[`nod\
 e${o.node}`,e.voters.get(o.node)];h(i&&!n.includes(s),`a signature of ${s}, who is no voter or twice`),
@@ -1222,172 +1227,172 @@ d another statement, setting, argument or index`),h(pe(o.at,t.at),`${s} signed a
 o.answer===t.answer,`${s} signed other rows or columns`),n.push(s)}let r=`${n.length} of the ${e.faulty+
 1} voter signatures`;return h(n.length>e.faulty,`the result has ${r} that it needs`),n}a(df,"checkRe\
 adings");function vt(t,e,n=[],r=n.length,o,s){let i=Ft(e),c=uf(typeof t=="string"?N(t):t),{query:u,columns:d,
-rows:f,position:l}=c.words,[p,{index:m,hash:y}]=[c.genesis.ledger,c.at],g=Nr(c.genesis,o,i),x=bt(c.genesis,
+rows:f,position:l}=c.words,[p,{index:m,hash:y}]=[c.genesis.ledger,c.at],g=Pr(c.genesis,o,i),x=bt(c.genesis,
 c.ends);h(m>=u.at,"a position before the entry that was asked for");let T=m>1n||l.previous_hash===c.
 genesis.origin;h(T,"a first entry that follows no genesis"),h(c.header.time>=st(x,c.header.term,c.at).
-time,"an entry older than its epoch");let[w,O]=[x.at(-1).members,Le(c.header.time)],E=df(c,w),v=Lr(c.
-seen,p,c.at,n.map(Dr),r),b={ledger:p,epochs:x,index:m,term:c.header.term,chain:[y],committedIn:me},I=[
+time,"an entry older than its epoch");let[w,O]=[x.at(-1).members,Le(c.header.time)],E=df(c,w),v=qr(c.
+seen,p,c.at,n.map(Lr),r),b={ledger:p,epochs:x,index:m,term:c.header.term,chain:[y],committedIn:me},I=[
 `proven: that is the result at entry ${m} of ${O} in ledger ${p}`,`because that was signed in epoch ${w.
 epoch} by ${E.join(", ")}; it needs ${w.faulty+1} of the voters' signatures`,`proven: the chain hash\
- of entry ${m} is ${y}`,...Ha(u.sql,u.settings),...qr(b,s),...v.map($=>`${$}; witnesses check the en\
-try, and not the rows`),...Pr(b,g,i),`assumed: at most ${w.faulty} of those ${w.voters.size} voters \
+ of entry ${m} is ${y}`,...Da(u.sql,u.settings),...Fr(b,s),...v.map($=>`${$}; witnesses check the en\
+try, and not the rows`),...Ir(b,g,i),`assumed: at most ${w.faulty} of those ${w.voters.size} voters \
 lie`,nf,"not proven: that later entries have not changed the result"];return i||I.push("not proven: \
 that this is the ledger you mean; compare its hash"),{ledger:p,...u,index:m,hash:y,time:O,columns:d,
-rows:f,proven:I.map(Ie)}}a(vt,"verifyQuery");function Ga(t){let e=a(r=>Ie(ie(r)),"json"),n={dialect:"\
+rows:f,proven:I.map(Ce)}}a(vt,"verifyQuery");function Ka(t){let e=a(r=>Ce(ie(r)),"json"),n={dialect:"\
 juno",timezone:"UTC",...t.settings};return[`proven: the statement ${e(t.sql)}`,`with settings ${e(n)}\
  and arguments ${e(t.args)}`,`has the columns ${e(t.columns)}`,`and exactly ${t.rows.length} ${t.rows.
-length===1?"row":"rows"}:`,...t.rows.map(r=>`    ${e(r)}`),...t.proven]}a(Ga,"querySentences");var Ye=class extends Y{static{a(this,"UnprovenResult")}proven;constructor(e,n){super(e),this.proven=
-n}},zr=class extends Y{static{a(this,"NotApplied")}proven;constructor(e,n){super(e),this.proven=n}};
-function ff(t){let{status:e,code:n,value:r,message:o}=t,s=R(K(["ok","refused"].indexOf(e)+1,1),Kr(n),
-Kr(r)),i={status:e,code:n,value:r,message:o},c=BigInt(t.gas??0);return c&&(h(c>0n&&c<=me,"gas that i\
-s no number"),i={...i,gas:c,at:t.at||void 0,effects:t.effects},s=R(s,z(c),Kr(t.at??""),_(t.effects,32))),
-s=R(K(c?2:1,1),s,Kr(o)),{...S(s,Tr),status:e,words:i}}a(ff,"readClaimed");function Kr(t){return h(typeof t==
-"string","a field of the result that is not a string"),ae(N(t))}a(Kr,"text");function hf(t,e){switch(Ae[t]){case"\
-command":return S(e,de);case"batch":return S(e,rt);case"key":return S(e,xn)}}a(hf,"readSigned");function lf(t){
-let{batch:e,answers:n,links:r,certificate:o}=t,s=S(_(t.entry.bytes),De),i=a(c=>({before:Rn(c.previous_hash),
+length===1?"row":"rows"}:`,...t.rows.map(r=>`    ${e(r)}`),...t.proven]}a(Ka,"querySentences");var Ye=class extends Y{static{a(this,"UnprovenResult")}proven;constructor(e,n){super(e),this.proven=
+n}},Vr=class extends Y{static{a(this,"NotApplied")}proven;constructor(e,n){super(e),this.proven=n}};
+function ff(t){let{status:e,code:n,value:r,message:o}=t,s=k(K(["ok","refused"].indexOf(e)+1,1),zr(n),
+zr(r)),i={status:e,code:n,value:r,message:o},c=BigInt(t.gas??0);return c&&(h(c>0n&&c<=me,"gas that i\
+s no number"),i={...i,gas:c,at:t.at||void 0,effects:t.effects},s=k(s,z(c),zr(t.at??""),_(t.effects,32))),
+s=k(K(c?2:1,1),s,zr(o)),{...S(s,Rr),status:e,words:i}}a(ff,"readClaimed");function zr(t){return h(typeof t==
+"string","a field of the result that is not a string"),ae(N(t))}a(zr,"text");function hf(t,e){switch(Te[t]){case"\
+command":return S(e,de);case"batch":return S(e,rt);case"key":return S(e,bn)}}a(hf,"readSigned");function lf(t){
+let{batch:e,answers:n,links:r,certificate:o}=t,s=S(_(t.entry.bytes),De),i=a(c=>({before:Sn(c.previous_hash),
 entry:S(_(c.entry),De),certificate:S(_(c.certificate),Ve)}),"readEnd");return h(r.length<=131072&&t.
-epochs.length<=4096,"too many links or epochs"),{entry:s,before:Rn(t.entry.previous_hash),signed:hf(
-s.type,s.payload),signer:t.signer===void 0?void 0:Rn(t.signer),cosigners:(t.cosigners??[]).map(Rn),head:e&&
-S(_(e.head),rt),path:(e?.path??[]).map(Rn),result:t.result&&ff(t.result),answers:n.map(c=>S(_(c.bytes),
-is)),links:r.map(c=>S(_(c),wt)),certificate:S(_(o.bytes),Ve),ends:t.epochs.map(i),genesis:S(_(t.genesis),
-Ne),seen:t.witnessed===void 0?void 0:jr(t.witnessed)}}a(lf,"readParts");function Rn(t){return _(t,32),
-t}a(Rn,"hex32");var Wa=a(t=>t.length?t:void 0,"unlessEmpty");function pf(t,e){let{entry:n,certificate:r,
+epochs.length<=4096,"too many links or epochs"),{entry:s,before:Sn(t.entry.previous_hash),signed:hf(
+s.type,s.payload),signer:t.signer===void 0?void 0:Sn(t.signer),cosigners:(t.cosigners??[]).map(Sn),head:e&&
+S(_(e.head),rt),path:(e?.path??[]).map(Sn),result:t.result&&ff(t.result),answers:n.map(c=>S(_(c.bytes),
+cs)),links:r.map(c=>S(_(c),wt)),certificate:S(_(o.bytes),Ve),ends:t.epochs.map(i),genesis:S(_(t.genesis),
+Pe),seen:t.witnessed===void 0?void 0:Dr(t.witnessed)}}a(lf,"readParts");function Sn(t){return _(t,32),
+t}a(Sn,"hex32");var za=a(t=>t.length?t:void 0,"unlessEmpty");function pf(t,e){let{entry:n,certificate:r,
 signed:o,head:s}=t,i;if(o?.kind===te){let{key:f,request:l,expires:p,language:m,text:y}=o;i={key:f,request:l,
-expires:p,language:m,text:y},i={...i,gas:o.gas||void 0,cosigners:Wa(o.cosigners)}}let c=s&&o?.kind===
+expires:p,language:m,text:y},i={...i,gas:o.gas||void 0,cosigners:za(o.cosigners)}}let c=s&&o?.kind===
 te?o.request-s.first:0n,u=s&&{place:c,count:s.count,head:e.batch.head,path:e.batch.path},d=r.votes.map(
 f=>`node${f.node}`);return{format:`juno receipt ${o?.kind===te&&o.deal?3:t.seen?2:1}`,cluster:t.genesis.
-ledger,entry:{index:n.index,hash:ne(t.before,n.index,n),term:xt(n.term),time:Le(n.time),type:Ae[n.type],
-command:i,previous_hash:e.entry.previous_hash,bytes:e.entry.bytes},signer:e.signer,cosigners:Wa(t.cosigners),
+ledger,entry:{index:n.index,hash:ne(t.before,n.index,n),term:xt(n.term),time:Le(n.time),type:Te[n.type],
+command:i,previous_hash:e.entry.previous_hash,bytes:e.entry.bytes},signer:e.signer,cosigners:za(t.cosigners),
 batch:u,result:t.result?.words,answers:t.answers.map((f,l)=>({node:`node${f.node}`,bytes:e.answers[l].
 bytes})),links:e.links,certificate:{index:r.at.index,term:xt(r.term),nodes:d,bytes:e.certificate.bytes},
 epochs:t.ends.map(({entry:f},l)=>{let{previous_hash:p,entry:m,certificate:y}=e.epochs[l];return{index:f.
 index,previous_hash:p,entry:m,certificate:y}}),genesis:e.genesis,witnessed:t.seen&&{checkpoint:e.witnessed.
-checkpoint,path:e.witnessed.path}}}a(pf,"inWords");function Vr(t){h(t.length<=32<<20,"a receipt of m\
-ore than 32 MiB");try{let e=On(t);kt(e.format,"juno receipt",3);let n=lf(e);return h(ie(e)===ie(pf(n,
+checkpoint,path:e.witnessed.path}}}a(pf,"inWords");function Yr(t){h(t.length<=32<<20,"a receipt of m\
+ore than 32 MiB");try{let e=An(t);Rt(e.format,"juno receipt",3);let n=lf(e);return h(ie(e)===ie(pf(n,
 e)),"words that are not those of its bytes"),n}catch(e){throw e instanceof Y?e:new Y(`this is no rec\
-eipt: ${e}`)}}a(Vr,"readReceipt");function mf(t,e,n=[],r=n.length,o,s){let i=Ze(t,e,n,r,o,s);if(Wr(t))
-return i;let{entry:c,result:u}=Vr(typeof t=="string"?N(t):t),d="the receipt does not prove that the \
-command was applied";if(!u&&Ae[c.type]==="command")throw new Ye(`${d}: it has no result`,i);if(u&&u.
-status!=="ok")throw new zr(`${d}: it was refused with ${u.code}`,i);return i}a(mf,"verify");function Ze(t,e,n=[],r=n.
-length,o,s){let i=Ft(e);if(Wr(t))return Ga(vt(t,e,n,r,o,s));let c=Vr(typeof t=="string"?N(t):t),{entry:u,
-certificate:d,links:f}=c,l=c.genesis.ledger,p=Nr(c.genesis,o,i),m=bt(c.genesis,c.ends),{members:y,voted:g}=$r(
-En(c.genesis,d.term),m,d);h(u.index>1n||c.before===c.genesis.origin,"a first entry that follows no g\
+eipt: ${e}`)}}a(Yr,"readReceipt");function mf(t,e,n=[],r=n.length,o,s){let i=Ze(t,e,n,r,o,s);if(Kr(t))
+return i;let{entry:c,result:u}=Yr(typeof t=="string"?N(t):t),d="the receipt does not prove that the \
+command was applied";if(!u&&Te[c.type]==="command")throw new Ye(`${d}: it has no result`,i);if(u&&u.
+status!=="ok")throw new Vr(`${d}: it was refused with ${u.code}`,i);return i}a(mf,"verify");function Ze(t,e,n=[],r=n.
+length,o,s){let i=Ft(e);if(Kr(t))return Ka(vt(t,e,n,r,o,s));let c=Yr(typeof t=="string"?N(t):t),{entry:u,
+certificate:d,links:f}=c,l=c.genesis.ledger,p=Pr(c.genesis,o,i),m=bt(c.genesis,c.ends),{members:y,voted:g}=_r(
+On(c.genesis,d.term),m,d);h(u.index>1n||c.before===c.genesis.origin,"a first entry that follows no g\
 enesis");let x={index:u.index,hash:ne(c.before,u.index,u)};st(m,u.term,x);let T=[x.hash];if(pe(x,d.at))
 h(!f.length,"links that lead nowhere");else{let $=x;for(let U of f){let P=$.index+1n;$={index:P,hash:ne(
 $.hash,P,U)},st(m,U.term,$),T.push($.hash)}let q=$.index+1n===d.at.index&&$.hash===d.before;h(q,"a c\
-hain that does not lead to the certificate"),bn([u,...f,d.first]),T.push(d.at.hash)}let w=`entry ${u.
-index} (${Ae[u.type]}) of ${Le(u.time)}`,O=gf(c),{result:E,problem:v}=yf(c,x,m.at(-1).members),b={ledger:l,
+hain that does not lead to the certificate"),vn([u,...f,d.first]),T.push(d.at.hash)}let w=`entry ${u.
+index} (${Te[u.type]}) of ${Le(u.time)}`,O=gf(c),{result:E,problem:v}=yf(c,x,m.at(-1).members),b={ledger:l,
 epochs:m,index:u.index,term:u.term,chain:T,committedIn:d.term},I=[`proven: ${w} is in ledger ${l}`,`\
 proven: its chain hash is ${x.hash}, and with it everything before it`,g.length?`because ${g.length}\
  of the ${y.voters.size} voters of epoch ${y.epoch} signed that entry ${d.at.index} is final: ${g.map(
 $=>`node${$}`).join(", ")}`:`because the chain leads to the recovery at index ${d.at.index}, which t\
-he ledger's id covers; no voter attests that entry`,...O,...E,...Lr(c.seen,l,x,n.map(Dr),r),...qr(b,
-s),...Pr(b,p,i),`assumed: at most ${y.faulty} of those ${y.voters.size} voters lie`,n.length?Ua:Rr];
+he ledger's id covers; no voter attests that entry`,...O,...E,...qr(c.seen,l,x,n.map(Lr),r),...Fr(b,
+s),...Ir(b,p,i),`assumed: at most ${y.faulty} of those ${y.voters.size} voters lie`,n.length?Ha:Sr];
 if(i||I.push("not proven: that this is the ledger you mean; compare its hash"),v)throw new Ye(v,I.map(
-Ie));return I.map(Ie)}a(Ze,"verifyAnyResult");function Ka(t,e){let n=t.genesis.clients.find(r=>r.key===
+Ce));return I.map(Ce)}a(Ze,"verifyAnyResult");function Va(t,e){let n=t.genesis.clients.find(r=>r.key===
 e)?.name;return n?`proven: the genesis says that this is a key of ${JSON.stringify(n)}`:"attested on\
-ly: whose key that is; the genesis does not know it, the voters accepted it"}a(Ka,"owner");function gf(t){
-let{signed:e,signer:n,head:r}=t,o=En(t.genesis,t.entry.term);if(!e)return h(!n&&!t.cosigners.length&&
+ly: whose key that is; the genesis does not know it, the voters accepted it"}a(Va,"owner");function gf(t){
+let{signed:e,signer:n,head:r}=t,o=On(t.genesis,t.entry.term);if(!e)return h(!n&&!t.cosigners.length&&
 !r,"a signer, of an entry that has none"),[];let s=e;if(e.kind===te&&e.form===1){h(r&&r.key===e.key,
 "a command of a batch, without the head of its batch");let f=e.request-r.first;h(f>=0n&&f<r.count,"a\
- command that is not in its batch");let l=_r(j("\0",t.entry.payload),f,r.count,t.path);h(l===r.root,
+ command that is not in its batch");let l=Br(j("\0",t.entry.payload),f,r.count,t.path);h(l===r.root,
 "a command that is not in its batch"),s=r}else h(!r,"a batch, of an entry that is in none");h(n&&V(n)===
 s.key,"the key of somebody who did not sign"),xe(n),be(n,s.kind,o,s.body,s.signature,"the client");let i=e.
 kind===te?`request ${e.request}, ${JSON.stringify(e.text)}`:"it",c=[`proven: key ${s.key} signed ${i}`,
-Ka(t,n)],[u]=e.kind===te&&e.language===3?Cr(e.text):[];if(u){let f=JSON.stringify(u);c.push(`proven:\
+Va(t,n)],[u]=e.kind===te&&e.language===3?Ur(e.text):[];if(u){let f=JSON.stringify(u);c.push(`proven:\
  that key signed for the caller ${f}; the ledger does not check that name`)}let d=[...t.cosigners];return e.
 kind===te&&e.cosigners.forEach((f,l)=>{let p=d[0];if(!p||V(p)!==f){c.push(`not proven: that key ${f}\
  signed it, which it names`);return}xe(p),be(p,te,o,e.cosigned,e.cosignatures[l],"a cosigner"),c.push(
-`proven: key ${f} signed it too`,Ka(t,p)),d.shift()}),h(!d.length,"a key of no cosigner"),c}a(gf,"ch\
+`proven: key ${f} signed it too`,Va(t,p)),d.shift()}),h(!d.length,"a key of no cosigner"),c}a(gf,"ch\
 eckSigner");function yf(t,e,n){let{signed:r,result:o,answers:s}=t;if(!o)return h(!s.length,"answers \
 without a result"),{result:r?["not claimed: what came of it"+(r.kind===te?"; the receipt holds no re\
-sult, and the command may have been refused":"")]:[]};let i=["noop","term-start"].includes(Ae[t.entry.
+sult, and the command may have been refused":"")]:[]};let i=["noop","term-start"].includes(Te[t.entry.
 type]??"")&&o.words.gas;h(i||r&&r.kind!==gt,"a result of an entry that has none");let c=r&&r.kind!==
 gt?r.request:t.entry.index,u=t.genesis.clients.find(g=>g.key===t.signer)?.name??s[0]?.client,d=new Set;
 for(let g of s){let[x,T]=[`node${g.node}`,n.voters.get(g.node)],w=g.client===u&&g.request===c&&pe(g.
 at,e);h(w&&g.command===t.entry.payloadHash,"an answer about something else"),h(g.result.hash===o.hash,
 "an answer with another result"),h(T&&!d.has(g.node),`an answer of ${x}, who is no voter or answered\
- twice`),h(g.key===V(T),`an answer under a key that is not that of ${x}`),be(T,ga,t.genesis.ledger,g.
+ twice`),h(g.key===V(T),`an answer under a key that is not that of ${x}`),be(T,wa,t.genesis.ledger,g.
 body,g.signature,x),d.add(g.node)}let f=s.some(g=>g.result.message===o.message);if(h(f||!s.length,"a\
  message that is not that of any answer"),d.size<=n.faulty){let g=`it has ${d.size} of the ${n.faulty+
 1} voter signatures that it needs`;return{result:[],problem:`the result is not proven: ${g}; the ent\
 ry itself is proven`}}let l=o.value&&JSON.stringify(o.value),p=[o.status,o.code,l].filter(Boolean).join(
 " "),m=n.faulty+1,y=`it has ${d.size} of the voters' signatures, and needs ${m}`;return{result:[`pro\
-ven: its result is ${p}; ${y}`]}}a(yf,"checkResult");var vs=2n**52n,Sn=a(()=>BigInt("0x"+M(ns(8))),"random64"),Yr=a(()=>vs+Sn()%vs,"newCallTag"),Zr=a(()=>M(
-ns(16)),"newIdempotencyKey");function $n(t){try{let{expires:e,request:n}=S(t,de);return e/vs===1n?n:
-void 0}catch(e){if(e instanceof Y)return;throw e}}a($n,"taggedRequest");async function Xr(t,e,n){let o=rn(
+ven: its result is ${p}; ${y}`]}}a(yf,"checkResult");var Os=2n**52n,$n=a(()=>BigInt("0x"+M(os(8))),"random64"),Zr=a(()=>Os+$n()%Os,"newCallTag"),Xr=a(()=>M(
+os(16)),"newIdempotencyKey");function _n(t){try{let{expires:e,request:n}=S(t,de);return e/Os===1n?n:
+void 0}catch(e){if(e instanceof Y)return;throw e}}a(_n,"taggedRequest");async function Jr(t,e,n){let o=on(
 "SELECT log_index FROM commands WHERE client = ? AND request_id = ?",[e,n]),[s]=(await t.ask("/v1/qu\
 ery",o)).rows;if(!s)throw new Q(`the gateway does not show request ${n} of ${e} yet`);return Number(
-s[0])}a(Xr,"findRequest");async function wf(t,e,n,r){async function o(s){return(await t.ask(`/v1/ent\
-ries/${s}`)).payload_hash===j("",r)}return a(o,"isAt"),!e.replayed&&await o(e.index)?!0:o(await Xr(t,
-e.client,n))}a(wf,"isOwn");async function za(t,e,n){let[r,o]=[It(e),$n(e)],i=await t.askWrite("/v1/c\
+s[0])}a(Jr,"findRequest");async function wf(t,e,n,r){async function o(s){return(await t.ask(`/v1/ent\
+ries/${s}`)).payload_hash===j("",r)}return a(o,"isAt"),!e.replayed&&await o(e.index)?!0:o(await Jr(t,
+e.client,n))}a(wf,"isOwn");async function Ya(t,e,n){let[r,o]=[It(e),_n(e)],i=await t.askWrite("/v1/c\
 ommands?confirm=1",{command:r}).catch(u=>{if(!o||!(u instanceof L)||u.status!==409)throw u;if(u.details.
 reason!=="number_too_old")return;let d=new Se(`409: the gateway says that request ${o} is too old, w\
 hich cannot be verified: check that the command is not in the log before you send it again`);throw d.
 details=u.details,d}),c=i?.payload_hash===j("",e);delete i?.payload_hash;try{if(i&&(!o||c||await wf(
 t,i,o,e)))return{...i,command:r};await n()}catch(u){let d=`the outcome of request ${o} cannot be con\
-firmed: ${u}`;throw new Q(d,{cause:u})}throw new Ce(`409: request ${o} is that of another command`)}
-a(za,"submitOnce");async function Jr(t,e,n,r){for(let o=0;;)try{return await t()}catch(s){let i=s instanceof
-L&&!(s instanceof Q);if(s instanceof Ce||s instanceof Se||i&&!o)throw s;if(i||!await e.backOff(s,++o,
-r))throw n(s)}}a(Jr,"untilKnown");async function _n(t,e,n){let{text:r}=await t.send(`/v1/entries/${n}/receipt`),o=Vr(N(r));return h(o.
+firmed: ${u}`;throw new Q(d,{cause:u})}throw new Ue(`409: request ${o} is that of another command`)}
+a(Ya,"submitOnce");async function Qr(t,e,n,r){for(let o=0;;)try{return await t()}catch(s){let i=s instanceof
+L&&!(s instanceof Q);if(s instanceof Ue||s instanceof Se||i&&!o)throw s;if(i||!await e.backOff(s,++o,
+r))throw n(s)}}a(Qr,"untilKnown");async function Bn(t,e,n){let{text:r}=await t.send(`/v1/entries/${n}/receipt`),o=Yr(N(r));return h(o.
 genesis.ledger===e,`the receipt is of ledger ${o.genesis.ledger}`),h(o.entry.index===BigInt(n),`the \
-receipt is of entry ${o.entry.index}, not ${n}`),{text:r,r:o}}a(_n,"fetchReceipt");function Va({entry:t,
-signed:e},n){if($n(n)||e?.kind!==te)return t.payloadHash===j("",n);let r=a(s=>`${s.key} ${s.request}\
- ${s.language} ${s.gas} ${s.cosigners}`,"fields"),o=S(n,de);return r(e)===r(o)&&e.text===o.text}a(Va,
+receipt is of entry ${o.entry.index}, not ${n}`),{text:r,r:o}}a(Bn,"fetchReceipt");function Za({entry:t,
+signed:e},n){if(_n(n)||e?.kind!==te)return t.payloadHash===j("",n);let r=a(s=>`${s.key} ${s.request}\
+ ${s.language} ${s.gas} ${s.cosigners}`,"fields"),o=S(n,de);return r(e)===r(o)&&e.text===o.text}a(Za,
 "isOfPayload");async function xf(t,e,n,r){let{head:o,signed:s,entry:i}=n,c=o&&s?.kind===te&&s.request-
-o.first===BigInt(r);h(c,`entry ${i.index} is not command ${r} of a batch`);let u=await _n(t,e,Number(
-i.index)-r);return Ze(u.text,e),u.r}a(xf,"firstOfBatch");async function bf(t,e,n,r){let[o,s]=[nn(r.command),
-n.entry.index],i=`entry ${s} is not the command that was sent`;if(!Va(n,o)){h(r.replayed,i);let c=await Xr(
-t,r.client,S(o,de).request),{text:u,r:d}=await _n(t,e,c);Ze(u,e),h(Va(d,o)&&d.result&&!d.result.words.
-gas,i),h(d.result.value.startsWith(`replay of entry ${s} at `),i)}}a(bf,"checkSent");async function Ya(t,e,n,r){
-let[o,s]=[n.entry.index,r.entry],c=s&&S(nn(r.command),de).form===1?await xf(t,e,n,s):n;if(await bf(t,
+o.first===BigInt(r);h(c,`entry ${i.index} is not command ${r} of a batch`);let u=await Bn(t,e,Number(
+i.index)-r);return Ze(u.text,e),u.r}a(xf,"firstOfBatch");async function bf(t,e,n,r){let[o,s]=[rn(r.command),
+n.entry.index],i=`entry ${s} is not the command that was sent`;if(!Za(n,o)){h(r.replayed,i);let c=await Jr(
+t,r.client,S(o,de).request),{text:u,r:d}=await Bn(t,e,c);Ze(u,e),h(Za(d,o)&&d.result&&!d.result.words.
+gas,i),h(d.result.value.startsWith(`replay of entry ${s} at `),i)}}a(bf,"checkSent");async function Xa(t,e,n,r){
+let[o,s]=[n.entry.index,r.entry],c=s&&S(rn(r.command),de).form===1?await xf(t,e,n,s):n;if(await bf(t,
 e,c,r),!n.result)return;let{status:u,code:d,value:f,message:l}=n.result,m=(d==="E-CONFLICT"&&r.code===
 "E-ID"&&/^the payment/.test(l)||d===(r.code??""))&&f===(r.value??""),y=r.status===(u==="ok"?"applied":
-"refused");h(m&&y,`entry ${o} has another result`)}a(Ya,"checkOutcome");async function Za(t,e,n){let r=S(
-n,de),{client:o}=await t.ask(`/v1/keys/${r.key}`),s=await Xr(t,o,r.request),{text:i,r:c}=await _n(t,
+"refused");h(m&&y,`entry ${o} has another result`)}a(Xa,"checkOutcome");async function Ja(t,e,n){let r=S(
+n,de),{client:o}=await t.ask(`/v1/keys/${r.key}`),s=await Jr(t,o,r.request),{text:i,r:c}=await Bn(t,
 e,s),{answers:u}=c;try{Ze(i,e)}catch(p){if(!(p instanceof Ye))throw p;u=[]}let{signed:d}=c;if(h(d?.kind===
 te,`entry ${s} is not a command`),h(d.request===r.request,`entry ${s} has another request number`),h(
 d.expires!==r.expires,`entry ${s} is the command that was sent`),d.key===r.key)return;let f=a(p=>c.genesis.
 clients.find(m=>V(m.key)===p)?.name,"owner"),l=u[0]?.client??f(d.key);h(l&&l===f(r.key),`entry ${s} \
-is not proven to be this client's`)}a(Za,"proveTaken");var Pn=63,As="the deal's deadline has passed, but it can execute while deadlines are held";function Ts(t){
-if(typeof t=="string")return t;let e=Qt(t);if(e.length===1)return e[0].text;if(!sr(e))throw new RangeError(
-"a deal is one Group: at most 65,000 bytes, no groups");return en(e).text}a(Ts,"dealText");function ec(t){
+is not proven to be this client's`)}a(Ja,"proveTaken");var In=63,Rs="the deal's deadline has passed, but it can execute while deadlines are held";function ks(t){
+if(typeof t=="string")return t;let e=en(t);if(e.length===1)return e[0].text;if(!ir(e))throw new RangeError(
+"a deal is one Group: at most 65,000 bytes, no groups");return tn(e).text}a(ks,"dealText");function nc(t){
 let e=[{}],n=/"(?:[^"\\]|\\.)*"|[A-Za-z]+|[^ \t\r\n]/gs,r=/"(?:[^"\\]|\\.)*"|;[^\n]*|[()]/gs;for(let o=0,
 s=0,i="";;){let c=Object.assign(s?r:n,{lastIndex:o}),u=c.exec(t)?.[0];if(!u)return e;let d=e.at(-1),
 f="Do"in d&&i!=="id"?"Do":i;!s&&"{;".includes(u)?e.push({}):u[0]!=='"'?d[u]??="":/^[a-z]/i.test(f)&&
-(d[f]=Te(u)),[o,i]=[c.lastIndex,i==="Reverse"?"":u],s+=+(u==="(")-+(u===")")}}a(ec,"statementsOf");var Gt=a(
-(t,e)=>ec(t).find(n=>n[e])?.[e],"firstClause");function Qr(t){let e=Re(t)===3&&Gt(t,"ref");if(e)return e;
+(d[f]=Re(u)),[o,i]=[c.lastIndex,i==="Reverse"?"":u],s+=+(u==="(")-+(u===")")}}a(nc,"statementsOf");var Gt=a(
+(t,e)=>nc(t).find(n=>n[e])?.[e],"firstClause");function eo(t){let e=ke(t)===3&&Gt(t,"ref");if(e)return e;
 throw new RangeError('a deal needs a reference: write Post ref "NAME" \u2026, or Group ref "NAME" { \u2026 }')}
-a(Qr,"dealReference");var Nn=a(t=>console.warn(`juno: ${t}`),"warn"),tc=a(t=>t-Ut<Date.now(),"isLate");
-function*Xa(t,e){for(let n of ec(t))n.Open&&!n.owner?yield`the sender will own the account ${W(n.Open)}`:
+a(eo,"dealReference");var Pn=a(t=>console.warn(`juno: ${t}`),"warn"),rc=a(t=>t-Ut<Date.now(),"isLate");
+function*Qa(t,e){for(let n of nc(t))n.Open&&!n.owner?yield`the sender will own the account ${W(n.Open)}`:
 n.Do?.trimStart().startsWith("CreateAccount")?yield`the sender will own the account of ${W(n.Do)}`:"\
 pending"in n&&!n.holder&&(yield`the sender will be the holder of ${W(n.ref??"")}, and can capture an\
 y part of it, also after the deal's deadline`);Gt(t,"id")||(yield"the deal has no id: no cosigner ca\
-n withdraw it, and it executes twice if two parties propose it"),cn(e+1n)?tc(e)&&(yield As):yield"th\
-e deal has no deadline"}a(Xa,"dealWarnings");function ks(t){/^\s*Group\s+ref\s*"(?:[^"\\]|\\.)*"\s*\{\s*\}/.
-test(t)&&Nn("an empty group ends no deal that another client has proposed; a cosigner uses withdrawD\
-eal")}a(ks,"warnOfEmptyGroup");var nc=a((t="")=>({reference:`withdrawn:${j("",N(t)).slice(0,40)}`,body:`\
+n withdraw it, and it executes twice if two parties propose it"),un(e+1n)?rc(e)&&(yield Rs):yield"th\
+e deal has no deadline"}a(Qa,"dealWarnings");function Ss(t){/^\s*Group\s+ref\s*"(?:[^"\\]|\\.)*"\s*\{\s*\}/.
+test(t)&&Pn("an empty group ends no deal that another client has proposed; a cosigner uses withdrawD\
+eal")}a(Ss,"warnOfEmptyGroup");var oc=a((t="")=>({reference:`withdrawn:${j("",N(t)).slice(0,40)}`,body:`\
 { Do id ${W(t)} "(do unit)" }`}),"idWithdrawal"),vf={open:"another proposal with its id can still ex\
 ecute; cancel the deal to end them all",paid:"it is already paid, by another command with its id",superseded:"\
 another command has used its id, so the agreement may have executed",unknown:"another proposal with \
-its id may have executed, or may still execute"};function Ja(t,e){let n=Gt(t,"id")&&vf[e];return n?[
-`deal ${W(Qr(t))}: ${n}`]:[]}a(Ja,"idWarnings");var rc="1 FROM entry_references WHERE reference = ?",
-Os="item FROM trial WHERE command = ? AND signers = ? AND what = 'code'",oc="valid_to_index IS NULL",
-sc=a(t=>async(e,...n)=>(await t.run(`SELECT ${e} LIMIT 1`,n)).rows[0]?.[0],"cellsOf");async function ic(t,e){
-let n=sc(t),r=`min(subject) FROM keys WHERE role IN ('client', 'operator') AND ${oc}`,{reference:o,body:s}=nc(
-e);return!e||await n(Os,`Group ${s}`,await n(r))!=="E-ID"?"open":await n("1 FROM transfers WHERE pay\
-ment_id = ?",e)?"paid":await n(rc,o)?"withdrawn":"superseded"}a(ic,"stateOfID");async function Ef(t,e){
-let n=sc(t),r="subject FROM keys WHERE key_id = ?",o="1 FROM settings WHERE name = 'deadlines_held_a\
-t'",s=await n(r,e.sender.key);if(!s&&!e.id)return["unknown","unknown"];let i=e.warnings.includes(As)&&
-!await n(o)?"expired":"open";for(let u of[e.sender,...e.cosigners])await n(`${r} AND NOT (${oc})`,u.
-key)&&(i="revoked");let c=await ic(t,e.id);return c==="superseded"&&!s?["unknown","unknown"]:(c!=="o\
-pen"&&(i=c),s&&await n(`${rc} AND actor = ?`,e.reference,s)&&(await n(Os,e.text,s)?i!=="paid"&&i!=="\
-superseded"&&(i=await n(Os,`Group ref ${W(e.reference)} { }`,s)?"superseded":"withdrawn"):i="execute\
-d"),[i,c])}a(Ef,"dealState");function Rs(t){try{let e=S(t,de);return e.cosigners.length&&e.expires===
-1n&&cn(e.request)?e:void 0}catch(e){if(e instanceof Y)return;throw e}}a(Rs,"readProposal");function Bn(t){
-if(!(t instanceof Uint8Array))throw new TypeError("want the bytes of a deal's file");let e=Rs(t);return h(
-e,"the file holds no deal: it is damaged, or a command with a request number"),e}a(Bn,"wantProposal");
-var Es=a(t=>R(t,N("deal")),"proposed"),Qa=a(t=>t.some(Boolean),"isSigned"),eo=class{constructor(e,n,r){
+its id may have executed, or may still execute"};function ec(t,e){let n=Gt(t,"id")&&vf[e];return n?[
+`deal ${W(eo(t))}: ${n}`]:[]}a(ec,"idWarnings");var sc="1 FROM entry_references WHERE reference = ?",
+Ts="item FROM trial WHERE command = ? AND signers = ? AND what = 'code'",ic="valid_to_index IS NULL",
+ac=a(t=>async(e,...n)=>(await t.run(`SELECT ${e} LIMIT 1`,n)).rows[0]?.[0],"cellsOf");async function cc(t,e){
+let n=ac(t),r=`min(subject) FROM keys WHERE role IN ('client', 'operator') AND ${ic}`,{reference:o,body:s}=oc(
+e);return!e||await n(Ts,`Group ${s}`,await n(r))!=="E-ID"?"open":await n("1 FROM transfers WHERE pay\
+ment_id = ?",e)?"paid":await n(sc,o)?"withdrawn":"superseded"}a(cc,"stateOfID");async function Ef(t,e){
+let n=ac(t),r="subject FROM keys WHERE key_id = ?",o="1 FROM settings WHERE name = 'deadlines_held_a\
+t'",s=await n(r,e.sender.key);if(!s&&!e.id)return["unknown","unknown"];let i=e.warnings.includes(Rs)&&
+!await n(o)?"expired":"open";for(let u of[e.sender,...e.cosigners])await n(`${r} AND NOT (${ic})`,u.
+key)&&(i="revoked");let c=await cc(t,e.id);return c==="superseded"&&!s?["unknown","unknown"]:(c!=="o\
+pen"&&(i=c),s&&await n(`${sc} AND actor = ?`,e.reference,s)&&(await n(Ts,e.text,s)?i!=="paid"&&i!=="\
+superseded"&&(i=await n(Ts,`Group ref ${W(e.reference)} { }`,s)?"superseded":"withdrawn"):i="execute\
+d"),[i,c])}a(Ef,"dealState");function $s(t){try{let e=S(t,de);return e.cosigners.length&&e.expires===
+1n&&un(e.request)?e:void 0}catch(e){if(e instanceof Y)return;throw e}}a($s,"readProposal");function Nn(t){
+if(!(t instanceof Uint8Array))throw new TypeError("want the bytes of a deal's file");let e=$s(t);return h(
+e,"the file holds no deal: it is damaged, or a command with a request number"),e}a(Nn,"wantProposal");
+var As=a(t=>k(t,N("deal")),"proposed"),tc=a(t=>t.some(Boolean),"isSigned"),to=class{constructor(e,n,r){
 this.gateway=e;this.genesis=n;this.key=r}gateway;genesis;key;static{a(this,"Dealer")}get signer(){if(!this.
 key)throw new TypeError("a deal has to be signed: open the ledger with a key");return this.key}sign(e){
 return yt(this.signer,te,this.genesis.ledger,e)}async findKey(e,n){let r=`SELECT subject, public_key\
@@ -1397,97 +1402,97 @@ this.genesis.clients.find(s=>n===(e==="subject"?s.name:V(s.key)))}async keyOf(e)
 test(e))return e;let n=await this.findKey("subject",e);if(n)return V(n.key);throw new RangeError(`no\
  client "${e}" is visible; a limited sender gives the key id`)}altered(e){let{ledger:n}=this.genesis;
 return`bad signature of key ${e}: the deal was altered, or is for another ledger than ${n}`}async party(e,n,r){
-let o=await this.findKey("key_id",e);if(o&&r){let s=Er(te,this.genesis.ledger,n);h(Lt(o.key,s,r),this.
-altered(e))}return{key:e,client:o?.name,signed:!!r}}async own(e){let[n,{id:r}]=[Bn(e),this.signer];if(n.
+let o=await this.findKey("key_id",e);if(o&&r){let s=Or(te,this.genesis.ledger,n);h(Lt(o.key,s,r),this.
+altered(e))}return{key:e,client:o?.name,signed:!!r}}async own(e){let[n,{id:r}]=[Nn(e),this.signer];if(n.
 key!==r){let o=`the deal's state is ${(await this.read(e)).state}`;throw new Y(`the sender of the de\
-al is key ${n.key}, not ${r}; ${o}`)}return h(M(n.signature)===M(this.sign(Es(n.cosigned))),this.altered(
+al is key ${n.key}, not ${r}; ${o}`)}return h(M(n.signature)===M(this.sign(As(n.cosigned))),this.altered(
 r)),n}async propose(e,{cosigners:n,until:r}){if(!Array.isArray(n)||n.some(d=>typeof d!="string"))throw new TypeError(
-"cosigners is a list of client names or key ids");if(Qr(e),N(e).length>65536)throw new RangeError("t\
-he text of a deal has at most 64 KiB");let[o,{id:s}]=[Ut+BigInt(Date.parse(Rt(r))),this.signer],i=(await Promise.
-all(n.map(d=>this.keyOf(d)))).sort();if(!i.length||i.length>Pn||new Set([s,...i]).size<=i.length)throw new RangeError(
-`want 1 to ${Pn} different cosigners besides the sender`);let c=R(z(i.length),_(i.join(""))),u=un(s,
-o,1n,R(z(3),ae(N(e)),z(0),c));for(let d of Xa(e,o))Nn(d);return R(u,this.sign(Es(u)),new Uint8Array(
+"cosigners is a list of client names or key ids");if(eo(e),N(e).length>65536)throw new RangeError("t\
+he text of a deal has at most 64 KiB");let[o,{id:s}]=[Ut+BigInt(Date.parse(kt(r))),this.signer],i=(await Promise.
+all(n.map(d=>this.keyOf(d)))).sort();if(!i.length||i.length>In||new Set([s,...i]).size<=i.length)throw new RangeError(
+`want 1 to ${In} different cosigners besides the sender`);let c=k(z(i.length),_(i.join(""))),u=dn(s,
+o,1n,k(z(3),ae(N(e)),z(0),c));for(let d of Qa(e,o))Pn(d);return k(u,this.sign(As(u)),new Uint8Array(
 64*i.length))}async read(e){let n=await this.terms(e);try{let[r,o]=await Ef(this.gateway,n);n.state=
-r,["open","executed","paid"].includes(r)||n.warnings.push(...Ja(n.text,o))}catch(r){if(!(r instanceof
-L)||r instanceof Q)throw r}return n}async terms(e){let n=Bn(e),r=a((o,s)=>this.party(n.cosigners[s],
-n.cosigned,Qa(o)?o:void 0),"cosigner");return{ledger:this.genesis.ledger,sender:await this.party(n.key,
-Es(n.cosigned),n.signature),cosigners:await Promise.all(n.cosignatures.map(r)),text:n.text,reference:Qr(
-n.text),until:new Date(Number(n.request-Ut)),gas:Number(n.gas),id:Gt(n.text,"id"),warnings:[...Xa(n.
-text,n.request)],state:"unknown"}}async cosign(e,n){let[r,{id:o}]=[Bn(e),this.signer],{text:s,warnings:i}=await this.
+r,["open","executed","paid"].includes(r)||n.warnings.push(...ec(n.text,o))}catch(r){if(!(r instanceof
+L)||r instanceof Q)throw r}return n}async terms(e){let n=Nn(e),r=a((o,s)=>this.party(n.cosigners[s],
+n.cosigned,tc(o)?o:void 0),"cosigner");return{ledger:this.genesis.ledger,sender:await this.party(n.key,
+As(n.cosigned),n.signature),cosigners:await Promise.all(n.cosignatures.map(r)),text:n.text,reference:eo(
+n.text),until:new Date(Number(n.request-Ut)),gas:Number(n.gas),id:Gt(n.text,"id"),warnings:[...Qa(n.
+text,n.request)],state:"unknown"}}async cosign(e,n){let[r,{id:o}]=[Nn(e),this.signer],{text:s,warnings:i}=await this.
 terms(e);return h(s===n,`the deal has another text than the agreed one: ${s}`),h(r.cosigners.includes(
-o),`the sender has not named key ${o} as a cosigner`),i.forEach(Nn),r.cosignatures[r.cosigners.indexOf(
-o)]=this.sign(r.cosigned),R(r.cosigned,r.signature,...r.cosignatures)}async numbered(e,n){let r=await this.
-own(e),o=r.cosigners.filter((i,c)=>!Qa(r.cosignatures[c]));h(!o.length,`the deal is not signed yet b\
-y ${o.join(", ")}`),tc(r.request)&&Nn(As);let s=un(r.key,n,r.request,r.terms);return R(s,this.sign(R(
-s,...r.cosignatures)),...r.cosignatures)}async warnAfterWithdrawal(e){let{key:n,text:r}=Bn(e);if(n!==
-this.signer.id)return;let o=ic(this.gateway,Gt(r,"id")).catch(()=>"unknown");Ja(r,await o).forEach(Nn)}async withdrawal(e,n){
-if(!Bn(e).cosigners.includes(this.signer.id)){let{text:u}=await this.own(e);if(!n)return`Group ref ${W(
-Qr(u))} { }`;h(Gt(u,"id"),"not cancelled: a deal without an id can only be withdrawn")}let{id:r,sender:o}=await this.
+o),`the sender has not named key ${o} as a cosigner`),i.forEach(Pn),r.cosignatures[r.cosigners.indexOf(
+o)]=this.sign(r.cosigned),k(r.cosigned,r.signature,...r.cosignatures)}async numbered(e,n){let r=await this.
+own(e),o=r.cosigners.filter((i,c)=>!tc(r.cosignatures[c]));h(!o.length,`the deal is not signed yet b\
+y ${o.join(", ")}`),rc(r.request)&&Pn(Rs);let s=dn(r.key,n,r.request,r.terms);return k(s,this.sign(k(
+s,...r.cosignatures)),...r.cosignatures)}async warnAfterWithdrawal(e){let{key:n,text:r}=Nn(e);if(n!==
+this.signer.id)return;let o=cc(this.gateway,Gt(r,"id")).catch(()=>"unknown");ec(r,await o).forEach(Pn)}async withdrawal(e,n){
+if(!Nn(e).cosigners.includes(this.signer.id)){let{text:u}=await this.own(e);if(!n)return`Group ref ${W(
+eo(u))} { }`;h(Gt(u,"id"),"not cancelled: a deal without an id can only be withdrawn")}let{id:r,sender:o}=await this.
 terms(e);h(r,`not withdrawn: the sender of the deal is key ${o.key}, and without an id only the send\
-er can withdraw it; ask for that, or rotate your key`);let{reference:i,body:c}=nc(r);return`Group re\
-f ${W(i)} ${c}`}};var ac={...Tn,Capture:"captured"};function cc(t){let e=t.time.slice(0,10),n=t.journal?.map(r=>{let o=!t.
+er can withdraw it; ask for that, or rotate your key`);let{reference:i,body:c}=oc(r);return`Group re\
+f ${W(i)} ${c}`}};var uc={...Rn,Capture:"captured"};function dc(t){let e=t.time.slice(0,10),n=t.journal?.map(r=>{let o=!t.
 command&&r.date<e?e:r.date;return{...r,date:o,force:void 0,reverses_actor:void 0}});return{...t,journal:n,
-pending_changes:void 0}}a(cc,"withoutAdditions");function uc(t,e){let[n,r]=[t.journal??[],t.pending_changes??
+pending_changes:void 0}}a(dc,"withoutAdditions");function fc(t,e){let[n,r]=[t.journal??[],t.pending_changes??
 []];if(e?.language!==3){let c=(t.pending??[]).map(d=>["expired",d.reference,d.actor]);return e||c.push(
 ...n.map(d=>["captured",d.captures,d.captures_actor])),n.every(d=>!("force"in d||"reverses_actor"in d))&&
-dc(r.map(fc),c)}if(!n.length&&!t.pending)return!r.length;let{client:o}=t.command,[s,i]=[0,0];for(let c of Hr(
-e.text,o)){if(c.runs||c.verb==="Do")return!0;if(!Tn[c.verb]&&!Of(c,n[s++],o)||ac[c.verb]&&!Af(c,r[i++]))
-return!1}return i===r.length}a(uc,"additionsMatch");var dc=a((t,e)=>JSON.stringify(t)===JSON.stringify(
-e),"same"),fc=a(t=>[t.event.replace("failed","expired"),t.reference,t.actor],"nameOf");function Of(t,e,n){
-let r=e?.reverses_actor??n,o=t.verb==="Reverse"?Ur(t,r):n;return e?.force===t.force&&r===o}a(Of,"add\
-edFieldsMatch");function Af(t,e){let{verb:n,target:r=t.header.reference,postings:o}=t,s=Ur(t,e?.actor);
-if(!e||!dc(fc(e),[ac[n],r,s]))return!1;if(n!=="pending")return!0;let i=e.postings.every(f=>f.delta===
-f.amount),c=["account","side","currency"],u=o.filter(ms),d=a(f=>f.filter(l=>!u.some(p=>c.every(m=>l[m]===
-p[m]))),"stated");return i&&An(d(e.postings),d(o),...c)&&Mr(e.postings)}a(Af,"changeMatches");async function*hc(t,e,n,r,o,s){let i=Number(n),c=`follow=1&payload=1${r?"&journal=all":""}${o?"&pend\
+hc(r.map(lc),c)}if(!n.length&&!t.pending)return!r.length;let{client:o}=t.command,[s,i]=[0,0];for(let c of jr(
+e.text,o)){if(c.runs||c.verb==="Do")return!0;if(!Rn[c.verb]&&!Of(c,n[s++],o)||uc[c.verb]&&!Af(c,r[i++]))
+return!1}return i===r.length}a(fc,"additionsMatch");var hc=a((t,e)=>JSON.stringify(t)===JSON.stringify(
+e),"same"),lc=a(t=>[t.event.replace("failed","expired"),t.reference,t.actor],"nameOf");function Of(t,e,n){
+let r=e?.reverses_actor??n,o=t.verb==="Reverse"?Mr(t,r):n;return e?.force===t.force&&r===o}a(Of,"add\
+edFieldsMatch");function Af(t,e){let{verb:n,target:r=t.header.reference,postings:o}=t,s=Mr(t,e?.actor);
+if(!e||!hc(lc(e),[uc[n],r,s]))return!1;if(n!=="pending")return!0;let i=e.postings.every(f=>f.delta===
+f.amount),c=["account","side","currency"],u=o.filter(ys),d=a(f=>f.filter(l=>!u.some(p=>c.every(m=>l[m]===
+p[m]))),"stated");return i&&Tn(d(e.postings),d(o),...c)&&Hr(e.postings)}a(Af,"changeMatches");async function*pc(t,e,n,r,o,s){let i=Number(n),c=`follow=1&payload=1${r?"&journal=all":""}${o?"&pend\
 ing=all":""}`;s&&(c+="&balances=1");for(let u=i===1?e:void 0;;){let d=1e3;try{let{url:f,response:l}=await t.
-open(`/v1/entries?from=${i}&${c}`);for await(let p of Sf(l,t,f)){let m=Ss(i,()=>Tf(JSON.parse(p),i,u)),
-y=Ss(i,()=>kf(m));try{Ss(i,()=>{Rf(o?cc(m):m,r,y);let g=o?uc(m,y):!m.pending_changes;h(g,`the conten\
-t of entry ${i} was altered`)})}catch(g){throw await si(t,i),g}s&&(m.balances??=[]),[u,i]=[m.hash,i+
-1],yield m}}catch(f){if(!Ee(f))throw f;d=Math.min(Math.max(Nt(f),d),Co)}await t.limit.pause(d)}}a(hc,
-"followLog");function Ss(t,e){try{return e()}catch(n){throw n instanceof Y?n:new Y(`entry ${t} is ma\
-lformed: ${n}`)}}a(Ss,"refuseMalformed");function Tf(t,e,n=t.prev_hash){h(t.index===e,`entry ${e} wa\
+open(`/v1/entries?from=${i}&${c}`);for await(let p of Sf(l,t,f)){let m=_s(i,()=>Tf(JSON.parse(p),i,u)),
+y=_s(i,()=>Rf(m));try{_s(i,()=>{kf(o?dc(m):m,r,y);let g=o?fc(m,y):!m.pending_changes;h(g,`the conten\
+t of entry ${i} was altered`)})}catch(g){throw await ai(t,i),g}s&&(m.balances??=[]),[u,i]=[m.hash,i+
+1],yield m}}catch(f){if(!Oe(f))throw f;d=Math.min(Math.max(Nt(f),d),Mo)}await t.limit.pause(d)}}a(pc,
+"followLog");function _s(t,e){try{return e()}catch(n){throw n instanceof Y?n:new Y(`entry ${t} is ma\
+lformed: ${n}`)}}a(_s,"refuseMalformed");function Tf(t,e,n=t.prev_hash){h(t.index===e,`entry ${e} wa\
 s left out`);let r=(t.prev_hash??(e===1&&n))===n;h(r,`entry ${e} does not follow the one before it`),
 _(n,32),_(t.payload_hash,32);let[o,s]=t.term.split(".").map(BigInt),[i,c]=[o<<32n|s,BigInt(Date.parse(
-t.time))],u={term:i,time:c,type:Ae.indexOf(t.type),payloadHash:t.payload_hash};for(let l=Ae.length;u.
+t.time))],u={term:i,time:c,type:Te.indexOf(t.type),payloadHash:t.payload_hash};for(let l=Te.length;u.
 type<0&&l<256;l++)if(t.hash===ne(n,BigInt(e),{...u,type:l}))throw new Ge(`the type of entry ${e}`);let d=t.
 term===xt(i)&&t.time===Le(c),f=t.hash===ne(n,BigInt(e),u);return h(d&&f,`entry ${e} was altered`),t}
-a(Tf,"checkLink");function kf(t){let e=`the content of entry ${t.index} was altered`,n=_(t.payload??
+a(Tf,"checkLink");function Rf(t){let e=`the content of entry ${t.index} was altered`,n=_(t.payload??
 "");if(h(j("",n)===t.payload_hash,e),t.type==="key"&&delete t.command,t.type!=="command"){h(!t.command,
 e);return}let[r,o]=[S(n,de),t.command];h(o.key===r.key&&BigInt(o.request)===r.request,e);let[s,i]=r.
-language===3?Cr(r.text):[void 0,r.text];if(("caller"in o||o.status==="applied")&&(h(o.caller===s,e),
-r.text=i),(o.text??"")!==r.text){let c=r.language===3&&Sa(r.text);h(c||"caller"in o,e),o.text=(c?$a:
-Ra)(r.text)}return r}a(kf,"checkContent");function Rf(t,e,n){let r=`the content of entry ${t.index} \
-was altered`,o=t.time.slice(0,10);if(t.type==="noop"||t.type==="term-start")return h(Pa(t,o),r);if(!n)
+language===3?Ur(r.text):[void 0,r.text];if(("caller"in o||o.status==="applied")&&(h(o.caller===s,e),
+r.text=i),(o.text??"")!==r.text){let c=r.language===3&&_a(r.text);h(c||"caller"in o,e),o.text=(c?Ba:
+$a)(r.text)}return r}a(Rf,"checkContent");function kf(t,e,n){let r=`the content of entry ${t.index} \
+was altered`,o=t.time.slice(0,10);if(t.type==="noop"||t.type==="term-start")return h(Ca(t,o),r);if(!n)
 return h(!t.journal&&!t.pending,r);let s=t.command;if(t.pending){let c=n.language===3&&s.status==="a\
-pplied";h(c&&Ba(n.text,t.pending,s.client),r)}if(!t.journal)return;let i=n.language===3?_a(n.text,t.
-journal,o,s.client):e&&Na(t.journal,o);h(i&&s.status==="applied",r)}a(Rf,"checkMovements");async function*Sf(t,e,n){
+pplied";h(c&&Pa(n.text,t.pending,s.client),r)}if(!t.journal)return;let i=n.language===3?Na(n.text,t.
+journal,o,s.client):e&&Ia(t.journal,o);h(i&&s.status==="applied",r)}a(kf,"checkMovements");async function*Sf(t,e,n){
 let[r,o]=[t.body.getReader(),new TextDecoder];try{for(let s="";;){let{done:i,value:c}=await e.failover.
 readFeed(n,r.read());if(i)return;let u=(s+o.decode(c,{stream:!0})).split(`
-`);s=u.pop(),yield*u.filter(Boolean)}}finally{await r.cancel()}}a(Sf,"lines");var lc=1e3,$s="SELECT kind FROM accounts WHERE name = ? LIMIT 1",pc={sql:a(t=>`SELECT log_index, op,\
+`);s=u.pop(),yield*u.filter(Boolean)}}finally{await r.cancel()}}a(Sf,"lines");var mc=1e3,Bs="SELECT kind FROM accounts WHERE name = ? LIMIT 1",gc={sql:a(t=>`SELECT log_index, op,\
  side, amount, currency, balance_after, actor, reference, date, memo, committed_at FROM postings WHE\
 RE account = ? AND log_index >= ? ${t}`,"sql"),key:["log_index","op"],fields:"index _ side amount cu\
-rrency balance_after client reference date memo committed_at"},mc={sql:a(t=>`SELECT log_index, refer\
+rrency balance_after client reference date memo committed_at"},yc={sql:a(t=>`SELECT log_index, refer\
 ence, side, p.currency, sum(p.amount), p.actor, holder, expires_at FROM pending_postings p JOIN pend\
 ing_entries USING (reference, log_index) WHERE account = ? AND p.state = 'pending' AND log_index >= \
 ? ${t} GROUP BY 1, 2, 3, 4, 6, 7, 8`,"sql"),key:["log_index","reference","side","p.currency"],fields:"\
-index reference side currency amount client holder expires_at"};async function _s(t,e,n){let r=await t.
-run({sql:$s,at:n},[e]);if(r.rows.length)return r;throw Zt(404,"E-NOACCT",`there is no account ${JSON.
-stringify(e)}`)}a(_s,"requireAccount");async function gc(t,e,n){let{rows:r}=await t.run({sql:"SELECT\
+index reference side currency amount client holder expires_at"};async function no(t,e,n){let r=await t.
+run({sql:Bs,at:n},[e]);if(r.rows.length)return r;throw Zt(404,"E-NOACCT",`there is no account ${JSON.
+stringify(e)}`)}a(no,"requireAccount");async function Ns(t,e,n){let{rows:r}=await t.run({sql:"SELECT\
  1 FROM currencies WHERE name = ?",at:n},[e]);if(!r.length)throw Zt(404,"E-CURRENCY",`there is no cu\
-rrency ${JSON.stringify(e)}`)}a(gc,"requireCurrency");async function*Bs(t,{sql:e,key:n,fields:r},o,s){
-Me(o,"account");let i=(await _s(t,o,s.at)).head.index,c=r.split(" ");for(let u=[];;){let d=u.length?
-`AND (${n}) > (${n.map(()=>"?")})`:"",f={sql:`${e(d)} ORDER BY ${n} LIMIT ${lc}`,at:i},{rows:l}=await t.
+rrency ${JSON.stringify(e)}`)}a(Ns,"requireCurrency");async function*Ps(t,{sql:e,key:n,fields:r},o,s){
+$e(o,"account");let i=(await no(t,o,s.at)).head.index,c=r.split(" ");for(let u=[];;){let d=u.length?
+`AND (${n}) > (${n.map(()=>"?")})`:"",f={sql:`${e(d)} ORDER BY ${n} LIMIT ${mc}`,at:i},{rows:l}=await t.
 run(f,[o,u[0]??s.start??1,...u]);for(let p of l){let m=Object.fromEntries(c.map((y,g)=>[y,p[g]]));delete m.
-_,yield{...m,side:m.side==="D"?"debit":"credit"}}if(l.length<lc)return;u=l.at(-1).slice(0,n.length)}}
-a(Bs,"accountRows");function $f(t){return t===null?{type:"null"}:typeof t=="object"?t:typeof t!="number"?{type:typeof t==
+_,yield{...m,side:m.side==="D"?"debit":"credit"}}if(l.length<mc)return;u=l.at(-1).slice(0,n.length)}}
+a(Ps,"accountRows");function $f(t){return t===null?{type:"null"}:typeof t=="object"?t:typeof t!="number"?{type:typeof t==
 "boolean"?"boolean":"text",value:String(t)}:{type:Number.isInteger(t)&&Math.abs(t)<2**63?"integer":"\
-amount",value:`${t}`}}a($f,"typed");function yc(t){let[,e,n="",r="1"]=/^([+-]?\d+)(?:\.(\d+))?(?:%([1-9]\d*))?$/.
-exec(t.replaceAll(",",""))??[];if(e)return[BigInt(e+n),BigInt(r)*10n**BigInt(n.length)]}a(yc,"ratio");
+amount",value:`${t}`}}a($f,"typed");function wc(t){let[,e,n="",r="1"]=/^([+-]?\d+)(?:\.(\d+))?(?:%([1-9]\d*))?$/.
+exec(t.replaceAll(",",""))??[];if(e)return[BigInt(e+n),BigInt(r)*10n**BigInt(n.length)]}a(wc,"ratio");
 function _f(t,e){if(t.type==="null"||t.type==="any")return e.type==="null";let[n,r]=[t.value,e.value];
 if(t.type!==e.type||n===void 0||r===void 0)return!1;if(t.type==="real")return Number(n)===Number(r);
 if(t.type==="bytes")return n.toLowerCase()===r;if(!["integer","index","amount"].includes(t.type))return n===
-r;let[o,s]=[yc(n),yc(r)];return o!==void 0&&s!==void 0&&o[0]*s[1]===s[0]*o[1]}a(_f,"sameArgument");async function to(t,e,n,r){
-if(bs.test(n.sql))throw new RangeError("pass settings as dialect and timezone, and not in the statem\
+r;let[o,s]=[wc(n),wc(r)];return o!==void 0&&s!==void 0&&o[0]*s[1]===s[0]*o[1]}a(_f,"sameArgument");async function ro(t,e,n,r){
+if(Es.test(n.sql))throw new RangeError("pass settings as dialect and timezone, and not in the statem\
 ent");let{headers:o,text:s}=await t.send("/v1/query/receipt",n),i=o.get("Juno-Warning");i&&console.warn(
 `juno: ${i}`);let c=vt(s,e),u=a(x=>x.replace(/^[ \t\r\n]+/,""),"trimmed");h(u(c.sql)===u(n.sql),"the\
  receipt is of another statement");let{dialect:d="juno",timezone:f="",scope:l,...p}=c.settings;h(r||
@@ -1495,31 +1500,31 @@ ent");let{headers:o,text:s}=await t.send("/v1/query/receipt",n),i=o.get("Juno-Wa
 "juno")&&f===(n.timezone??"");h(m&&!Object.keys(p).length,"the receipt has other settings"),h(!n.at||
 c.at===BigInt(n.at),`the receipt was asked at entry ${c.at}`);let y=JSON.parse(JSON.stringify(n.args)).
 map($f),g=y.length===c.args.length&&c.args.every((x,T)=>x.name===void 0&&_f(y[T],x));return h(g,"the\
- receipt has other arguments"),s}a(to,"fetchQueryReceipt");var Bf=4096n,Nf="SELECT subject FROM keys WHERE key_id = ?1 AND subject = ?2 AND EXISTS (SELECT 1 FR\
+ receipt has other arguments"),s}a(ro,"fetchQueryReceipt");var Bf=4096n,Nf="SELECT subject FROM keys WHERE key_id = ?1 AND subject = ?2 AND EXISTS (SELECT 1 FR\
 OM commands WHERE client = ?2 AND request_id > ?3) AND NOT EXISTS (SELECT 1 FROM commands WHERE clie\
-nt = ?2 AND request_id = ?4)";async function wc(t,e,n){try{let r=S(n,de),o=await t.ask(`/v1/keys/${r.
+nt = ?2 AND request_id = ?4)";async function xc(t,e,n){try{let r=S(n,de),o=await t.ask(`/v1/keys/${r.
 key}`),s=r.request+Bf;if(BigInt(o.highest_request)<=s)return!1;let i=[s,r.request].map(d=>({type:"in\
-teger",value:`${d}`})),c=[r.key,o.client,...i],u=await to(t,e,{sql:Nf,args:c},!1);return vt(u,e).rows.
-length>0}catch{return!1}}a(wc,"isPassed");var Ns=2,Ps=1,Pf=524288,Is=1025,xc=1n<<22n,bc=a(t=>t+xc+Sn()%xc,"farAhead");function vc(t,e){let n=j(
+teger",value:`${d}`})),c=[r.key,o.client,...i],u=await ro(t,e,{sql:Nf,args:c},!1);return vt(u,e).rows.
+length>0}catch{return!1}}a(xc,"isPassed");var Is=2,Cs=1,Pf=524288,Us=1025,bc=1n<<22n,vc=a(t=>t+bc+$n()%bc,"farAhead");function Ec(t,e){let n=j(
 "juno1/client-batch",N(t.join(`
-`))).slice(0,32);return[Ro(`Group key ${W(e)} digest "${n}"`,t[0]),...t.slice(1)]}a(vc,"keyedTexts");
+`))).slice(0,32);return[$o(`Group key ${W(e)} digest "${n}"`,t[0]),...t.slice(1)]}a(Ec,"keyedTexts");
 function If(t){let e=t.map(n=>j("\0",n));for(;e.length>1;){let n=[];for(let r=0;r<e.length;r+=2)n.push(
 r+1<e.length?j("",e[r],e[r+1]):e[r]);e=n}return e[0]}a(If,"rootOf");function Cf(t){let e=new Uint8Array(
-t.reduce((r,o)=>r+o.length,0)),n=0;for(let r of t)e.set(r,n),n+=r.length;return e}a(Cf,"joinAll");function Cs(t,e,n,r,o=Ns){
-let s=_(t.id),i=R(K(257,2),s),c=z(Yr()),u=r.map((p,m)=>R(i,z(n+BigInt(m)),c,K(Re(p),1),ae(N(p)))),d=R(
-z(n),z(u.length)),f=R(K(o,1),s,d,_(If(u))),l=new Uint8Array(o===Ps?1:0);return Cf([l,f,yt(t,gt,e,f),
-...u.map(ae)])}a(Cs,"signBatch");function Ec(t,e){let n=[],r=0;for(let o of t.slice(0,Math.min(e,Is-
-1))){if(r>Pf||r&&/\b(Do|run)\s*"[^A-Za-z]/.test(o))break;n.push(o),r+=N(o).length}return n}a(Ec,"fir\
-stTexts");function Oc(t,e){let n=new Qe(t[0]?t:t.subarray(1));return rt(n),Array.from({length:e},()=>n.
-sized(524288))}a(Oc,"firstCommands");var Ac=a(t=>Oc(t,1)[0],"firstCommand");async function Tc(t,e){return{
-...await Rc(t,"/v1/batches",e),command:It(Ac(e))}}a(Tc,"submitBatchOnce");async function kc(t,e,n){let r="\
-/v1/batches/each",{outcomes:o}=await Rc(t,r,e);if(o.length!==n)throw new Q(`the gateway has ${o.length}\
- outcomes for ${n} commands`);let s=o.findIndex(({code:c},u)=>u>0&&c==="E-BATCH");return Oc(e,s<0?n:
-s).map((c,u)=>({...o[u],command:It(c)}))}a(kc,"submitEachOnce");async function Rc(t,e,n){try{return await t.
-askWrite(e,{batch:It(n)})}catch(r){if(!(r instanceof L)||r.status!==409)throw r;let o=$n(Ac(n));if(!o)
+t.reduce((r,o)=>r+o.length,0)),n=0;for(let r of t)e.set(r,n),n+=r.length;return e}a(Cf,"joinAll");function Ms(t,e,n,r,o=Is){
+let s=_(t.id),i=k(K(257,2),s),c=z(Zr()),u=r.map((p,m)=>k(i,z(n+BigInt(m)),c,K(ke(p),1),ae(N(p)))),d=k(
+z(n),z(u.length)),f=k(K(o,1),s,d,_(If(u))),l=new Uint8Array(o===Cs?1:0);return Cf([l,f,yt(t,gt,e,f),
+...u.map(ae)])}a(Ms,"signBatch");function Oc(t,e){let n=[],r=0;for(let o of t.slice(0,Math.min(e,Us-
+1))){if(r>Pf||r&&/\b(Do|run)\s*"[^A-Za-z]/.test(o))break;n.push(o),r+=N(o).length}return n}a(Oc,"fir\
+stTexts");function Ac(t,e){let n=new Qe(t[0]?t:t.subarray(1));return rt(n),Array.from({length:e},()=>n.
+sized(524288))}a(Ac,"firstCommands");var Tc=a(t=>Ac(t,1)[0],"firstCommand");async function Rc(t,e){return{
+...await Sc(t,"/v1/batches",e),command:It(Tc(e))}}a(Rc,"submitBatchOnce");async function kc(t,e,n){let r="\
+/v1/batches/each",{outcomes:o}=await Sc(t,r,e);if(o.length!==n)throw new Q(`the gateway has ${o.length}\
+ outcomes for ${n} commands`);let s=o.findIndex(({code:c},u)=>u>0&&c==="E-BATCH");return Ac(e,s<0?n:
+s).map((c,u)=>({...o[u],command:It(c)}))}a(kc,"submitEachOnce");async function Sc(t,e,n){try{return await t.
+askWrite(e,{batch:It(n)})}catch(r){if(!(r instanceof L)||r.status!==409)throw r;let o=_n(Tc(n));if(!o)
 throw r;let s=new Se(`409: the gateway says that the requests from ${o} on are used or too old, whic\
 h cannot be verified: check that the batch is not in the log before you send it again`);throw s.details=
-r.details,s}}a(Rc,"postBatch");var Uf="SELECT what, item, before, after FROM trial WHERE command = ? AND signers = ?",Mf=/^the payment (".*") has changed: it is not in the expected state$/,
+r.details,s}}a(Sc,"postBatch");var Uf="SELECT what, item, before, after FROM trial WHERE command = ? AND signers = ?",Mf=/^the payment (".*") has changed: it is not in the expected state$/,
 Hf=/^statement \d+ of the group: cmd:\d+:1: (expect\[\d+\]\.\w+: .*)/,jf=new RegExp(/^statement \d+ of the group: cmd:\d+:14: (.*)\n +\d+ \| /.
 source+/\(require \([<>]= \((?:balance|available) (?:.*?\) "(expect\[\d+\]\.\w+): )?/.source);function Df(t){
 let{code:e,message:n=""}=t,r=e==="E-CONFLICT"&&Mf.exec(n);if(r)return{...t,code:"E-ID",message:`the \
@@ -1528,116 +1533,119 @@ exec(n);return s?{...t,message:`${s[2]??"a condition"}: ${s[1]}`}:t}a(Df,"restat
 let n=a(async({id:o})=>(await t.ask(`/v1/keys/${o}`)).client,"owner");if(e.length)return Promise.all(
 e.map(n));let r=(await t.send("/v1/genesis")).headers.get("Juno-Signer");if(r)return new URLSearchParams(
 r).getAll("client");throw new L("the gateway names no client that it signs as: open the ledger with \
-a key")}a(Lf,"signerNames");async function Sc(t,e,n){let r=await t.retryRead(u=>Lf(u,e)),{rows:o}=await t.
+a key")}a(Lf,"signerNames");async function $c(t,e,n){let r=await t.retryRead(u=>Lf(u,e)),{rows:o}=await t.
 run(Uf,[n.text,r.join(",")]),s=["status","code","message","value"].flatMap(u=>{let d=o.filter(([f])=>f===
 u).map(([,f])=>f);return d.length?[[u,d.join(`
 `)]]:[]}),i=o.filter(([u])=>u==="change").map(([,u,d,f])=>({item:u,before:d,after:f})),c={...Object.
-fromEntries(s),changes:i};return"expect"in n.body?Df(c):c}a(Sc,"tryCommand");var no=class{static{a(this,"Turns")}waiting=new Set;running=new Set;async take(e,n,r){let o={alone:e,
+fromEntries(s),changes:i};return"expect"in n.body?Df(c):c}a($c,"tryCommand");var oo=class{static{a(this,"Turns")}waiting=new Set;running=new Set;async take(e,n,r){let o={alone:e,
 begin:a(()=>{},"begin")},s=new Promise(i=>o.begin=i);this.waiting.add(o),this.admit();try{return await n.
 wait(s),await r()}finally{this.waiting.delete(o),this.running.delete(o),this.admit()}}admit(){for(let e of this.
 waiting){let[n]=this.running;if(n&&(n.alone||e.alone||this.running.size===256))return;this.waiting.delete(
 e),this.running.add(e),e.begin()}}};var qf=64,Ff=256n,Gf=2048n,Wf=1024;async function Et(t){let e=await t.catch(n=>{throw n instanceof L&&
-n.details.code?.startsWith("E-")&&!Ee(n)?new $t(n.details):n});if(e.status!=="applied")throw new $t(
-e);return e}a(Et,"declinable");function $c(t,e){return W(t),se(e,["client","at"]),$e(e,"client","to \
-search the references of all clients"),{reference:t,...e}}a($c,"lookupParameters");var In=class t extends ft{constructor(n,r,o,s){
+n.details.code?.startsWith("E-")&&!Oe(n)?new $t(n.details):n});if(e.status!=="applied")throw new $t(
+e);return e}a(Et,"declinable");function _c(t,e){return W(t),re(e,["client","at"]),_e(e,"client","to \
+search the references of all clients"),{reference:t,...e}}a(_c,"lookupParameters");var Cn=class t extends ft{constructor(n,r,o,s){
 super();this.gateway=n;this.key=r;this.hash=o;this.genesis=s}gateway;key;hash;genesis;static{a(this,
-"Ledger")}numbers={next:1n,doubted:!1};rules=new Set;outcomes=[];turns=new no;cosigners=[];static async open(n,r={}){
-se(r,["key","token","ledger","timeout"]),$e(r,"ledger","to let the gateway choose the ledger");let o=new Pt(
+"Ledger")}numbers={next:1n,doubted:!1};rules=new Set;outcomes=[];turns=new oo;cosigners=[];static async open(n,r={}){
+re(r,["key","token","ledger","timeout"]),_e(r,"ledger","to let the gateway choose the ledger");let o=new Pt(
 new Bt(n),r.token,new ze(r.timeout)),s=o.withLimit(o.limit.started()),{genesis:i}=await s.get("/v1/g\
-enesis"),c=S(nn(i),Ne),u=c.ledger,d=new t(o,r.key,u,c);if(h((r.ledger??u)===u,`${d.url} serves ledge\
+enesis"),c=S(rn(i),Pe),u=c.ledger,d=new t(o,r.key,u,c);if(h((r.ledger??u)===u,`${d.url} serves ledge\
 r ${u}`),!r.key)return d;let f=await s.get(`/v1/keys/${r.key.id}`);return d.numbers.next=BigInt(f.next_request),
-d}get url(){return this.gateway.addresses.current}withOptions(n){if(se(n,["timeout","signal","cosign\
+d}get url(){return this.gateway.addresses.current}withOptions(n){if(re(n,["timeout","signal","cosign\
 ers","balances","read"]),![void 0,"quorum","local"].includes(n.read))throw new RangeError(`read is "\
 quorum" or "local", not ${n.read}`);let{limit:r}=this.gateway,{timeout:o=r.timeout,signal:s=r.signal,
 cosigners:i}=n,c=this.withLimit(new ze(o,s),n);if(i===void 0)return c;if(!this.key)throw new TypeError(
 "cosigners need a ledger that is opened with a key");if(!i.every(d=>d?.id))throw new TypeError("a co\
-signer is a key from readKey");if(new Set([this.key,...i].map(d=>d.id)).size<=i.length||i.length>Pn)
-throw new RangeError(`want at most ${Pn} different cosigners besides the sender`);return c.cosigners=
+signer is a key from readKey");if(new Set([this.key,...i].map(d=>d.id)).size<=i.length||i.length>In)
+throw new RangeError(`want at most ${In} different cosigners besides the sender`);return c.cosigners=
 [...i].sort((d,f)=>d.id<f.id?-1:1),c}withLimit(n,r){let o=this.gateway.withLimit(n,r);return Object.
 assign(Object.create(Object.getPrototypeOf(this)),this,{gateway:o})}started(){return this.withLimit(
 this.gateway.limit.started())}async skipUsedNumbers(n){let{numbers:r}=this,o=await this.gateway.ask(
-`/v1/keys/${this.key.id}`),s=BigInt(o.highest_request);r.doubted=!1,s-r.next>=n&&(r.next=s+1n+Sn()%Ff)}sign(n,r=Fn(
+`/v1/keys/${this.key.id}`),s=BigInt(o.highest_request);r.doubted=!1,s-r.next>=n&&(r.next=s+1n+$n()%Ff)}sign(n,r=Gn(
 n),...o){let[s]=o,{key:i,cosigners:c}=this;if(!i)throw new Error("a command has to be signed: open t\
-he ledger with a key");if(o.length&&$e({expires:s},"expires","for a command without expiry"),s&&!St(
+he ledger with a key");if(o.length&&_e({expires:s},"expires","for a command without expiry"),s&&!St(
 n))throw new RangeError('a command that expires needs a reference: write Post ref "NAME" \u2026, or Group\
- ref "NAME" { \u2026 }');let u=R(z(this.numbers.next++),z(s||Yr())),d=c.map(({id:y})=>_(y)),f=R(K(d.
-length?258:256,2),_(i.id),u),l=d.length?[z(0),z(d.length),...d]:[],p=R(f,K(r,1),ae(N(n)),...l),m=c.map(
-y=>yt(y,te,this.hash,p));return R(p,yt(i,te,this.hash,R(p,...m)),...m)}async submit(n,r){return Et(this.
-sendPayload(n,r))}async sendPayload(n,r){if(Rs(n))return this.started().submitDeal(n,r);let{gateway:o}=this.
-started(),s=a(d=>new Ue(n,d),"unknown"),i=a(()=>Za(o,this.hash,n),"taken"),c=n[0]===Ns?Tc:za,u=a(()=>c(
-o,n,i),"attempt");try{return this.remember(await Jr(u,o.limit,s,r))}catch(d){throw!(d instanceof Se)||
-!await wc(o,this.hash,n)?d:new Ce("409: the request number can never be used")}}remember(n){return this.
-outcomes.push({...n})>Wf&&this.outcomes.shift(),n}async send(n,r){ks(n);let o=this.started(),s=o.requireRules(
-[er(n)]).then(()=>o.sendText(n,r));return Et(s)}sendText(n,r){let o=this.started(),s=a(()=>o.sendPayload(
+ ref "NAME" { \u2026 }');let u=k(z(this.numbers.next++),z(s||Zr())),d=c.map(({id:y})=>_(y)),f=k(K(d.
+length?258:256,2),_(i.id),u),l=d.length?[z(0),z(d.length),...d]:[],p=k(f,K(r,1),ae(N(n)),...l),m=c.map(
+y=>yt(y,te,this.hash,p));return k(p,yt(i,te,this.hash,k(p,...m)),...m)}async submit(n,r){return Et(this.
+sendPayload(n,r))}async sendPayload(n,r){if($s(n))return this.started().submitDeal(n,r);let{gateway:o}=this.
+started(),s=a(d=>new Me(n,d),"unknown"),i=a(()=>Ja(o,this.hash,n),"taken"),c=n[0]===Is?Rc:Ya,u=a(()=>c(
+o,n,i),"attempt");try{return this.remember(await Qr(u,o.limit,s,r))}catch(d){throw!(d instanceof Se)||
+!await xc(o,this.hash,n)?d:new Ue("409: the request number can never be used")}}remember(n){return this.
+outcomes.push({...n})>Wf&&this.outcomes.shift(),n}async send(n,r){Ss(n);let o=this.started(),s=o.requireRules(
+[tr(n)]).then(()=>o.sendText(n,r));return Et(s)}sendText(n,r){let o=this.started(),s=a(()=>o.sendPayload(
 o.sign(n),r),"attempt"),i=this.numbers.doubted||!St(n);return this.turns.take(!1,o.gateway.limit,()=>o.
 renumbering(n,s,i))}async renumbering(n,r,o=!0){for(let s=1;;s++){let i=s===1?Gf:0n;this.key&&(o||s>
-1)&&await this.skipUsedNumbers(i).catch(()=>{});try{return await r()}catch(c){if(c instanceof Ue&&(this.
-numbers.doubted=!0),!(c instanceof Ce||c instanceof Se&&St(n))||s===qf)throw c}}}sendBatch(n,r,o){let{
-numbers:s}=this,i=vc(r,o??Zr()),c=i.length>=Is,u=a(async()=>{let d=c?bc(s.next):s.next,f=d+BigInt(i.
-length);c||(s.next=f);let l=await this.sendPayload(Cs(n,this.hash,d,i));return s.next<f&&(s.next=f),
+1)&&await this.skipUsedNumbers(i).catch(()=>{});try{return await r()}catch(c){if(c instanceof Me&&(this.
+numbers.doubted=!0),!(c instanceof Ue||c instanceof Se&&St(n))||s===qf)throw c}}}sendBatch(n,r,o){let{
+numbers:s}=this,i=Ec(r,o??Xr()),c=i.length>=Us,u=a(async()=>{let d=c?vc(s.next):s.next,f=d+BigInt(i.
+length);c||(s.next=f);let l=await this.sendPayload(Ms(n,this.hash,d,i));return s.next<f&&(s.next=f),
 l},"attempt");return this.turns.take(c,this.gateway.limit,()=>this.renumbering(i[0],u))}get dealer(){
-return new eo(this.gateway,this.genesis,this.key)}async propose(n,r){se(r,["cosigners","until"]);let o=this.
-started(),s=Ts(n);return await o.requireRules([{needs:"a deal",rules:ut},er(s)]),o.dealer.propose(s,
+return new to(this.gateway,this.genesis,this.key)}async propose(n,r){re(r,["cosigners","until"]);let o=this.
+started(),s=ks(n);return await o.requireRules([{needs:"a deal",rules:ut},tr(s)]),o.dealer.propose(s,
 r)}async readDeal(n){return this.started().dealer.read(n)}async cosign(n,r){return this.started().dealer.
-cosign(n,Ts(r))}async withdrawDeal(n){let r=this.started(),o=await Et(r.sendText(await r.dealer.withdrawal(
+cosign(n,ks(r))}async withdrawDeal(n){let r=this.started(),o=await Et(r.sendText(await r.dealer.withdrawal(
 n,!1)));return await r.dealer.warnAfterWithdrawal(n),o}async cancelDeal(n){let r=this.started();return Et(
 r.sendText(await r.dealer.withdrawal(n,!0)))}submitDeal(n,r){let o=a(async()=>this.sendPayload(await this.
-dealer.numbered(n,this.numbers.next++),r).catch(s=>{throw s instanceof L&&s.status===409?new Ce(s.message):
+dealer.numbered(n,this.numbers.next++),r).catch(s=>{throw s instanceof L&&s.status===409?new Ue(s.message):
 s}),"attempt");return this.turns.take(!1,this.gateway.limit,()=>this.renumbering("",o))}sendFirst(n,r){
-let{gateway:o,numbers:s}=this,i=a(()=>{let c=Cs(n,this.hash,s.next,r,Ps);return s.next+=BigInt(r.length),
-Jr(a(()=>kc(o,c,r.length),"once"),o.limit,d=>new Ue(new Uint8Array,d))},"attempt");return this.turns.
+let{gateway:o,numbers:s}=this,i=a(()=>{let c=Ms(n,this.hash,s.next,r,Cs);return s.next+=BigInt(r.length),
+Qr(a(()=>kc(o,c,r.length),"once"),o.limit,d=>new Me(new Uint8Array,d))},"attempt");return this.turns.
 take(!1,o.limit,()=>this.renumbering(r[0],i))}async sendEach(n,r){let o=this.cosigners.length?void 0:
-this.key,s=n.length;for(;o&&r.length<n.length;){let i=await this.sendFirst(o,Ec(n.slice(r.length),s));
+this.key,s=n.length;for(;o&&r.length<n.length;){let i=await this.sendFirst(o,Oc(n.slice(r.length),s));
 r.push(...i.map(c=>this.remember(c))),s=2*i.length}for(let i of n.slice(r.length))r.push(await this.
 sendText(i))}async requireRules(n){let r=new Map(n.filter(o=>o.needs).map(o=>[o.rules,o.needs]));for(let[
-o=ti,s]of r)this.rules.has(o)||await ii(this.gateway,s,o)&&this.rules.add(o)}async write(n,r){let o=r();
-return ks(o.text),Et(this.started().sendWrite(o,Xt(n,[o])))}async sendWrite(n,r){return await this.requireRules(
-[n]),this.key?this.sendText(r?Zn(n.text,r):n.text):this.haveSigned(n,r??Zr())}async haveSigned({method:n,
+o=ri,s]of r)this.rules.has(o)||await ci(this.gateway,s,o)&&this.rules.add(o)}async write(n,r){let o=r();
+return Ss(o.text),Et(this.started().sendWrite(o,Jt(n,[o])))}async sendWrite(n,r){return await this.requireRules(
+[n]),this.key?this.sendText(r?Xn(n.text,r):n.text):this.haveSigned(n,r??Xr())}async haveSigned({method:n,
 path:r,body:o},s){let{gateway:i}=this;i.addresses.urls.length>1&&await this.requireRules([{needs:"an\
- unsigned write through several gateways",rules:Wn}]);let c=a(u=>new Ue(new Uint8Array,u,s),"unknown");
-return Jr(()=>i.askWrite(r,o,n,s),i.limit,c)}get dryRun(){return new nr(async(n,r)=>{let[o,s]=[r(),this.
-started()];if(Xt(n,[]))throw new TypeError("a dry run takes no idempotencyKey");return await s.requireRules(
-[o]),Sc(s.gateway,this.key?[this.key,...this.cosigners]:[],o)})}async postAll(n,r={}){return Et(this.
-started().sendAll(Oi(n),r,!0))}async applyAll(n,r={}){let o=this.cosigners.length>0;return Et(this.started().
-sendAll(Qt(n),r,o))}async sendAll(n,r,o){dt(r,[]);let s=Xt(r,n);if(!n.length)throw new RangeError("a\
- batch has no entries");if(await this.requireRules(n),!this.key)return this.sendWrite(en(n),s);if(o&&
-sr(n))return Ti(await this.sendWrite(en(n),s),n.length);if(this.cosigners.length)throw new RangeError(
+ unsigned write through several gateways",rules:Kn}]);let c=a(u=>new Me(new Uint8Array,u,s),"unknown");
+return Qr(()=>i.askWrite(r,o,n,s),i.limit,c)}get dryRun(){return new rr(async(n,r)=>{let[o,s]=[r(),this.
+started()];if(Jt(n,[]))throw new TypeError("a dry run takes no idempotencyKey");return await s.requireRules(
+[o]),$c(s.gateway,this.key?[this.key,...this.cosigners]:[],o)})}async postAll(n,r={}){return Et(this.
+started().sendAll(Ti(n),r,!0))}async applyAll(n,r={}){let o=this.cosigners.length>0;return Et(this.started().
+sendAll(en(n),r,o))}async sendAll(n,r,o){dt(r,[]);let s=Jt(r,n);if(!n.length)throw new RangeError("a\
+ batch has no entries");if(await this.requireRules(n),!this.key)return this.sendWrite(tn(n),s);if(o&&
+ir(n))return ki(await this.sendWrite(tn(n),s),n.length);if(this.cosigners.length)throw new RangeError(
 "a cosigned batch is one Group: at most 65,000 bytes, no groups");let i=n.map(c=>c.text);return this.
-sendBatch(this.key,i,s)}async applyEach(n,r={}){dt(r,[]);let[o,s]=[Qt(n),this.started()],i=Xt(r,o)??
-Zr();if(o.length>No)throw new RangeError(`applyEach takes at most ${No} commands`);if(await s.requireRules(
-o),o.length&&!this.key){let u={method:"POST",path:"/v1/batches/each",body:Po(o)};return(await s.haveSigned(
-u,i)).outcomes}let c=[];try{if(o.length){let d=await s.sendText(Zn("(now)",i));if(d.code==="E-IDEMPO\
-TENCY")return o.map(()=>d)}let u=o.map(({text:d},f)=>Zn(d,`${i} ${f}`));await s.sendEach(u,c)}catch(u){
-throw!c.length&&!(u instanceof Ue)?u:new Ue(new Uint8Array,u,i)}return c}async balance(n,r,o={}){se(
-o,["at"]),Me(n,"account");let{gateway:s}=this.started(),i=await s.get("/v1/balances",{account:n,...o}),
-c=i.balances.find(f=>f.currency===r);if(c)return c;let u=(await _s(s,n,i.index)).rows[0][0];return await gc(
+sendBatch(this.key,i,s)}async applyEach(n,r={}){dt(r,[]);let[o,s]=[en(n),this.started()],i=Jt(r,o)??
+Xr();if(o.length>Io)throw new RangeError(`applyEach takes at most ${Io} commands`);if(await s.requireRules(
+o),o.length&&!this.key){let u={method:"POST",path:"/v1/batches/each",body:Co(o)};return(await s.haveSigned(
+u,i)).outcomes}let c=[];try{if(o.length){let d=await s.sendText(Xn("(now)",i));if(d.code==="E-IDEMPO\
+TENCY")return o.map(()=>d)}let u=o.map(({text:d},f)=>Xn(d,`${i} ${f}`));await s.sendEach(u,c)}catch(u){
+throw!c.length&&!(u instanceof Me)?u:new Me(new Uint8Array,u,i)}return c}async balance(n,r,o={}){re(
+o,["at"]),$e(n,"account");let{gateway:s}=this.started(),i=await s.get("/v1/balances",{account:n,...o}),
+c=i.balances.find(f=>f.currency===r);if(c)return c;let u=(await no(s,n,i.index)).rows[0][0];return await Ns(
 s,r,i.index),{account:n,kind:u,currency:r,balance:"0",book_balance:"0",...{pending_debits:"0",pending_credits:"\
-0",available:"0",version:0}}}async balances(...n){if(!n.length)return this.allBalances();let[r,o={}]=n;
-if(typeof r!="string")throw new TypeError(`account is ${r}: set it, or call allBalances for all acco\
-unts`);if(r==="")throw new RangeError("account is empty");return this.readBalances(r,o)}async allBalances(n={}){
-return this.readBalances(void 0,n)}async readBalances(n,r){se(r,["date","at"]);let{gateway:o}=this.started(),
-s=r.date===void 0?void 0:Jt(r.date),i=[];for(let c=r.at,u;;){let d=await o.get("/v1/balances",{account:n,
+0",available:"0",version:0}}}async total(n,r,o={}){re(o,["at"]),$e(n,"account");let{gateway:s}=this.
+started(),{index:i,total:c}=await s.get("/v1/balances",{account:n,...o});if(!c)throw await no(s,n,i),
+new L("the gateway gives no totals: it needs release 0.11.0 or later");return Object.hasOwn(c,r)?c[r]:
+(await Ns(s,r,i),"0")}async balances(...n){if(!n.length)return this.allBalances();let[r,o={}]=n;if(typeof r!=
+"string")throw new TypeError(`account is ${r}: set it, or call allBalances for all accounts`);if(r===
+"")throw new RangeError("account is empty");return this.readBalances(r,o)}async allBalances(n={}){return this.
+readBalances(void 0,n)}async readBalances(n,r){re(r,["date","at"]);let{gateway:o}=this.started(),s=r.
+date===void 0?void 0:Qt(r.date),i=[];for(let c=r.at,u;;){let d=await o.get("/v1/balances",{account:n,
 date:s,at:c,after:u});if(i.push(...d.balances),d.next===null)break;[c,u]=[d.index,d.next]}return n&&
-!i.length&&!(await o.run($s,[n])).rows.length&&console.warn(`juno: there is no account ${JSON.stringify(
-n)}`),i}postings(n,r={}){return se(r,["start","at"]),Bs(this.gateway,pc,n,r)}openHolds(n,r={}){return se(
-r,["at"]),Bs(this.gateway,mc,n,r)}async lookup(n,r={}){let o=$c(n,r);try{let{entries:s}=await this.gateway.
-get("/v1/journal",o);return s.map(Aa)}catch(s){if(!(s instanceof L)||s.status!==409)throw s;let i=`4\
+!i.length&&!(await o.run(Bs,[n])).rows.length&&console.warn(`juno: there is no account ${JSON.stringify(
+n)}`),i}postings(n,r={}){return re(r,["start","at"]),Ps(this.gateway,gc,n,r)}openHolds(n,r={}){return re(
+r,["at"]),Ps(this.gateway,yc,n,r)}async lookup(n,r={}){let o=_c(n,r);try{let{entries:s}=await this.gateway.
+get("/v1/journal",o);return s.map(Ra)}catch(s){if(!(s instanceof L)||s.status!==409)throw s;let i=`4\
 09: ${JSON.stringify(n)} is a pending entry: see lookupPending`;throw Object.assign(new Yt(i),{details:s.
-details})}}async lookupPending(n,r={}){let[o,s]=[$c(n,r),this.started()];await s.requireRules([{needs:"\
+details})}}async lookupPending(n,r={}){let[o,s]=[_c(n,r),this.started()];await s.requireRules([{needs:"\
 a pending entry"}]);let{entries:i}=await s.gateway.get("/v1/pending",o);return i.map(({life:c,...u})=>({
-...u,tags:u.tags??{},...ps(c)}))}async query(n,...r){return(await this.gateway.run(n,r)).rows}async rows(n,...r){
+...u,tags:u.tags??{},...gs(c)}))}async query(n,...r){return(await this.gateway.run(n,r)).rows}async rows(n,...r){
 let{columns:o,rows:s}=await this.gateway.run(n,r),i=o.map(({name:u})=>u),c=i.find((u,d)=>i.indexOf(u)<
 d);if(c!==void 0)throw new RangeError(`two columns are named ${JSON.stringify(c)}: rename one with A\
 S`);return s.map(u=>Object.fromEntries(i.map((d,f)=>[d,u[f]])))}async queryReceipt(n,...r){let o=typeof n!=
-"string"&&n.limited===!0,s=rn(n,r);return this.gateway.retryRead(i=>to(i,this.hash,s,o))}async receipt(n){
+"string"&&n.limited===!0,s=on(n,r);return this.gateway.retryRead(i=>ro(i,this.hash,s,o))}async receipt(n){
 let r=this.outcomes.filter(o=>Number(o.index)===Number(n));return(await this.agreeingReceipt(n,r)).text}agreeingReceipt(n,r){
-return this.gateway.retryRead(async o=>{let s=await _n(o,this.hash,n);for(let i of r)await Ya(o,this.
+return this.gateway.retryRead(async o=>{let s=await Bn(o,this.hash,n);for(let i of r)await Xa(o,this.
 hash,s.r,i);return s})}async prove(n,r=[],o){if(!n.command)throw new RangeError("the gateway signed \
 this command: verify its receipt instead");let{text:s,r:i}=await this.agreeingReceipt(n.index,[n]),c=Ze(
 s,this.hash,r,o);if(!i.result)throw new Ye("the receipt holds no result",c);return c}follow(n=1,r={}){
-se(r,["journal","pending","balances"]);let{journal:o,pending:s,balances:i}=r;if(o!==void 0&&o!=="all")
+re(r,["journal","pending","balances"]);let{journal:o,pending:s,balances:i}=r;if(o!==void 0&&o!=="all")
 throw new TypeError('journal: want "all"');if(s!==void 0&&s!=="all")throw new TypeError('pending: wa\
-nt "all"');let c=!!(o??s);return hc(this.gateway,this.hash,n,c,!!s,!!i)}async proveEntry(n,r=[],o){let{
+nt "all"');let c=!!(o??s);return pc(this.gateway,this.hash,n,c,!!s,!!i)}async proveEntry(n,r=[],o){let{
 text:s,r:i}=await this.agreeingReceipt(n.index,[]),c=ne(i.before,i.entry.index,i.entry)===n.hash;return h(
 c,`entry ${n.index} of the feed is not the ledger's`),Ze(s,this.hash,r,o)}};function Kf(t,e){if(!globalThis.process?.getBuiltinModule)throw new Error("Scratch needs Node.js");let n=process.
 getBuiltinModule("node:child_process").spawn(t,e),{createInterface:r}=process.getBuiltinModule("node\
@@ -1646,20 +1654,20 @@ on("error",i),n.stdin.on("error",i),n.stderr.on("data",i);let c=new Promise(u=>n
 send:a(u=>{n.stdin.write(u+`
 `)},"send"),async reply(){let{done:u,value:d}=await o.next();if(!u)return JSON.parse(d);throw await c,
 new Error(`the scratch ledger has stopped: ${s}`)},async stop(){n.stdin.end(),await c}}}a(Kf,"spawnG\
-ateway");var Us=class t{constructor(e,n,r){this.gateway=e;this.clients=n;this.newest=r}gateway;clients;newest;static{
-a(this,"Scratch")}static async start(e=["operator"],n={}){se(n,["program"]);let{program:r="juno"}=n;
+ateway");var Hs=class t{constructor(e,n,r){this.gateway=e;this.clients=n;this.newest=r}gateway;clients;newest;static{
+a(this,"Scratch")}static async start(e=["operator"],n={}){re(n,["program"]);let{program:r="juno"}=n;
 if(!Array.isArray(e)||!e.length)throw new TypeError("want a list of clients");let o=["gateway","--sc\
 ratch",e.join(","),"--sign-as",e[0]],s=Kf(r,o);return new t(s,e,await s.reply())}get url(){return this.
 newest.url}get token(){return this.newest.token}get now(){return new Date(this.newest.time)}key(e){if(!this.
 clients.includes(e))throw new RangeError(`there is no client ${e}: want one of ${this.clients.join("\
-, ")}`);let{readFileSync:n}=process.getBuiltinModule("node:fs");return rs(n(`${this.newest.directory}\
-/keys/${e}.key`,"utf8"))}async ledger(e,n={}){let r=this.token===void 0?{}:{token:this.token};return In.
-open(this.url,{...r,...n,key:this.key(e)})}async advance(e){this.gateway.send(`advance ${qn(e)}`),this.
-newest=await this.gateway.reply()}close(){return this.gateway.stop()}};export{or as Batch,Uo as Books,$t as Declined,In as Ledger,Ge as Newer,zr as NotApplied,Se as NumberTooOld,
-Ce as NumberUsed,Yt as PendingReference,L as Problem,Y as Refused,Us as Scratch,Q as Unavailable,Ue as Unknown,
-Ye as UnprovenResult,Nd as credit,Bd as debit,kr as formats,Lt as goodSignature,Wr as isQueryReceipt,
-Re as languageOf,rs as readKey,mf as verify,Ze as verifyAnyResult,Td as verifyExport,vt as verifyQuery,
-Ie as visible,S as whole};
+, ")}`);let{readFileSync:n}=process.getBuiltinModule("node:fs");return ss(n(`${this.newest.directory}\
+/keys/${e}.key`,"utf8"))}async ledger(e,n={}){let r=this.token===void 0?{}:{token:this.token};return Cn.
+open(this.url,{...r,...n,key:this.key(e)})}async advance(e){this.gateway.send(`advance ${Fn(e)}`),this.
+newest=await this.gateway.reply()}close(){return this.gateway.stop()}};export{sr as Batch,Ho as Books,$t as Declined,Cn as Ledger,Ge as Newer,Vr as NotApplied,Se as NumberTooOld,
+Ue as NumberUsed,Yt as PendingReference,L as Problem,Y as Refused,Hs as Scratch,Q as Unavailable,Me as Unknown,
+Ye as UnprovenResult,Nd as credit,Bd as debit,kr as formats,Lt as goodSignature,Kr as isQueryReceipt,
+ke as languageOf,ss as readKey,mf as verify,Ze as verifyAnyResult,Td as verifyExport,vt as verifyQuery,
+Ce as visible,S as whole};
 /*! Bundled license information:
 
 @noble/curves/utils.js:

@@ -11,7 +11,7 @@ var paymentFunctions = []builtIn{
 	},
 	{
 		"(can-receive? (account Text) (currency Text) (amount Rat)) Bool ledger", 20, canReceive,
-		"whether an account is payable? and its ceiling allows so much more; rules version 3",
+		"whether an account is payable? and its limits allow so much more; rules version 3",
 	},
 }
 
@@ -84,7 +84,7 @@ func canReceive(m *machine, pos Pos, _ context, args []Value) Value {
 	}
 	return Bool(nil == must(m.terms.CheckBalance(&Change{
 		Item: Item{Kind: ItemBalance, Name: name, Part: currency}, Before: before, After: after,
-	})))
+	})) && m.treesTake(pos, name, currency, amount))
 }
 
 // payable reports whether an account exists, is open, and takes money from anybody.

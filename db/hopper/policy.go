@@ -2,6 +2,7 @@ package hopper
 
 import (
 	"fmt"
+	"iter"
 	"strings"
 
 	"juno"
@@ -26,6 +27,27 @@ type AccountTerms interface {
 	// CheckBalance returns the error if the terms of an account forbid a change of its balance, or
 	// nil.
 	CheckBalance(*Change) (*Error, error)
+}
+
+// Trees is the interface of a State whose accounts can limit the total of the accounts below them.
+type Trees interface {
+	// TreesTake reports whether those limits allow a credit after the changes that the program has
+	// made so far.
+	TreesTake(account, currency string, amount Rat, changes iter.Seq[*Change]) (bool, error)
+}
+
+// treesTake asks the State, if it implements Trees, whether it allows a credit.
+func (m *machine) treesTake(pos Pos, account, currency string, amount Rat) bool {
+	trees, ok := m.state.(Trees)
+	if !ok || m.env.Rules < juno.RulesControls {
+		return true
+	}
+	m.charge(pos, int64(len(m.written)/changesPerGas))
+	return must(trees.TreesTake(account, currency, amount, func(yield func(*Change) bool) {
+		for i := 0; i < len(m.written) && yield(&m.written[i].Change); {
+			i++
+		}
+	}))
 }
 
 // bind looks up the optional interfaces through which the state enforces rules and scope. It
@@ -57,6 +79,8 @@ const (
 	// floor, unless operators issue the currency. The State may then have to test the guard of the
 	// currency, because the setting "floor none" counts only if its author may issue that currency.
 	overdraftGas = 4_000
+	// changesPerGas is the number of changes that Trees.TreesTake may visit for one unit of gas.
+	changesPerGas = 8
 )
 
 // must returns v. If err, an error of the State, is not nil, it ends the command without an

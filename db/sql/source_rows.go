@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"juno"
+	"juno/internal/command/journal"
 )
 
 // The rows of the tables, as a Source hands them over. Most columns show empty text, zero indexes,
@@ -32,8 +33,9 @@ type AccountRow struct {
 	Kind         string      // "asset", "liability", "equity", "income", "expense"; empty: none
 	Ceiling      juno.Amount // the balance must not go above it
 	HasCeiling   bool
-	Tags         string // a JSON object; empty: none
-	Currencies   string // the currencies that it takes, as a JSON array; empty: all
+	Bounds       journal.Bounds // its min and its max
+	Tags         string         // a JSON object; empty: none
+	Currencies   string         // the currencies that it takes, as a JSON array; empty: all
 	// PendingDebits and PendingCredits are the sums of its open pending entries.
 	PendingDebits, PendingCredits juno.Amount
 }

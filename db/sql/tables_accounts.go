@@ -85,6 +85,14 @@ func accountsTable() *tableInfo {
 			"the currencies that it takes, as a JSON array; NULL: all",
 			func(o *result, r *row) { o.text(r.Currencies) })),
 	)
+	fields = append(fields,
+		hidden(needing(needDetails, f("min", kindExact, pushNone,
+			"the lowest total of it and the accounts below it, in the sign of its kind; NULL: none",
+			func(o *result, r *row) { o.optional(r.Bounds.Min, r.Bounds.HasMin) }))),
+		hidden(needing(needDetails, f("max", kindExact, pushNone,
+			"the highest such total; NULL: none",
+			func(o *result, r *row) { o.optional(r.Bounds.Max, r.Bounds.HasMax) }))),
+	)
 	return table(tableInfo{
 		name: "accounts", doc: "balances, one row per account and currency",
 		key:   accountKeyColumn + ", as_of",

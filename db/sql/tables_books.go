@@ -13,9 +13,10 @@ import (
 func balancesTable() *tableInfo {
 	type row = books.Balance
 	return streamTable(tableInfo{
-		name: "balances", usage: "balances(date [, currency])", args: [2]int{1, 2},
-		takes: []kind{kindDate, kindText},
-		doc:   "the balances that are not zero at the end of an accounting date",
+		name: "balances", usage: "balances(date [, currency [, account]])", args: [2]int{1, 3},
+		takes: []kind{kindDate, kindText, kindText},
+		doc: "the balances that are not zero at the end of an accounting date, or the totals of " +
+			"an account and those below it",
 		order: []string{"account", "currency"},
 		// This key has a hidden column, the date, so Tables reports no key.
 		key: "account, currency, argument1, as_of",
@@ -39,10 +40,22 @@ func balancesTable() *tableInfo {
 		if err != nil {
 			return nil, err
 		}
+		account := func(r *row) string { return r.Account }
+		if root := r.arguments[2]; root.given {
+			all, err := r.reader.Totals(root.text, date, rates)
+			if err != nil {
+				return nil, err
+			}
+			return byPrefix(r.scan, account, func(from string) (Cursor[row], error) {
+				if !r.keysFrom(from).Covers(root.text) {
+					all = nil
+				}
+				return &inMemory[row]{all}, nil
+			})
+		}
 		if err := r.reader.WarnOfBalances(date, r.keysFrom(r.nameFrom), rates); err != nil {
 			return nil, err
 		}
-		account := func(r *row) string { return r.Account }
 		return byPrefix(r.scan, account, func(from string) (Cursor[row], error) {
 			scan := books.BalanceScan{Date: date, Keys: r.keysFrom(from), NoKind: r.omits(needKind)}
 			if rates != nil {

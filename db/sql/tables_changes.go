@@ -14,7 +14,8 @@ func fieldChangesTable() *tableInfo {
 		f("account", kindText, pushAccount, "name of the account",
 			func(o *result, r *row) { o.string(r.Account) }),
 		f("field", kindText, pushNone,
-			"status, kind, owner, guard, currencies, floor, floor/CODE, ceiling/CODE or tag/KEY",
+			"status, kind, owner, guard, currencies, floor, floor/CODE, ceiling/CODE, min/CODE, "+
+				"max/CODE or tag/KEY",
 			func(o *result, r *row) { o.string(r.Field) }),
 		f("old_value", kindText, pushNone, "its value before; NULL: it had none",
 			func(o *result, r *row) { o.text(r.Old) }),

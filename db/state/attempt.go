@@ -6,6 +6,7 @@ import (
 	"juno"
 	"juno/db/effects"
 	"juno/db/internal/decoded"
+	"juno/internal/command/journal"
 )
 
 // batchKeeper is a View that takes the effects of an atomic batch while Decide executes it. If the
@@ -119,6 +120,14 @@ func (v *attemptView) Slot(key []byte) (class *Account, balance []byte, err erro
 		balance = e.Value
 	}
 	return class, balance, err
+}
+
+// Above implements decoded.Slots. Without a keeper, the base lacks the settings of the batch.
+func (v *attemptView) Above(name string) string {
+	if slots, ok := v.base.(slotSource); ok && v.keeper != nil {
+		return slots.Above(name)
+	}
+	return journal.Parent(name)
 }
 
 // Decoded implements decoded.Source.

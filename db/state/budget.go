@@ -88,7 +88,7 @@ func (r *run) costOf(c *juno.Command, result *juno.Result) uint64 {
 func (r *run) written() (bytes, created int) {
 	for i := range r.fx.Writes {
 		w := &r.fx.Writes[i]
-		if onlyMarks(w) || r.hidesDaily(w.Key) {
+		if onlyMarks(w) || r.hidesSums(w.Key) {
 			// Whether these are written depends on other clients' entries, which the cost must not
 			// reveal to a limited sender.
 			continue

@@ -127,9 +127,9 @@ func (r *run) namespace(name, owner string) (g *hopper.Guard, parent string, err
 	return nil, "", nil
 }
 
-// claimName refuses the name of a new account if a reader could mistake it for another name.
-// Otherwise it claims the name's skeleton. One owner may have ASCII names that look alike, such as
-// A1 and AI.
+// claimName refuses the name of a new account if a reader could mistake it for another name, or if
+// admitMember does. Otherwise it claims the name's skeleton. One owner may have ASCII names that
+// look alike, such as A1 and AI.
 func (r *run) claimName(name, owner string) error {
 	if err := lookalike.CheckVisible(name); err != nil {
 		return refuse(juno.CodeName, "%v", err)
@@ -137,6 +137,9 @@ func (r *run) claimName(name, owner string) error {
 	if reserved(name) {
 		// This is a vault or the account of a key, and its prefix shows whose it is.
 		return nil
+	}
+	if err := r.admitMember(name, owner); err != nil {
+		return err
 	}
 	skeleton := lookalike.Skeleton(name)
 	if reserved(skeleton) {

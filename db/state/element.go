@@ -32,6 +32,7 @@ import (
 //	l | s | client               the account prefixes that a client is limited to
 //	l | t | account              the day since which it has daily sums
 //	l | u                        when the ledger left rules version 3
+//	l | w | account | 0 | code   the sums of the accounts below one that has a min or a max
 //	m                            Mode: halted or not
 //	n | reference | 0 | client   what a client used a reference for
 //	n | 0xff | id                the entry and the statement that have an id
@@ -283,6 +284,8 @@ func validBooksKey(key []byte) bool {
 		return validName(key[len(prefix):])
 	case journal.ClosedKey, journal.LatestKey, journal.AheadKey, journal.RaisedKey:
 		return len(key) == len(prefix)
+	case journal.BelowPrefix:
+		return journal.ValidBelowKey(key)
 	case journal.PricePrefix:
 		_, err = journal.ParsePriceKey(key)
 	case journal.AssertionPrefix:

@@ -185,6 +185,12 @@ func (j *journalRun) statements() error {
 		if err := j.step(i, &j.fx.statements[i]); err != nil {
 			return err
 		}
+		if err := j.settleTrees(); err != nil {
+			return err
+		}
+	}
+	if err := j.checkExpectedBounds(); err != nil {
+		return err
 	}
 	if err := j.checkMoves(); err != nil {
 		return err

@@ -229,7 +229,8 @@ func (j *journalRun) configure(a *Account, s *journal.Settings) error {
 	t := a.terms.With(s, journal.Signer{Client: j.client, Key: j.signer.Public, Operator: operator})
 	// Once an operator has set the limits, the owner cannot change them any more (see checkMaySet).
 	t.Managed = t.Managed || operator && s.ChangesLimits()
-	if len(t.Tags) > journal.TagsMax || max(len(t.Floors), len(t.Ceilings)) > journal.LimitsMax {
+	if len(t.Tags) > journal.TagsMax ||
+		max(len(t.Floors), len(t.Ceilings), len(t.Mins), len(t.Maxes)) > journal.LimitsMax {
 		return refuse(juno.CodeSize, "an account has at most %d tags, and limits in %d currencies",
 			journal.TagsMax, journal.LimitsMax)
 	}
@@ -238,6 +239,11 @@ func (j *journalRun) configure(a *Account, s *journal.Settings) error {
 			return j.refuseIn(floor.Currency, juno.CodeRange,
 				"the floor of %s %s is above the ceiling of %s", floor.Amount, floor.Currency,
 				ceiling)
+		}
+	}
+	if j.progress.follows(juno.RulesControls) {
+		if err := j.admitSettings(a, t, s, operator); err != nil {
+			return err
 		}
 	}
 	a.terms, a.Floor = t, a.Floor || s.FloorZero
@@ -258,7 +264,7 @@ func (j *journalRun) configure(a *Account, s *journal.Settings) error {
 // checkLimits refuses limits that do not fit their currency. It also refuses a negative floor
 // unless the signers may issue the currency, because such a floor creates money that can be spent.
 func (j *journalRun) checkLimits(s *journal.Settings) error {
-	for _, l := range slices.Concat(s.Floors, s.Ceilings) {
+	for _, l := range slices.Concat(s.Floors, s.Ceilings, s.Mins, s.Maxes) {
 		if err := j.currency(l.Currency, l.Amount.Abs(), false); err != nil {
 			return err
 		}

@@ -17,6 +17,8 @@ func (j *journalRun) checkExpectations() error {
 	for i := range j.parsed.Expect {
 		e, check := &j.parsed.Expect[i], j.checkVersion
 		switch {
+		case e.Bound != "":
+			continue // see checkExpectedBounds
 		case e.Account == "":
 			check = j.checkUnchanged
 		case e.State != "":

@@ -35,6 +35,9 @@ func (j *journalRun) payForced(postings []journal.Posting) error {
 			return err
 		}
 		s.lift()
+		if err := j.liftTrees(s); err != nil {
+			return err
+		}
 	}
 	if err := j.checkPayments(); err != nil {
 		return err
@@ -64,7 +67,8 @@ func (j *journalRun) checkMayLift(name, currency string) error {
 	return j.checkLimits(&lifted)
 }
 
-// lift removes the floors and the status blocked from a slot. The stored account keeps them.
+// lift removes the floors and the status blocked from a slot. The stored account keeps them. The
+// bounds go too, because they can replace the floor; the slot's tree still has them.
 func (s *slot) lift() {
 	s.floor = false
 	if s.terms == nil {
@@ -72,7 +76,7 @@ func (s *slot) lift() {
 	}
 	// Accounts share their terms, so change a copy.
 	s.terms = new(*s.terms)
-	s.terms.Floors = nil
+	s.terms.Floors, s.terms.Mins, s.terms.Maxes = nil, nil, nil
 	if s.terms.Status == journal.StatusBlocked {
 		s.terms.Status = journal.StatusOpen
 	}

@@ -24,6 +24,7 @@ type slot struct {
 	terms   *journal.Terms // may be nil, and may lack the tags
 	holds   bool           // the account has had a pending entry
 	daily   bool           // the account has daily sums
+	tree    *tree          // the smallest tree that it belongs to; may be nil
 
 	before  []byte        // the value of the balance's element before the statement
 	initial juno.Amount   // the amount before the statement
@@ -42,7 +43,9 @@ type slot struct {
 
 // change describes a change of the slot's balance, for checking its limits.
 func (s *slot) change(before, after juno.Amount) *balanceChange {
-	return &balanceChange{s.name, s.currency, before, after, s.floor, s.pays, s.terms, s.held}
+	return &balanceChange{
+		s.name, s.currency, before, after, s.floor, s.pays, s.terms, s.held, s.tree,
+	}
 }
 
 // perform executes a built-in command and returns its value. After an error the caller must discard
@@ -69,10 +72,13 @@ func (r *run) perform(st *Statement) (value string, err error) {
 	if err == nil && (st.Verb == VerbAdjust || !r.unified()) {
 		err = r.checkSlots()
 	}
+	if err == nil {
+		err = r.writeSlots()
+	}
 	if err != nil {
 		return "", err
 	}
-	if err := r.writeSlots(); err != nil || st.Label == "" {
+	if err := r.settleTrees(); err != nil || st.Label == "" {
 		return value, err
 	}
 	return value, r.noteLabel()
@@ -105,6 +111,10 @@ func (r *run) writeSlots() error {
 			if err := r.sumDaily(s.name, s.currency, s.before, s.balance.Amount); err != nil {
 				return err
 			}
+		}
+		if s.tree != nil {
+			change := journal.Total{Balance: beyond(s.balance.Amount, s.initial.Neg())}
+			r.count(s.tree, s.name, &change)
 		}
 		key := AppendBalanceKey(r.m.key[:0], s.name, s.currency)
 		// A balance that an earlier statement of the command has written counts as changed only
@@ -162,7 +172,8 @@ func (r *run) slot(name, currency string) (int, error) {
 		}
 	}
 	s.initial, s.start = s.balance.Amount, s.balance.Amount
-	return len(r.m.slots) - 1, nil
+	s.tree, err = r.treeOf(name, currency, s.terms)
+	return len(r.m.slots) - 1, err
 }
 
 // open reports whether the ledger is open, which means that it has the permissive rules of the

@@ -18,6 +18,7 @@ type balanceChange struct {
 	pays              bool           // pay or reserve has debited it, whatever the net change is
 	terms             *journal.Terms // may be nil
 	held              *journal.Held  // may be nil
+	tree              *tree          // may be nil
 }
 
 // checkChange refuses a change that the status or the limits of the account forbid. A balance that
@@ -38,7 +39,7 @@ func (r *run) conceal(account string, err error) error {
 // checkTerms does the work of checkChange, without concealing the refusal.
 func (r *run) checkTerms(c *balanceChange) error {
 	direction := c.after.Cmp(c.before)
-	if err := checkStatus(c.account, c.terms, c.pays || direction < 0); err != nil {
+	if err := r.checkStatus(c.account, c.terms, c.tree, c.pays || direction < 0); err != nil {
 		return err
 	}
 	if err := checkTakes(c, direction); err != nil {
@@ -65,11 +66,12 @@ func (r *run) checkTerms(c *balanceChange) error {
 }
 
 // checkStatus refuses an account whose status does not let it pay or, if pays is false, receive.
-func checkStatus(account string, terms *journal.Terms, pays bool) error {
+// The accounts above it, in the tree t, have the same effect.
+func (r *run) checkStatus(account string, terms *journal.Terms, t *tree, pays bool) error {
 	if terms != nil && !terms.Status.Allows(pays) {
 		return refuse(juno.CodeStatus, "account %s is %s", account, terms.Status)
 	}
-	return nil
+	return r.checkAbove(t, account, pays)
 }
 
 // checkTakes refuses a currency that an account does not take, unless the change brings the balance
@@ -91,6 +93,9 @@ func checkTakes(c *balanceChange, direction int) error {
 // checkFloor refuses a balance that, less its pending debits, falls below the floor of its account.
 // A floor in the account's terms takes precedence over the floor of zero.
 func (r *run) checkFloor(c *balanceChange) error {
+	if b, _ := c.terms.Bounds(c.currency); b.ReplacesFloor() {
+		return r.checkOverdraft(c, &b)
+	}
 	left := available(c.after, c.held)
 	if c.terms != nil {
 		if floor, ok := c.terms.Floor(c.currency); ok && left.Cmp(floor) < 0 {
@@ -146,7 +151,8 @@ func (r *run) authorized(g *hopper.Guard) (bool, error) {
 }
 
 // checkSlots calls checkChange for each balance that a transfer or an adjustment has changed. It
-// skips an account without terms, whose only limit is the floor of zero that move has checked.
+// skips an account without terms and outside all trees, whose only limit is the floor of zero that
+// move has checked.
 func (r *run) checkSlots() error {
 	for i := range r.m.slots {
 		if err := r.checkSlot(&r.m.slots[i]); err != nil {
@@ -157,7 +163,7 @@ func (r *run) checkSlots() error {
 }
 
 func (r *run) checkSlot(s *slot) error {
-	if s.terms == nil {
+	if s.terms == nil && s.tree == nil {
 		return nil
 	}
 	return r.checkChange(s.change(s.initial, s.balance.Amount))

@@ -78,6 +78,8 @@ type Machine struct {
 	route []string
 	// slots are the balances that the current statement moves.
 	slots []slot
+	// trees are the trees of accounts that the current command has read, if run.readTrees is set.
+	trees trees
 	// key and value are buffers for one encoded key and one encoded value. Their content must be
 	// used or copied before the next key or value is built.
 	key   []byte
@@ -268,6 +270,9 @@ type run struct {
 	cost int64
 	// guardGas is the gas that is left for testing guards outside programs.
 	guardGas int64
+	// readTrees is true once Machine.trees belongs to this run, and configured once the command has
+	// changed the terms of an account (tree.go).
+	readTrees, configured bool
 	// setsQuota is true once the command has executed a SetQuota.
 	setsQuota bool
 	// anonymous is true if the run is a function call by a reader whose scope names no client. That
@@ -282,8 +287,8 @@ type run struct {
 	key newKey
 	// protects caches Mode.Protected. It is nil until that was read.
 	protects *bool
-	// ceilings are the accounts whose ceilings are checked. The zero value covers all accounts, and
-	// only a rehearsal sets another (see Rehearsal.Add).
+	// ceilings are the accounts whose ceilings and bounds are checked. The zero value covers all
+	// accounts, and only a rehearsal sets another (see Rehearsal.Add).
 	ceilings scope.Scope
 	// dated is the accounting date of the current statement. It is 0 if that date is the day of the
 	// commit, and under rules before juno.RulesAtomic.

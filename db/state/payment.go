@@ -171,6 +171,10 @@ func (r *run) noteSelfPayments(postings []journal.Posting) error {
 // juno.RulesShares do not check that here, so that any client can book turnover between two of its
 // empty accounts.
 func (r *run) hasNoFloor(s *slot) (bool, error) {
+	if b, _ := s.terms.Bounds(s.currency); b.ReplacesFloor() {
+		_, limited := b.Lowest()
+		return !limited, nil
+	}
 	if !s.floor || s.terms == nil || s.terms.Unlimited == nil {
 		return !s.floor, nil
 	}
@@ -189,7 +193,11 @@ func (r *run) hasNoFloor(s *slot) (bool, error) {
 func (s *slot) funds(amount juno.Amount, sum *sums) juno.Amount {
 	funds := available(s.start, s.held)
 	if s.terms != nil {
-		if floor, _ := s.terms.Floor(s.currency); floor.Sign() < 0 {
+		floor, _ := s.terms.Floor(s.currency)
+		if b, bounded := s.terms.Bounds(s.currency); bounded {
+			floor, _ = b.Lowest()
+		}
+		if floor.Sign() < 0 {
 			funds = sum.sub(funds, floor)
 		}
 	}
@@ -245,7 +253,7 @@ func (r *run) checkPayments() error {
 // at that moment. A floor above zero and a ceiling apply only after the whole journal entry (see
 // checkChange).
 func (r *run) checkFunds(c *balanceChange) error {
-	err := checkStatus(c.account, c.terms, true)
+	err := r.checkStatus(c.account, c.terms, c.tree, true)
 	if err == nil && c.floor && available(c.after, c.held).Sign() < 0 && c.after.Cmp(c.before) < 0 {
 		err = r.checkFloor(c)
 	}

@@ -120,7 +120,7 @@ func (r *run) payPending(p *pendingEntry, part, lines []journal.Posting) error {
 			continue
 		}
 		s := &r.m.slots[at]
-		if err := checkStatus(s.name, s.terms, l.Debit); err != nil {
+		if err := r.checkStatus(s.name, s.terms, s.tree, l.Debit); err != nil {
 			return r.conceal(s.name, err)
 		}
 		s.balance.Amount = sum.add(s.balance.Amount, l.Change())

@@ -140,6 +140,7 @@ func (r *run) endDue(p *pendingEntry) error {
 	if err := r.end(p, state); err != nil {
 		return err
 	}
+	r.writeTrees()
 	r.putPending(p)
 	r.fx.statements = append(r.fx.statements, st)
 	return nil

@@ -84,7 +84,7 @@ func (r *run) reserve(entry *pendingEntry, postings []journal.Posting) error {
 		if c.pays = p.Debit; p.Debit {
 			err = r.checkFunds(c)
 		}
-		if err == nil && c.terms != nil {
+		if err == nil && (c.terms != nil || c.tree != nil) {
 			err = r.checkChange(c)
 		}
 		if refusal, ok := errors.AsType[*Refusal](err); ok && refusal.Code == juno.CodeFunds &&
@@ -99,6 +99,7 @@ func (r *run) reserve(entry *pendingEntry, postings []journal.Posting) error {
 			return err
 		}
 	}
+	r.noteInternal(entry.Postings)
 	if !unfunded {
 		return nil
 	}
@@ -144,9 +145,11 @@ func (r *run) addHeld(p *journal.Posting, amount juno.Amount, marked bool) error
 	if amount.Sign() == 0 {
 		return nil
 	}
+	var change journal.Total
+	*change.Of(p.Debit) = amount
 	var before []byte
-	had, err := true, error(nil)
-	if !marked {
+	had, err := true, r.countChange(p.Account, p.Currency, &change)
+	if !marked && err == nil {
 		had, err = r.mark(p.Account, accountHolds)
 	}
 	key := journal.AppendPairKey(r.m.key[:0], journal.HeldPrefix, p.Account, p.Currency)

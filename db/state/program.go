@@ -137,6 +137,9 @@ func (r *run) interpret(
 			err = r.writeItem(&out.Diff[i])
 		}
 	}
+	if err == nil {
+		err = r.settleTrees()
+	}
 	if refusal, ok := errors.AsType[*Refusal](err); ok {
 		out.Err, err = atStart(refusal.Code, refusal.Message), nil
 	}

@@ -2,10 +2,12 @@ package state
 
 import (
 	"errors"
+	"iter"
 	"slices"
 
 	"juno"
 	"juno/db/hopper"
+	"juno/internal/command/journal"
 )
 
 // paymentView is the view of programs since juno.RulesAtomic. It adds the methods that make their
@@ -33,10 +35,35 @@ func (v *paymentView) CheckFunds(
 		c.terms = a.terms
 		c.held, err = v.run.heldOf(a, account, currency)
 	}
+	if err == nil {
+		c.tree, err = v.run.treeOf(account, currency, c.terms)
+	}
 	if err != nil {
 		return nil, err
 	}
 	return programError(v.run.checkFunds(&c))
+}
+
+// TreesTake implements hopper.Trees.
+func (v *paymentView) TreesTake(
+	account, currency string, amount hopper.Rat, changes iter.Seq[*hopper.Change],
+) (bool, error) {
+	credit, tooLarge := amount.Amount()
+	t, err := v.run.treeFrom(account, currency)
+	for ; t != nil && err == nil && tooLarge == nil; t = t.up {
+		after := t.total
+		after.Balance = beyond(after.Balance, credit)
+		for c := range changes {
+			if i := c.Item; i.Kind == hopper.ItemBalance && i.Part == currency && t.bounded &&
+				journal.InTree(t.name, i.Name) {
+				was, is, _ := amountsOf(c)
+				after.Balance = beyond(after.Balance, beyond(is, was.Neg()))
+			}
+		}
+		err = v.run.checkTotal(t, &after)
+	}
+	refusal, err := programError(err)
+	return refusal == nil && tooLarge == nil, err
 }
 
 // PendingDebits returns the sum of the debits of an account in open pending entries.

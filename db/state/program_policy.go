@@ -87,10 +87,15 @@ func (v *policyView) MayOverdraw(account, currency string, left juno.Amount) (bo
 	return err == nil, err
 }
 
-// IsOpen reports whether an account is neither frozen nor closed.
+// IsOpen reports whether an account is neither frozen nor closed, nor below such an account.
 func (v *policyView) IsOpen(account string) (bool, error) {
 	a, err := v.run.account(account)
-	return a == nil || a.terms == nil || a.terms.Status.Allows(false), err
+	open := a == nil || a.terms == nil || a.terms.Status.Allows(false)
+	failed := v.run.eachAbove(account, func(_ string, a *Account) error {
+		open = open && a.terms.Status.Allows(false)
+		return nil
+	})
+	return open, cmp.Or(err, failed)
 }
 
 // CheckBalance returns an error of the program if the terms of an account forbid a change of its
@@ -123,11 +128,15 @@ func (r *run) checkItem(c *hopper.Change, text string) error {
 // checkProgramBalance refuses a program's change of a balance that the account's terms forbid.
 func (r *run) checkProgramBalance(c *hopper.Change) error {
 	a, err := r.account(c.Item.Name)
-	if err != nil || a == nil || a.terms == nil {
+	if err != nil || a == nil {
 		return err
 	}
 	change := balanceChange{
 		account: c.Item.Name, currency: c.Item.Part, floor: a.Floor, terms: a.terms,
+	}
+	change.tree, err = r.treeOf(change.account, change.currency, a.terms)
+	if err != nil || a.terms == nil && change.tree == nil {
+		return err
 	}
 	if change.before, change.after, err = amountsOf(c); err != nil {
 		return err

@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/db/hopper"
 	"juno/internal/access/scope"
+	"juno/internal/command/journal"
 )
 
 // programView shows the state to a program. Programs use the same elements for accounts, balances
@@ -151,7 +152,13 @@ func (r *run) writeItem(c *hopper.Change) error {
 		if err != nil {
 			return errAmount
 		}
-		if err := r.putBalance(key, before, amount); err != nil {
+		was, _, _ := amountsOf(c)
+		change := journal.Total{Balance: beyond(amount, was.Neg())}
+		if err := r.countChange(c.Item.Name, c.Item.Part, &change); err != nil {
+			return err
+		}
+		// countChange has used the memory of the key.
+		if err := r.putBalance(AppendItemKey(r.m.key[:0], c.Item), before, amount); err != nil {
 			return err
 		}
 		return r.sumDailyItem(c.Item, before, amount)

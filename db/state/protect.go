@@ -61,7 +61,7 @@ func (r *run) checkRedemption(s *slot) error {
 // with a guard. The guard may let a module debit the account for others, and the floor then bounds
 // what they can take.
 func (r *run) checkFloorChange(a *Account, s *journal.Settings) error {
-	setsFloor := s.FloorNone || s.FloorZero || len(s.Floors) > 0
+	setsFloor := s.FloorNone || s.FloorZero || len(s.Floors) > 0 || s.ChangesBounds()
 	if a.Guard == nil || !setsFloor {
 		return nil
 	}

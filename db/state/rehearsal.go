@@ -234,7 +234,9 @@ func (r *run) add(c Change) error {
 			return err
 		}
 	}
-	return r.writeSlots()
+	err = r.writeSlots()
+	r.writeTrees()
+	return err
 }
 
 // rememberingView caches the elements that it has read. Most commands read the same few elements.

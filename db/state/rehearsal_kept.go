@@ -105,6 +105,15 @@ func rebased(key []byte, values [3][]byte) ([]byte, error) {
 		// pending entry.
 		ok = ok && held.Debits.Sign() >= 0 && held.Credits.Sign() >= 0
 		value = journal.AppendHeld(nil, held)
+	case bytes.HasPrefix(key, []byte(journal.BelowPrefix)):
+		v := parseAll(values, journal.ParseTotal, &ok)
+		value = journal.AppendTotal(nil, &journal.Total{
+			Balance: sum(v[0].Balance, v[1].Balance, v[2].Balance),
+			Held: journal.Held{
+				Debits:  sum(v[0].Debits, v[1].Debits, v[2].Debits),
+				Credits: sum(v[0].Credits, v[1].Credits, v[2].Credits),
+			},
+		})
 	case notDaily == nil && day.Date != 0:
 		v := parseAll(values, journal.ParseDaily, &ok)
 		value = journal.AppendDaily(nil, sum(v[0], v[1], v[2]))

@@ -14,7 +14,7 @@ import (
 var bookkeeping = []string{
 	string(KindProgress), string(KindWindow), string(kindClaim), journal.QuotaPrefix,
 	journal.LatestKey, journal.FuturePrefix, journal.DailyPrefix, journal.DailySincePrefix,
-	journal.QueuePrefix, string(kindReference) + journal.KeyPrefix,
+	journal.QueuePrefix, string(kindReference) + journal.KeyPrefix, journal.BelowPrefix,
 }
 
 // keyOf returns the state key of an element, given the element's key. It returns "" if there is

@@ -168,17 +168,21 @@ func (r *run) hidesBalance(key []byte) bool {
 	return is && !r.scope.Covers(account)
 }
 
-// hidesDaily reports whether an element belongs to the daily sums of an account outside the scope.
-func (r *run) hidesDaily(key []byte) bool {
+// hidesSums reports whether an element belongs to the daily sums of an account outside the scope,
+// or to the sums below one.
+func (r *run) hidesSums(key []byte) bool {
 	if !r.scope.Limited() {
 		return false
 	}
-	rest, is := strings.CutPrefix(string(key), journal.DailyPrefix)
-	if !is {
-		rest, is = strings.CutPrefix(string(key), journal.DailySincePrefix)
+	for _, prefix := range [...]string{
+		journal.DailyPrefix, journal.DailySincePrefix, journal.BelowPrefix,
+	} {
+		if rest, is := strings.CutPrefix(string(key), prefix); is {
+			account, _, _ := strings.Cut(rest, string(rune(separator)))
+			return !r.scope.Covers(account)
+		}
 	}
-	account, _, _ := strings.Cut(rest, string(rune(separator)))
-	return is && !r.scope.Covers(account)
+	return false
 }
 
 // hiddenBalanceBytes is the fixed size that a balance outside the scope counts for in quotas and

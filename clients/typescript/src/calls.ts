@@ -157,15 +157,15 @@ function fieldText(before: string, value: Argument): string {
   if (follows(/until/)) return quote(untilText(text));
   if (follows(/kind/)) return bareWord(text, KINDS, `one of ${KINDS}`);
   if (follows(/status/)) return bareWord(text, STATUSES, `one of ${STATUSES}`);
-  if (follows(/floor|ceiling|batch|SetQuota \?/) && value === "none") return value;
+  if (follows(/min|max|floor|ceiling|batch|SetQuota \?/) && value === "none") return value;
   if (follows(/Price [^ ]+ [^ ]+|Assert \?/)) return numberText(value);
   if (follows(/Price [^ ]+( [^ ]+ [^ ]+)?|Assert \? [^ ]+/)) {
     return bareWord(text, CURRENCY, "a currency such as USD");
   }
-  if (follows(/floor|ceiling|batch|version|since|index|amount|for|(SetQuota|debit|credit) \?/)) {
+  if (follows(/min|max|floor|ceiling|batch|version|since|index|amount|for|(SetQuota|debit|credit) \?/)) {
     return numberText(value);
   }
-  if (follows(/(floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,/)) {
+  if (follows(/(min|max|floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,/)) {
     return bareWord(text, CURRENCY, "a currency such as USD");
   }
   if (follows(/debit \? all|credit \? rest/)) {

@@ -3,7 +3,7 @@
 import { amountText } from "./amounts.ts";
 import { hash, sized, utf8 } from "./bytes.ts";
 import type { Condition, Conditional } from "./journal.ts";
-import { RULES_PAYMENTS } from "./rules.ts";
+import { RULES_CONTROLS, RULES_PAYMENTS } from "./rules.ts";
 import { bareWord, checkNames, CURRENCY, quote, quoteName, refuseUnset, type Write } from "./writes.ts";
 
 // The option, field, test and refusal of each bound. The texts must never change, and the gateway
@@ -18,21 +18,30 @@ const BOUNDS = [
 interface Checked {
   json: Record<string, unknown>;
   precondition: string;
+  /** The conditions of the group for min and max. */
+  treeBounds: string;
   forms: string[];
 }
 
 // A field that is there and undefined is an error: an unset variable must not remove a condition.
 function check(c: Condition, name: string): Checked {
-  checkNames(c, ["account", "currency", "version", ...BOUNDS.map(([option]) => option)]);
+  checkNames(c, ["account", "currency", "version", "min", "max", ...BOUNDS.map(([option]) => option)]);
   const account = quoteName(c.account, "account");
   const currency = bareWord(c.currency, CURRENCY, "a currency such as USD");
-  const checked: Checked = { json: { account: c.account, currency }, precondition: "", forms: [] };
+  const json = { account: c.account, currency };
+  const checked: Checked = { json, precondition: "", treeBounds: "", forms: [] };
   if ("version" in c) {
     if (!Number.isSafeInteger(c.version) || c.version! < 0) {
       throw new RangeError(`version is a whole number from 0, not ${c.version}`);
     }
     checked.json.version = c.version;
     checked.precondition = ` expect ${account} ${currency} version ${c.version}`;
+  }
+  for (const word of ["min", "max"] as const) {
+    if (!(word in c)) continue;
+    const amount = amountText(c[word]!);
+    checked.json[word] = amount;
+    checked.treeBounds += ` expect ${account} ${word} ${amount} ${currency}`;
   }
   for (const [option, field, test, before, after] of BOUNDS) {
     if (!(option in c)) continue;
@@ -41,8 +50,8 @@ function check(c: Condition, name: string): Checked {
     checked.json[field] = amount;
     checked.forms.push(`(require (${test} ${account} "${currency}") ${amount}) ${quote(why)})`);
   }
-  if (checked.precondition || checked.forms.length) return checked;
-  throw new RangeError("want version, balanceMin, balanceMax or availableMin");
+  if (checked.precondition || checked.treeBounds || checked.forms.length) return checked;
+  throw new RangeError("want version, min, max, balanceMin, balanceMax or availableMin");
 }
 
 /** Returns the precondition that a payment id is unused. It precedes the versions, so that the
@@ -53,7 +62,8 @@ function unusedID(id: string): string {
 }
 
 /** Returns a write as a group that is refused unless all conditions hold. A version becomes a
- * precondition of the group, and the bounds become one program after the write. */
+ * precondition of the group, min and max become its last conditions, and the other bounds become one
+ * program after the write. */
 export function withConditions(write: Write, options: Conditional): Write {
   refuseUnset(options, "expect", "for a write without conditions");
   const { expect = [] } = options;
@@ -76,7 +86,9 @@ export function withConditions(write: Write, options: Conditional): Write {
       write = { ...write, needs: "an id beside a version", rules: RULES_PAYMENTS };
     }
   }
-  const group = `Group${preconditions} { ${write.text}${program} }`;
+  const treeBounds = all.map((c) => c.treeBounds).join("");
+  if (treeBounds) write = { ...write, needs: "min or max", rules: RULES_CONTROLS };
+  const group = `Group${preconditions}${treeBounds} { ${write.text}${program} }`;
   const needs = all.some((c) => "available_min" in c.json) ? "available_min" : undefined;
   const body = { ...write.body, expect: all.map((c) => c.json) };
   return { ...write, text: group, body, needs: write.needs ?? needs };

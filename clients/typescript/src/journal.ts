@@ -44,12 +44,16 @@ export interface EntryOptions extends WriteOptions {
   memo?: string;
 }
 
-/** What a write expects of one balance, such as `{ account: "ann", currency: "USD", balanceMin:
+/** What a write expects of one balance, such as `{ account: "ann", currency: "USD", min:
  * "10" }`. version is compared before the write, and the bounds after it. */
 export interface Condition {
   account: string;
   currency: string;
   version?: number;
+  /** min and max bound the total of the account and those below it, in the sign of its kind. */
+  min?: Amount;
+  max?: Amount;
+  /** The other bounds are on the account's own credits less its debits. */
   balanceMin?: Amount;
   balanceMax?: Amount;
   availableMin?: Amount;
@@ -72,6 +76,10 @@ export interface NewEntry extends Omit<PostOptions, "idempotencyKey"> {
 
 export interface AccountSettings extends WriteOptions {
   kind?: Kind;
+  /** The lowest total of the account and those below it, by currency and in the sign of its kind. */
+  min?: "none" | Record<string, Amount>;
+  /** The highest such total. */
+  max?: "none" | Record<string, Amount>;
   /** The lowest balance, by currency. */
   floor?: "none" | "0" | Record<string, Amount>;
   /** The highest balance, by currency. */

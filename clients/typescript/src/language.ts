@@ -104,7 +104,7 @@ export function newestWord(text: string): string | undefined {
 export const CALLER = /^([ \t\r\n]*[A-Za-z]+)[ \t\r\n]+by[ \t\r\n]*("(?:[^"\\]|\\.)*")(.*)$/s;
 
 const REFERENCE_FIRST =
-  /^[ \t\r\n]*(Group( +expect +"([^"\\]|\\.)*" +[0-9A-Z]+ +version +[0-9]+)* +\{ +)?(Post|Group|(Reverse( +id)?|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2}( +cleared)? +on +[0-9-]+( +cleared)?)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/;
+  /^[ \t\r\n]*(Group( +expect +"([^"\\]|\\.)*" +([0-9A-Z]+ +version +[0-9]+|(min|max)( +[0-9A-Z.%-]+){2}))* +\{ +)?(Post|Group|(Reverse( +id)?|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2}( +cleared)? +on +[0-9-]+( +cleared)?)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/;
 
 /** Says whether a command's first clause, apart from id and of, is a reference or an idempotency
  * key. The command may be the first statement of a group that expects versions. The ledger applies

@@ -10,7 +10,7 @@ import { isIdempotent, newestWord, languageOf } from "./language.ts";
 import type { AdjustOptions, Amendment, CaptureOptions, Deadline, Part } from "./pending.ts";
 import type { EntryName, PendingOptions, RefundOptions, ReverseOptions } from "./pending.ts";
 import type { VoidOptions } from "./pending.ts";
-import { RULES_PARTIES, RULES_PAYMENTS, RULES_SHARES } from "./rules.ts";
+import { RULES_CONTROLS, RULES_PARTIES, RULES_PAYMENTS, RULES_SHARES } from "./rules.ts";
 
 export interface Write {
   text: string; // if the client signs
@@ -296,17 +296,21 @@ class Clauses {
     this.body.currencies = codes;
   }
 
-  settings({ kind, floor, ceiling, currencies, tags }: AccountSettings) {
+  settings({ kind, min, max, floor, ceiling, currencies, tags }: AccountSettings) {
     this.choice("kind", kind, KINDS);
     this.limit("floor", floor, "none|0");
     this.limit("ceiling", ceiling, "none");
+    for (const [word, bound] of Object.entries({ min, max })) {
+      this.limit(word, bound, "none");
+      if (word in this.body) this.require("min or max", RULES_CONTROLS);
+    }
     this.currencies(currencies);
     this.tags(tags);
   }
 }
 
 const HEADER = ["id", "reference", "date", "memo", "tags"];
-const SETTINGS = ["kind", "floor", "ceiling", "currencies", "tags"];
+const SETTINGS = ["kind", "min", "max", "floor", "ceiling", "currencies", "tags"];
 const AMENDMENT = ["of", "reference", "memo"];
 const PART = ["amount", "currency", "postings"];
 const DEADLINE = ["until", "duration"];
@@ -423,7 +427,9 @@ export function openAccount(name: string, options: NewAccount): Write {
   const c = new Clauses("Open", options, [...SETTINGS, "owner", "ifNotExists"]);
   c.name("", "name", name);
   if (options.owner !== undefined) c.name("owner", "owner", options.owner);
-  refuseUnset(options, "ceiling", "for an account without one");
+  for (const limit of ["min", "max", "ceiling"] as const) {
+    refuseUnset(options, limit, "for an account without one");
+  }
   refuseUnset(options, "currencies", "for an account that takes any");
   c.settings(options);
   c.laterFlag("if not exists", "if_not_exists", options.ifNotExists, RULES_PARTIES);

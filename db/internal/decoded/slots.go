@@ -16,6 +16,10 @@ type Slots[Account any] interface {
 	// returns for that key. The class must not be modified. If it is nil, the caller reads the
 	// account and the balance with Get.
 	Slot(key []byte) (class *Account, balance []byte, err error)
+	// Above returns the nearest name above an account's name, as "a:b" and "a" are above "a:b:c",
+	// or "" if there is none. It may skip a name unless the terms of its account control others
+	// (journal.Terms.Controls).
+	Above(name string) string
 }
 
 // These are the parts of the format of accounts that a class depends on: the first byte of an

@@ -254,16 +254,20 @@ func (a *accountSettings) fields() []accountField {
 	}
 	// Terms have their limits in order of currency, and their tags in order of key.
 	fields := make([]accountField, 0, 6+len(t.Ceilings)+len(t.Floors)+len(t.Tags))
-	for _, l := range t.Ceilings {
-		fields = append(fields, accountField{"ceiling/" + l.Currency, l.Amount.String()})
+	addLimits := func(word string, limits []journal.Limit) {
+		for _, l := range limits {
+			fields = append(fields, accountField{word + "/" + l.Currency, l.Amount.String()})
+		}
 	}
+	addLimits("ceiling", t.Ceilings)
 	fields = append(fields, accountField{"currencies", strings.Join(t.Currencies, " ")},
 		accountField{"floor", floor})
-	for _, l := range t.Floors {
-		fields = append(fields, accountField{"floor/" + l.Currency, l.Amount.String()})
-	}
-	fields = append(fields, accountField{"guard", guard}, accountField{"kind", t.Kind.String()},
-		accountField{"owner", a.owner}, accountField{"status", t.Status.String()})
+	addLimits("floor", t.Floors)
+	fields = append(fields, accountField{"guard", guard}, accountField{"kind", t.Kind.String()})
+	addLimits(journal.Max, t.Maxes)
+	addLimits(journal.Min, t.Mins)
+	fields = append(fields, accountField{"owner", a.owner},
+		accountField{"status", t.Status.String()})
 	for _, tag := range t.Tags {
 		fields = append(fields, accountField{"tag/" + tag.Key, tag.Value})
 	}

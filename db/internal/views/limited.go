@@ -179,7 +179,7 @@ func ownAccount(r *sql.AccountRow) sql.AccountRow {
 		Status: r.Status, OpenedIndex: r.OpenedIndex, OpenedAt: r.OpenedAt,
 		UpdatedIndex: r.UpdatedIndex, UpdatedAt: r.UpdatedAt, Version: r.Version, Kind: r.Kind,
 		Ceiling: r.Ceiling, HasCeiling: r.HasCeiling, Tags: r.Tags, Currencies: r.Currencies,
-		PendingDebits: r.PendingDebits, PendingCredits: r.PendingCredits,
+		PendingDebits: r.PendingDebits, PendingCredits: r.PendingCredits, Bounds: r.Bounds,
 	}
 }
 

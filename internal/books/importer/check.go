@@ -421,6 +421,11 @@ func (c *checker) planAccounts() error {
 			return c.file.Errorf(a.cell, "%s", refusal(juno.CodeName,
 				fmt.Sprintf("name %+q looks like that of the account %+q", name, other)))
 		}
+		if len(c.Accounts) == 0 {
+			if c.keepsFloors, err = c.books.refusesFloorNone(); err != nil {
+				return err
+			}
+		}
 		st := c.openStatement(name)
 		c.Accounts = append(c.Accounts, st.String())
 		if c.file.KindOf(name) == "" && name != bookfile.DefaultCounterAccount {

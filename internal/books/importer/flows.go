@@ -135,8 +135,8 @@ func (c *checker) tryFlows() error {
 	// would be built in vain.
 	if c.books.prefetcher().Distant.Load() { // otherwise the commands would be built in vain
 		for probes, way := range c.eachProbes {
-			command, _ := c.trialCommand(probes, way)
-			c.books.prefetchTrial(command)
+			group, _ := c.trialCommand(probes, way)
+			c.books.prefetchTrial(group.String())
 		}
 	}
 	for probes, way := range c.eachProbes {
@@ -227,8 +227,13 @@ func (c *checker) trial(probes []probe, way int) (cause string, err error) {
 	if len(probes) == 0 {
 		return "", nil
 	}
-	command, standsFor := c.trialCommand(probes, way)
-	code, message, err := c.books.try(command)
+	group, standsFor := c.trialCommand(probes, way)
+	code, message, err := c.books.try(group.String())
+	if way == down && (code == juno.CodeFunds || code == juno.CodeCeiling) {
+		if passes, err := c.passesWithoutTrees(group); passes || err != nil {
+			return "", err
+		}
+	}
 	// The stand-in account has the floor 0, and pays for a trial upwards, so it may lack the funds.
 	// Limits are checked in the order of the postings, and its postings come last. That refusal
 	// therefore means that all probes have passed.
@@ -242,9 +247,9 @@ func (c *checker) trial(probes []probe, way int) (cause string, err error) {
 // trialCommand returns the command of trial, and the currency that standInCurrency replaces in it.
 // The command opens the stand-in account and the missing accounts, and posts each probe against the
 // stand-in account.
-func (c *checker) trialCommand(probes []probe, way int) (command, standsFor string) {
+func (c *checker) trialCommand(probes []probe, way int) (group journal.Command, standsFor string) {
 	other := journal.Settings{Name: c.books.standIn, FloorZero: true}
-	group := journal.Command{Group: true}
+	group.Group = true
 	group.Statements = []journal.Statement{{Verb: journal.Open, Account: other}}
 	opened := map[string]bool{}
 	var postings, counter []journal.Posting
@@ -277,5 +282,32 @@ func (c *checker) trialCommand(probes []probe, way int) (command, standsFor stri
 	group.Statements = append(group.Statements, journal.Statement{
 		Verb: journal.Post, Entry: journal.Entry{Postings: append(postings, counter...)},
 	})
-	return group.String(), standsFor
+	return group, standsFor
 }
+
+// passesWithoutTrees reports whether a refused trial has broken only the min or the max of a tree.
+// That says nothing, because the trial lacks the file's payments within the tree. The ledger checks
+// trees last, so a closed stand-in account refuses such a trial first.
+func (c *checker) passesWithoutTrees(group journal.Command) (bool, error) {
+	if c.books.rules < juno.RulesControls {
+		return false, nil
+	}
+	group.Statements = slices.Insert(slices.Clone(group.Statements), 1, journal.Statement{
+		Verb:    journal.SetAccount,
+		Account: journal.Settings{Name: c.books.standIn, Status: journal.StatusClosed},
+	})
+	code, _, err := c.books.try(group.String())
+	return code == juno.CodeStatus, err
+}
+
+// refusesFloorNone reports whether the client may not open an account with "floor none", because it
+// may issue no currency.
+func (b *books) refusesFloorNone() (bool, error) {
+	if b.rules < juno.RulesControls {
+		return false, nil
+	}
+	code, _, err := b.try(b.floorProbe())
+	return code == juno.CodeAuth, err
+}
+
+func (b *books) floorProbe() string { return "Open " + journal.Quote(b.standIn) + " floor none" }

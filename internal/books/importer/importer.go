@@ -182,6 +182,8 @@ type Plan struct {
 	withID []bool
 	// toSuspense has the missing rows that go to suspense against their rules.
 	toSuspense map[int]bool
+	// keepsFloors says that new accounts get the default floor, because the client cannot lift it.
+	keepsFloors bool
 	// spool has the commands of the missing entries. If it is nil, they are built from the file.
 	spool *commandSpool
 

@@ -200,7 +200,7 @@ func TestCheckRefusesAndWritesNothing(t *testing.T) {
 		{rows("-15", "-6", "-1"), "account wallet", "line 3, column 2…E-CEILING…21.00 USD"},
 		{rows("6", "5"), "account wallet; counter-account ann; as ann", "line 3…E-FUNDS…-11.00"},
 		{rows("-3", "1", "-9"), "account low", "line 3, column 2…E-FUNDS"},
-		{rows("1"), "account mine; counter-account ann; create; as ann", "E-FUNDS…may not issue"},
+		{rows("1"), "account mine; counter-account ann; create; as ann", `E-FUNDS…"mine" has 0`},
 		{rows("1"), "account plain; create; currency EUR", `line 2…E-FUNDS…"plain" has 0 EUR`},
 		{rows("-1"), "account plain:x; counter-account ann; create; as ann", "E-AUTH…reserved"},
 		{rows("1"), "account sys:x; create", "E-RESERVED"},

@@ -46,6 +46,9 @@ func (c *checker) prefetchFile() {
 	if c.options.purpose != importing {
 		return
 	}
+	if c.options.Create {
+		b.prefetchTrial(b.floorProbe())
+	}
 	if c.account != "" {
 		b.prefetchTrial(assertProbe(c.account))
 	}

@@ -80,11 +80,11 @@ func (p *Plan) eachMissingEntry(visit func(int, *bookfile.Entry, *journal.Statem
 	})
 }
 
-// openStatement returns the command that creates an account. The account has no floor, and has the
-// kind that the file or its name gives it.
+// openStatement returns the command that creates an account. The account has no floor if the client
+// can lift it, and has the kind that the file or its name gives it.
 func (p *Plan) openStatement(name string) journal.Statement {
 	st := journal.Statement{Verb: journal.Open}
-	st.Account = journal.Settings{Name: name, FloorNone: true}
+	st.Account = journal.Settings{Name: name, FloorNone: !p.keepsFloors}
 	kind := p.file.KindOf(name)
 	if kind == "" && p.file.Transfers && !p.Wallets {
 		// The list credits its sources. As an asset, a source's balance falls by that, and

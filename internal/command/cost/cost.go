@@ -83,6 +83,7 @@ func isPrimitive(text string) bool {
 // variableWords begin the parts of journal commands that run a program or scan the state.
 var variableWords = []string{
 	"(", "Reverse", "SetQuota", "SetScope", "owner", "closed", "state", "Assert", "CloseBooks",
+	"min", "max",
 }
 
 // variableJournal reports whether a journal command has one of variableWords outside of strings, or

@@ -14,7 +14,7 @@ const (
 	// TagValueBytesMax bounds the value of a tag. Its key and a reference are names
 	// (juno.CheckName).
 	TagValueBytesMax = 1024
-	// LimitsMax bounds the currencies in which an account has a floor or a ceiling.
+	// LimitsMax bounds the currencies in which an account has each kind of limit, such as a max.
 	LimitsMax = 64
 )
 
@@ -43,8 +43,10 @@ type Command struct {
 	Moves string
 }
 
-// Expectation is a precondition of a group, in one of three forms:
+// Expectation is a condition of a group, in one of four forms:
 //
+//   - With Bound, which is Min or Max, the group leaves the total of the tree of Account within
+//     Amount in Currency. The other forms are checked before the group.
 //   - With Account and Currency, that balance has changed exactly Version times.
 //   - With Account and State, State is the digest of the account and all its balances. Package
 //     statekey uses the same form for other parts of the state.
@@ -55,6 +57,8 @@ type Expectation struct {
 	Version  uint64
 	Since    juno.Index
 	State    string
+	Bound    string
+	Amount   juno.Amount
 }
 
 // Statement is one step of a command. Only the fields that its verb uses are set; the comments name
@@ -194,17 +198,26 @@ type Settings struct {
 	// removes all ceilings. Floors and Ceilings apply after them.
 	FloorNone, FloorZero, CeilingNone bool
 	Floors, Ceilings                  []Limit // sorted by currency, each once
-	Tags                              []Tag   // as in Entry; an empty value removes the tag
+	// MinNone and MaxNone remove those bounds in all currencies. Mins and Maxes apply after them.
+	MinNone, MaxNone bool
+	Mins, Maxes      []Limit // sorted by currency, each once
+	Tags             []Tag   // as in Entry; an empty value removes the tag
 	// Currencies, sorted, replace those that the account takes. AnyCurrency removes the list.
 	Currencies  []string
 	AnyCurrency bool
 	IfNotExists bool // Open only: an existing account of the same owner stays as it is
 }
 
-// ChangesLimits reports whether the settings say anything about floors, ceilings or currencies.
+// ChangesLimits reports whether the settings say anything about floors, ceilings, bounds or
+// currencies.
 func (s *Settings) ChangesLimits() bool {
-	return s.FloorNone || s.FloorZero || s.CeilingNone || s.AnyCurrency ||
+	return s.FloorNone || s.FloorZero || s.CeilingNone || s.AnyCurrency || s.ChangesBounds() ||
 		len(s.Floors)+len(s.Ceilings)+len(s.Currencies) > 0
+}
+
+// ChangesBounds reports whether the settings say anything about a min or a max.
+func (s *Settings) ChangesBounds() bool {
+	return s.MinNone || s.MaxNone || len(s.Mins)+len(s.Maxes) > 0
 }
 
 // Limit is an amount in a currency, such as a floor or a ceiling of the stored balance.
@@ -232,7 +245,7 @@ func (k Kind) String() string { return kindNames[k] }
 
 // Book returns a stored balance as reports show it: debits raise assets and expenses.
 func (k Kind) Book(stored juno.Amount) juno.Amount {
-	if k == Asset || k == Expense {
+	if k.DebitsRaise() {
 		return stored.Neg()
 	}
 	return stored

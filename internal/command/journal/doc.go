@@ -26,7 +26,7 @@
 //	             "{" [ member { ";" member } ] "}"
 //	member     = statement | "Do" [ "id" TEXT ] TEXT
 //	expect     = "expect" ( TEXT CURRENCY "version" N | TEXT "state" TEXT
-//	           | "unchanged" "since" N | "moves" TEXT )
+//	           | "unchanged" "since" N | "moves" TEXT | TEXT ( "min" | "max" ) amount )
 //	statement  = "Open" TEXT { setting | "owner" TEXT | "if" "not" "exists" }
 //	           | "SetAccount" TEXT { setting | "status" STATUS }
 //	           | "Post" { header | hold | "force" } ( postings | "run" PROGRAM )
@@ -44,6 +44,7 @@
 //	           | "SetScope" TEXT ( "none" | TEXT { TEXT } )
 //	setting    = "kind" KIND | "floor" ( "none" | "0" | amount ) | "ceiling" ( "none" | amount )
 //	           | "tag" TEXT TEXT | "currencies" ( "any" | CURRENCY { "," CURRENCY } )
+//	           | ( "min" | "max" ) ( "none" | amount )
 //	header     = "id" TEXT | "ref" TEXT | "date" DATE | "memo" TEXT | "tag" TEXT TEXT
 //	           | "nonce" TEXT
 //	hold       = "pending" | deadline | "holder" TEXT | "then" "capture"
@@ -69,5 +70,5 @@
 // "currencies", "blocked", "ahead" and the verbs Capture, Adjust, Void, Tag, Price and Assert.
 // Version 5 adds "force", "cleared", and to Reverse "of" and the id in place of the reference.
 // Version 6 adds "index", "if not exists", groups with only a ref and no members, and to Reverse
-// "force". Version 7 adds "prorata", "all" and "rest".
+// "force". Version 7 adds "prorata", "all" and "rest". Version 8 adds "min" and "max".
 package journal

@@ -51,6 +51,11 @@ func (c *Command) appendText(b []byte, nonces bool) []byte {
 			b = strconv.AppendUint(append(b, " expect unchanged since "...), uint64(e.Since), 10)
 			continue
 		}
+		if e.Bound != "" {
+			b = append(appendClause(b, " expect ", e.Account), " "+e.Bound...)
+			b = appendAmount(b, e.Amount, e.Currency)
+			continue
+		}
 		if e.State != "" {
 			b = appendClause(appendClause(b, " expect ", e.Account), " state ", e.State)
 			continue
@@ -206,6 +211,7 @@ func (s *Settings) appendText(b []byte) []byte {
 	for _, l := range s.Ceilings {
 		b = appendAmount(append(b, " ceiling"...), l.Amount, l.Currency)
 	}
+	b = appendBound(appendBound(b, Min, s.MinNone, s.Mins), Max, s.MaxNone, s.Maxes)
 	if s.AnyCurrency {
 		b = append(b, " currencies any"...)
 	} else if len(s.Currencies) > 0 {

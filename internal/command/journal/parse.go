@@ -120,6 +120,9 @@ func (s *scanner) expectation() (e Expectation) {
 		e.State = s.name("a digest")
 		return e
 	}
+	if s.expectedBound(&e) {
+		return e
+	}
 	e.Currency = s.currency()
 	if !s.takeWord("version") {
 		s.want("version")
@@ -339,9 +342,13 @@ func compareLimits(a, b Limit) int { return cmp.Compare(a.Currency, b.Currency) 
 // settings takes what follows the verb Open or SetAccount.
 func (s *scanner) settings(verb Verb, a *Settings) {
 	a.Name = s.name("an account")
-	clauses := "kind, owner, floor, ceiling, currencies, tag or if not exists"
+	limits := "floor, ceiling"
+	if s.takesBounds() {
+		limits = "min, max, floor, ceiling"
+	}
+	clauses := "kind, owner, " + limits + ", currencies, tag or if not exists"
 	if verb == SetAccount {
-		clauses = "status, kind, floor, ceiling, currencies or tag"
+		clauses = "status, kind, " + limits + ", currencies or tag"
 		if s.ended() {
 			s.want(clauses)
 		}
@@ -374,6 +381,8 @@ func (s *scanner) settings(verb Verb, a *Settings) {
 			a.CeilingNone = true
 		case word == "ceiling":
 			a.Ceilings = s.limit(word, a.Ceilings)
+		case (word == Min || word == Max) && s.takesBounds():
+			s.bound(word, a)
 		case word == "tag":
 			a.Tags = s.tag(a.Tags)
 		default:

@@ -21,6 +21,7 @@ type Terms struct {
 	// currencies that this signer may issue, except those in Floors.
 	Unlimited        *Signer
 	Floors, Ceilings []Limit // sorted by currency
+	Mins, Maxes      []Limit // sorted by currency; see bounds.go
 	Tags             []Tag   // sorted by key
 	// Currencies, sorted, are the only ones that the account takes. If it is empty, the account
 	// takes all.
@@ -70,11 +71,18 @@ func (t Terms) With(s *Settings, by Signer) *Terms {
 	if s.CeilingNone {
 		t.Ceilings = nil
 	}
+	if s.MinNone {
+		t.Mins = nil
+	}
+	if s.MaxNone {
+		t.Maxes = nil
+	}
 	if s.AnyCurrency || len(s.Currencies) > 0 {
 		t.Currencies = s.Currencies
 	}
 	t.Floors = merged(t.Floors, s.Floors, compareLimits)
 	t.Ceilings = merged(t.Ceilings, s.Ceilings, compareLimits)
+	t.Mins, t.Maxes = merged(t.Mins, s.Mins, compareLimits), merged(t.Maxes, s.Maxes, compareLimits)
 	t.Tags = MergeTags(t.Tags, s.Tags)
 	return &t
 }
@@ -96,23 +104,29 @@ func merged[T any](older, newer []T, compare func(a, b T) int) []T {
 
 // AppendTerms appends the canonical bytes of t: kind (1), status (1), namespace (1), managed (1),
 // unlimited (1; if set, client (text), key (32), operator (1)), floors and ceilings (each a count,
-// then currency (text) and amount), tags (count, then key and value (texts)), and currencies
-// if there are any (count, then texts).
+// then currency (text) and amount), tags (count, then key and value (texts)), currencies if
+// there are any or if there are bounds (count, then texts), and if there are bounds, mins and maxes
+// (as the floors).
 func AppendTerms(b []byte, t *Terms) []byte {
 	b = juno.AppendBool(append(b, byte(t.Kind), byte(t.Status)), t.Namespace)
 	b = juno.AppendBool(juno.AppendBool(b, t.Managed), t.Unlimited != nil)
 	if s := t.Unlimited; s != nil {
 		b = juno.AppendBool(append(juno.AppendText(b, s.Client), s.Key[:]...), s.Operator)
 	}
-	for _, limits := range [][]Limit{t.Floors, t.Ceilings} {
-		b = juno.AppendUvarint(b, uint64(len(limits)))
-		for _, l := range limits {
-			b = juno.AppendAmount(juno.AppendText(b, l.Currency), l.Amount)
-		}
-	}
-	b = encodeTags(b, t.Tags)
-	if len(t.Currencies) > 0 {
+	b = encodeTags(encodeLimits(encodeLimits(b, t.Floors), t.Ceilings), t.Tags)
+	if len(t.Currencies) > 0 || t.Bounded() {
 		b = encodeNames(b, t.Currencies)
+	}
+	if t.Bounded() {
+		b = encodeLimits(encodeLimits(b, t.Mins), t.Maxes)
+	}
+	return b
+}
+
+func encodeLimits(b []byte, limits []Limit) []byte {
+	b = juno.AppendUvarint(b, uint64(len(limits)))
+	for _, l := range limits {
+		b = juno.AppendAmount(juno.AppendText(b, l.Currency), l.Amount)
 	}
 	return b
 }
@@ -157,8 +171,15 @@ func ParseTerms(b []byte) (*Terms, error) {
 	t.Tags = decodeTags(d)
 	if d.Err() == nil && d.Rest() > 0 {
 		t.Currencies = sortedList(d, LimitsMax, func() string { return currency(d) }, cmp.Compare)
-		if len(t.Currencies) == 0 {
+		if len(t.Currencies) == 0 && d.Rest() == 0 {
 			d.Fail("empty list of currencies")
+		}
+	}
+	if d.Err() == nil && d.Rest() > 0 {
+		t.Mins = sortedList(d, LimitsMax, limit, compareLimits)
+		t.Maxes = sortedList(d, LimitsMax, limit, compareLimits)
+		if !t.Bounded() {
+			d.Fail("empty lists of bounds")
 		}
 	}
 	return t, d.Done()

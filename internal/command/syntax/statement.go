@@ -21,8 +21,8 @@ var sqlWords = strings.Fields(`abort alter analyze attach begin call commit copy
 // lineWords begin the shell's other statements, or the further lines of a statement.
 var lineWords = strings.Fields(`adjustaccount createaccount createcurrency observeaccount show desc
 	describe declare execute prepare from where and or amount ceiling credit currencies date debit
-	do expect floor for force holder id if key kind memo nonce owner pending ref run status then
-	until`)
+	do expect floor for force holder id if key kind max memo min nonce owner pending ref run
+	status then until`)
 
 // valueWords may touch the quote that follows them, as in LIKE'a%' and E'\n'.
 var valueWords = strings.Fields(`e x all and any as between by case date distinct else escape from

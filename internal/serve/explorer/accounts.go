@@ -236,6 +236,11 @@ func (a *accountPage) balances(v *visit, name string, sign int64, atomic bool) e
 	if atomic {
 		further += pendingColumns + available
 	}
+	if bounds, err := v.hasRules(juno.RulesControls); err != nil {
+		return err
+	} else if bounds {
+		further += `fixed("min", currency) AS tree_min, fixed("max", currency) AS tree_max, `
+	}
 	err := v.paged(&a.Balances, partsMax, fmt.Sprintf(accountSQL, further), juno.TextValue(name))
 	if err != nil || !atomic {
 		return err

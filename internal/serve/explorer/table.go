@@ -207,6 +207,8 @@ var presentations = map[string]presentation{
 	"role":           {heading: "Role", badge: true},
 	"guard":          {heading: "Who may spend", class: classWide},
 
+	"tree_min":          {heading: "Min", class: moneyWide, optional: true},
+	"tree_max":          {heading: "Max", class: moneyWide, optional: true},
 	"pending_debits":    {heading: "Pending debits", class: moneyWide, optional: true},
 	"pending_credits":   {heading: "Pending credits", class: moneyWide, optional: true},
 	"available":         {heading: "Available", class: classMoney, optional: true},

@@ -1,6 +1,7 @@
 package gateway
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -12,10 +13,12 @@ import (
 	"juno/internal/write/typed"
 )
 
-// settingsJSON has the fields that opening an account and changing one have in common. Floor and
-// Ceiling bound the balance; see readLimit.
+// settingsJSON has the fields that opening an account and changing one have in common. See
+// readLimit for the limits.
 type settingsJSON struct {
 	Kind    optional          `json:"kind"`
+	Min     json.RawMessage   `json:"min"`
+	Max     json.RawMessage   `json:"max"`
 	Floor   json.RawMessage   `json:"floor"`
 	Ceiling json.RawMessage   `json:"ceiling"`
 	Tags    map[string]string `json:"tags"`
@@ -42,22 +45,22 @@ func (c *currenciesJSON) UnmarshalJSON(text []byte) error {
 
 // settings converts the fields. The callers pass owner and status, because only the body that opens
 // an account has the first, and only the body that changes one has the second.
-func (j *settingsJSON) settings(owner, status optional) (s juno.AccountSettings, err error) {
-	s = juno.AccountSettings{
+func (j *settingsJSON) settings(owner, status optional) (juno.AccountSettings, error) {
+	s := juno.AccountSettings{
 		Kind: j.Kind.text, Owner: owner.text, Status: status.text, Tags: j.Tags,
 	}
-	if s.Floor, err = readLimit("floor", j.Floor); err != nil {
-		return s, err
-	}
-	if s.Ceiling, err = readLimit("ceiling", j.Ceiling); err != nil {
-		return s, err
-	}
+	var errs [5]error
+	s.Min, errs[0] = readLimit("min", j.Min)
+	s.Max, errs[1] = readLimit("max", j.Max)
+	s.Floor, errs[2] = readLimit("floor", j.Floor)
+	s.Ceiling, errs[3] = readLimit("ceiling", j.Ceiling)
 	// An empty string would count as absent, and is refused.
-	return s, notEmpty(map[string]optional{"kind": j.Kind, "owner": owner, "status": status})
+	errs[4] = notEmpty(map[string]optional{"kind": j.Kind, "owner": owner, "status": status})
+	return s, cmp.Or(errs[:]...)
 }
 
-// readLimit reads a floor or a ceiling: "none", "0" or amounts by currency, as in {"USD":"-50"}. An
-// absent or null field gives the zero AccountLimit.
+// readLimit reads a limit of an account: "none", "0" or amounts by currency, as in {"USD":"-50"}.
+// An absent or null field gives the zero AccountLimit.
 func readLimit(field string, text json.RawMessage) (l juno.AccountLimit, err error) {
 	var word string
 	var amounts map[string]string
@@ -88,8 +91,9 @@ type newAccountJSON struct {
 }
 
 func (j *newAccountJSON) write() (typed.Write, error) {
-	if isNull(j.Ceiling) {
-		return typed.Write{}, unsetField("ceiling", "for an account without one")
+	if i := slices.Index([]bool{isNull(j.Min), isNull(j.Max), isNull(j.Ceiling)}, true); i >= 0 {
+		return typed.Write{}, unsetField([]string{"min", "max", "ceiling"}[i],
+			"for an account without one")
 	}
 	if j.Currencies != nil && len(j.Currencies) == 0 {
 		return typed.Write{}, unsetField("currencies", "for an account that takes any")
@@ -161,9 +165,16 @@ func (g *Gateway) balances(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	page, funds, err := typed.Funds(r.Context(), g.queryOf(w, r), juno.BalanceQuery{
+	q := juno.BalanceQuery{
 		Account: given.Get("account"), Date: given.Get("date"), After: given.Get("after"), At: at,
-	})
+	}
+	page, funds, err := typed.Funds(r.Context(), g.queryOf(w, r), q)
+	var totals map[string]juno.Amount
+	if err == nil && q.Account != "" {
+		q.At = page.Index
+		// The first query has already given the warnings about the date.
+		totals, err = typed.Totals(r.Context(), g.read(r).Query, q)
+	}
 	if err != nil {
 		return err
 	}
@@ -176,9 +187,10 @@ func (g *Gateway) balances(w http.ResponseWriter, r *http.Request) error {
 		all[i] = newBalanceJSON(&page.Balances[i], f)
 	}
 	return answerJSON(w, http.StatusOK, struct {
-		Index    juno.Index    `json:"index"`
-		Balances []balanceJSON `json:"balances"`
-		Next     *string       `json:"next"`
-		Warnings []string      `json:"warnings,omitempty"`
-	}{page.Index, all, orNull(page.Next), w.Header()[warningHeader]})
+		Index    juno.Index             `json:"index"`
+		Balances []balanceJSON          `json:"balances"`
+		Next     *string                `json:"next"`
+		Total    map[string]juno.Amount `json:"total,omitzero"`
+		Warnings []string               `json:"warnings,omitempty"`
+	}{page.Index, all, orNull(page.Next), totals, w.Header()[warningHeader]})
 }

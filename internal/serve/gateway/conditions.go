@@ -28,6 +28,8 @@ type conditionJSON struct {
 	Account      string          `json:"account"`
 	Currency     string          `json:"currency"`
 	Version      json.RawMessage `json:"version"`
+	Min          json.RawMessage `json:"min"`
+	Max          json.RawMessage `json:"max"`
 	BalanceMin   json.RawMessage `json:"balance_min"`
 	BalanceMax   json.RawMessage `json:"balance_max"`
 	AvailableMin json.RawMessage `json:"available_min"`
@@ -49,10 +51,12 @@ func (j *conditionJSON) condition() (typed.Condition, error) {
 	balanceMin, errMin := readBound("balance_min", j.BalanceMin)
 	balanceMax, errMax := readBound("balance_max", j.BalanceMax)
 	availableMin, errAvailable := readBound("available_min", j.AvailableMin)
+	lowest, errLowest := readBound("min", j.Min)
+	highest, errHighest := readBound("max", j.Max)
 	return typed.Condition{
-		Account: j.Account, Currency: j.Currency, Version: version,
+		Account: j.Account, Currency: j.Currency, Version: version, Min: lowest, Max: highest,
 		BalanceMin: balanceMin, BalanceMax: balanceMax, AvailableMin: availableMin,
-	}, cmp.Or(errVersion, errMin, errMax, errAvailable)
+	}, cmp.Or(errVersion, errMin, errMax, errAvailable, errLowest, errHighest)
 }
 
 // readVersion returns nil if the field is absent.

@@ -133,7 +133,7 @@ func (w *strictWalk) text() string {
 }
 
 // value checks the next value, which belongs to the named field. If required is true, the value
-// must not be null, which is the case for the members of tags, floor and ceiling. Numbers are
+// must not be null, which is the case for the members of tags and of limits. Numbers are
 // refused, except in the fields index and version.
 func (w *strictWalk) value(field string, required bool) error {
 	switch c := w.peek(); {
@@ -162,7 +162,7 @@ func (w *strictWalk) value(field string, required bool) error {
 func (w *strictWalk) members(field string, object bool) error {
 	// The keys of these objects are the user's tag names and currencies. All other keys are field
 	// names. Those must be in lower case, because package json would match them in any case.
-	userKeys := field == "tags" || field == "floor" || field == "ceiling"
+	userKeys := slices.Contains([]string{"tags", "min", "max", "floor", "ceiling"}, field)
 	foreign := func(r rune) bool { return (r < 'a' || r > 'z') && r != '_' }
 	seen := make(map[string]bool)
 	for c := w.peek(); c != '}' && c != ']'; c = w.peek() {

@@ -63,7 +63,7 @@ func TestTypedRoutes(t *testing.T) {
 	const cash = `"balances":[{"account":"cash","kind":"asset","currency":"USD",` +
 		`"balance":"-12.5","book_balance":"12.5"`
 	const funds = `,"pending_debits":"0","pending_credits":"0","available":"-12.5","version":1`
-	const end = `}],"next":null}`
+	const end = `}],"next":null,"total":{"USD":"12.5"}}`
 	s.expect("GET /v1/balances?account=cash&date=2024-01-31", "", 200, `{"index":13,`+cash+end)
 	s.expect("GET /v1/balances?account=cas&date=2024-01-31", "", 200, `"balances":[]`)
 	s.expect("GET /v1/balances?account=cash&at=12", "", 200, `{"index":12,`+cash+funds+end)

@@ -25,10 +25,10 @@ type parameter struct {
 	// text, together with their declared types.
 	written bool
 	called  bool // it is an argument of a CALL
-	limit   bool // it is a floor or a ceiling, and so can be the text "none"; see isLimit
+	limit   bool // it is a limit of an account, and so can be the text "none"; see isLimit
 }
 
-// isLimit reports whether parameter i of a write gives a floor or a ceiling. These are the only
+// isLimit reports whether parameter i of a write gives a limit, such as a max. These are the only
 // amounts in the table accounts.
 func isLimit(w *juno.Write, i int) bool {
 	return w.Into == "accounts" && w.Parameters[i] == juno.Exact

@@ -34,7 +34,7 @@ var (
 var domains = map[string]*Domain{
 	"account_changes.field": {
 		values:   strings.Fields("status kind owner guard currencies floor"),
-		patterns: strings.Fields("floor/CODE ceiling/CODE tag/KEY"),
+		patterns: strings.Fields("floor/CODE ceiling/CODE min/CODE max/CODE tag/KEY"),
 	},
 	"account_statement.line":      enumeration("opening, posting, closing"),
 	"accounts.kind":               accountKinds,

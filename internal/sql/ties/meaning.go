@@ -25,7 +25,7 @@ import (
 // addedColumns are the columns that release 0.4.0 or a later one added to an existing table. The
 // hidden arguments of reports are among them.
 var addedColumns = map[string]string{
-	"accounts":  "pending_debits pending_credits available currencies",
+	"accounts":  "pending_debits pending_credits available currencies min max",
 	"transfers": "payment_id tags",
 	"postings":  "tags",
 	"commands":  "cosigners",
@@ -35,7 +35,7 @@ var addedColumns = map[string]string{
 	"journal_tags":     "tagged_by tagged_index tagged_at",
 	"entry_references": "date postings",
 	"imports":          "statements",
-	"balances":         "argument2",
+	"balances":         "argument2 argument3",
 	"balance_sheet":    "argument2 argument3",
 	"income_statement": "argument3",
 }

@@ -112,10 +112,13 @@ func (p *parser) columnList() {
 		}
 	}
 	named := p.write.Columns
+	isLimit := func(c string) bool {
+		return c == "min" || c == "max" || c == "floor" || c == "ceiling"
+	}
 	if i := slices.Index(named, "currency"); i >= 0 && p.write.Into == "accounts" &&
-		!slices.Contains(named, "floor") && !slices.Contains(named, "ceiling") {
+		!slices.ContainsFunc(named, isLimit) {
 		fail(p.columns[i].Start, "omit currency: an account can hold every currency",
-			"currency of accounts cannot be written without floor or ceiling")
+			"currency of accounts cannot be written without min, max, floor or ceiling")
 	}
 }
 

@@ -132,6 +132,20 @@ func (c Client) Balance(ctx context.Context, account, currency string) (juno.Fun
 	return juno.Funds{Currency: currency}, err
 }
 
+// Total returns the total of a tree of accounts in a currency, both of which must exist.
+func (c Client) Total(ctx context.Context, account, currency string) (juno.Amount, error) {
+	totals, err := typed.Totals(ctx, c.Query, juno.BalanceQuery{Account: account})
+	if total, held := totals[currency]; held || err != nil {
+		return total, err
+	}
+	if totals == nil {
+		_, err = c.requireAccount(ctx, account)
+	} else {
+		_, err = c.requireName(ctx, "currencies", currency, juno.CodeCurrency, "currency")
+	}
+	return juno.Amount{}, err
+}
+
 // BalancesAfter returns the balances that the entry at an index has left.
 func (c Client) BalancesAfter(ctx context.Context, index juno.Index) ([]api.AccountFunds, error) {
 	found, err := typed.BalancesAfter(ctx, c.Query, index, math.MaxInt32)

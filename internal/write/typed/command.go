@@ -98,8 +98,8 @@ func SetAccount(name string, s juno.AccountSettings, currencies ...string) Write
 	}
 	a := b.settings(name, &s, currencies)
 	if a.Status == 0 && a.Kind == 0 && !a.ChangesLimits() && len(a.Tags) == 0 {
-		b.fail(juno.CodeSyntax, "settings", "want a status, a kind, a floor, a ceiling, "+
-			"currencies or tags")
+		b.fail(juno.CodeSyntax, "settings", "want a status, a kind, a min, a max, a floor, "+
+			"a ceiling, currencies or tags")
 	}
 	return b.write(journal.Statement{Verb: journal.SetAccount, Account: a})
 }
@@ -202,6 +202,8 @@ func (b *builder) settings(
 		Status:    oneOf(b, "status", s.Status, journal.StatusBlocked),
 		FloorNone: s.Floor.None, FloorZero: s.Floor.Zero, CeilingNone: s.Ceiling.None,
 		Floors: b.limits("floor", s.Floor), Ceilings: b.limits("ceiling", s.Ceiling),
+		MinNone: s.Min.None, MaxNone: s.Max.None,
+		Mins: b.limits("min", s.Min), Maxes: b.limits("max", s.Max),
 		Tags: b.tags(s.Tags), IfNotExists: s.IfNotExists,
 	}
 	if s.Owner != "" {
@@ -216,8 +218,9 @@ func (b *builder) settings(
 	if s.Floor.None && s.Floor.Zero {
 		b.fail(juno.CodeSyntax, "floor", "want none or zero, not both")
 	}
-	if s.Ceiling.Zero {
-		b.fail(juno.CodeSyntax, "ceiling", "want none, or amounts by currency")
+	if i := slices.Index([]bool{s.Min.Zero, s.Max.Zero, s.Ceiling.Zero}, true); i >= 0 {
+		b.fail(juno.CodeSyntax, []string{"min", "max", "ceiling"}[i],
+			"want none, or amounts by currency")
 	}
 	return a
 }

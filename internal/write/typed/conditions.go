@@ -22,6 +22,22 @@ type Condition struct {
 	Version *uint64
 	// The bounds are inclusive, and are compared after the write.
 	BalanceMin, BalanceMax, AvailableMin *juno.Amount
+	// Min and Max are like them, but bound the total of the account and the accounts below it, in
+	// the sign of its kind and with what is pending.
+	Min, Max *juno.Amount
+}
+
+// treeBounds returns the conditions of a group that stand for Min and Max.
+func (c *Condition) treeBounds() (all []journal.Expectation) {
+	for i, amount := range []*juno.Amount{c.Min, c.Max} {
+		if amount != nil {
+			all = append(all, journal.Expectation{
+				Account: c.Account, Currency: c.Currency, Amount: *amount,
+				Bound: []string{journal.Min, journal.Max}[i],
+			})
+		}
+	}
+	return all
 }
 
 // bound is a field of a Condition, with the parts of the expression that checks it in the contract
@@ -53,7 +69,8 @@ func (b *bound) form(field string, c *Condition) string {
 }
 
 // Expect returns the write as a group that is refused unless all conditions hold. A version becomes
-// a precondition of the group, and the bounds become one program after its statements.
+// a precondition of the group, Min and Max become its last conditions, and the other bounds become
+// one program after its statements.
 //
 // The ledger checks preconditions before it looks at a payment id. The retry of an applied payment
 // would therefore fail on the version, which the payment itself has changed, and look like a
@@ -69,6 +86,7 @@ func (w Write) Expect(conditions []Condition) Write {
 	group.Expect, group.Statements = slices.Clip(group.Expect), slices.Clip(group.Statements)
 	var b builder
 	var forms []string
+	var trees []journal.Expectation
 	for i := range conditions {
 		c, field := &conditions[i], fmt.Sprintf("expect[%d]", i)
 		b.condition(field, c)
@@ -79,6 +97,7 @@ func (w Write) Expect(conditions []Condition) Write {
 			group.Expect = append(group.Expect,
 				journal.Expectation{Account: c.Account, Currency: c.Currency, Version: *c.Version})
 		}
+		trees = append(trees, c.treeBounds()...)
 		for _, bound := range c.bounds() {
 			forms = append(forms, bound.form(field, c))
 		}
@@ -86,6 +105,7 @@ func (w Write) Expect(conditions []Condition) Write {
 	if b.err != nil {
 		return Write{err: b.err}
 	}
+	group.Expect = append(group.Expect, trees...)
 	if len(forms) > 0 {
 		// A refusal quotes the line that failed, so each form has its own.
 		group.Statements = append(group.Statements,
@@ -99,8 +119,9 @@ func (b *builder) condition(field string, c *Condition) {
 	b.name(field+".account", c.Account)
 	b.currency(field+".currency", c.Currency)
 	switch {
-	case c.Version == nil && len(c.bounds()) == 0:
-		b.fail(juno.CodeSyntax, field, "want version, balance_min, balance_max or available_min")
+	case c.Version == nil && c.Min == nil && c.Max == nil && len(c.bounds()) == 0:
+		b.fail(juno.CodeSyntax, field,
+			"want version, min, max, balance_min, balance_max or available_min")
 	case c.Version != nil && *c.Version > VersionMax:
 		b.fail(juno.CodeSyntax, field+".version", "%d is too large", *c.Version)
 	}

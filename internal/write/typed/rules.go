@@ -58,6 +58,9 @@ func (r *Rules) Require(ctx context.Context, query Query) error {
 // amounts to the ledger, and the ledger's rules are too old for that. The ledger would log such a
 // command as a syntax error. Other commands cost no query.
 func (r *Rules) RequireFor(ctx context.Context, query Query, texts ...string) error {
+	if err := r.requireForBounds(ctx, query, texts); err != nil {
+		return err
+	}
 	if r.version.Load() >= juno.RulesShares {
 		return nil
 	}
@@ -91,6 +94,28 @@ func computedClause(text string) string {
 		return ""
 	}
 	return c.ComputedClause()
+}
+
+// requireForBounds is RequireFor for the words min and max.
+func (r *Rules) requireForBounds(ctx context.Context, query Query, texts []string) error {
+	for _, text := range texts {
+		if r.version.Load() >= juno.RulesControls ||
+			!strings.Contains(text, journal.Min) && !strings.Contains(text, journal.Max) {
+			continue
+		}
+		c, invalid := journal.Parse(text)
+		if invalid != nil || c.BoundClause() == "" {
+			continue
+		}
+		version, err := r.ask(ctx, query, 0)
+		if err != nil || version >= juno.RulesControls {
+			return err
+		}
+		return &juno.RefusalError{Code: juno.CodeLanguage, Message: fmt.Sprintf(
+			"the ledger has rules version %d, and the word %s needs version %d: an administrator "+
+				"runs juno upgrade", version, c.BoundClause(), juno.RulesControls)}
+	}
+	return nil
 }
 
 // HasCallers reports whether the table callers can be queried at the entry at, or at the newest

@@ -49,7 +49,8 @@ func (b *Batch) Restate(outcomes []juno.Outcome) {
 }
 
 // isFromExpect reports whether a command has the preconditions that Write.Expect writes for a
-// payment with an id and a version: that its own ids are unused, and then nothing but versions.
+// payment with an id and a version: that its own ids are unused, and then nothing but versions and
+// bounds.
 func isFromExpect(text string) bool {
 	c, err := journal.Parse(text)
 	if err != nil {

@@ -155,6 +155,7 @@ class AsyncLedger(Commands[Coroutine[Any, Any, Outcome]]):
     apply_all = as_coroutine(Ledger.apply_all)
     apply_each = as_coroutine(Ledger.apply_each)
     balance = as_coroutine(Ledger.balance)
+    total = as_coroutine(Ledger.total)
     balances = as_coroutine(Ledger.balances)
     lookup = as_coroutine(Ledger.lookup)
     lookup_pending = as_coroutine(Ledger.lookup_pending)

@@ -140,15 +140,17 @@ def field_text(before: str, value: Any) -> str:
     if follows("kind|status"):
         choices = get_args(Kind if follows("kind") else Status)
         return bare_word(value, "|".join(choices), f"one of {choices}")
-    if follows(r"floor|ceiling|batch|SetQuota \?") and value == "none":
+    if follows(r"min|max|floor|ceiling|batch|SetQuota \?") and value == "none":
         return "none"
     if follows(r"Price [^ ]+ [^ ]+|Assert \?"):
         return amount_text(value)
     if follows(r"Price [^ ]+( [^ ]+ [^ ]+)?|Assert \? [^ ]+"):
         return bare_word(value, CURRENCY_PATTERN, "a currency such as USD")
-    if follows(r"floor|ceiling|batch|version|since|index|amount|for|(SetQuota|debit|credit) \?"):
+    if follows("min|max|floor|ceiling|batch|version|since|index|amount|for"):
         return amount_text(value)
-    if follows(r"(floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,"):
+    if follows(r"(SetQuota|debit|credit) \?"):
+        return amount_text(value)
+    if follows(r"(min|max|floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,"):
         return bare_word(value, CURRENCY_PATTERN, "a currency such as USD")
     if follows(r"debit \? all|credit \? rest"):
         return bare_word(value, CURRENCY_PATTERN, "a currency such as USD")

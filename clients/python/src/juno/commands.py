@@ -282,6 +282,8 @@ class Commands(Generic[Written]):
         *,
         kind: Kind | None = None,
         owner: str | None = None,
+        min: Ceiling | EllipsisType = ...,
+        max: Ceiling | EllipsisType = ...,
         floor: Floor | None = None,
         ceiling: Ceiling | EllipsisType = ...,
         currencies: Currencies | EllipsisType = ...,
@@ -290,6 +292,7 @@ class Commands(Generic[Written]):
         idempotency_key: str | None = None,
     ) -> Written:
         """Creates an account. A limit is "none" or amounts by currency; a floor may also be "0".
+        min and max bound the total of the account and those below it, in the sign of its kind.
         With if_not_exists, an account of the same owner is no error, and stays as it is."""
         c = Clauses("Open")
         c.name("", "name", name)
@@ -297,7 +300,9 @@ class Commands(Generic[Written]):
             c.name("owner", "owner", owner)
         most: Ceiling | None = unless_none(ceiling, "ceiling", "for an account without one")
         codes = unless_none(currencies, "currencies", "for an account that takes any")
-        c.settings(kind, floor, most, codes, tags)
+        lowest: Ceiling | None = unless_none(min, "min", "for an account without one")
+        highest: Ceiling | None = unless_none(max, "max", "for an account without one")
+        c.settings(kind, floor, most, (lowest, highest), codes, tags)
         c.later_flag("if not exists", "if_not_exists", if_not_exists, RULES_PARTIES)
         return self._write(c.write("POST", "/v1/accounts"), idempotency_key)
 
@@ -307,6 +312,8 @@ class Commands(Generic[Written]):
         *,
         status: Status | None = None,
         kind: Kind | None = None,
+        min: Ceiling | None = None,
+        max: Ceiling | None = None,
         floor: Floor | None = None,
         ceiling: Ceiling | None = None,
         currencies: Currencies | None = None,
@@ -318,7 +325,7 @@ class Commands(Generic[Written]):
         c.choice("status", status, get_args(Status))
         if status == "blocked":
             c.needs = "the status blocked"
-        c.settings(kind, floor, ceiling, currencies, tags)
+        c.settings(kind, floor, ceiling, (min, max), currencies, tags)
         if not c.body:
             raise ValueError("no setting to change")
         path = "/v1/accounts/" + urllib.parse.quote(name, safe="").replace(".", "%2E")

@@ -1,6 +1,7 @@
 """Conditions of a write, which the ledger checks atomically with it."""
 
 import dataclasses
+import itertools
 from collections.abc import Iterable
 from types import EllipsisType
 from typing import Any
@@ -8,7 +9,7 @@ from typing import Any
 from .amounts import amount_text
 from .encoding import sha256, sized
 from .journal import Condition
-from .rules import RULES_PAYMENTS
+from .rules import RULES_CONTROLS, RULES_PAYMENTS
 from .writes import CURRENCY_PATTERN, Write, bare_word, quote, quote_name
 
 VERSION_MAX = 2**63 - 1
@@ -20,6 +21,7 @@ BOUNDS = {
     "balance_max": ("<= (balance", "more than {}"),
     "available_min": (">= (available", "less than {} available"),
 }
+TREE_BOUNDS = ("min", "max")
 
 
 def condition_json(c: Condition) -> dict[str, Any]:
@@ -33,11 +35,11 @@ def condition_json(c: Condition) -> dict[str, Any]:
         if type(c.version) is not int or not 0 <= c.version <= VERSION_MAX:
             raise ValueError(f"version is an int from 0, not {c.version!r}")
         given["version"] = c.version
-    for name in BOUNDS:
+    for name in (*TREE_BOUNDS, *BOUNDS):
         if (amount := getattr(c, name)) is not ...:
             given[name] = amount_text(amount)
     if not given:
-        raise ValueError("want version, balance_min, balance_max or available_min")
+        raise ValueError("want version, min, max, balance_min, balance_max or available_min")
     return {"account": c.account, "currency": c.currency} | given
 
 
@@ -62,7 +64,8 @@ def unused_id(id: str) -> str:
 
 def with_conditions(write: Write, expect: Iterable[Condition]) -> Write:
     """Returns a write as a group that is refused unless all conditions hold. A version becomes a
-    precondition of the group, and the bounds become one program after the write."""
+    precondition of the group, min and max become its last conditions, and the other bounds become
+    one program after the write."""
     if expect is None or isinstance(expect, Condition):
         raise TypeError("expect is a list of conditions: for none, leave it out")
     conditions: list[dict[str, Any]] = []
@@ -83,6 +86,10 @@ def with_conditions(write: Write, expect: Iterable[Condition]) -> Write:
         preconditions = unused_id(write.body["id"]) + preconditions
         if write.rules < RULES_PAYMENTS:
             write = dataclasses.replace(write, needs="an id beside a version", rules=RULES_PAYMENTS)
+    for c, name in itertools.product(conditions, TREE_BOUNDS):
+        if name in c:
+            preconditions += f" expect {quote(c['account'])} {name} {c[name]} {c['currency']}"
+            write = dataclasses.replace(write, needs="min or max", rules=RULES_CONTROLS)
     program = "; Do " + quote("\n".join(forms)) if forms else ""
     needs = "available_min" if any("available_min" in c for c in conditions) else ""
     return dataclasses.replace(

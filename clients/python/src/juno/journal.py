@@ -75,13 +75,17 @@ class Condition:
     """What a write expects of one balance. version is compared before the write, and the bounds
     after it. None is an error, so that an unset variable cannot remove a condition.
 
-    ledger.post(postings, reference="order-17", expect=[Condition("ann", "USD", balance_min=10)])
+    ledger.post(postings, reference="order-17", expect=[Condition("ann", "USD", min=10)])
     """
 
     account: str
     currency: str
     _: KW_ONLY
     version: int | None | EllipsisType = ...  # the type admits Balance.version
+    # These two bound the total of the account and those below it, in the sign of its kind.
+    min: Amount | EllipsisType = ...
+    max: Amount | EllipsisType = ...
+    # These three bound the account's own credits less its debits.
     balance_min: Amount | EllipsisType = ...
     balance_max: Amount | EllipsisType = ...
     available_min: Amount | EllipsisType = ...

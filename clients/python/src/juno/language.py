@@ -15,7 +15,8 @@ JOURNAL_VERBS = (
 JOURNAL_VERB = re.compile(rf'({JOURNAL_VERBS})([ \t\r\n"{{]|\Z)')
 NEXT_TEXT = r'(?: +"(?:[^"\\]|\\.)*")'
 REFERENCE_FIRST = re.compile(
-    rf"[ \t\r\n]*(Group( +expect{NEXT_TEXT} +[0-9A-Z]+ +version +[0-9]+)* +\{{ +)?"
+    rf"[ \t\r\n]*(Group( +expect{NEXT_TEXT} +"
+    r"([0-9A-Z]+ +version +[0-9]+|(min|max)( +[0-9A-Z.%-]+){2}))* +\{ +)?"
     rf"(Post|Group|(Reverse( +id)?|Capture|Adjust|Void){NEXT_TEXT}"
     rf"|Tag{NEXT_TEXT}{{3}}"
     rf"|Price( +[0-9A-Z.%-]+){{4}}|Assert{NEXT_TEXT}( +[0-9A-Z.%-]+){{2}}"

@@ -14,7 +14,7 @@ from .amounts import SWEEP_WORDS, Amount, amount_text
 from .deadlines import duration_text, until_text
 from .journal import Ceiling, Currencies, Floor, Identifier, Kind, NewEntry, Posting, SweepPosting
 from .language import is_idempotent, language_of, newest_word
-from .rules import RULES_ATOMIC, RULES_PARTIES, RULES_PAYMENTS, RULES_SHARES
+from .rules import RULES_ATOMIC, RULES_CONTROLS, RULES_PARTIES, RULES_PAYMENTS, RULES_SHARES
 
 CURRENCY_PATTERN = "[A-Z][A-Z0-9]{0,31}"
 NAME_BYTES_MAX = 256
@@ -304,12 +304,17 @@ class Clauses:
         kind: Kind | None,
         floor: Floor | None,
         ceiling: Ceiling | None,
+        bounds: tuple[Ceiling | None, Ceiling | None],
         currencies: Currencies | None,
         tags: Mapping[str, str] | None,
     ) -> None:
         self.choice("kind", kind, get_args(Kind))
         self.limit("floor", floor, ("none", "0"))
         self.limit("ceiling", ceiling, ("none",))
+        for word, bound in zip(("min", "max"), bounds, strict=True):
+            self.limit(word, bound, ("none",))
+            if word in self.body:
+                self.require("min or max", RULES_CONTROLS)
         self.currencies(currencies)
         self.tags(tags)
 
