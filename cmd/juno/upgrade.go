@@ -27,6 +27,9 @@ A ledger whose rules version is below 6 takes no writes other than plain command
 release on every node: the upgrade is refused unless every voter reports that it can run the new
 rules. Administrators approve it; in a ledger that has none, the key of its node does.
 
+From version 8 on, the status of an account also applies to the accounts below it. If that would
+stop payments, the command lists those accounts, and asks.
+
 An upgrade cannot be undone. Afterwards earlier releases refuse the ledger's log, backups and
 exports. See docs/operate/UPGRADING.md.
 `,
@@ -36,7 +39,7 @@ exports. See docs/operate/UPGRADING.md.
 
 func setupUpgrade(set *flag.FlagSet) cli.Action {
 	far := set.String("connect", "", "upgrade the cluster of this client `directory`")
-	s := signingFlags(set)
+	s, yes := signingFlags(set), yesFlag(set)
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		path, _, err := place(words, *far, "")
 		if err != nil {
@@ -49,19 +52,23 @@ func setupUpgrade(set *flag.FlagSet) cli.Action {
 		change := &juno.ModeChange{Rules: juno.RulesVersion()}
 		switch {
 		case party.Members().AdminThreshold > 0:
-			return changeMode(ctx, c, path, s, change, upgradeCluster)
+			return changeMode(ctx, c, path, s, change, func(
+				ctx context.Context, c cli.Console, k *backend.Remote, change *juno.ModeChange,
+			) error {
+				return upgradeCluster(ctx, c, k, change, *yes)
+			})
 		case *far != "" || *s.by != "" || *s.signOnly != "" || *s.with != "":
 			return cli.Usagef("%s has no administrators, so its node approves the upgrade: stop "+
 				"the node and run juno upgrade with its directory, without flags", path)
 		}
 		change.Nonce = nowMillis()
-		return upgradeDirectory(ctx, c, path, change)
+		return upgradeDirectory(ctx, c, path, change, *yes)
 	}
 }
 
 // upgradeDirectory upgrades a ledger of one node and no administrators.
 func upgradeDirectory(
-	ctx context.Context, c cli.Console, path string, change *juno.ModeChange,
+	ctx context.Context, c cli.Console, path string, change *juno.ModeChange, yes bool,
 ) (err error) {
 	if current, err := isCurrentCopy(ctx, c, path); current || err != nil {
 		return err
@@ -79,6 +86,9 @@ func upgradeDirectory(
 		fmt.Fprintf(c.Out, "the ledger has rules version %d already\n", report.Rules)
 		// An earlier run may have been interrupted before the last step of the upgrade.
 		return finishUpgrade(ctx, ledger, *change)
+	}
+	if err := confirmTrees(ctx, c, ledger, report.Rules, yes); err != nil {
+		return err
 	}
 	index, err := proposeUpgrade(ctx, ledger, *change)
 	if err == nil {
@@ -156,15 +166,15 @@ const upgradeStatusWithin = 10 * time.Second
 
 // upgradeCluster submits an approved upgrade, if every voter can run the rules.
 func upgradeCluster(
-	ctx context.Context, c cli.Console, k *backend.Remote, change *juno.ModeChange,
+	ctx context.Context, c cli.Console, k *backend.Remote, change *juno.ModeChange, yes bool,
 ) error {
 	within, cancel := context.WithTimeout(ctx, upgradeStatusWithin)
 	nodes := k.Client.Status(within)
 	cancel()
 	// Only a voter can block the upgrade. An observer that is not ready gives a warning.
 	var obstacles []error
-	// done stays true if every voter reports that the ledger already has the new rules.
-	done := true
+	// rules becomes the lowest rules version that a voter reports.
+	rules := int(change.Rules)
 	for i := range nodes {
 		n := &nodes[i]
 		switch err := upgradeObstacle(n, int(change.Rules)); {
@@ -173,14 +183,21 @@ func upgradeCluster(
 		case err != nil:
 			fmt.Fprintf(c.Err, "warning: observer %v\n", err)
 		}
-		done = done && (!n.Voter || n.Err == nil && n.Report.Rules >= int(change.Rules))
+		if n.Voter && n.Err != nil {
+			rules = 0
+		} else if n.Voter {
+			rules = min(rules, n.Report.Rules)
+		}
 	}
-	if done {
+	if rules == int(change.Rules) {
 		fmt.Fprintf(c.Out, "the ledger has rules version %d already\n", change.Rules)
 		return nil
 	}
 	if len(obstacles) > 0 {
 		return fmt.Errorf("not upgraded:\n%w", errors.Join(obstacles...))
+	}
+	if err := confirmTrees(ctx, c, k, rules, yes); err != nil {
+		return err
 	}
 	said, err := submitMode(ctx, k, change)
 	if err != nil {
