@@ -67,6 +67,8 @@ var generators = []generator{
 	{"Reverse", 7, 10, false, (*draw).refundProrata},
 	{"Capture", 7, 10, false, (*draw).captureProrata},
 	{"Adjust", 7, 8, false, (*draw).adjustProrata},
+	{"SetAccount", 8, 4, true, (*draw).boundTeam},
+	{"Post", 8, 12, true, (*draw).payTeam},
 }
 
 // always returns a command that applies, and changes nothing in the model.

@@ -50,6 +50,8 @@ func setup(rules uint8) (steps []step) {
 	case 4:
 		add(operator, book(till, "asset"), book(conversions, "equity"),
 			always("Price 2023-01-01 EUR 1.1 USD"), always("Price 2023-01-01 XXX 1 USD"))
+	case 8:
+		add(operator, teamOpenings()...)
 	}
 	return steps
 }
@@ -96,6 +98,12 @@ func (d *draw) setAccount() command {
 	if d.rules < 4 {
 		status = "frozen"
 	}
+	if d.rules >= 8 && d.oneIn(4) {
+		name = oneOf(d.Rand, teamAccounts[:2]...)
+	}
+	// Rules version 8 gives the settings of a parent another meaning, and a script for earlier
+	// rules may run under it. The account of each client can become a parent.
+	parent := slices.Contains(clients, name) || slices.Contains(teamAccounts, name)
 	for other, a := range d.m.accounts { // reopening it first keeps this to one account
 		if a.status != "open" {
 			name, status = other, "open"
@@ -103,10 +111,10 @@ func (d *draw) setAccount() command {
 	}
 	setting, change := "status "+status, func(a *account) { a.status = status }
 	switch kind := d.IntN(4); {
-	case status == "open" || kind == 0:
-	case kind == 1 && !d.m.accounts[name].noFloor:
+	case status == "open" || kind == 0 && !parent || kind <= 1 && parent && d.rules >= 8:
+	case kind == 1 && !parent && !d.m.accounts[name].noFloor:
 		setting, change = "floor "+money(-limit, "USD"), func(a *account) { a.floor = -limit }
-	case kind == 2:
+	case kind == 2 && !parent && name != till:
 		setting, change = "ceiling "+money(limit, "USD"), func(a *account) { a.ceiling = limit }
 	default:
 		setting, change = fmt.Sprintf(`tag "iban" %q`, d.text(!inScope(name))), func(*account) {}

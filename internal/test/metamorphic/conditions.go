@@ -118,6 +118,10 @@ func (w *world) refundablePair() []posting {
 	d.client = operator
 	for {
 		pair, m := d.pair(d.currency()), *w.model
+		// Rules version 8 refuses positive bounds on the stored balance of an asset.
+		if pair[0].account == till || pair[1].account == till {
+			continue
+		}
 		paysOnce := m.try(d.payment("", pair))
 		paysTwice := paysOnce && m.try(d.payment("", pair))
 		if paysTwice && m.try(d.payment("", swapped(pair))) {
@@ -176,6 +180,11 @@ func (c conditional) send(write typedWrite) typedOutcome {
 		"balance_min":   decimal(hundredths(left.Balance) + 1),
 		"balance_max":   decimal(hundredths(left.Balance) - 1),
 		"available_min": decimal(hundredths(left.Available) + 1),
+	}
+	// Rules version 8 refuses balance_max for a parent, which the account of a client may be.
+	if slices.Contains(clients, key.account) {
+		delete(holding, "balance_max")
+		delete(missed, "balance_max")
 	}
 	field, failing := oneOf(c.rand, slices.Sorted(maps.Keys(missed))...), maps.Clone(holding)
 	failing[field] = missed[field]

@@ -67,7 +67,7 @@ func (d *draw) account(own bool) string {
 	return oneOf(d.Rand, slices.DeleteFunc(slices.Sorted(maps.Keys(d.m.accounts)),
 		func(name string) bool {
 			return name == checking || name == suspense || isPrivate(name) ||
-				own && d.m.accounts[name].owner != d.client
+				slices.Contains(teamAccounts, name) || own && d.m.accounts[name].owner != d.client
 		})...)
 }
 

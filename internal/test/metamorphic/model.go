@@ -19,6 +19,7 @@ type model struct {
 	closed   string             // the last day of the closed period
 	imported []datedAmount      // the rows of the bank statement so far
 	scope    []string           // the guest's prefixes; nil: it sees everything
+	team     *team              // the bounds of the account team; nil: it has none
 
 	// undecided is set by a command whose verdict depends on details that the model lacks, such as
 	// money that passes through an account without funds. Scripts contain no such command.
@@ -135,11 +136,21 @@ func (m *model) pending() (all []posting) {
 	return all
 }
 
+// statusAllows checks the accounts of some postings, and those above them. Scripts for rules before
+// version 8 leave those open.
 func (m *model) statusAllows(postings []posting) bool {
-	return !slices.ContainsFunc(postings, func(p posting) bool {
-		status := m.accounts[p.account].status
-		return status != "open" && (status != "blocked" || p.amount < 0)
-	})
+	for _, p := range postings {
+		for name, a := range m.accounts {
+			if isInTree(name, p.account) && a.status != "open" &&
+				(a.status != "blocked" || p.amount < 0) {
+				return false
+			}
+		}
+		if _, exists := m.accounts[p.account]; !exists {
+			return false
+		}
+	}
+	return true
 }
 
 // allows reports whether a client can pay or reserve postings.
