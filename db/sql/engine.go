@@ -352,6 +352,10 @@ func (e *Engine) begin(
 		if b.head, err = e.headOf(q); err != nil {
 			return nil, err
 		}
+		inBatch := q.At != 0 && q.At < b.head.Index
+		if inBatch && query.ReadsInsideBatch(ctx) && !scope.From(ctx).Limited() {
+			b.head.Pos = juno.Pos{Index: q.At}
+		}
 	}
 	r := &run{
 		source: b.source, options: &e.options, head: b.head, pinned: q.At != 0, whole: q.Whole,

@@ -17,6 +17,7 @@ import (
 	"juno/embedded/scratch"
 	"juno/internal/access/scope"
 	"juno/internal/books/diff"
+	"juno/internal/query"
 	"juno/internal/test/testenv"
 )
 
@@ -29,6 +30,10 @@ type books struct {
 	// points are the entries that can be read: those outside atomic batches, and their ends.
 	points  []juno.Index
 	queries int
+	// executed counts the commands that queries have carried as uncommitted writes.
+	executed int
+	// remote drops the values of a query's context, as the connection to a cluster does.
+	remote bool
 }
 
 // payment moves whole dollars, and is dated in a month of 2020.
@@ -59,6 +64,12 @@ func newBooks(t testing.TB, accounts int) *books {
 
 func (b *books) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	b.queries++
+	if r := must(query.Decode(q)); r.Writes != nil {
+		b.executed += len(r.Writes.Steps)
+	}
+	if b.remote {
+		ctx = b.t.Context()
+	}
 	return b.Ledger.Query(ctx, q)
 }
 
@@ -191,6 +202,7 @@ func TestGeneratedHistories(t *testing.T) {
 			r, first := reports[random.IntN(len(reports))], random.IntN(len(b.points))
 			since, at := b.points[first], b.points[min(first+random.IntN(6), len(b.points)-1)]
 			name := fmt.Sprintf("seed %d, %s from %d to %d", seed, r.sql, since, at)
+			b.remote = !b.remote
 			c := must(b.compare(r.sql, since, at))
 			got, want := slices.Sorted(slices.Values(texts(c.Rows))), b.difference(r, since, at)
 			if !slices.Equal(got, want) {
@@ -237,6 +249,9 @@ func TestBackdatedEntry(t *testing.T) {
 		}
 		if most := bits.Len(1000) + 2; mode == juno.Batch && b.queries > most {
 			t.Errorf("the search took %d queries, want at most %d", b.queries, most)
+		}
+		if b.executed > 0 {
+			t.Errorf("mode %d: the search executed %d commands again", mode, b.executed)
 		}
 	}
 }

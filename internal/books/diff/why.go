@@ -126,6 +126,13 @@ func (s *search) blame(change span) error {
 	if change.high = entry.At.Index; change.high == change.low+1 {
 		return s.list(entry)
 	}
+	if s.readsInside(change) {
+		inside := func(at juno.Index) (digest, error) {
+			found, err := s.later.read(query.WithInsideBatch(s.ctx), at, nil)
+			return found.digest, err
+		}
+		return change.bisect(inside, s.listCommand)
+	}
 	// The end of the batch is read in the same way as its middle. Uncommitted writes show no log
 	// index, for example, so their result may not be the committed one.
 	digestAt, err := s.replayer(change, entry.At.Time)
@@ -139,17 +146,28 @@ func (s *search) blame(change span) error {
 			change.low+1, change.high))
 		return s.list(entry)
 	}
-	return change.bisect(digestAt, func(one span) error {
-		entry, err := s.describe(one.high)
-		if err != nil {
-			return err
-		}
-		return s.list(entry)
-	})
+	return change.bisect(digestAt, s.listCommand)
+}
+
+// readsInside reports whether the ledger can run the query in the middle of an atomic batch, as one
+// in this process can. That takes no longer than any other query, whereas replayer executes the
+// batch's beginning again for each step of the search.
+func (s *search) readsInside(batch span) bool {
+	found, err := s.later.read(query.WithInsideBatch(s.ctx), batch.low+1, nil)
+	return err == nil && found.head.Index == batch.low+1
+}
+
+// listCommand lists the command of an atomic batch at which the result has changed.
+func (s *search) listCommand(change span) error {
+	entry, err := s.describe(change.high)
+	if err != nil {
+		return err
+	}
+	return s.list(entry)
 }
 
 // replayer returns a function that gives the result in the middle of an atomic batch, which was
-// committed at the time at. The ledger keeps no state there, so the query reads the batch's first
+// committed at the time at. A cluster shows no state there, so the query reads the batch's first
 // commands as uncommitted writes. That fails if the reader may not see or send them.
 func (s *search) replayer(batch span, at juno.Millis) (func(juno.Index) (digest, error), error) {
 	commands, err := collect(s.ctx, s.later.ledger, juno.Query{
