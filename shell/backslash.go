@@ -186,8 +186,9 @@ func settings() []*backslashCommand {
 			help: "pad amounts, and show fractions as decimals", run: (*session).setPlaces,
 		},
 		{
-			name: "pager", usage: "[on|off]", help: "show results in $PAGER", most: 1,
-			argument: argumentWord, words: onOff, run: (*session).setPager,
+			name: "pager", usage: "[on|off|auto]", help: "show all, no or long results in $PAGER",
+			most: 1, argument: argumentWord, words: []string{"on", "off", "auto"},
+			run: (*session).setPager,
 		},
 		{
 			name: "watch", usage: "[seconds]", most: 1, run: (*session).watch,
@@ -222,6 +223,9 @@ func (b *backslashCommand) synopsis() string {
 }
 
 func findBackslash(name string) *backslashCommand {
+	if name == "help" { // as in psql
+		name = "h"
+	}
 	for _, b := range backslashes {
 		if b.name == name {
 			return b

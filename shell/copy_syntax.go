@@ -145,7 +145,8 @@ func (c *copyStatement) followExtension(at int) {
 	case ".tsv":
 		c.layout.delimiter = cmp.Or(c.layout.delimiter, '\t')
 	case ".xlsx", ".parquet":
-		parse.Refuse(at, "name the file .csv, or use juno export --format "+extension[1:],
+		parse.Refuse(at, "name the file .csv, or use juno export DIR FILE --query SQL --format "+
+			extension[1:],
 			"COPY writes no %s files", extension)
 	}
 	c.format = cmp.Or(c.format, FormatCSV)

@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -19,6 +20,62 @@ const pagerOptions = "LESS=FRSX"
 
 // errNoPager means that the pager's program was not found.
 var errNoPager = errors.New("no such program")
+
+// paging says which results on a terminal go to the pager.
+type paging uint8
+
+const (
+	pagingOff  paging = iota
+	pagingOn          // all results, with lines of any width
+	pagingAuto        // the results that have more lines than the screen; the default at a prompt
+)
+
+// withoutPager turns paging off, because the pager has failed to start with err.
+func (s *session) withoutPager(err error) {
+	s.pager = pagingOff
+	s.note(err.Error() + ", so answers go to the screen")
+}
+
+// lazyPager holds back the beginning of a result until it knows whether the result fits the screen.
+// It starts the pager only for a result that does not.
+type lazyPager struct {
+	session   *session
+	screen    io.Writer
+	linesLeft int
+	held      []byte
+	// to gets the rest of a long result, and is nil until the result has proved to be long. It is
+	// pager, or the screen if no pager could be started.
+	to    io.Writer
+	pager io.WriteCloser
+}
+
+func (p *lazyPager) Write(b []byte) (_ int, err error) {
+	if p.to != nil {
+		return p.to.Write(b)
+	}
+	p.held = append(p.held, b...)
+	if p.linesLeft -= bytes.Count(b, []byte("\n")); p.linesLeft >= 0 {
+		return len(b), nil
+	}
+	p.pager, err = p.session.openPager()
+	p.to = p.pager
+	if err != nil {
+		p.session.withoutPager(err)
+		p.to = p.screen
+	}
+	_, err = p.to.Write(p.held)
+	return len(b), err
+}
+
+// Close prints a short result, or waits until the user quits the pager.
+func (p *lazyPager) Close() (err error) {
+	if p.pager != nil {
+		return p.pager.Close()
+	} else if p.to == nil {
+		_, err = p.screen.Write(p.held)
+	}
+	return err
+}
 
 // openPager starts $PAGER, and returns its standard input. Close waits until the user quits the
 // pager.

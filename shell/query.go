@@ -140,7 +140,7 @@ func (s *session) show(rows juno.Rows, f Format, bar *ProgressBar, started time.
 		err = s.footer(out, rows, n.rows, started)
 	}
 	err = errors.Join(err, out.Flush(), out.close())
-	if s.pager && errors.Is(err, syscall.EPIPE) {
+	if s.pager != pagingOff && errors.Is(err, syscall.EPIPE) {
 		return nil // the user has quit the pager
 	}
 	if err == nil && !f.forPeople() && s.interactive {

@@ -57,3 +57,14 @@ func (s *screen) columns() int {
 	}
 	return screenColumns
 }
+
+// screenLines is the height that is assumed if the terminal reports none.
+const screenLines = 24
+
+// lines asks the terminal of standard output for its height.
+func (s *screen) lines() int {
+	if _, h, err := term.GetSize(int(s.outFile.Fd())); err == nil && h > 0 {
+		return h
+	}
+	return screenLines
+}

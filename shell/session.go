@@ -38,7 +38,7 @@ type session struct {
 	interactive bool
 	format      Format
 	timing      bool
-	pager       bool
+	pager       paging
 	// file, unless it is nil, gets the results instead of the screen, after \o.
 	file     *os.File
 	fileName string
@@ -235,6 +235,9 @@ func (s *session) reported(ctx context.Context, u unit, err error) error {
 // converse runs the shell on a terminal, and returns the exit code.
 func (s *session) converse(ctx context.Context, o Options, stdin *os.File) int {
 	s.interactive, s.timing = true, true
+	if s.getenv("TERM") != "dumb" {
+		s.pager = pagingAuto
+	}
 	h, err := openHistory(o.HistoryFile)
 	if err != nil {
 		s.note(err.Error())
@@ -449,11 +452,10 @@ func (s *session) output() (*output, error) {
 	case s.file != nil:
 		l.style, l.terminal, l.escaper = style{}, false, new(spreadsheet.Escaper)
 		w = s.file
-	case s.pager && s.screen.outTerminal && !s.implicit.open:
+	case s.pager == pagingOn && s.screen.outTerminal && !s.implicit.open:
 		p, err := s.openPager()
 		if errors.Is(err, errNoPager) {
-			s.pager = false
-			s.note(err.Error() + ", so answers go to the screen")
+			s.withoutPager(err)
 			return s.output()
 		}
 		if err != nil {
@@ -462,6 +464,10 @@ func (s *session) output() (*output, error) {
 		w, end = p, p.Close
 	case s.screen.outTerminal:
 		l.width = s.screen.width()
+		if s.pager == pagingAuto && !s.implicit.open {
+			p := &lazyPager{session: s, screen: w, linesLeft: s.screen.lines() - 1}
+			w, end = p, p.Close
+		}
 	}
 	return &output{bufio.NewWriterSize(w, 64<<10), l, end}, nil
 }

@@ -54,7 +54,20 @@ func (s *session) setPlaces(_ context.Context, args []string) error {
 }
 
 func (s *session) setPager(_ context.Context, args []string) error {
-	return s.toggle("pager", &s.pager, args)
+	if len(args) > 0 && args[0] == "auto" {
+		s.pager = pagingAuto
+		s.remark("pager is used for long results")
+		return nil
+	}
+	on := s.pager == pagingOn
+	if err := s.toggle("pager", &on, args); err != nil {
+		return err
+	}
+	s.pager = pagingOff
+	if on {
+		s.pager = pagingOn
+	}
+	return nil
 }
 
 // setQuorum runs \quorum, which chooses whether several nodes must agree on the result of a query.
@@ -201,6 +214,11 @@ func (s *session) watch(ctx context.Context, args []string) error {
 	// ledger's directory meanwhile.
 	if err := s.release(); err != nil {
 		return err
+	}
+	// A pager would keep the query from being repeated until the user quits it.
+	if s.pager == pagingAuto {
+		s.pager = pagingOff
+		defer func() { s.pager = pagingAuto }()
 	}
 	tick := time.NewTicker(period)
 	defer tick.Stop()

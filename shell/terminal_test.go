@@ -65,7 +65,8 @@ func startConsoleIn(t *testing.T, within []string, env ...string) *console {
 	}
 	args := append(within, binary)
 	c := &console{t: t, cmd: exec.Command(args[0], args[1:]...), more: make(chan struct{}, 1)}
-	c.cmd.Env = append(os.Environ(), asShell+"=1", "TERM=xterm", "NO_COLOR=1", "LESS=")
+	c.cmd.Env = append(os.Environ(), asShell+"=1", "TERM=xterm", "NO_COLOR=1", "LESS=",
+		"PAGER=:; trap '' INT; cat") // This pager outlives Ctrl-C, as less does.
 	c.cmd.Env = append(c.cmd.Env, env...)
 	c.cmd.Dir = t.TempDir()
 	c.file, err = pty.StartWithSize(c.cmd, &pty.Winsize{Rows: 24, Cols: 80})
@@ -342,6 +343,30 @@ func TestTerminalPagerAndEditor(t *testing.T) {
 	c.await("SELECT 2;")
 	c.typed("\r")
 	c.await("SELECT 2\r\n(1 row")
+	c.await(prompt0)
+	c.typed("\x04")
+	if got, want := c.leave(), ExitFine; got != want {
+		t.Errorf("exit code %d, want %d", got, want)
+	}
+}
+
+// TestTerminalPagesLongResults starts the pager by default, but only for a result that is longer
+// than the screen.
+func TestTerminalPagesLongResults(t *testing.T) {
+	c := startConsole(t, "PAGER=sed 's/^/page: /;40q'")
+	c.await(prompt0)
+	c.typed("SELECT 1;\r")
+	if text := c.await("(1 row"); strings.Contains(text, "page:") {
+		t.Errorf("a short result is paged:\n%s", text)
+	}
+	c.await(prompt0)
+	c.typed("SELECT endless;\r")
+	c.await("page: ")
+	if text := c.await(prompt0); strings.Contains(text, "error") {
+		t.Errorf("leaving the pager gives an error:\n%s", text)
+	}
+	c.typed("\\help Post\r")
+	c.await("debit")
 	c.await(prompt0)
 	c.typed("\x04")
 	if got, want := c.leave(), ExitFine; got != want {

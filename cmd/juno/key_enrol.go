@@ -154,7 +154,8 @@ func (k *keyOpCall) revoke(ctx context.Context) error {
 	id, err := juno.ParseKeyID(k.word)
 	switch {
 	case err != nil:
-		return err
+		return fmt.Errorf("%w; to find a client's key id, run in juno shell: SELECT subject, "+
+			"key_id FROM keys WHERE valid_to_index IS NULL", err)
 	case !k.approved():
 		return k.send(ctx, func(to keyClient) (juno.Outcome, error) { return to.Revoke(ctx, id) })
 	case *k.s.with != "":
