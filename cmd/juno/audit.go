@@ -3,13 +3,17 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"strings"
 
 	"juno"
+	"juno/datadir"
 	"juno/internal/books/handover"
 	"juno/internal/cli"
+	"juno/internal/node"
+	"juno/internal/serve/backend"
 )
 
 var auditVerb = cli.Verb{
@@ -25,6 +29,8 @@ The folder has the financial statements, the trial balances, the journal with it
 cosigners, late and backdated entries, later reversals, pending entries, prices, restatements, the
 accounts and the signers. README.txt and columns.csv describe them. The ledger must still have the
 entries of the period, and the client must not be limited to some accounts. See docs/books/AUDIT.md.
+` + sourceHelp + `From an export, an archive or a copy without a node's key, the files have no
+receipts. They serve your own audit, and prove nothing to others.
 `,
 	Setup: setupAudit,
 }
@@ -51,10 +57,9 @@ func setupAudit(set *flag.FlagSet) cli.Action {
 	set.Uint64Var((*uint64)(&a.options.At), "at", 0,
 		"read the books at the entry with this `index` (default: the newest)")
 	set.StringVar(&a.far, "connect", "", "read from the cluster of this client `directory`")
-	as := readerFlag(set)
-	return func(ctx context.Context, c cli.Console, words []string) error {
-		path, _, err := place(words, a.far, "")
-		if err != nil {
+	as, from := readerFlag(set), sourceFlag(set)
+	return func(ctx context.Context, c cli.Console, words []string) (err error) {
+		if from.path, _, err = place(words, a.far, ""); err != nil {
 			return err
 		}
 		if err := a.checkFlags(); err != nil {
@@ -67,8 +72,12 @@ func setupAudit(set *flag.FlagSet) cli.Action {
 			return cli.Usagef("%v", err)
 		}
 		a.options.Zone = a.zone
-		return withProver(ctx, c, path, a.far != "", *as,
-			func(ledger prover) error { return a.write(ctx, c, ledger) })
+		if a.far == "" && lacksNodeKey(from) {
+			return from.withReader(ctx, c,
+				func(ledger *node.Ledger) error { return a.writeUnsigned(ctx, c, ledger) })
+		}
+		return from.withProver(ctx, c, a.far != "", *as,
+			func(ledger prover) error { return a.writeSigned(ctx, c, ledger) })
 	}
 }
 
@@ -113,13 +122,52 @@ func (a *auditCall) readEarlier(ctx context.Context, c cli.Console) error {
 	return nil
 }
 
-func (a *auditCall) write(ctx context.Context, c cli.Console, ledger handover.Ledger) error {
-	progress := fileProgress{c: c, verb: "writing"}
-	a.options.Progress = progress.report
-	r, err := handover.Write(ctx, ledger, a.out, a.options)
-	progress.stop()
+// lacksNodeKey reports whether a source has a ledger's entries, but no node's key to sign receipts.
+func lacksNodeKey(from *source) bool {
+	dir, err := datadir.Open(from.path)
+	if err != nil {
+		return from.isPacked()
+	}
+	_, err = dir.NodePublic()
+	return errors.Is(err, datadir.ErrNoKey) && !backend.IsClientDirectory(from.path)
+}
+
+func (a *auditCall) writeSigned(ctx context.Context, c cli.Console, ledger handover.Ledger) error {
+	r, err := a.write(c, func() (*handover.Report, error) {
+		return handover.Write(ctx, ledger, a.out, a.options)
+	})
 	if err != nil {
 		return err
+	}
+	if a.after != "" {
+		return printCheck(c.Out, r.Proof.Cluster, a.after, a.out)
+	}
+	return printCheck(c.Out, r.Proof.Cluster, a.out)
+}
+
+func (a *auditCall) writeUnsigned(ctx context.Context, c cli.Console, ledger *node.Ledger) error {
+	a.options.At = cmp.Or(a.options.At, ledger.Head().Index)
+	id := ledger.Directory().Genesis.ID()
+	_, err := a.write(c, func() (*handover.Report, error) {
+		return handover.WriteUnsigned(ctx, ledger, id, a.out, a.options)
+	})
+	if err == nil {
+		fmt.Fprintln(c.Err, "note: the files have no receipts, which need a node's key, so they "+
+			"prove nothing to others. For a signed package, ask the operator or use --connect")
+	}
+	return err
+}
+
+// write calls files, which writes the folder, and prints its progress and its report.
+func (a *auditCall) write(
+	c cli.Console, files func() (*handover.Report, error),
+) (*handover.Report, error) {
+	progress := fileProgress{c: c, verb: "writing"}
+	a.options.Progress = progress.report
+	r, err := files()
+	progress.stop()
+	if err != nil {
+		return nil, err
 	}
 	printWarnings(c, handover.Chain{r}.Warnings())
 	// The package begins after the ledger's first entry, and so omits a part of the history.
@@ -131,10 +179,7 @@ func (a *auditCall) write(ctx context.Context, c cli.Console, ledger handover.Le
 			"does not cover\n", r.Reduced)
 	}
 	fmt.Fprintf(c.Out, "%s: %s\n", a.out, r.Summary())
-	if a.after != "" {
-		return printCheck(c.Out, r.Proof.Cluster, a.after, a.out)
-	}
-	return printCheck(c.Out, r.Proof.Cluster, a.out)
+	return r, nil
 }
 
 // fileProgress shows one phase for each file of an audit package.

@@ -14,7 +14,6 @@ import (
 	"juno/internal/archive/objects"
 	"juno/internal/books/dataset"
 	"juno/internal/cli"
-	"juno/internal/node"
 	"juno/internal/recovery/salvage"
 	"juno/internal/serve/backend"
 	"juno/internal/sys/vfs"
@@ -37,7 +36,7 @@ the standard AWS configuration files.
 
 Exact amounts are text. Each also has a column NAME_decimal, a DECIMAL(38), which is NULL where the
 amount does not fit. The tables and the entries per file are fixed when a dataset is created.
-`,
+` + sourceHelp,
 	Args:  "[DIR]",
 	Setup: setupDataset,
 }
@@ -55,7 +54,7 @@ func setupDataset(set *flag.FlagSet) cli.Action {
 	var o dataset.Options
 	set.StringVar(&d.to, "to", "", "`directory` or s3://BUCKET/PREFIX")
 	set.StringVar(&d.connect, "connect", "", "read from the cluster of this client `directory`")
-	as := readerFlag(set)
+	as, from := readerFlag(set), sourceFlag(set)
 	set.BoolVar(&d.follow, "follow", false, "keep running as the ledger grows")
 	set.DurationVar(&d.every, "every", 10*time.Second, "polling interval with --follow")
 	set.Func("as-of", "also write the balances at this `point` in time: an index, a time, or "+
@@ -82,36 +81,34 @@ func setupDataset(set *flag.FlagSet) cli.Action {
 		if err := checkReader(set); err != nil {
 			return err
 		}
-		path, _, err := place(words, d.connect, "")
-		if err != nil {
+		if from.path, _, err = place(words, d.connect, ""); err != nil {
 			return err
+		}
+		if salvage.KindOf(from.path) == salvage.Unknown {
+			return salvage.Explain(from.path)
+		}
+		if d.follow && from.isPacked() {
+			return cli.Usagef("--follow: %s, which is read only once", from.describe())
 		}
 		if o.To, err = objects.Open(d.to, vfs.OS{}); err != nil {
 			return err
 		}
-		// Without --follow, an export or an archive is restored into a temporary ledger first. No
-		// key signs such a dataset.
-		if d.connect == "" && salvage.KindOf(path) != salvage.Directory && !d.follow {
-			write := func(l *node.Ledger) error {
-				o.ID = l.Directory().Genesis.ID()
-				return d.run(ctx, c, backend.NewLocal(l), o)
+		return from.withDirectory(ctx, c, func(dir string) error {
+			ledger, closing, err := openSource(ctx, c, from, dir, *as, d.connect != "", &o)
+			if err != nil {
+				return err
 			}
-			return withHistory(ctx, c, path, node.ImportOptions{}, write)
-		}
-		source, closing, err := openSource(ctx, c, path, *as, d.connect != "", &o)
-		if err != nil {
-			return err
-		}
-		defer func() { err = errors.Join(err, closing()) }()
-		return d.run(ctx, c, source, o)
+			return errors.Join(d.run(ctx, c, ledger, o), closing())
+		})
 	}
 }
 
-// openSource opens the ledger in a directory or, if far is true, connects to the cluster of a
-// clients' directory. It also returns a function that closes the ledger. It sets the ledger's hash
+// openSource opens path, the directory of a source, or, if far is true, connects to the cluster of
+// that directory. It also returns a function that closes the ledger. It sets the ledger's hash
 // in o, and the key that signs the dataset if the directory has one.
 func openSource(
-	ctx context.Context, c cli.Console, path, as string, far bool, o *dataset.Options,
+	ctx context.Context, c cli.Console, from *source, path, as string, far bool,
+	o *dataset.Options,
 ) (backend.Backend, func() error, error) {
 	dir, err := datadir.Open(path)
 	if err != nil {
@@ -153,7 +150,7 @@ func openSource(
 		}
 		return k, closing, nil
 	}
-	ledger, err := openBooks(c, path)
+	ledger, err := openBooks(from.options(c), path)
 	if err != nil {
 		return nil, nil, err
 	}

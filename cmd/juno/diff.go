@@ -40,16 +40,16 @@ default query is
 That is the stored balance, which is negative for an asset that holds money; accountants select
 book_balance. RECEIPT is the same as --receipt.
 
-A point in time is an index, a time, or a date, which stands for the end of that day. DIR and
---against may also be an export or an archive. With --against, --since is a point in that copy.
+A point in time is an index, a time, or a date, which stands for the end of that day. With
+--against, --since is a point in that copy.
 
 --why lists up to 20 entries that changed the result, instead of the rows. It finds them by
 bisection, so it can miss a change that a later entry has undone.
 
 Exit code 3: the receipt is forged, or it or the copy is of another history, and no rows are
-printed; or --exit-code was given, and the results differ. The log itself is not verified; juno
-verify does that.
-`,
+printed; or --exit-code was given, and the results differ. The log of a directory is not verified;
+juno verify does that.
+` + sourceHelp,
 	Args:  "[DIR] [RECEIPT]",
 	Setup: setupDiff,
 }
@@ -83,8 +83,9 @@ func setupDiff(set *flag.FlagSet) cli.Action {
 		"output format: table, csv, json, markdown or vertical")
 	far := set.String("connect", "", "read from the cluster of this client `directory`")
 	as, read := readerFlag(set), readFlag(set)
+	from := sourceFlag(set)
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
-		ledger := source{far: *far != "", name: *as}
+		ledger := sessionSource{source: from, far: *far != "", name: *as}
 		if words, err = cutReceipt(set, words, *far); err != nil {
 			return err
 		}
@@ -159,7 +160,7 @@ func (d *diffCall) run(ctx context.Context, c cli.Console, ledger *backend.Sessi
 		found, err = d.compare(ctx, c, r, ledger)
 	default:
 		// The earlier side is meant as it is, even if it is the directory of a stopped node.
-		other := source{path: d.against, how: client.Local}
+		other := sessionSource{source: &source{path: d.against}, how: client.Local}
 		if backend.IsClientDirectory(d.against) {
 			other.how = client.Quorum
 		}

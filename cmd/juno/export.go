@@ -26,13 +26,14 @@ import (
 
 var exportVerb = cli.Verb{
 	Name:    "export",
-	Summary: "export a table or the books as csv, json, sql, parquet, xlsx or ledger",
+	Summary: "export a table, a query or the books as csv, json, sql, parquet, xlsx or ledger",
 	Help: `  juno export books --format csv --table accounts accounts.csv
   juno export books --format sql --table transfers --as-of 1200 transfers.sql
   juno export books --format parquet --table accounts_history history.parquet
   juno export books --table log - | wc -l
   juno export books --format ledger books.journal
   juno export books --format xlsx postings.xlsx
+  juno export books --format xlsx --query "SELECT * FROM balances('2026-03-31')" q1.xlsx
 
 FILE must not exist yet; - is standard output, and a pipe or a device is written to. In csv, lines
 end with LF, NULL is an empty field, and an empty text is "". In json, the file is one array with an
@@ -54,7 +55,7 @@ cells, and without --table holds the postings. docs/reference/IMPORT.md describe
 Other subcommands copy more: juno snapshot export writes the ledger as one verifiable file, juno
 backup copies it with its keys, juno archive keeps its log, juno dataset writes its history as
 Parquet files, and juno audit a period's books with proofs.
-`,
+` + sourceHelp,
 	Args:  "DIR FILE",
 	Setup: setupExport,
 }
@@ -70,6 +71,9 @@ type exportCall struct {
 	format, table, asOf, zone string
 	raw                       bool
 	escaper                   spreadsheet.Escaper
+	// query has the values of --query and --dialect, and args the values of --arg.
+	query juno.Query
+	args  texts
 }
 
 func setupExport(set *flag.FlagSet) cli.Action {
@@ -78,16 +82,24 @@ func setupExport(set *flag.FlagSet) cli.Action {
 	set.StringVar(&e.table, "table", "", "the `table`, as \\d shows it")
 	set.StringVar(&e.asOf, "as-of", "", "export the state after this `index`, at this time "+
 		"(2026-03-31 23:59:59), or at the end of this day (default: the current state)")
-	set.StringVar(&e.zone, "timezone", "", "the time `zone` of --as-of (default: UTC)")
+	set.StringVar(&e.zone, "timezone", "", "the time `zone` of --as-of and --query (default: UTC)")
+	set.StringVar(&e.query.Text, "query", "", "export the result of this `SQL` statement")
+	set.Var(&e.args, "arg", "bind a SQL parameter, `name=value`, as in juno shell; may be repeated")
+	set.StringVar(&e.query.Dialect, "dialect", "", "SQL dialect: juno (default) or postgres")
 	set.BoolVar(&e.raw, "raw", false, "in csv, write exact text, even if it looks like a formula")
+	from := sourceFlag(set)
 	return func(ctx context.Context, c cli.Console, words []string) error {
-		return e.run(ctx, c, words[0], words[1])
+		if err := refuseEmpty(set, "query"); err != nil {
+			return err
+		}
+		from.path = words[0]
+		return e.run(ctx, c, from, words[1])
 	}
 }
 
-func (e *exportCall) run(ctx context.Context, c cli.Console, path, file string) (err error) {
+func (e *exportCall) run(ctx context.Context, c cli.Console, from *source, file string) error {
 	// The writers of parquet and ledger need the open ledger, so they are nil here and are set
-	// below.
+	// by export.
 	write, known := map[string]exportWriter{
 		"csv": e.writeCSV, "json": writeJSON, "sql": writeSQL, "parquet": nil,
 		"xlsx": exporter.WriteXLSX, "ledger": nil,
@@ -100,16 +112,17 @@ func (e *exportCall) run(ctx context.Context, c cli.Console, path, file string) 
 	}
 	// Standard output is read by a program, and not by a spreadsheet.
 	e.raw = e.raw || file == "-"
-	whole := e.table == ""
-	query, err := e.query()
-	if err != nil {
+	if err := e.chooseQuery(ctx, c); err != nil {
 		return err
 	}
-	ledger, err := openBooks(c, path)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, ledger.Close()) }()
+	return from.withReader(ctx, c,
+		func(ledger *node.Ledger) error { return e.export(ctx, c, ledger, write, file) })
+}
+
+// export writes the rows of e.query to a file. write is nil for the formats parquet and ledger.
+func (e *exportCall) export(
+	ctx context.Context, c cli.Console, ledger *node.Ledger, write exportWriter, file string,
+) error {
 	at, err := e.at(ctx, ledger)
 	if err != nil {
 		return err
@@ -131,8 +144,9 @@ func (e *exportCall) run(ctx context.Context, c cli.Console, path, file string) 
 			return writeParquet(w, table, ledger.Directory().Genesis, scale, rows)
 		}
 	}
-	q := juno.Query{Text: query, At: at}
-	if whole {
+	q := e.query
+	q.At = at
+	if q.Text == "" {
 		if q, err = exporter.PostingsQuery(ctx, ledger, at, e.format == "xlsx"); err != nil {
 			return err
 		}
@@ -192,23 +206,35 @@ func (e *exportCall) report(w io.Writer, file string, rows juno.Rows) {
 	}
 }
 
-// query returns the query whose rows are written. Without --table, the formats ledger and xlsx
-// export the postings, whose query depends on the ledger, and is returned as "".
-func (e *exportCall) query() (string, error) {
+// chooseQuery completes e.query, whose rows are written, and names them in e.table. Without --table
+// and --query, the formats ledger and xlsx export the postings. Their query depends on the ledger,
+// so its text stays empty.
+func (e *exportCall) chooseQuery(ctx context.Context, c cli.Console) (err error) {
+	hasQuery := e.query.Text != ""
 	switch {
+	case !hasQuery && (len(e.args) > 0 || e.query.Dialect != ""):
+		return cli.Usagef("--arg and --dialect need --query")
+	case e.format == "ledger" && (hasQuery || e.table != ""):
+		return cli.Usagef("--format ledger writes all entries, and takes no --table or --query")
+	case hasQuery && e.table != "":
+		return cli.Usagef("--table and --query both choose the rows: give one of them")
+	case hasQuery:
+		e.table, e.query.TimeZone = "result", e.zone
+		if e.query.Args, err = shell.ParseArgs(e.args); err != nil {
+			return cli.Usagef("%v", err)
+		}
+		return includeFiles(ctx, c, &e.query, false)
 	case e.table == "" && (e.format == "ledger" || e.format == "xlsx"):
 		e.table = "postings"
-		return "", nil
-	case e.format == "ledger":
-		return "", cli.Usagef("--format ledger writes all entries, and takes no --table")
+		return nil
 	case e.table == "":
-		return "", cli.Usagef("for the whole ledger in one file, use juno snapshot export; "+
-			"for a table, give --table with one of %s", strings.Join(tableNames(), ", "))
+		return cli.Usagef("for the whole ledger in one file, use juno snapshot export; "+
+			"otherwise give --query, or --table with one of %s", strings.Join(tableNames(), ", "))
 	case !isTable(e.table):
-		return "", cli.Usagef("--table %q: want one of %s", e.table,
-			strings.Join(tableNames(), ", "))
+		return cli.Usagef("--table %q: want one of %s", e.table, strings.Join(tableNames(), ", "))
 	}
-	return "SELECT * FROM " + e.table, nil
+	e.query.Text = "SELECT * FROM " + e.table
+	return nil
 }
 
 // at returns the index at which the table is read: the point of --as-of, or the head if that flag
@@ -296,7 +322,7 @@ func writeSQL(w io.Writer, table string, rows juno.Rows) error {
 		if c.Kind.Cells() == juno.Integer {
 			kind = "BIGINT"
 		}
-		names[i] = fmt.Sprintf("%q %s", c.Name, kind)
+		names[i] = `"` + strings.ReplaceAll(c.Name, `"`, `""`) + `" ` + kind
 	}
 	_, err := fmt.Fprintf(w, "CREATE TABLE %s (%s);\n", table, strings.Join(names, ", "))
 	n := 0

@@ -14,6 +14,7 @@ import (
 	"juno/datadir"
 	"juno/internal/cli"
 	"juno/internal/node"
+	"juno/internal/serve/backend"
 )
 
 // A stopped follower takes in what was written since its last round, and fails if it cannot.
@@ -63,7 +64,7 @@ func TestFollowedLedgerIsReplaced(t *testing.T) {
 	must(err)
 	write("CreateAccount b")
 	c := cli.Console{Out: io.Discard, Err: io.Discard}
-	followed, err := openReader(c, path)
+	followed, err := backend.OpenReader(backendOptions(c), path)
 	must(err)
 	defer followed.Close()
 	must(refreshReader(c, followed))

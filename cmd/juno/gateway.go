@@ -24,6 +24,7 @@ var gatewayVerb = cli.Verb{
   juno gateway books --archive DIR       commit each entry in a directory or S3 too
   juno gateway west --archive DIR --standby --promote-after 15s
   juno gateway --connect town            a cluster; no single node is trusted
+  juno gateway books.juno                an export or an archive, for reading only
   juno gateway --books tenants           each ledger in a directory, below /NAME/
   juno gateway --scratch bank,alice      a temporary ledger for tests
 
@@ -52,7 +53,7 @@ moves the ledger's clock, and the end of the input deletes the ledger.
 With --standby, a copy from juno restore follows the primary of --archive, and serves reads. juno
 promote makes it the primary, and so does --promote-after. A replaced primary becomes a standby by
 itself, so both machines can have the same flags. See docs/operate/FAILOVER.md.
-` + archiveFlagHelp,
+` + sourceHelp + archiveFlagHelp,
 	Args:  "[DIR]",
 	Setup: setupGateway,
 }
@@ -68,6 +69,7 @@ func setupGateway(set *flag.FlagSet) cli.Action {
 		"admit tokens even while the gateway cannot read in its archive which were revoked")
 	archive := archiver.AddFlags(set)
 	archive.AddStandby()
+	from := sourceFlag(set)
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
 		if err := archive.Check(); err != nil {
 			return err
@@ -76,6 +78,9 @@ func setupGateway(set *flag.FlagSet) cli.Action {
 		o.HTTP = cmp.Or(o.HTTP, ":0")
 		o.Err, o.Log, o.Reload = c.Err, service.EventLog(c), serve.Hangups()
 		given := cli.GivenFlags(set)
+		if given["ledger"] && (given["books"] || given["scratch"]) {
+			return cli.Usagef("--ledger names one existing ledger: leave out --books and --scratch")
+		}
 		if given["books"] {
 			if len(words) > 0 || given["connect"] || given["scratch"] {
 				return cli.Usagef("--books: leave out DIR, --connect and --scratch")
@@ -98,18 +103,10 @@ func setupGateway(set *flag.FlagSet) cli.Action {
 			}
 			return gatewayToScratch(ctx, c, strings.Split(*clients, ","), o)
 		}
-		path, _, err := place(words, *far, "")
-		if err != nil {
+		if from.path, _, err = place(words, *far, ""); err != nil {
 			return err
 		}
-		if *far != "" || backend.IsClientDirectory(path) {
-			if archive.Enabled() {
-				return cli.Usagef("a gateway to a cluster has no log to archive: give --archive " +
-					"to juno server")
-			}
-			return gatewayToCluster(ctx, c, path, o)
-		}
-		return gatewayToDirectory(ctx, c, path, o, archive)
+		return gatewayToSource(ctx, c, from, *far != "", o, archive)
 	}
 }
 

@@ -128,7 +128,7 @@ func (r *repl) begin(ctx context.Context) (err error) {
 		if err := r.close(); err != nil {
 			return err
 		}
-		if r.ledger, err = openBooks(r.console, r.path); err != nil {
+		if r.ledger, err = openBooks(backendOptions(r.console), r.path); err != nil {
 			return err
 		}
 		// The session begins at the present time, but not before the ledger's last entry. Hopper

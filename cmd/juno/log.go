@@ -30,7 +30,7 @@ var logVerb = cli.Verb{
 The entries are read directly from the log files, so the ledger may be in use.
 
 --through 20 includes entry 20, as juno restore --to 20 does.
-`,
+` + sourceHelp,
 	Args:  "DIR",
 	Setup: setupLog,
 }
@@ -56,7 +56,8 @@ func setupLog(set *flag.FlagSet) cli.Action {
 	var end rangeEnd
 	end.add(set)
 	asJSON := set.Bool("json", false, "print one JSON object per line")
-	return func(_ context.Context, c cli.Console, words []string) error {
+	ledger := sourceFlag(set)
+	return func(ctx context.Context, c cli.Console, words []string) error {
 		to, err := end.exclusive(cli.GivenFlags(set))
 		if err != nil {
 			return err
@@ -64,7 +65,10 @@ func setupLog(set *flag.FlagSet) cli.Action {
 		if to != 0 && to <= max(*from, 1) {
 			return cli.Usagef("--from %d --through %d: no entry is in between", *from, to-1)
 		}
-		return printLog(c, words[0], logRange{*from, to}, *asJSON)
+		ledger.path = words[0]
+		return ledger.withDirectory(ctx, c, func(dir string) error {
+			return printLog(c, dir, logRange{*from, to}, *asJSON)
+		})
 	}
 }
 

@@ -1,8 +1,8 @@
 // Command juno creates, serves, queries, backs up and verifies Juno ledgers. This package parses
 // arguments and prints results; most of the work is done by the packages that it imports.
 //
-// Read main.go first, which lists the subcommands, and then open.go, which has the helpers that
-// open a ledger. Each subcommand is a cli.Verb, usually in a file of its name. Its Setup function
+// Read main.go first, which lists the subcommands, and then source.go and open.go, which open
+// a ledger. Each subcommand is a cli.Verb, usually in a file of its name. Its Setup function
 // declares the flags and returns the action, which gets the positional arguments as words. The
 // action's error becomes the exit code. An error of the type cli.ExitCode means that the action has
 // printed its own message.

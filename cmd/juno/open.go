@@ -36,24 +36,19 @@ func openLedger(c cli.Console, path string) (*node.Ledger, error) {
 	return backend.OpenLedger(backendOptions(c), path)
 }
 
-// openReader opens a directory without writing to it.
-func openReader(c cli.Console, path string) (*node.Ledger, error) {
-	return backend.OpenReader(backendOptions(c), path)
-}
-
-// openPresent is openReader for a subcommand that queries no history.
+// openPresent opens a directory without writing to it, for a subcommand that queries no history.
 func openPresent(c cli.Console, path string) (*node.Ledger, error) {
 	return backend.OpenPresent(backendOptions(c), path)
 }
 
-// openBooks is openReader for a subcommand that shows or exports balances. It warns of deadlines
-// that have passed.
-func openBooks(c cli.Console, path string) (*node.Ledger, error) {
-	ledger, err := openReader(c, path)
+// openBooks opens a directory without writing to it, for a subcommand that shows or exports
+// balances. It warns of deadlines that have passed.
+func openBooks(o backend.Options, path string) (*node.Ledger, error) {
+	ledger, err := backend.OpenReader(o, path)
 	if err != nil {
 		return nil, err
 	}
-	return warnOfBooks(c, ledger)
+	return warnOfBooks(o, ledger)
 }
 
 // openBooksShowing is openBooks for a long task that queries no history. If the directory must
@@ -69,15 +64,15 @@ func openBooksShowing(c cli.Console, path string) (*node.Ledger, error) {
 	if err != nil {
 		return nil, err
 	}
-	return warnOfBooks(c, ledger)
+	return warnOfBooks(backendOptions(c), ledger)
 }
 
 // warnOfBooks warns if the cluster's node in a reader's directory may be out of date, warns of
 // overdue pending entries, and returns the reader. If the check for those entries fails, it closes
 // the reader.
-func warnOfBooks(c cli.Console, ledger *node.Ledger) (*node.Ledger, error) {
-	backend.WarnStale(backendOptions(c), ledger)
-	if _, err := backend.WarnOverdue(backendOptions(c), ledger); err != nil {
+func warnOfBooks(o backend.Options, ledger *node.Ledger) (*node.Ledger, error) {
+	backend.WarnStale(o, ledger)
+	if _, err := backend.WarnOverdue(o, ledger); err != nil {
 		return nil, errors.Join(err, ledger.Close())
 	}
 	return ledger, nil
@@ -128,26 +123,6 @@ func place(words []string, connect, word string) (path, value string, err error)
 			strings.TrimSpace("--connect DIR "+word))
 	}
 	return all[0], strings.Join(all[1:], ""), nil
-}
-
-// withHistory calls use with a reader of a directory, an export or an archive. An export or an
-// archive is first restored into a temporary directory.
-func withHistory(
-	ctx context.Context, c cli.Console, path string, o node.ImportOptions,
-	use func(*node.Ledger) error,
-) error {
-	source, err := salvage.Identify(ctx, path, o.Pinned, o.Pinned, warnTo(c))
-	if err != nil {
-		return err
-	}
-	progress := phases{console: c}
-	defer progress.stop()
-	o.Open = node.Options{Warn: warnTo(c), Progress: progress.of("executing")}
-	history := &salvage.History{Source: source}
-	return unpack.With(ctx, history, o, "", func(l *node.Ledger) error {
-		progress.stop()
-		return use(l)
-	})
 }
 
 // withCluster connects to the cluster of the clients' directory o.Sources[0], makes that cluster

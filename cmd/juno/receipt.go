@@ -35,6 +35,7 @@ requires signatures from several nodes, and therefore --connect.
 With --query, the receipt has the statement, its arguments and settings, all rows, and the position
 at which they were read. It has no other rows or entries. With four or more voters it requires
 --connect. A result that differs from node to node, or needs history that is not held, is an error.
+` + sourceHelp + `Both lack a node's key, so they prove an entry, but no result and no query.
 `,
 	Args:  "[DIR] [ENTRY]",
 	Setup: setupReceipt,
@@ -43,7 +44,7 @@ at which they were read. It has no other rows or entries. With four or more vote
 func setupReceipt(set *flag.FlagSet) cli.Action {
 	file := set.String("o", "", "write to this `file`; - is standard output")
 	far := set.String("connect", "", "ask the cluster of this client `directory`")
-	as := readerFlag(set)
+	as, from := readerFlag(set), sourceFlag(set)
 	reference := set.String("reference", "",
 		"prove the entry with this reference or payment `id`, even if that is a number")
 	var query queryFlags
@@ -58,13 +59,13 @@ func setupReceipt(set *flag.FlagSet) cli.Action {
 		case wanted && *reference != "":
 			return cli.Usagef("--reference names an entry, and --query a result: give one of them")
 		case wanted:
-			text, err := query.receipt(ctx, c, words, *far, *as)
+			text, err := query.receipt(ctx, c, from, words, *far, *as)
 			if err != nil {
 				return err
 			}
 			return writeReceipt(c, *file, text)
 		}
-		text, err := receiptOfEntry(ctx, c, words, *far, *as, *reference)
+		text, err := receiptOfEntry(ctx, c, from, words, *far, *as, *reference)
 		if err != nil {
 			return err
 		}
@@ -95,7 +96,8 @@ func writeReceipt(c cli.Console, file string, text []byte) (err error) {
 		return err
 	case backend.LacksResult(r):
 		fmt.Fprintln(c.Err, "note: the receipt proves the entry, but not its result, which "+
-			"too few voters signed; --connect asks all nodes of a cluster that are up")
+			"too few voters signed. The directory of a ledger's only node can sign it, and "+
+			"--connect asks all nodes of a cluster that are up")
 	case r.Result != nil && r.Result.Status != juno.StatusOK:
 		fmt.Fprintf(c.Err, "note: the receipt proves that the command was refused with %s\n",
 			r.Result.Code)
@@ -108,14 +110,14 @@ func writeReceipt(c cli.Console, file string, text []byte) (err error) {
 // receiptOfEntry returns the receipt of the entry that an argument or --reference names. far and as
 // are the values of --connect and --as.
 func receiptOfEntry(
-	ctx context.Context, c cli.Console, words []string, far, as, reference string,
+	ctx context.Context, c cli.Console, from *source, words []string, far, as, reference string,
 ) (text []byte, err error) {
 	argument := "ENTRY"
 	if reference != "" {
 		argument = ""
 	}
-	path, word, err := place(words, far, argument)
-	if err != nil {
+	var word string
+	if from.path, word, err = place(words, far, argument); err != nil {
 		return nil, err
 	}
 	var index juno.Index
@@ -126,7 +128,7 @@ func receiptOfEntry(
 		}
 		index = juno.Index(n)
 	}
-	err = withProver(ctx, c, path, far != "", as, func(ledger prover) (err error) {
+	err = from.withProver(ctx, c, far != "", as, func(ledger prover) (err error) {
 		if index == 0 {
 			if index, err = find.Entry(ctx, ledger.Query, reference+word); err != nil {
 				return err

@@ -51,21 +51,26 @@ func (f *queryFlags) wanted(set *flag.FlagSet) (bool, error) {
 // receipt returns the text of the query's receipt, from a directory or from its cluster. The
 // arguments far and as are the values of --connect and --as.
 func (f *queryFlags) receipt(
-	ctx context.Context, c cli.Console, words []string, far, as string,
-) ([]byte, error) {
-	path, _, err := place(words, far, "")
-	if err != nil {
+	ctx context.Context, c cli.Console, from *source, words []string, far, as string,
+) (_ []byte, err error) {
+	if from.path, _, err = place(words, far, ""); err != nil {
 		return nil, err
+	}
+	if from.isPacked() {
+		return nil, fmt.Errorf("%s, which has no key of a voter to sign the result with. Ask the "+
+			"ledger's operator for the receipt, or get the rows without a proof from juno export "+
+			"--query", from.describe())
 	}
 	q := f.query
 	if q.Args, err = shell.ParseArgs(f.args); err != nil {
 		return nil, cli.Usagef("%v", err)
 	}
-	if err := includeFiles(ctx, c, &q, far != "" || backend.IsClientDirectory(path)); err != nil {
+	remote := far != "" || backend.IsClientDirectory(from.path)
+	if err := includeFiles(ctx, c, &q, remote); err != nil {
 		return nil, err
 	}
 	var r *juno.QueryReceipt
-	err = withProver(ctx, c, path, far != "", as, func(ledger prover) (err error) {
+	err = from.withProver(ctx, c, remote, as, func(ledger prover) (err error) {
 		// If the query has warnings, restate.Receipt asks again with them as comments in the SQL
 		// text, so that the nodes sign them too.
 		r, err = restate.Receipt(q, func(q juno.Query) (*juno.QueryReceipt, error) {
@@ -108,26 +113,27 @@ type prover interface {
 	Receipt(ctx context.Context, index juno.Index) ([]byte, error)
 }
 
-// withProver calls use with a ledger that can make receipts: the ledger in a directory, or the
-// cluster of a clients' directory.
-func withProver(
-	ctx context.Context, c cli.Console, path string, far bool, as string,
-	use func(prover) error,
+// withProver calls use with a ledger that can make receipts: the ledger in the source, or the
+// cluster of a clients' directory. far is true if the path was given with --connect.
+func (s *source) withProver(
+	ctx context.Context, c cli.Console, far bool, as string, use func(prover) error,
 ) error {
-	if !far && !backend.IsClientDirectory(path) {
-		d, err := backend.OpenSession(backendOptions(c), path, "")
+	return s.withDirectory(ctx, c, func(dir string) error {
+		if !far && !backend.IsClientDirectory(dir) {
+			d, err := backend.OpenSession(s.options(c), dir, "")
+			if err != nil {
+				return err
+			}
+			return errors.Join(use(d), d.Close())
+		}
+		k, err := connect(ctx, c, dir, as)
 		if err != nil {
 			return err
 		}
-		return errors.Join(use(d), d.Close())
-	}
-	k, err := connect(ctx, c, path, as)
-	if err != nil {
-		return err
-	}
-	defer k.Close()
-	if err := k.AwaitQuorum(ctx); err != nil {
-		return err
-	}
-	return use(k)
+		defer k.Close()
+		if err := k.AwaitQuorum(ctx); err != nil {
+			return err
+		}
+		return use(k)
+	})
 }

@@ -9,15 +9,13 @@ import (
 	"juno"
 	"juno/client"
 	"juno/internal/cli"
-	"juno/internal/node"
 	"juno/internal/recovery/salvage"
 	"juno/internal/serve/backend"
 )
 
-// source is a ledger as juno shell and juno diff name it: a directory, a cluster's clients'
-// directory, an export or an archive.
-type source struct {
-	path string
+// sessionSource is a source as juno shell and juno diff open it.
+type sessionSource struct {
+	*source
 	far  bool   // the path was given with --connect
 	name string // the client to act as
 	how  client.Consistency
@@ -26,14 +24,14 @@ type source struct {
 	insists bool
 }
 
-// readFlag adds --read, whose value source.setRead takes.
+// readFlag adds --read, whose value sessionSource.setRead takes.
 func readFlag(set *flag.FlagSet) *string {
 	return set.String("read", "quorum",
 		"read consistency in a cluster: quorum (sees every acknowledged write), ordered (also "+
 			"logs the query; needs --connect) or local (one node, which may be behind)")
 }
 
-func (s *source) setRead(set *flag.FlagSet, read string) error {
+func (s *sessionSource) setRead(set *flag.FlagSet, read string) error {
 	var known bool
 	if s.how, known = backend.ParseConsistency(read); !known {
 		return cli.Usagef("--read %q: want quorum, ordered or local", read)
@@ -43,33 +41,36 @@ func (s *source) setRead(set *flag.FlagSet, read string) error {
 }
 
 // with calls use with a session of the source, and closes it afterwards.
-func (s source) with(ctx context.Context, c cli.Console, use func(*backend.Session) error) error {
-	if s.far || backend.IsClientDirectory(s.path) {
-		return s.withCluster(ctx, c, use)
+func (s sessionSource) with(
+	ctx context.Context, c cli.Console, use func(*backend.Session) error,
+) error {
+	if s.isPacked() && s.name != "" {
+		return cli.Usagef("--as: %v", s.refusal())
 	}
-	if kind := salvage.KindOf(s.path); kind == salvage.Export || kind == salvage.Archive {
-		name := salvage.NameOf(s.path)
-		refusal := fmt.Errorf("%w: %s is %s; juno restore %s NEWDIR --sandbox makes a copy that "+
-			"takes writes", juno.ErrReadOnly, name, kind, shellWord(name))
-		if s.name != "" {
-			return cli.Usagef("--as: %v", refusal)
+	return s.withDirectory(ctx, c, func(dir string) error {
+		if s.far || backend.IsClientDirectory(dir) {
+			return s.withCluster(ctx, c, use)
 		}
-		read := func(l *node.Ledger) error {
-			return use(backend.NewLocal(l).ReadingSession(name, refusal))
+		d, err := backend.OpenSession(s.options(c), dir, s.name)
+		if err != nil {
+			return err
 		}
-		return withHistory(ctx, c, s.path, node.ImportOptions{}, read)
-	}
-	d, err := backend.OpenSession(backendOptions(c), s.path, s.name)
-	if err != nil {
-		return err
-	}
-	if (s.insists || backend.ExpectsNode(s.path)) && s.how != client.Local {
-		d.ReadByQuorum()
-	}
-	return errors.Join(use(d), d.Close())
+		if s.isPacked() {
+			d.RefuseWrites(salvage.NameOf(s.path), s.refusal())
+		} else if (s.insists || backend.ExpectsNode(dir)) && s.how != client.Local {
+			d.ReadByQuorum()
+		}
+		return errors.Join(use(d), d.Close())
+	})
 }
 
-func (s source) withCluster(
+// refusal returns the error of a write to an export or an archive.
+func (s sessionSource) refusal() error {
+	return fmt.Errorf("%w: %s; juno restore %s NEWDIR --sandbox makes a copy that takes writes",
+		juno.ErrReadOnly, s.describe(), shellWord(salvage.NameOf(s.path)))
+}
+
+func (s sessionSource) withCluster(
 	ctx context.Context, c cli.Console, use func(*backend.Session) error,
 ) error {
 	k, err := connect(ctx, c, s.path, s.name)

@@ -24,7 +24,7 @@ var shellVerb = cli.Verb{
       -c 'Post ref "rent-1" debit "alice" 12.50 USD, credit "bob" 12.50 USD'
   juno shell books --format json -f report.sql
   juno shell --connect books --as alice
-  juno shell books.juno                      an export or an archive, for reading only
+  juno shell books.juno --ledger 3fa0…       an export or an archive, for reading only
   juno shell books --arg who=alice --arg at:index=6 \
       -c 'SELECT balance FROM accounts AS OF :at WHERE name = :who'
 
@@ -46,7 +46,7 @@ the command to a file with --sign-only FILE. He signs it with --with FILE and th
 -c, and the original sender submits it with --with FILE. A command with a ref is then a deal: it can
 wait until the deadline of --until, and its sender can --withdraw it. If the deal has an id, any
 party can end all proposals with that id by --cancel. See docs/develop/DEALS.md.
-`,
+` + sourceHelp,
 	Args:  "[DIR]",
 	Setup: setupShell,
 }
@@ -93,19 +93,19 @@ func setupShell(set *flag.FlagSet) cli.Action {
 		"time `zone` of SQL, such as Europe/Berlin (default: UTC)")
 	s.terms.flags(set)
 	far := set.String("connect", "", "connect to the cluster of this client `directory`")
-	return func(ctx context.Context, c cli.Console, words []string) error {
-		path, _, err := place(words, *far, "")
-		if err != nil {
+	from := sourceFlag(set)
+	return func(ctx context.Context, c cli.Console, words []string) (err error) {
+		if from.path, _, err = place(words, *far, ""); err != nil {
 			return err
 		}
 		if err := refuseEmpty(set, "as"); err != nil {
 			return err
 		}
-		ledger := source{path: path, far: *far != "", name: s.name}
+		ledger := sessionSource{source: from, far: *far != "", name: s.name}
 		if err := ledger.setRead(set, *read); err != nil {
 			return err
 		}
-		if done, err := s.terms.begin(ctx, c, path, s.name, &s.texts); done || err != nil {
+		if done, err := s.terms.begin(ctx, c, from.path, s.name, &s.texts); done || err != nil {
 			return err
 		}
 		s.options.Commands, s.options.Args = s.texts, s.args

@@ -222,6 +222,26 @@ func (v *verifyCall) withAgainst(
 	})
 }
 
+// withHistory calls use with a reader of a directory, an export or an archive. An export or an
+// archive is first restored into a temporary directory.
+func withHistory(
+	ctx context.Context, c cli.Console, path string, o node.ImportOptions,
+	use func(*node.Ledger) error,
+) error {
+	source, err := salvage.Identify(ctx, path, o.Pinned, o.Pinned, warnTo(c))
+	if err != nil {
+		return err
+	}
+	progress := phases{console: c}
+	defer progress.stop()
+	o.Open = node.Options{Warn: warnTo(c), Progress: progress.of("executing")}
+	history := &salvage.History{Source: source}
+	return unpack.With(ctx, history, o, "", func(l *node.Ledger) error {
+		progress.stop()
+		return use(l)
+	})
+}
+
 // kindOfAgainst returns the kind of the path of --against, and fails unless it has a history.
 func (v *verifyCall) kindOfAgainst(ctx context.Context) (pathKind, error) {
 	kind, err := v.kindOf(ctx, v.against)

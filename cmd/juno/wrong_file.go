@@ -5,11 +5,17 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"juno/internal/cli"
 	"juno/internal/recovery/salvage"
 )
+
+// sourceReaders are the subcommands that read an export or an archive in place of a directory.
+var sourceReaders = []string{
+	"audit", "dataset", "diff", "export", "gateway", "genesis", "log", "receipt", "shell", "status",
+}
 
 // explainingFiles wraps an action. If the action fails because it was given an archive, an export
 // or a snapshot that it cannot read, the error then names the right subcommand. command is the
@@ -28,8 +34,7 @@ func explainingFiles(command, args string, action cli.Action) cli.Action {
 		restores := command == "juno restore" || command == "juno snapshot import"
 		needsDirectory := strings.HasPrefix(strings.TrimLeft(args, "["), "DIR") &&
 			command != "juno init" && command != "juno verify"
-		readsHistory := command == "juno shell" || command == "juno diff" ||
-			command == "juno dataset"
+		readsHistory := slices.Contains(sourceReaders, strings.TrimPrefix(command, "juno "))
 		readsBooks := command == "juno import" || command == "juno reconcile"
 		for i, word := range words {
 			if strings.Contains(word, "://") && !strings.HasPrefix(word, "s3://") {

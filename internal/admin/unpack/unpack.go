@@ -75,24 +75,51 @@ func restoreIn(
 	ctx context.Context, h *salvage.History, o node.ImportOptions,
 	newDir func() (*tempdir.Dir, error),
 ) (l *node.Ledger, done func() error, err error) {
+	c, err := newCopyIn(ctx, h, o, newDir)
+	if err != nil {
+		return nil, nil, err
+	}
 	o.Open.Context = ctx
-	scratch, err := newDir()
-	if err != nil {
-		return nil, nil, fmt.Errorf("%w: %w", errNoScratch, err)
-	}
-	path := filepath.Join(scratch.Path, "ledger")
-	err = h.Use(ctx, func(read relay.Reader) error {
-		_, err := node.ImportFrom(ctx, path, o, read)
-		return err
-	})
-	if err == nil {
-		l, err = node.OpenReader(path, o.Open)
-	}
-	if err != nil {
-		return nil, nil, errors.Join(err, scratch.Remove())
+	if l, err = node.OpenReader(c.Path, o.Open); err != nil {
+		return nil, nil, errors.Join(err, c.Remove())
 	}
 	return l, func() error {
-		defer scratch.Remove()
+		defer c.Remove()
 		return l.Close()
 	}, nil
 }
+
+// Copy is a temporary directory into which a history was restored.
+type Copy struct {
+	Path string
+	node.ImportInfo
+	scratch *tempdir.Dir
+}
+
+// NewCopy restores a history to a temporary directory, which the caller must remove.
+func NewCopy(ctx context.Context, h *salvage.History, o node.ImportOptions) (*Copy, error) {
+	return newCopyIn(ctx, h, o, tempdir.New)
+}
+
+func newCopyIn(
+	ctx context.Context, h *salvage.History, o node.ImportOptions,
+	newDir func() (*tempdir.Dir, error),
+) (*Copy, error) {
+	o.Open.Context = ctx
+	scratch, err := newDir()
+	if err != nil {
+		return nil, fmt.Errorf("%w: %w", errNoScratch, err)
+	}
+	c := &Copy{Path: filepath.Join(scratch.Path, "ledger"), scratch: scratch}
+	err = h.Use(ctx, func(read relay.Reader) (err error) {
+		c.ImportInfo, err = node.ImportFrom(ctx, c.Path, o, read)
+		return err
+	})
+	if err != nil {
+		return nil, errors.Join(err, c.Remove())
+	}
+	return c, nil
+}
+
+// Remove deletes the copy.
+func (c *Copy) Remove() error { return c.scratch.Remove() }

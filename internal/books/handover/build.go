@@ -65,6 +65,8 @@ type builder struct {
 	ctx      context.Context
 	folder   folder
 	progress Progress
+	// prove checks a receipt, which must be from the ledger with the given hash.
+	prove func(*juno.QueryReceipt, juno.ClusterID) (*verify.QueryReport, error)
 	// pinned is the ledger that every receipt must be from. If it is zero, the first receipt sets
 	// it.
 	pinned juno.ClusterID
@@ -133,7 +135,7 @@ func (b *builder) page(q *question) (rows [][]juno.Value, next *juno.Value, _ er
 		return nil, nil, err
 	}
 	var asked int64
-	proof, err := verify.QueryReceipt(r, cmp.Or(b.pinned, verify.Unpinned))
+	proof, err := b.prove(r, cmp.Or(b.pinned, verify.Unpinned))
 	if err == nil {
 		asked, err = q.check(r)
 	}

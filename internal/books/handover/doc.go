@@ -5,7 +5,8 @@
 // One function, builder.build, turns the results of a fixed series of queries into the files. Write
 // gets the results from a ledger and stores the bytes. Verify gets them from the stored receipts,
 // checks that each answers the query that is due, and compares the bytes. So no statement, hash or
-// count in a package is trusted. Read build.go first.
+// count in a package is trusted. Read build.go first. WriteUnsigned writes the files without
+// receipts, for a reader who has no node's key.
 //
 // In this package, "package" means an audit package. Its position is the log entry at which all its
 // queries are read. Its manifest, juno-audit.json, has the writer's choices, such as the period. A

@@ -150,29 +150,47 @@ type manifest struct {
 	// After is the position of the package that this one continues.
 	After    string `json:"after,omitempty"`
 	Currency string `json:"currency,omitempty"`
+	// Unsigned is true in a folder without receipts.
+	Unsigned bool `json:"unsigned,omitempty"`
 }
 
-const readme = `Audit package for the accounting dates %s to %s
+// readme is the README.txt of a package, and unsignedReadme of a folder without receipts. Both take
+// the same arguments, of which the last is the name of the receipts' folder.
+const (
+	readme = readmeHead + "%-22sthe signed query results that all other files are computed from\n" +
+		readmeFormats + signedEnding
+	unsignedReadme = readmeHead + "%.0s" + readmeFormats + unsignedEnding
+)
+
+const readmeHead = `Audit package for the accounting dates %s to %s
 
 Ledger:   %s
 End:      %s, when the last day ends in the time zone %s
 Position: %s, recorded at %s
 Entries that were recorded after that position are not included.
 %s
-%s%-22sthe signed query results that all other files are computed from
+%s`
 
+const readmeFormats = `
 The CSV files are UTF-8 with a header, as in RFC 4180; lines end with LF.
 Dates are written as 2026-01-31, and times in UTC as 2026-01-31T23:59:59.000Z.
 Amounts are exact and have a decimal point. One without a finite decimal form
 is a fraction: 1%%3 is a third. A text that a spreadsheet would evaluate, or
 that begins with an apostrophe, has an apostrophe put before it.
 
-To prove offline that nothing was changed, added or left out, confirm the
+`
+
+const signedEnding = `To prove offline that nothing was changed, added or left out, confirm the
 ledger's hash with a source that you trust, and run
 
     juno verify FOLDER --ledger HASH
 
 Work on copies: a file that was saved again or added fails that check.
+`
+
+const unsignedEnding = `These files have no receipts, which only a node's key can sign.
+So they prove nothing to anybody else, and juno verify refuses them. To check
+them, write them again from an export of the ledger, and compare the folders.
 `
 
 // describe makes the files that say what the others are: columns.csv, the manifest and README.txt.
@@ -182,6 +200,7 @@ func (b *builder) describe() error {
 		Format: formatName(r.Version), Ledger: r.Proof.Cluster.String(), From: r.From.String(),
 		To: r.To.String(), Zone: r.Zone, Position: r.position(), Time: r.Proof.Head.Time.String(),
 		Skipped: r.First - 1, After: positionText(r.After), Currency: r.Currency,
+		Unsigned: r.unsigned,
 	}
 	var list strings.Builder
 	err := b.table(&columnsFile, func(t *table) (err error) {
@@ -194,9 +213,13 @@ func (b *builder) describe() error {
 		}
 		return err
 	})
+	format := readme
+	if r.unsigned {
+		format = unsignedReadme
+	}
 	text, _ := json.MarshalIndent(m, "", "  ") // strings cannot fail
 	return cmp.Or(err, b.text(manifestName, string(text)+"\n"), b.text(readmeName,
-		fmt.Sprintf(readme, m.From, m.To, m.Ledger, r.End, m.Zone, m.Position, m.Time, r.notes(),
+		fmt.Sprintf(format, m.From, m.To, m.Ledger, r.End, m.Zone, m.Position, m.Time, r.notes(),
 			&list, receiptsName+"/")))
 }
 

@@ -37,7 +37,8 @@ type Report struct {
 	// Reduced is the reason why Write fell back to version 1 of the format, or empty.
 	Reduced string
 
-	alerts []string // further warnings that are in no file
+	unsigned bool     // the files have no receipts; see WriteUnsigned
+	alerts   []string // further warnings that are in no file
 	// amends has what the package says about the results of earlier periods.
 	amends amendments
 	// ignored has the names of files that a file manager added, which are not checked.

@@ -94,6 +94,8 @@ func (c *checker) claim() (p Report, _ error) {
 	newest := formatName(Version)
 	switch err = cmp.Or(newer.Format(m.Format, newest), err); {
 	case err != nil:
+	case m.Unsigned:
+		return p, c.wrong(errUnsigned)
 	case m.Format == formatName(1):
 		p.Version = 1
 	case m.Format == newest || m.Format == formatName(callerlessVersion):

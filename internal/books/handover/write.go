@@ -14,6 +14,7 @@ import (
 	"juno/internal/query"
 	"juno/internal/query/nearby"
 	"juno/internal/sys/vfs"
+	"juno/verify"
 )
 
 // Ledger answers queries with receipts. Write calls it concurrently only after it has reported,
@@ -33,14 +34,15 @@ type Options struct {
 	// Currency, if not empty, adds the financial statements in that reporting currency.
 	Currency string
 
-	pageRows int64 // for tests; 0 means the constant pageRows
+	pageRows int64     // for tests; 0 means the constant pageRows
+	unsigned *unsigned // the ledger, if WriteUnsigned is the caller
 }
 
 // Write makes a package at path, a folder that must be empty or not exist. The package appears
 // there complete or not at all. It has the newest version whose queries the ledger can answer.
 func Write(ctx context.Context, ledger Ledger, path string, o Options) (*Report, error) {
 	// claim has the writer's choices, which the manifest records.
-	claim := Report{Period: o.Period, Currency: o.Currency}
+	claim := Report{Period: o.Period, Currency: o.Currency, unsigned: o.unsigned != nil}
 	if o.After != nil {
 		if err := o.checkFollows(o.After.Period); err != nil {
 			return nil, err
@@ -92,16 +94,20 @@ func write(
 	defer cancel()
 	w := &writer{
 		receipts: nearby.NewPrefetcher(ctx, ledger.QueryReceipt), path: partial, at: o.At,
-		rows: cmp.Or(o.pageRows, pageRows),
+		rows: cmp.Or(o.pageRows, pageRows), unsigned: claim.unsigned,
 	}
-	report, err := newBuilder(ctx, w, claim, o.Progress).build()
+	b, endReceipts := newBuilder(ctx, w, claim, o.Progress), syncFolder
+	if claim.unsigned {
+		b.prove, endReceipts = o.unsigned.accept, os.Remove
+	}
+	report, err := b.build()
 	if err == nil && o.After != nil {
 		err = report.checkContinues(o.After)
 	}
 	if err != nil {
 		return nil, err
 	}
-	if err := errors.Join(syncFolder(receipts), syncFolder(partial)); err != nil {
+	if err := errors.Join(endReceipts(receipts), syncFolder(partial)); err != nil {
 		return nil, err
 	}
 	// Rename cannot replace a folder, so an existing one is removed first. Remove fails unless it
@@ -120,7 +126,7 @@ func newBuilder(ctx context.Context, f folder, r Report, progress Progress) *bui
 		progress = func(string, int, int) {}
 	}
 	r.Zone, r.Version = cmp.Or(r.Zone, "UTC"), cmp.Or(r.Version, Version)
-	return &builder{ctx: ctx, folder: f, progress: progress, report: r}
+	return &builder{ctx: ctx, folder: f, prove: verify.QueryReceipt, progress: progress, report: r}
 }
 
 func syncFolder(path string) error { return vfs.OS{}.SyncDir(path) }
@@ -132,6 +138,7 @@ type writer struct {
 	path     string
 	at       juno.Index // Options.At
 	rows     int64      // the row limit to try first
+	unsigned bool       // the receipts have no proof, and are not saved
 }
 
 // stateTooLarge is the SQLSTATE of a result that does not fit a receipt.
@@ -145,7 +152,7 @@ func (w *writer) receipt(_ context.Context, name string, q *question) (*juno.Que
 	for rows, tooFew, tooMany := w.rows, int64(0), int64(0); ; {
 		var text []byte
 		r, err := w.receipts.Get(q.query(rows))
-		if err == nil {
+		if err == nil && !w.unsigned {
 			text, err = juno.FormatQueryReceipt(r)
 		}
 		if e, ok := errors.AsType[*juno.QueryError](err); ok && e.Code == stateTooLarge {
@@ -154,6 +161,8 @@ func (w *writer) receipt(_ context.Context, name string, q *question) (*juno.Que
 			return nil, err
 		} else if whole, more := wholeKeys(r.Rows, rows); more && len(whole) == 0 {
 			tooFew = rows
+		} else if w.unsigned {
+			return r, nil
 		} else {
 			return r, w.save(name, text)
 		}

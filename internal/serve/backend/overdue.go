@@ -38,7 +38,7 @@ func WarnOverdue(o Options, reader *node.Ledger) (bool, error) {
 		"To record them now, " + reader.Internal().OverdueRemedy()
 	if IsCopy(path) {
 		shown = fmt.Sprintf("%s is a copy, so it is read as it was at %s, with them pending",
-			path, head.Time)
+			cmp.Or(o.Name, path), head.Time)
 	} else if takeover.IsBound(vfs.OS{}, path) {
 		shown = fmt.Sprintf("A standby may have replaced %s, so it is read as it was at %s, with "+
 			"them pending", path, head.Time)

@@ -52,13 +52,10 @@ func (l *Local) Session(name string) (*Session, error) {
 	return s, nil
 }
 
-// ReadingSession returns a session that only reads. name is what the user calls the ledger, and
-// refusal is the error of every write.
-func (l *Local) ReadingSession(name string, refusal error) *Session {
-	return &Session{
-		backend: l, unsigned: refusal,
-		identity: shell.Identity{Ledger: filepath.Base(name), FirstRules: l.Genesis().Contracts},
-	}
+// RefuseWrites makes the session only read. name is what the user calls the ledger, and refusal is
+// the error of every write.
+func (s *Session) RefuseWrites(name string, refusal error) {
+	s.identity.Ledger, s.unsigned = filepath.Base(name), refusal
 }
 
 // Session returns a session of the connection's client. Call it after nodes have answered, so

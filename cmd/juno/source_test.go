@@ -1,0 +1,237 @@
+package main
+
+import (
+	"bytes"
+	"fmt"
+	"io/fs"
+	"maps"
+	"math/rand/v2"
+	"net/http"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/jackc/pgx/v5/pgconn"
+
+	"juno"
+	"juno/internal/sys/launch"
+	"juno/internal/test/testenv"
+)
+
+// sourceSite has a generated ledger in books, and the same history in each kind of source.
+type sourceSite struct {
+	site
+	ledger string // its hash
+}
+
+var packedSources = []string{"books.juno", "archive"}
+
+func newSourceSite(t *testing.T) sourceSite {
+	s := sourceSite{site: newSite(t)}
+	s.must(os.Mkdir(s.path("tmp"), 0o777))
+	s.env = append(os.Environ(), "TMPDIR="+s.path("tmp"))
+	s.create("books")
+	script, random := "Open \"sales\" kind income\n", rand.New(rand.NewPCG(1, 2))
+	for i := range 60 {
+		script += map[int]string{20: "BEGIN;\n", 30: "COMMIT;\n"}[i]
+		script += fmt.Sprintf(`Post ref "r%d" date 2026-%02d-15 memo "sale" debit "cash" %d USD, `+
+			`credit %q %[3]d USD`+"\n", i, 1+random.IntN(12), 1+random.IntN(99),
+			[]string{"shop", "sales"}[random.IntN(2)])
+	}
+	script += `Post ref "hold" pending for 99 days debit "cash" 9 USD, credit "shop" 9 USD` + "\n"
+	s.must(os.WriteFile(s.path("script"), []byte(script), 0o666))
+	s.run("shell", "books", "-f", "script")
+	s.run("backup", "books", "backup")
+	s.run("snapshot", "export", "books", "books.juno", "--whole")
+	s.run("archive", "books", "--to", "archive")
+	s.ledger = strings.Fields(s.run("genesis", "books"))[1]
+	return s
+}
+
+// readingCalls has a call of each reading subcommand, without its source. OUT stands for a new file
+// or folder.
+var readingCalls = [][]string{
+	{"audit", "--from", "2026-01-01", "--to", "2026-12-31", "-o", "OUT"},
+	{"dataset", "--to", "OUT"},
+	{"diff", "--since", "10", "--at", "40", "--why"},
+	{"export", "--format", "ledger", "-"},
+	{"export", "--query", "SELECT * FROM balances(:day)", "--arg", "day=2026-06-30", "OUT"},
+	{"genesis"},
+	{"log"},
+	{"receipt", "r25"},
+	{"shell", "-c", "SELECT * FROM postings ORDER BY log_index, op", "-c", `\tx r7`},
+	{"status"},
+}
+
+// try runs a call on a source, and returns what it has printed and written, and its exit code.
+func (s sourceSite) try(source string, call []string, flags ...string) (
+	files map[string]string, stderr string, code int,
+) {
+	words := slices.Concat(call[:1], []string{source}, call[1:], flags)
+	var out, errs bytes.Buffer
+	cmd := s.command(words...)
+	cmd.Stdout, cmd.Stderr = &out, &errs
+	_ = cmd.Run() // The exit code is returned.
+	files = map[string]string{"stdout": out.String()}
+	_ = fs.WalkDir(os.DirFS(s.dir), "OUT", func(name string, _ fs.DirEntry, _ error) error {
+		if b, err := os.ReadFile(s.path(name)); err == nil {
+			files[name] = string(b)
+		}
+		return nil
+	})
+	s.must(os.RemoveAll(s.path("OUT")))
+	if left, _ := os.ReadDir(s.path("tmp")); len(left) > 0 {
+		s.t.Errorf("juno %v has left %s in TMPDIR", words, left[0].Name())
+	}
+	return files, errs.String(), cmd.ProcessState.ExitCode()
+}
+
+// aboutOneNode matches the lines that describe a directory or need its key, and not the ledger.
+var aboutOneNode = regexp.MustCompile(
+	`(?m)^(to check it:|node |role |term |copy |archive |last archive|history ).*\n`)
+
+// withoutSignatures removes from the output of a call what depends on a node's key.
+func (s sourceSite) withoutSignatures(command string, files map[string]string) map[string]string {
+	maps.DeleteFunc(files, func(name, _ string) bool {
+		return strings.HasSuffix(name, ".json") || name == "OUT/README.txt" || name == "OUT/LOCK"
+	})
+	files["stdout"] = aboutOneNode.ReplaceAllString(files["stdout"], "")
+	if command == "status" { // Its first column is as wide as the lines that were removed.
+		files["stdout"] = strings.Join(strings.Fields(files["stdout"]), " ")
+	}
+	if command == "receipt" {
+		r, err := juno.ParseReceipt([]byte(files["stdout"]))
+		s.must(err)
+		files["stdout"] = fmt.Sprint(r.Genesis.ID(), r.Entry)
+	}
+	return files
+}
+
+// TestEverySourceGivesTheDirectorysOutput runs every reading subcommand on every kind of source.
+func TestEverySourceGivesTheDirectorysOutput(t *testing.T) {
+	testenv.Slow(t)
+	s := newSourceSite(t)
+	tested := []string{"gateway"} // by TestGatewayOnAnExport
+	for _, call := range readingCalls {
+		tested = append(tested, call[0])
+		var want map[string]string
+		for _, source := range append([]string{"books", "backup"}, packedSources...) {
+			got, stderr, code := s.try(source, call, "--ledger", s.ledger)
+			if code != 0 || strings.Contains(stderr, "juno-read-") {
+				t.Fatalf("juno %v on %s: exit code %d: %s", call, source, code, stderr)
+			}
+			if got = s.withoutSignatures(call[0], got); want == nil {
+				want = got
+			}
+			if len(got) != len(want) || len(got) == 1 && got["stdout"] == "" {
+				t.Errorf("juno %v on %s: %d files, want %d", call, source, len(got), len(want))
+			}
+			for name := range want {
+				if got[name] != want[name] {
+					t.Errorf("juno %v on %s: %s is\n%.2000s\nwant\n%.2000s", call, source, name,
+						got[name], want[name])
+				}
+			}
+		}
+	}
+	if tested = slices.Compact(slices.Sorted(slices.Values(tested))); !slices.Equal(tested,
+		sourceReaders) {
+		t.Errorf("tested are %v, want %v", tested, sourceReaders)
+	}
+}
+
+// TestWrongSourceGivesNoRow gives every reading subcommand another ledger, and a changed export.
+func TestWrongSourceGivesNoRow(t *testing.T) {
+	testenv.Slow(t)
+	s := newSourceSite(t)
+	export, err := os.ReadFile(s.path("books.juno"))
+	s.must(err)
+	export[len(export)/2] ^= 1
+	s.must(os.WriteFile(s.path("changed.juno"), export, 0o666))
+	other := strings.Repeat("ab", juno.HashBytes)
+	pins := map[string]string{
+		"books": other, "books.juno": other, "archive": other, "changed.juno": s.ledger,
+	}
+	gateway := []string{"gateway", "--listen", "127.0.0.1:0"}
+	for _, call := range append([][]string{gateway}, readingCalls...) {
+		for source, pin := range pins {
+			files, stderr, code := s.try(source, call, "--ledger", pin)
+			if code != 3 || len(files) > 1 || files["stdout"] != "" {
+				t.Errorf("juno %v on %s: exit code %d, want 3 and no output: %.200q\n%s", call,
+					source, code, files, stderr)
+			}
+		}
+	}
+}
+
+// TestSourceSaysWhatItLacks reads an export without history, and asks one for signatures.
+func TestSourceSaysWhatItLacks(t *testing.T) {
+	testenv.Slow(t)
+	s := newSourceSite(t)
+	s.run("audit", "books.juno", "--from", "2026-01-01", "--to", "2026-12-31", "-o", "year")
+	s.run("snapshot", "export", "books", "state.juno")
+	for _, c := range []struct {
+		source, call, want string
+		code               int
+	}{
+		{"state.juno", "log", "--whole", 0},
+		{"state.juno", "audit --from 2026-01-01 --to 2099-12-31 -o OUT", "--whole", 1},
+		{"books.juno", "audit --from 2026-01-01 --to 2026-12-31 -o OUT", "no receipts", 0},
+		{"books.juno", "audit --after year --to 2027-12-31 -o OUT", "no receipts", 1},
+		{"year", "verify --unpinned", "no receipts", 3},
+		{"books.juno", "receipt r7", "but not its result", 0},
+		{"books.juno", "receipt --query VALUES(1)", "no key of a voter", 1},
+		{"books.juno", "gateway --sign-as bank", "only for reading", 2},
+		{"books.juno", "dataset --follow --to OUT", "only once", 2},
+	} {
+		files, stderr, code := s.try(c.source, strings.Fields(c.call))
+		if code != c.code || !strings.Contains(files["stdout"]+stderr, c.want) {
+			t.Errorf("juno %s on %s: exit code %d, want %d and %q: %s", c.call, c.source, code,
+				c.code, c.want, stderr)
+		}
+	}
+}
+
+func TestGatewayOnAnExport(t *testing.T) {
+	testenv.Slow(t)
+	s := newSourceSite(t)
+	const query = "SELECT sum(amount) FROM postings WHERE account = 'sales'"
+	want := strings.Fields(s.run("shell", "books", "--format", "csv", "-c", query))[1]
+	address := regexp.MustCompile(`postgres(ql)?://\S+`)
+	for _, source := range packedSources {
+		p := served{log: s.path(source + ".log")}
+		var err error
+		p.Process, err = launch.Start(s.command("gateway", source, "--ledger", s.ledger,
+			"--listen", "127.0.0.1:0", "--pg", "127.0.0.1:0"), p.log)
+		s.must(err)
+		t.Cleanup(p.Kill)
+		s.until("the port", func() bool { return address.MatchString(s.output(p)) })
+		p.url = servedAt.FindStringSubmatch(s.output(p))[1]
+		for path, text := range map[string]string{
+			"/": "", "/entries": "r59", "/income-statement?from=2026-01-01&to=2026-12-31": "sales",
+			"/v1/accounts/sales": want,
+		} {
+			if got, page := p.call(http.MethodGet, path, ""); got != http.StatusOK ||
+				!strings.Contains(page, text) {
+				t.Errorf("%s of %s: status %d, want %q in %.500s", path, source, got, text, page)
+			}
+		}
+		conn, err := pgconn.Connect(t.Context(), address.FindString(s.output(p)))
+		s.must(err)
+		results, err := conn.Exec(t.Context(), query).ReadAll()
+		s.must(err)
+		if got := string(results[0].Rows[0][0]); got != want {
+			t.Errorf("%s gives %s, want %s", source, got, want)
+		}
+		if _, err := conn.Exec(t.Context(), `CALL Open "x"`).ReadAll(); err == nil {
+			t.Errorf("%s takes a write", source)
+		}
+		s.must(conn.Close(t.Context()))
+		s.must(p.Stop())
+		if left, _ := os.ReadDir(s.path("tmp")); len(left) > 0 {
+			t.Errorf("the gateway has left %s in TMPDIR", left[0].Name())
+		}
+	}
+}

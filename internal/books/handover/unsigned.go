@@ -1,0 +1,59 @@
+package handover
+
+import (
+	"context"
+	"errors"
+
+	"juno"
+	"juno/internal/access/scope"
+	"juno/internal/query/reading"
+	"juno/verify"
+)
+
+// The holder of an export has no node's key, and so cannot sign receipts. WriteUnsigned gives that
+// reader the same CSV files, from the same queries and with the same checks of their sums.
+
+// errUnsigned means that a folder is from WriteUnsigned, and so cannot be verified.
+var errUnsigned = errors.New("its files were written without a node's key, so no receipts prove " +
+	"them; to check them, write them again from an export, and compare the folders")
+
+// WriteUnsigned is like Write for a ledger that cannot sign. The folder has no receipts, and its
+// README.txt and its manifest say so. id is the ledger's hash, and o.At must not be 0.
+func WriteUnsigned(
+	ctx context.Context, ledger Queried, id juno.ClusterID, path string, o Options,
+) (*Report, error) {
+	if o.At == 0 {
+		return nil, reading.ErrEmpty
+	}
+	o.unsigned = &unsigned{ledger: ledger, id: id, heads: map[juno.Index]juno.Head{}}
+	return Write(ctx, o.unsigned, path, o)
+}
+
+// unsigned answers queries with receipts that have rows, but no proof. It is not safe for
+// concurrent use.
+type unsigned struct {
+	ledger Queried
+	id     juno.ClusterID
+	// heads has the position and the time of each entry at which a query was read. A signed receipt
+	// has them in its proof.
+	heads map[juno.Index]juno.Head
+}
+
+// QueryReceipt implements Ledger.
+func (u *unsigned) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error) {
+	d, err := reading.NewDraft(q, scope.From(ctx))
+	if err != nil {
+		return nil, err
+	}
+	rows, err := u.ledger.Query(ctx, d.Query)
+	if err != nil {
+		return nil, d.Explain(err)
+	}
+	u.heads[rows.Head().Index] = rows.Head()
+	return d.Receipt, d.Collect(ctx, rows)
+}
+
+// accept stands in for verify.QueryReceipt.
+func (u *unsigned) accept(r *juno.QueryReceipt, _ juno.ClusterID) (*verify.QueryReport, error) {
+	return &verify.QueryReport{Cluster: u.id, Head: u.heads[r.Index], Rows: r.Rows}, nil
+}
