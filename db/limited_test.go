@@ -208,7 +208,8 @@ func probes(t *testing.T, a, b *world) (all []string) {
 			fmt.Sprintf("EXPLAIN CALL ObserveAccount %s AS bob", name),
 			fmt.Sprintf(`EXPLAIN CALL (balance %q "USD") AS alice`, name))
 	}
-	return append(all, "SELECT payload FROM log", "SELECT hopper('(supply \"USD\")')",
+	return append(all, "SELECT payload, description FROM log",
+		"SELECT hopper('(supply \"USD\")')",
 		"SELECT currency, sum(amount), count(DISTINCT source) FROM transfers GROUP BY currency",
 		"SELECT p.op, c.client FROM postings p JOIN commands c USING (log_index)",
 		`EXPLAIN CALL transfer(bob->payee9, 1 USD) AS bob`, `EXPLAIN CALL ObserveAccounts AS bob`,

@@ -166,13 +166,18 @@ func (s *session) log(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	command := " AS signer, " + of("body") + " AS command"
+	description, err := s.descriptionColumn(ctx)
+	if err != nil {
+		return err
+	}
 	columns := "log_index, kind, leader, term, bytes, hash, committed_at, " + of("client") +
-		command + ", " + of("status") + " AS status, " + caller + " AS caller"
+		" AS signer, " + of("body") + " AS command, " + of("status") + " AS status, " + caller +
+		" AS caller, iif(kind = 'command', NULL, " + description + ") AS description"
 	// The command needs the width, and \tx has the rest. The second value is an account.
 	if s.onScreen() || len(values) > 1 && s.format.forPeople() {
 		columns = "log_index, coalesce(" + of("status") + ", kind) AS status, committed_at, " +
-			of("client") + " || coalesce(' for ' || " + caller + ", '')" + command
+			of("client") + " || coalesce(' for ' || " + caller + ", '') AS signer, coalesce(" +
+			of("body") + ", " + description + ") AS command"
 	}
 	return s.ask(ctx, "SELECT "+columns+" FROM log l "+entries, s.format, values...)
 }
@@ -202,24 +207,43 @@ func (s *session) tx(ctx context.Context, args []string) error {
 			return fmt.Errorf("there is no entry %d yet; the last is %d", n, last)
 		}
 	}
-	caller, err := s.callerColumn(ctx, "commands.log_index")
+	parts, err := s.txParts(ctx)
 	if err != nil {
 		return err
 	}
-	placer, err := s.callerColumn(ctx, "p.log_index")
-	if err != nil {
-		return err
+	for _, part := range parts {
+		q := juno.Query{Text: part.text, Args: juno.Args(juno.IndexValue(juno.Index(n)))}
+		if err := s.part(ctx, part.title, q, part.format); err != nil {
+			return &failedStatement{part.text, err}
+		}
 	}
+	return nil
+}
+
+// txPart is one table of \tx. Its query takes the index of the entry.
+type txPart struct {
+	title, text string
+	format      Format
+}
+
+// txParts returns the parts of \tx. People get the term and the hashes last, and programs in the
+// first part, where they expect them.
+func (s *session) txParts(ctx context.Context) ([]txPart, error) {
+	caller, errCaller := s.callerColumn(ctx, "commands.log_index")
+	placer, errPlacer := s.callerColumn(ctx, "p.log_index")
+	description, err := s.descriptionColumn(ctx)
+	if err := cmp.Or(errCaller, errPlacer, err); err != nil {
+		return nil, err
+	}
+	const position, ofEntry = "term, leader, bytes, payload_hash, hash, prev_hash",
+		" FROM log WHERE log_index = ?"
+	description = "committed_at, " + description + " AS description" + ofEntry
 	single := s.format
 	if single == FormatTable {
 		single = FormatVertical
 	}
-	for _, part := range []struct {
-		title, text string
-		format      Format
-	}{
-		{"entry", "SELECT log_index, kind, term, leader, bytes, payload_hash, hash, prev_hash, " +
-			"committed_at FROM log WHERE log_index = ?", single},
+	parts := []txPart{
+		{"entry", "SELECT log_index, kind, " + position + ", " + description, single},
 		{"command", "SELECT client, key_id, request_id, kind, body, status, error_code, result, " +
 			"cost, " + caller + " AS caller FROM commands WHERE log_index = ?", single},
 		{"transfers", "SELECT op, source, target, currency, amount, memo FROM transfers " +
@@ -228,13 +252,12 @@ func (s *session) tx(ctx context.Context, args []string) error {
 		{"captured", "SELECT p.reference, p.actor, p.log_index AS placed_index, " + placer +
 			" AS caller FROM journal j CROSS JOIN pending_entries p WHERE j.log_index = ? " +
 			"AND p.reference = j.captures_reference AND p.actor = j.captures_actor", s.format},
-	} {
-		q := juno.Query{Text: part.text, Args: juno.Args(juno.IndexValue(juno.Index(n)))}
-		if err := s.part(ctx, part.title, q, part.format); err != nil {
-			return &failedStatement{part.text, err}
-		}
 	}
-	return nil
+	if s.format.forPeople() {
+		parts[0].text = "SELECT log_index, kind, " + description
+		parts = append(parts, txPart{"position", "SELECT " + position + ofEntry, single})
+	}
+	return parts, nil
 }
 
 // last queries the index of the newest entry. Ledger.Head may be as old as the previous answer.

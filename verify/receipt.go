@@ -6,7 +6,9 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/command/cost"
 	"juno/internal/command/deal"
+	"juno/internal/command/describe"
 )
 
 // Report holds what a receipt proves, and nothing more. Verified says whether that covers
@@ -37,6 +39,9 @@ type Report struct {
 	Client string
 	// Cosigners are the keys that the command names besides its signer's.
 	Cosigners []Cosigner
+
+	// description says what the entry records, unless it is a command or can end pending entries.
+	description string
 
 	Request juno.RequestID
 	Command *juno.Command // for commands
@@ -155,6 +160,12 @@ func verifyReceipt(r *juno.Receipt, pinned juno.ClusterID) (*Report, error) {
 		if err := step(); err != nil {
 			return nil, err
 		}
+	}
+	if e := &r.Entry; e.Type != juno.EntryCommand && !cost.IsStep(e.Type) {
+		report.description = describe.Entry(e, describe.Context{
+			Genesis: r.Genesis, Members: m.At(e.Index).Config(),
+			Client: describe.GenesisClients(r.Genesis),
+		})
 	}
 	return report, nil
 }

@@ -26,6 +26,12 @@ func (r *Report) String() string {
 		line("because %d of the %d voters of epoch %d attest index %d: %s", len(r.Attested),
 			r.Voters, r.Epoch, r.Certified.Index, juno.NodeNames(r.Attested))
 	}
+	if r.description != "" {
+		line("proven: it records: %s", juno.Clean(r.description))
+	} else if r.Command == nil && r.Result != nil {
+		line("not claimed: which pending entries it has ended; a query receipt of its " +
+			"description in the table log proves that")
+	}
 	r.describeSigner(line)
 	r.describeResult(line)
 	r.describeWitnesses(line)

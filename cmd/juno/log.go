@@ -9,13 +9,11 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"io"
 	"math"
 
 	"juno"
 	"juno/datadir"
 	"juno/internal/cli"
-	"juno/internal/directory/recovery"
 	"juno/internal/serve/backend"
 	"juno/internal/sys/vfs"
 	"juno/wal"
@@ -27,6 +25,7 @@ var logVerb = cli.Verb{
 	Help: `  juno log books --from 10 --through 20
   juno log books --json
 
+Each line says what an entry records and who has signed it, as the SQL column log.description does.
 The entries are read directly from the log files, so the ledger may be in use.
 
 --through 20 includes entry 20, as juno restore --to 20 does.
@@ -49,6 +48,8 @@ type logRow struct {
 	Payload string `json:"payload,omitempty"`
 	// Rules is set for an upgrade.
 	Rules uint8 `json:"rules_version,omitempty"`
+	// Description is as in the table log.
+	Description string `json:"description"`
 }
 
 func setupLog(set *flag.FlagSet) cli.Action {
@@ -67,7 +68,7 @@ func setupLog(set *flag.FlagSet) cli.Action {
 		}
 		ledger.path = words[0]
 		return ledger.withDirectory(ctx, c, func(dir string) error {
-			return printLog(c, dir, logRange{*from, to}, *asJSON)
+			return printLog(ctx, c, dir, logRange{*from, to}, *asJSON)
 		})
 	}
 }
@@ -94,7 +95,7 @@ func (r logRange) check(start, tip juno.Index) error {
 	return nil
 }
 
-func printLog(c cli.Console, path string, r logRange, asJSON bool) error {
+func printLog(ctx context.Context, c cli.Console, path string, r logRange, asJSON bool) error {
 	if err := backend.WantEntries(path); err != nil {
 		return err
 	}
@@ -106,11 +107,15 @@ func printLog(c cli.Console, path string, r logRange, asJSON bool) error {
 	encoder := json.NewEncoder(out)
 	// People read this output too, so the arrow in transfer(a->b, 1%1) is not escaped.
 	encoder.SetEscapeHTML(false)
+	describer := newDescriber(ctx, c, dir)
 	printed := func(e *juno.Chained) error {
+		description := describer.describe(&e.Entry)
 		if asJSON {
-			return encoder.Encode(toLogRow(e))
+			return encoder.Encode(toLogRow(e, description))
 		}
-		return printEntry(out, e)
+		_, err := fmt.Fprintf(out, "%8d  %s  %-10s  %s  (term %s, hash %s)\n", e.Index, e.Time,
+			e.Type, juno.Clean(description), e.Term, e.Hash.Short())
+		return err
 	}
 	// A part of the log is found through its index. The whole log, or the rest of a range in which
 	// seek has met damage, is read by scan.
@@ -121,7 +126,7 @@ func printLog(c cli.Console, path string, r logRange, asJSON bool) error {
 	if whole || errors.Is(err, wal.ErrCorrupt) {
 		err = r.scan(c, dir, printed)
 	}
-	return errors.Join(err, out.Flush())
+	return errors.Join(err, out.Flush(), describer.close())
 }
 
 // seek prints the range by using the log's index. It advances r.from with each entry, so that scan
@@ -201,10 +206,10 @@ func (r logRange) scan(c cli.Console, dir *datadir.Directory, printed entryPrint
 	return err
 }
 
-func toLogRow(e *juno.Chained) logRow {
+func toLogRow(e *juno.Chained, description string) logRow {
 	row := logRow{
 		Index: e.Index, Term: e.Term.String(), Time: e.Time.String(),
-		Kind: e.Type.String(), Hash: e.Hash.String(),
+		Kind: e.Type.String(), Hash: e.Hash.String(), Description: description,
 	}
 	if e.Type != juno.EntryCommand {
 		row.Payload = hex.EncodeToString(e.Payload)
@@ -219,27 +224,4 @@ func toLogRow(e *juno.Chained) logRow {
 		row.Key, row.Request, row.Text = command.Key.String(), command.Request, command.Text
 	}
 	return row
-}
-
-func printEntry(w io.Writer, e *juno.Chained) error {
-	row := toLogRow(e)
-	what := fmt.Sprintf("%d bytes", len(e.Payload))
-	if e.Type == juno.EntryCommand {
-		what = fmt.Sprintf("%s#%d %q", row.Key, row.Request, row.Text)
-	}
-	if e.Type == juno.EntryConfig {
-		if change, err := juno.ParseConfigChange(e.Payload); err == nil && change.Recovers() {
-			what = recovery.Describe(change)
-		}
-	}
-	if m, err := juno.ParseModeChange(e.Payload); e.Type == juno.EntryMode && err == nil &&
-		m.HoldDeadlines {
-		what = "resume, and hold deadlines"
-	}
-	if row.Rules != 0 {
-		what = fmt.Sprintf("upgrade to rules version %d", row.Rules)
-	}
-	_, err := fmt.Fprintf(w, "%8d  %s  %s  %-10s  %s  %s\n", e.Index, row.Time, row.Term, row.Kind,
-		e.Hash.Short(), what)
-	return err
 }

@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/cli"
+	"juno/internal/command/cost"
 	"juno/internal/query/find"
 	"juno/internal/serve/backend"
 )
@@ -101,6 +102,11 @@ func writeReceipt(c cli.Console, file string, text []byte) (err error) {
 	case r.Result != nil && r.Result.Status != juno.StatusOK:
 		fmt.Fprintf(c.Err, "note: the receipt proves that the command was refused with %s\n",
 			r.Result.Code)
+	case r.Result != nil && cost.IsStep(r.Entry.Type):
+		fmt.Fprintf(c.Err, "note: the receipt does not name the pending entries that the entry "+
+			"has ended. To prove them, give --query 'SELECT description FROM log WHERE "+
+			"log_index = %d'\n", r.Entry.Index)
+		fallthrough
 	default:
 		return printCheck(c.Err, r.Genesis.ID(), file)
 	}

@@ -219,6 +219,7 @@ type LogScan struct {
 	Range
 	NoChain   bool // Hash and PrevHash
 	NoPayload bool // Payload and PayloadHash
+	Describe  bool // the caller does read Description
 }
 
 // DiffScan is a range of the table diffs.

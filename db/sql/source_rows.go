@@ -143,6 +143,8 @@ type LogRow struct {
 	Bytes       int // the length of the payload
 	CommittedAt juno.Millis
 	Payload     string // the bytes that PayloadHash is the hash of
+	// Description says what the entry records. It is empty unless LogScan.Describe asks for it.
+	Description string
 	// Concealed is set if the reader may not see Payload, PayloadHash and Bytes.
 	Concealed bool
 }

@@ -31,12 +31,17 @@ func logTable() *tableInfo {
 			func(o *result, r *row) { o.time(r.CommittedAt) }),
 		hidden(needing(needBody, f("payload", kindText, pushNone, "the payload, hexadecimal",
 			ofPayload(func(o *result, r *row) { o.hex([]byte(r.Payload)) })))),
+		hidden(needing(needDetails, f("description", kindText, pushNone,
+			"what the entry records, and who signed it",
+			func(o *result, r *row) { o.text(r.Description) }))),
 	}, func(v View, s *scan) (Cursor[row], error) {
 		own, ok := v.(logView)
 		if !ok {
 			return v.Log(s.Range)
 		}
-		return own.LogFor(LogScan{s.Range, s.omits(needChain), s.omits(needBody)})
+		return own.LogFor(LogScan{
+			s.Range, s.omits(needChain), s.omits(needBody), !s.omits(needDetails),
+		})
 	})
 }
 

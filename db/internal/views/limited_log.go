@@ -170,14 +170,21 @@ func (l *limitedView) Commands(scan sql.CommandScan) (sql.Cursor[sql.CommandRow]
 // reader may see whole. It returns no chain hashes, because two in a row would confirm a guess of
 // the entry between them.
 func (l *limitedView) Log(r sql.Range) (sql.Cursor[sql.LogRow], error) {
-	rows := rowsOfRange(l.v, r, depthEntry,
-		func(rows []sql.LogRow, e *decoded) ([]sql.LogRow, error) {
+	return l.LogFor(sql.LogScan{Range: r})
+}
+
+// LogFor is like Log, and adds the descriptions of those entries if the scan asks for them.
+func (l *limitedView) LogFor(scan sql.LogScan) (sql.Cursor[sql.LogRow], error) {
+	rows := rowsOfRange(l.v, scan.Range, depthEntry,
+		func(rows []sql.LogRow, e *decoded) (_ []sql.LogRow, err error) {
 			whole := l.seesWhole(&e.Entry)
 			row := l.v.logRow(e, whole)
 			if !whole {
 				row.Bytes, row.Concealed = 0, true
+			} else if scan.Describe {
+				row.Description, err = l.v.description(&e.Entry, l)
 			}
-			return append(rows, row), nil
+			return append(rows, row), err
 		})
 	return rows, nil
 }

@@ -10,6 +10,7 @@ import (
 	"juno/client"
 	"juno/datadir"
 	"juno/internal/admin/enrol"
+	"juno/internal/command/describe"
 )
 
 // ErrOtherChange is returned for a file that holds another change than the party has asked for.
@@ -156,15 +157,16 @@ func (p *Party) Review(r Request, file string, payload []byte) (*Change, error) 
 	// Take the new key from the file, draft the requested change with it, and compare the two
 	// changes. A key that the request names must be that key.
 	var key juno.PublicKey
-	if fresh := keysOnlyIn(&begun.Next, before); len(fresh) > 0 && r.Action.NewKeyRole() != 0 {
-		key = fresh[0].key
+	fresh := describe.KeysOnlyIn(&begun.Next, before)
+	if len(fresh) > 0 && r.Action.NewKeyRole() != 0 {
+		key = fresh[0].Key
 	}
 	asked, err := p.draft(&r, before, key)
 	if err != nil || asked.Next.Hash() != begun.Next.Hash() ||
 		r.Member != nil && r.Member.Public != key ||
 		r.Fingerprint != "" && r.Fingerprint != enrol.Fingerprint(key) {
 		return nil, errors.Join(fmt.Errorf("%s is %w: in it, %s", file, ErrOtherChange,
-			describe(p.Dir.Genesis.ID(), before, &begun.Next)), err)
+			describeConfig(p.Dir.Genesis.ID(), before, &begun.Next)), err)
 	}
 	// If the party knows the change's epoch already, that epoch has begun either with this
 	// change, which is then in force, or with another one that has overtaken it.
@@ -172,7 +174,7 @@ func (p *Party) Review(r Request, file string, payload []byte) (*Change, error) 
 	if began != nil && began.Config().Hash() != begun.Next.Hash() {
 		return nil, fmt.Errorf("%w: epoch %d began with %q; nothing of %s is in force: begin the "+
 			"change anew with --sign-only, in a directory with the current epochs",
-			client.ErrOvertaken, epoch, summary(before, began.Config()), file)
+			client.ErrOvertaken, epoch, describe.Differences(before, began.Config()), file)
 	}
 	if began == nil {
 		if err := p.checkSignatures(begun, key); err != nil {
@@ -209,13 +211,13 @@ func (p *Party) newChange(r *Request, before *juno.EpochConfig, change *juno.Con
 ) {
 	c := &Change{
 		ConfigChange: change, party: p, request: *r, Node: r.Node,
-		Description: describe(p.Dir.Genesis.ID(), before, &change.Next),
+		Description: describeConfig(p.Dir.Genesis.ID(), before, &change.Next),
 	}
-	fresh := keysOnlyIn(&change.Next, before)
+	fresh := describe.KeysOnlyIn(&change.Next, before)
 	if len(fresh) == 0 {
 		return c, nil
 	}
-	c.NewKey, c.Node, c.newcomer = fresh[0].key, fresh[0].node, fresh[0].name
+	c.NewKey, c.Node, c.newcomer = fresh[0].Key, fresh[0].Node, fresh[0].Name
 	return c, c.findNewKey()
 }
 

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/command/describe"
 )
 
 // numberAheadMax is how far the number of a mode change (its Nonce, normally a time in
@@ -16,21 +17,8 @@ const numberAheadMax = 10 * time.Minute
 
 // DescribeMode returns everything that a change of the mode does, in several lines.
 func (p *Party) DescribeMode(m *juno.ModeChange) string {
-	what := "resume writes"
-	switch {
-	case m.Halted:
-		what = "halt writes"
-	case m.Rules != 0:
-		what = fmt.Sprintf("upgrade to rules version %d, for good, and end any halt", m.Rules)
-	case m.ProtectClients != nil && *m.ProtectClients:
-		what = "turn client protection on"
-	case m.ProtectClients != nil:
-		what = "turn client protection off"
-	case m.HoldDeadlines:
-		what = "resume writes, and hold the deadlines of pending entries"
-	}
-	return fmt.Sprintf("%s\n  ledger %s\n  number %d, reason %q", what, p.Dir.Genesis.ID(), m.Nonce,
-		m.Reason)
+	return fmt.Sprintf("%s\n  ledger %s\n  number %d, reason %q", describe.Mode(m),
+		p.Dir.Genesis.ID(), m.Nonce, m.Reason)
 }
 
 // ReviewMode reads a change of the mode that was begun elsewhere, and refuses it unless it equals

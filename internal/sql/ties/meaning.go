@@ -29,6 +29,7 @@ var addedColumns = map[string]string{
 	"transfers": "payment_id tags",
 	"postings":  "tags",
 	"commands":  "cosigners",
+	"log":       "description",
 	"trial":     "moves",
 	"journal": "captures_reference captures_actor refunded original_tags refunded_currency " +
 		"reverses_actor reverses_entry forced",

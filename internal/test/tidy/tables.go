@@ -169,7 +169,7 @@ var testModules = strings.Fields(`
 var purePackages = strings.Fields(`
 	. cluster/consensus db/hopper db/hopper/hoplite db/internal/books db/internal/decoded db/state
 	db/internal/lanes internal/command internal/command/calltag internal/command/cost
-	internal/command/deal internal/command/form internal/command/outcome
+	internal/command/deal internal/command/describe internal/command/form internal/command/outcome
 	db/effects internal/command/iso4217 internal/command/journal
 	internal/command/lookalike internal/command/payment internal/command/replay
 	internal/command/statekey db/internal/sethash internal/sys/shabatch internal/command/headers
