@@ -180,7 +180,7 @@ func (b *Workbook) cell(c juno.Column, v juno.Value) (any, error) {
 		if t, err := time.Parse(time.RFC3339, text); err == nil {
 			return b.styled(t, timeFormat)
 		}
-	case strings.EqualFold(c.Name, "date"):
+	case strings.EqualFold(c.Name, "date") || strings.HasSuffix(c.Name, " on"): // "Cleared on"
 		// An earlier date stays text. Spreadsheets have no days before 1900, and wrongly count a 29
 		// February 1900.
 		if t, err := time.Parse(time.DateOnly, text); err == nil && text >= "1900-03-01" {

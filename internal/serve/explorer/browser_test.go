@@ -303,7 +303,7 @@ func TestBrowserVerify(t *testing.T) {
 	})()`
 	for _, c := range []struct{ from, to, want string }{
 		{"alice", "alice", "proven: entry 11 (command) of"},
-		{"412.50", "912.50", "Not proven words that are not those of its bytes"},
+		{"412.50", "912.50", "Not proven The file was changed"},
 		{"alice", "alice", "transfer(alice->bob, 412.50 USD)"},
 	} {
 		eval[any](b, fmt.Sprintf(drop, c.from, c.to))

@@ -9,10 +9,15 @@ import (
 // withCaller adds the caller of an entry's command, if it names one, after the first of its facts,
 // which is the client.
 func (v *visit) withCaller(facts []Fact, index juno.Index) ([]Fact, error) {
+	caller, err := v.caller(index)
+	return slices.Insert(facts, 1, caller...), err
+}
+
+// caller returns the caller of an entry's command, or nothing if it names none.
+func (v *visit) caller(index juno.Index) ([]Fact, error) {
 	// The nodes of a ledger with earlier rules may not know the table.
 	if has, err := v.hasRules(juno.RulesShares); !has || err != nil {
-		return facts, err
+		return nil, err
 	}
-	caller, err := v.facts("SELECT caller FROM callers WHERE log_index = ?", juno.IndexValue(index))
-	return slices.Insert(facts, 1, caller...), err
+	return v.facts("SELECT caller FROM callers WHERE log_index = ?", juno.IndexValue(index))
 }

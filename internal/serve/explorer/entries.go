@@ -13,18 +13,23 @@ import (
 // entriesSQL lists the entries from the newest to the oldest, each with its command if it has one.
 // A new leader begins its term with a term-start entry; the second parameter says whether to
 // include such entries if they did nothing, and the last whether the reader is limited. The format
-// argument is the expression that describes an entry without a command, such as dueSQL.
+// arguments are dueSQL and the column l.description, or what stands in for them.
 const entriesSQL = "SELECT l.log_index, l.committed_at, c.client, c.cosigners, " +
-	"coalesce(c.body, 'deadline' || nullif(%[1]s, ''), " +
+	"coalesce(c.body, %[2]s, 'deadline' || nullif(%[1]s, ''), " +
 	"iif(?4 AND l.kind = 'command', 'hidden from you', l.kind)) AS body, " +
-	"coalesce(c.error_code, c.status) AS status " +
+	statusSQL + " AS status " +
 	"FROM log l LEFT JOIN commands c ON c.log_index = l.log_index " +
 	"WHERE l.log_index < ?1 AND (l.kind <> 'term-start' OR ?2 OR %[1]s <> '') " +
 	"ORDER BY l.log_index DESC LIMIT ?3"
 
+// statusSQL is the outcome of the command c. A replay repeats a reference, and moves nothing.
+const statusSQL = "coalesce(c.error_code, " +
+	"iif(substr(c.result, 1, 16) = 'replay of entry ', 'replay', c.status))"
+
 // dueSQL describes the pending entries that the log entry l has captured or expired at their
 // deadline, as in ": captured rent-03". Deadlines take effect in entries without a command. For any
 // other entry the result is the empty text.
+// It serves a reader who gets no description of the entry.
 const dueSQL = "coalesce(CASE WHEN l.kind IN ('noop', 'term-start') THEN coalesce(" +
 	"(SELECT ': captured ' || j.reference FROM journal j WHERE j.log_index = l.log_index), " +
 	"(SELECT ': expired ' || iif(count(*) > 1, count(*) || ' pending entries', min(o.name)) " +
@@ -46,8 +51,16 @@ func (v *visit) entries(t *Table, before juno.Index, count int, idle bool) error
 	if atomic {
 		due = dueSQL
 	}
-	_, err = v.table(t, count, fmt.Sprintf(entriesSQL, due), juno.IndexValue(before),
-		juno.BooleanValue(idle), juno.IntegerValue(int64(count)), juno.BooleanValue(limited))
+	read := func(description string) error {
+		_, err := v.table(t, count, fmt.Sprintf(entriesSQL, due, description),
+			juno.IndexValue(before), juno.BooleanValue(idle), juno.IntegerValue(int64(count)),
+			juno.BooleanValue(limited))
+		return err
+	}
+	if err = read("l.description"); err != nil && unlessRefused(err) == nil {
+		t.Columns, t.Rows = nil, nil
+		err = read("NULL") // the nodes' release may lack that column
+	}
 	return err
 }
 
@@ -93,7 +106,9 @@ type entryPage struct {
 	Index       juno.Index
 	Newer       string
 	Older       string
+	Later       string // leads to the entry if it comes after the point in time that is shown
 	Status      Cell
+	Description string // of an entry without a command
 	Body        string // the text of the command, as its client signed it
 	Hidden      bool   // the entry has a command that the reader may not see
 	Command     []Fact
@@ -109,6 +124,9 @@ type entryPage struct {
 	Changes     Table
 	Signatures  Table
 	Receipt     string
+	// Proof has the query receipt of Description, if the entry has ended pending entries. The
+	// receipt of such an entry does not name them.
+	Proof *exportLinks
 }
 
 // Heading returns the title of the page.
@@ -118,8 +136,9 @@ func (e *entryPage) Heading() string { return "Entry " + indexText(e.Index) }
 const (
 	entryLogSQL = "SELECT committed_at, kind, term, leader, bytes, hash, prev_hash, " +
 		"payload_hash FROM log WHERE log_index = ?"
-	entryCommandSQL = "SELECT status, client, cosigners, key_id, request_id, kind, error_code, " +
-		"result, cost FROM commands WHERE log_index = ?"
+	entryCommandSQL = "SELECT iif(error_code IS NULL, " + statusSQL + ", status) AS status, " +
+		"client, cosigners, key_id, request_id, kind, error_code, result, cost FROM commands c " +
+		"WHERE log_index = ?"
 	entryTransfersSQL = "SELECT memo, source, target, " +
 		"fixed(amount, currency) AS amount, currency, kind FROM transfers " +
 		"WHERE log_index = ? ORDER BY op"
@@ -137,9 +156,17 @@ func buildEntry(v *visit) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	if index > v.At {
-		return nil, missing("entry " + indexText(index) + " (the last is " + indexText(v.At) + ")")
+	switch last := v.Newest.Index; {
+	case index > last:
+		return nil, missing("entry " + indexText(index) + " (the last is " + indexText(last) + ")")
+	case index > v.At:
+		return &entryPage{Index: index, Later: v.here(paramAt, indexText(index))}, nil
 	}
+	return v.entry(index)
+}
+
+// entry returns the page of an entry that is not after the point in time that is shown.
+func (v *visit) entry(index juno.Index) (_ *entryPage, err error) {
 	at := juno.IndexValue(index)
 	e := &entryPage{
 		Index: index, Receipt: v.Prefix + "/v1/entries/" + indexText(index) + "/receipt",
@@ -180,6 +207,9 @@ func buildEntry(v *visit) (any, error) {
 			return nil, err
 		}
 	}
+	if err := e.describe(v); err != nil {
+		return nil, err
+	}
 	// The postings of journal entries say the same as their transfers.
 	if e.Posted == nil {
 		if err := v.paged(&e.Transfers, partsMax, entryTransfersSQL, at); err != nil {
@@ -200,6 +230,23 @@ func buildEntry(v *visit) (any, error) {
 		return e, nil
 	}
 	return e, err
+}
+
+// describe adds the description of an entry without a command, after its pending entries.
+func (e *entryPage) describe(v *visit) error {
+	if e.Command != nil {
+		return nil
+	}
+	q := juno.Query{Text: "SELECT description FROM log WHERE log_index = " + indexText(e.Index)}
+	row, err := firstRow(v.start(q))
+	if row == nil || row[0].Text == "" {
+		return unlessRefused(err) // the nodes' release may lack that column
+	}
+	e.Description = juno.Clean(row[0].Text)
+	if e.Settled != nil {
+		e.Proof, err = v.export("entry-"+indexText(e.Index), q)
+	}
+	return err
 }
 
 // books adds the entry's effects on the journal and on pending entries. command is the text of the

@@ -9,7 +9,8 @@ import (
 
 // exportLinks are the downloads of a page's whole result. The files and the receipt are read
 // as of the entry that the page shows, so they match the page even if more entries commit. The
-// exception is a limited reader's receipt for the present, which names no entry.
+// exception is a limited reader's receipt for the present, which names no entry. Moves is then
+// true, and site.js compares its rows with the page's.
 type exportLinks struct {
 	// These are the addresses of the page in the formats xlsx, csv and print.
 	Excel, Spreadsheet, Print string
@@ -18,6 +19,7 @@ type exportLinks struct {
 	Console     string // the statement in the SQL console; empty on that page
 	Receipt     string // the body of POST /v1/query/receipt; empty if it would be refused
 	ReceiptFile string
+	Moves       bool
 	Name        string // the beginning of the files' names
 	At          juno.Index
 }
@@ -56,7 +58,7 @@ func (v *visit) export(name string, q juno.Query) (*exportLinks, error) {
 		JSON:  v.Prefix + "/v1/query?" + query,
 
 		Receipt: string(body), Name: v.FileName(name), At: v.At,
-		ReceiptFile: file + ".receipt.json",
+		ReceiptFile: file + ".receipt.json", Moves: limited && !v.Past,
 	}
 	if limited && v.Past && err == nil {
 		var own []juno.Value

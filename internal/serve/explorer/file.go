@@ -207,7 +207,10 @@ func (v *visit) save(w http.ResponseWriter, body any, title string) error {
 	}
 	w.Header().Set("Juno-Escaped-Cells", strconv.Itoa(escaped))
 	v.attach(w.Header(), name, "text/csv", &f.remarks)
-	_, _, err = writeCSV(w, parts)
+	// Excel reads a file without a byte order mark in the encoding of its machine.
+	if _, err = io.WriteString(w, "\ufeff"); err == nil {
+		_, _, err = writeCSV(w, parts)
+	}
 	return err
 }
 

@@ -25,6 +25,10 @@ func (r *reader) saved(path, link string) string {
 	if href == "" || status != http.StatusOK {
 		r.t.Fatalf("%s: %s leads to %q, with status %d: %s", path, link, href, status, file)
 	}
+	file, marked := strings.CutPrefix(file, "\ufeff")
+	if marked != (link == "CSV for spreadsheets") {
+		r.t.Errorf("%s: %s has a byte order mark: %t", path, link, marked)
+	}
 	return file
 }
 
@@ -236,5 +240,29 @@ func BenchmarkFiles(b *testing.B) {
 				}
 			})
 		}
+	}
+}
+
+func TestFileNamesDiffer(t *testing.T) {
+	r := serveCommands(t, gateway.Options{},
+		opening("asset/ταμείο", "asset/τραπέζι", "income/x"),
+		posting("2025-02-01", "ταμείο", "x", "1 USD"))
+	names := map[string]bool{}
+	for _, path := range []string{
+		"/statement?account=ταμείο",
+		"/statement?account=τραπέζι",
+		"/income-statement?from=2025-01-01&to=2025-12-31",
+		"/income-statement?from=2025-01-01&to=2025-12-31&by=month",
+	} {
+		answer, err := r.Get(r.site.URL + r.link(path, "CSV for spreadsheets"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		answer.Body.Close()
+		name := answer.Header.Get("Content-Disposition")
+		if name == "" || names[name] {
+			t.Errorf("%s is saved as %q, like another file", path, name)
+		}
+		names[name] = true
 	}
 }

@@ -3,6 +3,8 @@ package explorer
 import (
 	"cmp"
 	"errors"
+	"fmt"
+	"hash/crc32"
 	"net/http"
 	"regexp"
 	"slices"
@@ -142,16 +144,20 @@ func (r *report) file(v *visit, title string) (string, []filePart) {
 	if r.Export == nil {
 		return "", nil
 	}
-	// The name tells the files of several accounts, periods and points in time apart.
-	const accountBytesMax = 60
+	// The name tells the files of several accounts, filters and points in time apart.
 	name := r.Export.Name
 	if account := r.filter[paramAccount]; account != "" {
-		account = account[:min(len(account), accountBytesMax)]
-		name += "-" + notInFileName.ReplaceAllString(account, "-")
+		name += "-" + fileNamePart(account)
 	}
 	for _, date := range []string{paramFrom, paramTo} {
 		if r.filter[date] != "" {
 			name += "-" + date + "-" + r.filter[date]
+		}
+	}
+	for _, f := range r.Fields {
+		named := slices.Contains([]string{paramAccount, paramFrom, paramTo, paramRows}, f.Name)
+		if value := v.values.Get(f.Name); value != "" && !named {
+			name += "-" + f.Name + "-" + fileNamePart(value)
 		}
 	}
 	if v.At < v.Newest.Index {
@@ -162,6 +168,17 @@ func (r *report) file(v *visit, title string) (string, []filePart) {
 
 // notInFileName matches what a header or a file system might not take.
 var notInFileName = regexp.MustCompile(`[^A-Za-z0-9]+`)
+
+// fileNamePart returns a filter's value as a part of a file's name. If that leaves out letters, as
+// it does for an account in Greek, it ends with a checksum of the value.
+func fileNamePart(value string) string {
+	const bytesMax = 60
+	part := notInFileName.ReplaceAllString(value[:min(len(value), bytesMax)], "-")
+	if len(value) > bytesMax || strings.ContainsFunc(value, func(r rune) bool { return r > '~' }) {
+		part += fmt.Sprintf("-%08x", crc32.ChecksumIEEE([]byte(value)))
+	}
+	return part
+}
 
 // offer sets the page's downloads. The exact ones have the rows of a statement, and the files for
 // spreadsheets have all rows of the tables.

@@ -82,6 +82,10 @@ func buildFind(v *visit) (any, error) {
 		Columns: []Heading{{Text: "Found"}, {Text: "Name"}, {"Entry", classNumber}},
 		Empty:   "No entry, reference, payment id or account matches.",
 	}
+	if scope.From(v.ctx).Limited() {
+		t.Empty = "Nothing that you can see matches. The payment id of an entry with hidden " +
+			"postings, such as a fee, is hidden from you: search for the entry's reference."
+	}
 	most, seen := juno.IntegerValue(int64(v.skipped(&t)+v.size(listRows)+1)), map[string]bool{}
 	// add adds a match, unless an earlier one leads to the same page.
 	add := func(kind, name, index, href string) {
@@ -103,7 +107,8 @@ func buildFind(v *visit) (any, error) {
 			add(kind, name, index, toEntry(v, index))
 		}
 	}
-	if index, err := entryNumber(strings.TrimPrefix(text, "#")); err == nil && index <= v.At {
+	if index, err := entryNumber(strings.TrimPrefix(text, "#")); err == nil &&
+		index <= v.Newest.Index {
 		add("Entry", text, indexText(index), toEntry(v, indexText(index)))
 	}
 	references := referenceMatchesSQL

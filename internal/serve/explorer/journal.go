@@ -99,6 +99,10 @@ func (p *journalPage) fill(v *visit, before place) error {
 	if err != nil {
 		return err
 	}
+	// A phone hides the filters, so the subtitle names the account and the period.
+	if account := p.filter[paramAccount]; account != "" {
+		p.Subtitle = oneLine(account) + ", " + p.filter.period()
+	}
 	order, marks := "", earlierMarksSQL
 	if m.date != "" {
 		order = "j.date DESC, "

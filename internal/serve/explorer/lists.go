@@ -58,7 +58,7 @@ func buildKeys(v *visit) (any, error) {
 	signed := "(client = " + quoted(client) + " OR instr(cosigners, " + quoted(string(name)) +
 		") > 0)"
 	err = v.paged(&commands, listRows, "SELECT log_index, committed_at, client AS signer, "+
-		"cosigners, body, coalesce(error_code, status) AS status FROM commands WHERE "+signed+
+		"cosigners, body, "+statusSQL+" AS status FROM commands c WHERE "+signed+
 		" AND log_index > ? ORDER BY log_index DESC", juno.IndexValue(from))
 	all := v.Link("/sql", "sql", "SELECT log_index, committed_at, client, cosigners, body, "+
 		"status\nFROM commands WHERE "+signed+"\nORDER BY log_index DESC")

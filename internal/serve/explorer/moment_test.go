@@ -43,11 +43,11 @@ func TestBrowserSlider(t *testing.T) {
 	b.await(`document.querySelector(".sign-out").getBoundingClientRect().bottom < innerHeight`)
 	width := eval[int](b, sliderWidth)
 	eval[any](b, `document.querySelector("textarea").focus()`)
-	b.press("-- unsent ")
+	b.press("/* unsent */ ")
 	b.slide(12, "12000")
 	b.await(`document.querySelector(".brand").search === "?at=12"`)
 	typed := eval[string](b, `document.querySelector("textarea").value`)
-	if !strings.Contains(typed, "-- unsent") || eval[int](b, sliderWidth) != width {
+	if !strings.Contains(typed, "unsent") || eval[int](b, sliderWidth) != width {
 		t.Errorf("the slider has changed its width, or erased the input: %q", typed)
 	}
 

@@ -44,17 +44,6 @@ const (
 	// mainCurrencySQL returns the currency that most accounts with a kind have.
 	mainCurrencySQL = "SELECT currency FROM accounts WHERE kind IS NOT NULL AND currency IS NOT " +
 		"NULL GROUP BY currency ORDER BY count(*) DESC, currency LIMIT 1"
-	// reconciledSQL returns the newest assertion of each balance, and whether it or an earlier one
-	// no longer holds. It reads only the assertions from a given day on. An assertion records the
-	// balance of an account on a day, usually from a bank statement. A backdated entry can make it
-	// false.
-	reconciledSQL = "SELECT account, date, fixed(asserted, currency) AS balance, currency, " +
-		"CASE WHEN NOT holds THEN 'changed' WHEN broken > 0 THEN 'earlier one changed' " +
-		"ELSE 'holds' END AS assertion FROM (SELECT account, date, asserted, currency, holds, " +
-		"count(*) FILTER (WHERE NOT holds) OVER (PARTITION BY account, currency) AS broken, " +
-		"row_number() OVER (PARTITION BY account, currency ORDER BY date DESC) AS n " +
-		"FROM assertions WHERE date >= ?) a WHERE n = 1 " +
-		"ORDER BY holds, account, currency"
 )
 
 // hasKinds reads the first overviewBalancesMax+1 balances. It reports whether one of them has a

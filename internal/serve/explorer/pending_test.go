@@ -125,7 +125,7 @@ func TestPendingPages(t *testing.T) {
 		"/entries/16": {"Reverses 15", "!a part"},
 		"/entries/21": {"x expired here, which moved no money", "ann debit 8.00 8.00 0.00"},
 		"/entries/22": {"Captures rent", "ann 1,200.00 USD", "rent was captured here."},
-		"/entries":    {"deadline: captured rent", "deadline: expired x"},
+		"/entries":    {`payment "rent" of bank is made`, `"x" of bank expires`},
 		"/journal": {
 			"reverses a part of entry 7", "10.00 reversed captures auth", "reverses entry 15",
 			"!open",
@@ -149,7 +149,7 @@ func TestPendingPages(t *testing.T) {
 // TestReportsWithCaptures: reports have what was captured, on its date, and nothing pending.
 func TestReportsWithCaptures(t *testing.T) {
 	servePending(t, gateway.Options{}).says(map[string][]string{
-		"/statement?account=shop":         {"USD 0.00 13.00 1,268.00 1,255.00", "22 ann 1,200.00"},
+		"/statement?account=shop":         {"USD 0.00 13.00 1,268.00 1,255.00", "rent ann 1,200"},
 		"/statement?account=shop&at=6":    {"No postings."},
 		"/trial-balance":                  {"ann 745.00 cash 2,000.00 shop 1,255.00"},
 		"/trial-balance?at=21":            {"ann 1,945.00 cash 2,000.00 shop 55.00"},
@@ -176,9 +176,9 @@ func TestPendingPagesOfLimitedToken(t *testing.T) {
 		"/pending": {
 			"open pending Entry 17 credit shop 4.00 USD", "!ann", "!bank", "!7.00",
 		},
-		"/find?q=top":        {"No entry, reference"},
-		"/find?q=4.0":        {"No entry, reference"},
-		"/find?q=nn":         {"No entry, reference"},
+		"/find?q=top":        {"Nothing that you can see"},
+		"/find?q=4.0":        {"Nothing that you can see"},
+		"/find?q=nn":         {"Nothing that you can see"},
 		"/find?q=auth":       {"captured at entry 8", "credit shop 65.00 USD", "!ann"},
 		"/pending?at=7":      {"credit shop 40.00 USD 30.00 USD", "!ann"},
 		"/account?name=shop": {"1,255.00 4.00 1,255.00"},

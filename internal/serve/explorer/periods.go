@@ -33,24 +33,32 @@ type layout struct {
 	year string
 	// since is the day from which income and expenses count if the report has no first date.
 	since string
+	// hasClosing says that closing entries have moved earnings of a balance sheet to accounts.
+	hasClosing bool
 }
 
 // yearOf returns the first day of the financial year in which a column ends, or "" if the report
 // does not separate that year from the earlier ones.
 func (l *layout) yearOf(s span) string {
-	switch {
-	case l.periods == nil:
+	if l.periods == nil {
 		return l.year
-	case l.year == "":
-		return yearStart(s.to)
 	}
-	first, _ := time.Parse(time.DateOnly, l.year) // the filters are valid dates
-	last, _ := time.Parse(time.DateOnly, s.to)
+	return financialYear(l.year, s.to)
+}
+
+// financialYear returns the first day of the financial year that has a day. start is the first day
+// of any financial year, or "" for calendar years.
+func financialYear(start, day string) string {
+	if start == "" {
+		return yearStart(day)
+	}
+	first, _ := time.Parse(time.DateOnly, start) // the filters are valid dates
+	last, _ := time.Parse(time.DateOnly, day)
 	years := last.Year() - first.Year()
 	if first.AddDate(years, 0, 0).After(last) {
 		years--
 	}
-	return max(addDate(l.year, years, 0), firstDate)
+	return max(addDate(start, years, 0), firstDate)
 }
 
 // span is the accounting dates of a column and the postings that its amounts add up, such as
@@ -100,6 +108,7 @@ func (v *visit) periodLayout(f filter, ofDays bool) (l layout, _ error) {
 	if ofDays {
 		sum = sumOfAll
 	}
+	cutsEnd := f[paramTo] != ""
 	f[paramTo] = cmp.Or(f[paramTo], max(cmp.Or(row[1].Text, v.today()), f[paramFrom]))
 	if f[paramBy] == "year" && f[paramFrom] == "" && row[0].Text != "" {
 		f[paramFrom] = yearStart(min(row[0].Text, f[paramTo]))
@@ -129,13 +138,21 @@ func (v *visit) periodLayout(f filter, ofDays bool) (l layout, _ error) {
 		p := periodUpTo(last, monthsOf[f[paramBy]])
 		first := max(p.first.Format(time.DateOnly), f[paramFrom])
 		l.spans = append(l.spans, span{first, last.Format(time.DateOnly), sum})
+		heading := p.label
+		if first > p.first.Format(time.DateOnly) && !ofDays {
+			heading += " from " + first[len("2026-"):]
+		}
+		if cutsEnd && last.Before(p.first.AddDate(0, monthsOf[f[paramBy]], -1)) {
+			heading += " to " + last.Format("01-02")
+		}
+		l.headings = append(l.headings, heading)
 		l.periods, last = append(l.periods, p.label), p.first.AddDate(0, 0, -1)
 	}
 	slices.Reverse(l.periods)
 	slices.Reverse(l.spans)
-	l.headings = l.periods
+	slices.Reverse(l.headings)
 	if !ofDays && len(l.periods) > 1 { // balances of several days have no meaningful sum
-		l.headings, l.totaled = slices.Concat(l.periods, []string{"Total"}), true
+		l.headings, l.totaled = append(l.headings, "Total"), true
 		l.spans = append(l.spans, span{f[paramFrom], f[paramTo], sum})
 	}
 	return l, err

@@ -32,6 +32,8 @@ func (e *Explorer) Recheck(w http.ResponseWriter, r *http.Request) error {
 	}
 	defer v.endQueries()
 	v.Stale = w.Header().Get(warningHeader)
+	// The rows are compared with the present, so the links must not keep an earlier point in time.
+	v = v.present()
 	page := &recheck{}
 	c, err := diff.OfReceipt(ctx, e.ledger, r.Body, 0)
 	if errors.Is(err, diff.ErrUnproven) || errors.Is(err, diff.ErrEntryReceipt) ||

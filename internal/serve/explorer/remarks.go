@@ -37,18 +37,21 @@ func (r *remarks) Notes() (texts []string) {
 
 // closesSQL lists the closings of the books after which a day up to ?1 was restated.
 const closesSQL = "SELECT DISTINCT closed_index, closed_through FROM restatements " +
-	"WHERE closed_index IS NOT NULL AND coalesce(first_day, '') <= ?1 " +
-	"ORDER BY closed_index DESC LIMIT ?2"
+	"WHERE closed_index IS NOT NULL AND coalesce(first_day, '') <= ?1 ORDER BY closed_index DESC"
 
 // asClosedLinks returns links to this page as it was when the books were closed, if they were
 // restated since. lastDay is the last accounting date of the page.
 func (v *visit) asClosedLinks(lastDay string) (all []NavLink, _ error) {
 	err := v.each(closesSQL, func(row []juno.Value) {
+		// This closing has closed all days of the page, so the later ones show restated figures.
+		if row[1].Text >= lastDay {
+			all = nil
+		}
 		index := plain(&row[0])
 		all = append(all, NavLink{
 			Title: "Figures as closed through " + row[1].Text + ", at entry " + index,
 			Href:  v.present().here(paramAt, index),
 		})
-	}, juno.TextValue(lastDay), juno.IntegerValue(overviewRows))
-	return all, unlessRefused(err)
+	}, juno.TextValue(lastDay))
+	return all[:min(len(all), overviewRows)], unlessRefused(err)
 }

@@ -169,7 +169,9 @@ func (r *treeReport) layout(v *visit, f filter, closedThrough string) (layout, e
 	var err error
 	switch r.name {
 	case "balance-sheet":
-		f[paramYear] = cmp.Or(f[paramYear], yearStart(cmp.Or(f[paramTo], v.today())))
+		// Without a last day, the sheet also has the entries that are dated after today.
+		day := cmp.Or(f[paramTo], max(v.today(), f[paramYear]))
+		f[paramYear] = financialYear(f[paramYear], day)
 	case trialName:
 		err = f.chooseTrialYear(closedThrough)
 		l.since = f[paramYear]
@@ -215,7 +217,8 @@ func (r *treeReport) fill(v *visit, p *treePage) error {
 		trees, err = r.sum(v, f, l)
 	}
 	if err == nil && r.name == "balance-sheet" {
-		err = addEarnings(trees)
+		l.hasClosing, err = v.hasClosing(trees, cmp.Or(f[paramTo], lastDate))
+		err = cmp.Or(err, addEarnings(trees))
 	}
 	if err != nil {
 		return err
@@ -263,6 +266,19 @@ func (r *treeReport) subtitle(f filter, closedThrough string) string {
 		text += "; current year since " + f[paramYear]
 	}
 	return text
+}
+
+// closingSQL finds a closing entry that is dated up to a day.
+const closingSQL = "SELECT 1 FROM journal_tags t JOIN journal j USING (log_index, entry) " +
+	"WHERE t.key = 'closing' AND j.date <= ? LIMIT 1"
+
+// hasClosing reports whether closing entries have reduced the retained earnings of a balance sheet.
+func (v *visit) hasClosing(trees map[string]*tree, day string) (bool, error) {
+	if trees[sectionRetained] == nil {
+		return false, nil
+	}
+	row, err := v.one(closingSQL, juno.TextValue(day))
+	return row != nil, unlessRefused(err)
 }
 
 // addEarnings moves the earnings and the exchange difference of a balance sheet into its equity.

@@ -106,14 +106,15 @@ func TestReports(t *testing.T) {
 		{"/income-statement?from=2025-03-01&to=2025-03-30", "Net income -912.50 USD"},
 		{"/income-statement?from=2025-03-01&at=7", "Net income 250,000 JPY 0.00 USD"},
 		{"/statement?account=assets:bank+2&from=2025-02-11", "USD 1,190.00 0.00 412.50 777.50"},
-		{"/statement?account=assets:bank+2", "2025-02-10 6 Repairs, MÜLLER income:sales , " +
-			"liabilities:vat 1,190.00 1,190.00 USD 2025-03-01 8 =Rent 100% expenses:rent , " +
+		{"/statement?account=assets:bank+2", "2025-02-10 6 Repairs, MÜLLER inv-1 " +
+			"income:sales , " +
+			"liabilities:vat 1,190.00 1,190.00 USD 2025-03-01 8 =Rent 100% rent expenses:rent , " +
 			oddAccount + " 412.50 777.50 USD"},
-		{"/statement?account=assets&currency=JPY", "7 Export assets:bank:yen income:sales 250,000"},
-		{"/statement?account=" + url.QueryEscape(oddAccount), "=Rent 100% assets:bank 2 12.50"},
+		{"/statement?account=assets&currency=JPY", "inv-2 assets:bank:yen income:sales 250,000"},
+		{"/statement?account=" + url.QueryEscape(oddAccount), "assets:bank , assets:bank 2 12.50"},
 		{"/statement?account=nobody", `no account "nobody"`},
 		{"/account?name=expenses", "USD 0.00 912.50 0.00 912.50"},
-		{"/account?name=expenses:rent", "8 =Rent 100% assets:bank 2 , assets:bank 900.00"},
+		{"/account?name=expenses:rent", "8 =Rent 100% assets:bank , assets:bank 2 900.00"},
 		{"/transfers?reference=rent", "expenses:rent assets:bank 2 400.00 USD"},
 		{"/transfers?reference=rent", "expenses:rent assets:bank 500.00 USD"},
 		{"/journal?account=assets:b", `There is no account "assets:b"`},
@@ -182,7 +183,7 @@ func TestReportDownloads(t *testing.T) {
 	r := serveBooks(t)
 	for i, c := range []struct{ path, file, want string }{
 		{
-			"/tree?account=income&currency=JPY", "accounts-income-at-8",
+			"/tree?account=income&currency=JPY", "accounts-income-currency-JPY-at-8",
 			`income:sales,account,JPY,250000`,
 		},
 		{
@@ -198,7 +199,7 @@ func TestReportDownloads(t *testing.T) {
 			`income,Total,total,USD,1000.00`,
 		},
 		{
-			"/journal?reference=rent", "journal-at-12-4-escaped",
+			"/journal?reference=rent", "journal-reference-rent-at-12-4-escaped",
 			`'=Rent 100%,,expenses:rent,900.00,,USD`,
 		},
 		{
@@ -374,8 +375,8 @@ func TestContractPayments(t *testing.T) {
 
 func TestOverviewOmitsTermStarts(t *testing.T) {
 	r := serveBooks(t)
-	if strings.Contains(r.text("/"), "term-start") ||
-		!strings.Contains(r.text("/entries"), "term-start") {
+	if strings.Contains(r.text("/"), "begins its term") ||
+		!strings.Contains(r.text("/entries"), "begins its term") {
 		t.Errorf("the overview:\n%s\nthe entries:\n%s", r.text("/"), r.text("/entries"))
 	}
 }

@@ -16,6 +16,7 @@ type settled struct {
 	name  pendingName
 	place int64 // its number within the log entry
 	event string
+	paid  bool // the reader sees a posting that it has captured or released
 }
 
 // deeds describes each value of the column event in pending_changes.
@@ -27,8 +28,9 @@ var deeds = map[string]string{
 // These statements name a pending entry by its reference and the log entry that placed it, because
 // a limited reader may not see its client.
 const (
-	settledSQL = "SELECT DISTINCT entry, reference, placed_index, event FROM pending_changes " +
-		"WHERE log_index = ? ORDER BY entry LIMIT ?"
+	settledSQL = "SELECT entry, reference, placed_index, event, " +
+		"count(*) FILTER (WHERE captured <> 0 OR released <> 0) FROM pending_changes " +
+		"WHERE log_index = ? GROUP BY 1, 2, 3, 4 ORDER BY entry LIMIT ?"
 	// settledFactsSQL takes the log index and the number of a change, and the earlier deadline.
 	settledFactsSQL = "SELECT c.reference AS pending_reference, c.actor AS placed_by, c.holder, " +
 		"(SELECT e.memo FROM pending_entries e WHERE e.reference = c.reference " +
@@ -56,7 +58,7 @@ func (e *entryPage) pending(v *visit) error {
 	err := v.each(settledSQL, func(row []juno.Value) {
 		e.Settled = append(e.Settled, &settled{
 			place: row[0].Integer, name: pendingName{row[1].Text, row[2].Integer},
-			event: row[3].Text,
+			event: row[3].Text, paid: row[4].Integer > 0,
 		})
 	}, juno.IndexValue(e.Index), juno.IntegerValue(postedMax+1))
 	if len(e.Settled) > postedMax {
@@ -72,7 +74,14 @@ func (e *entryPage) pending(v *visit) error {
 // read reads a change that the log entry at an index has made.
 func (s *settled) read(v *visit, index juno.Index) error {
 	s.Summary = oneLine(s.name.reference) + " " + deeds[s.event] + " here, which moved no money."
-	if s.event == "captured" {
+	limited, err := v.limited()
+	switch {
+	case err != nil:
+		return err
+	case s.event == "captured" && limited && !s.paid:
+		s.Summary = "This capture of " + oneLine(s.name.reference) +
+			" had no effect on your accounts."
+	case s.event == "captured":
 		s.Summary = oneLine(s.name.reference) + " was captured here."
 	}
 	before, err := s.deadlineBefore(v, index)
@@ -82,6 +91,15 @@ func (s *settled) read(v *visit, index juno.Index) error {
 	at, place := juno.IndexValue(index), juno.IntegerValue(s.place)
 	if s.Facts, err = v.facts(settledFactsSQL, at, place, before); err != nil {
 		return err
+	}
+	if placed := juno.Index(s.name.index); placed != index {
+		caller, err := v.caller(placed)
+		if err = unlessRefused(err); err != nil {
+			return err
+		}
+		for _, c := range caller {
+			s.Facts = append(s.Facts, Fact{"Placed for the caller", c.Cell})
+		}
 	}
 	s.Postings = Table{Caption: "Pending postings", Stack: true}
 	_, err = v.table(&s.Postings, journal.PendingPostingsMax, settledPostingsSQL, at, place)

@@ -168,7 +168,7 @@ func (s *statementPage) readSums(v *visit, t *Table, account, lines string) erro
 
 // lines reads one page of the postings.
 func (s *statementPage) lines(v *visit, source string) error {
-	own := v.inFile("s.reference, ")
+	own := "s.reference, "
 	if s.parent || isFile(v.format) {
 		own += "s.account, "
 	}
@@ -212,17 +212,23 @@ func lineCounterparties(aggregate string) string {
 // it paid; otherwise, the accounts that paid it. The condition same selects the rows x that belong
 // to the same journal entry or log entry, and have the same currency.
 //
-// Some transfers name only the transit account, a placeholder for several accounts. The expression
-// then uses the postings on the other side instead.
+// The transfers name those accounts, unless the posting shares its side with another account.
+// Juno has then paired the postings by itself, possibly through the transit account, and the
+// expression lists the whole other side instead. A transfer whose other account is hidden from the
+// reader is no such pair.
 func counterparties(aggregate, account, paid, same string) string {
-	other := "iif(" + paid + ", x.target, x.source)"
-	transfers := " FROM transfers x\n      WHERE " + same + "\n      AND iif(" + paid +
-		", x.source, x.target) = " + account
-	return "CASE WHEN EXISTS (SELECT 1" + transfers + " AND " + other + " = " +
-		quoted(journal.Transit) + ")\n    THEN (SELECT " + aggregate + "(DISTINCT x.account) " +
-		"FROM postings x\n      WHERE " + same + "\n      AND x.side = iif(" + paid +
-		", 'C', 'D'))\n    ELSE (SELECT " + aggregate + "(DISTINCT " + other + ")" + transfers +
-		") END"
+	own, other := "iif("+paid+", x.source, x.target)", "iif("+paid+", x.target, x.source)"
+	transfers := " FROM transfers x\n      WHERE " + same
+	paired := "CASE WHEN " + own + " = " + account + " THEN " + other + " = " +
+		quoted(journal.Transit) + "\n      WHEN " + other + " IS NOT NULL THEN EXISTS (SELECT 1 " +
+		"FROM operations o WHERE o.log_index = x.log_index AND o.op = x.op " +
+		"AND o.kind <> 'transfer') END"
+	return "CASE WHEN EXISTS (SELECT 1" + transfers + "\n      AND " + paired + ")\n" +
+		"    THEN (SELECT " + aggregate + "(DISTINCT x.account) FROM postings x\n      WHERE " +
+		same + "\n      AND x.side = iif(" + paid + ", 'C', 'D') AND EXISTS (SELECT 1 " +
+		"FROM postings y\n      WHERE y.log_index = x.log_index AND y.entry = x.entry " +
+		"AND y.account = " + account + "))\n    ELSE (SELECT " + aggregate + "(DISTINCT " + other +
+		")" + transfers + "\n      AND " + own + " = " + account + ") END"
 }
 
 const accountExistsSQL = "SELECT name FROM accounts WHERE name = ? LIMIT 1"

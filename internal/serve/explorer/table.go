@@ -168,6 +168,8 @@ var presentations = map[string]presentation{
 	"ceiling":          {heading: "Ceiling", class: moneyWide},
 	"account_status":   {heading: "Status", class: classWide, badge: true},
 	"memo":             {heading: "Memo", class: classMemo},
+	"reference":        {heading: "Reference", class: classLabeled, optional: true},
+	"asserts":          {heading: "Asserts", optional: true},
 	"commit_index":     {heading: "Entry", class: classNumber},
 	"hash":             {heading: "Chain hash", class: classHash},
 	"prev_hash":        {heading: "Previous chain hash", class: classHash},

@@ -166,7 +166,7 @@ func (p *treePage) show(v *visit, t *treeTable) error {
 		whole.Sections, rows = append(whole.Sections, slices.Insert(slices.Clip(rows), 0, row)), nil
 		return nil
 	})
-	if wide && p.Sections != nil {
+	if wide && whole.Sections != nil {
 		p.arrange(v, whole)
 	}
 	return err

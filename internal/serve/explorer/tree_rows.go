@@ -128,6 +128,10 @@ func (w *treeWriter) omitted(o *omitted, noun, href string, depth int) {
 func (w *treeWriter) computed(section string, amounts sums) {
 	href, link := w.computedLinks(section)
 	title := capital(section)
+	// The equity account that the closing entries have credited is often called retained earnings.
+	if section == sectionRetained && w.layout.hasClosing {
+		title = "Earlier earnings, less closing entries"
+	}
 	w.add(treeRow{Text: title, Href: href, Full: title, Role: roleComputed}, amounts, link)
 }
 

@@ -71,13 +71,15 @@ const (
 	paramMoment = "moment" // the reader's input for paramAt: an entry, a time, or empty for now
 	paramRead   = "read"   // the read consistency, which the gateway applies
 	paramNewest = "newest" // the right end of the slider when the page was loaded
+	// paramEarlier says that the slider has moved to the left.
+	paramEarlier = "earlier"
 )
 
 // stays reports whether a parameter is kept when the reader chooses another point in time. A filter
 // is kept, and the position in a list is not.
 func stays(name string) bool {
 	return !slices.Contains(positionParams, name) && !slices.Contains([]string{
-		paramAt, paramMoment, paramNewest, paramBack, paramSkip, paramOf, paramFormat,
+		paramAt, paramMoment, paramNewest, paramEarlier, paramBack, paramSkip, paramOf, paramFormat,
 	}, name)
 }
 
@@ -171,6 +173,9 @@ func (v *visit) choose(moment string) error {
 	digits := typedEntry.ReplaceAllString(moment, "$1")
 	if n, err := strconv.ParseUint(strings.ReplaceAll(digits, ",", ""), 10, 63); err == nil {
 		v.At, v.Past = min(max(juno.Index(n), 1), v.Newest.Index), true
+		if v.values.Has(paramEarlier) {
+			return v.leaveBatch()
+		}
 		return nil
 	}
 	text, instant := "SELECT index_at(?1)", moment
@@ -192,6 +197,8 @@ func (v *visit) choose(moment string) error {
 	if errors.As(err, &refused) && refused.Offset >= 0 { // the text is not a time
 		return wrong("%s is not a point in time: enter the number of an entry, or a time such "+
 			"as 2026-03-31 17:00", juno.Clean(moment))
+	} else if refused != nil && query.StateOf(err) != query.StateNotHeld {
+		return wrong("%s", refused.Message) // its hint is for the author of a statement
 	}
 	if err != nil {
 		return err
@@ -202,6 +209,18 @@ func (v *visit) choose(moment string) error {
 		v.At = juno.Index(row[0].Integer)
 	}
 	return nil
+}
+
+// leaveBatch moves a point in time that is inside an atomic batch to the head of that batch. Such a
+// point otherwise stands for the batch's end, so a slider could never pass it from the right.
+func (v *visit) leaveBatch() error {
+	row, err := v.one("SELECT CASE WHEN last_index() > ?1 THEN (SELECT log_index FROM log "+
+		"WHERE kind = 'batch' AND log_index < ?1 ORDER BY log_index DESC LIMIT 1) END",
+		juno.IndexValue(v.At))
+	if row != nil && row[0].Integer > 0 {
+		v.At = juno.Index(row[0].Integer)
+	}
+	return err
 }
 
 // here returns the address of the current page, at the point in time that is shown. It keeps the

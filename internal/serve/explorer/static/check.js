@@ -17,7 +17,8 @@ async function check({file, ledger, genesis}) {
 		return {proven: whole ? verifyExport(bytes, ledger) : verify(bytes, ledger, [], 0, own)};
 	} catch (err) {
 		if (err instanceof Refused) {
-			return {refused: err.message, proven: err.proven, declined: err instanceof NotApplied};
+			const invalid = !err.proven?.length;
+			return {refused: err.message, proven: err.proven, declined: err instanceof NotApplied, invalid};
 		}
 		return {refused: `The check failed: ${err}`};
 	}
@@ -89,13 +90,14 @@ function result({sql, settings, args, columns, rows}) {
 }
 
 // show writes a verdict into the page, as text alone.
-function show(place, name, {proven = [], refused, declined, query}) {
+function show(place, name, {proven = [], refused, declined, invalid, query}) {
 	const title = document.createElement("p");
 	const badge = document.createElement("span");
 	const [kind, text] = headline(refused, declined);
 	badge.className = `badge ${kind}`;
 	badge.textContent = text;
-	title.append(badge, refused ? ` ${refused}` : "");
+	const lead = invalid && text === "Not proven" ? "The file was changed, or is not of this ledger. The check says: " : "";
+	title.append(badge, refused ? ` ${lead}${refused}` : "");
 	add(add(title, "small", "File: "), "bdi", name);
 	const lines = document.createElement("ul");
 	for (const line of proven) {

@@ -13,6 +13,7 @@ const slider = document.querySelector(".slide [type=range]");
 const typed = new Map(); // what the reader has entered and not sent yet, by the field's name
 let wanted; // the address that the page moves to next
 let moving = false;
+let position = Number(slider?.value); // of the slider, before its next move
 
 // fetchPage returns the document at an address, which may be an error page.
 async function fetchPage(address) {
@@ -35,15 +36,21 @@ function swap(page, ids) {
 	if (!wanted && !slider.matches(":active")) {
 		const next = page.querySelector(".slide [type=range]");
 		slider.max = slider.form.elements.newest.value = next.max;
-		slider.value = next.value;
+		position = Number(slider.value = next.value);
 	}
 	prepare();
 }
 
 // move shows the page at the point in time that a form names. Of the requests that arrive while one
-// is running, only the last is sent.
-async function move(form) {
-	wanted = `${form.action}?${new URLSearchParams(new FormData(form))}`;
+// is running, only the last is sent. What the reader has entered in the page's own form is sent too,
+// so that the rows belong to the query or the filters that are shown above them.
+async function move(form, earlier) {
+	const params = new URLSearchParams(new FormData(form));
+	for (const {name} of document.querySelectorAll("#main form [name]")) {
+		if (typed.has(name)) params.set(name, typed.get(name));
+	}
+	if (earlier) params.set("earlier", "1");
+	wanted = `${form.action}?${params}`;
 	if (moving) return;
 	for (moving = true; wanted;) {
 		const address = wanted;
@@ -213,6 +220,21 @@ function toggle(button) {
 	fold();
 }
 
+// checkRows fails unless a receipt has the rows of the page, which are at an address. A limited
+// reader's receipt is read at the newest entry, and not at the page's.
+async function checkRows(address, receipt) {
+	const proven = new URL(address, location);
+	proven.searchParams.set("at", JSON.parse(await receipt.text()).position.index);
+	const rows = async (url) => {
+		const answer = await fetch(url);
+		if (!answer.ok) throw new Error(`status ${answer.status}`);
+		return answer.text();
+	};
+	if (proven.search !== new URL(address, location).search && await rows(address) !== await rows(proven)) {
+		throw new Error("the rows have changed since this page was loaded. Reload it, and try again.");
+	}
+}
+
 // save fetches a file, and saves it only if it is complete. It tells the reader the outcome beside
 // the control that was used. If name is empty, the response names the file.
 async function save(control, name, address, options) {
@@ -228,6 +250,7 @@ async function save(control, name, address, options) {
 		const file = await answer.blob().catch(() => {
 			throw new Error("the transfer ended before the file was complete");
 		});
+		if (control.dataset.rows) await checkRows(control.dataset.rows, file);
 		const link = document.createElement("a");
 		link.href = URL.createObjectURL(file);
 		link.download = name || answer.headers.get("Content-Disposition").split('"')[1];
@@ -268,8 +291,10 @@ matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => {
 
 // The page follows the slider while it moves, and ends where the slider does.
 document.addEventListener("input", ({target}) => {
-	if (target === slider) move(slider.form);
-	else if (target.closest("#main, #find")) typed.set(target.name, target.value);
+	if (target === slider) {
+		move(slider.form, slider.value < position);
+		position = Number(slider.value);
+	} else if (target.closest("#main, #find")) typed.set(target.name, target.value);
 });
 document.addEventListener("submit", (event) => {
 	if (!event.target.matches(".exact")) return;
