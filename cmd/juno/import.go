@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -18,6 +19,7 @@ import (
 	"juno/internal/books/importer"
 	"juno/internal/cli"
 	"juno/internal/serve/backend"
+	"juno/shell"
 )
 
 var importVerb = cli.Verb{
@@ -33,7 +35,9 @@ var importVerb = cli.Verb{
 FILE is a table (CSV, TSV, xlsx), a bank's statement (OFX, QFX, camt, MT940, MT942, QIF), or
 a journal of Ledger or hledger; - is standard input. A table is a journal (one row per posting), a
 payment list (source and target), or a statement of one --account. The format, the columns and the
-forms of dates and numbers are detected. If the file is ambiguous, the error names the flag to set.
+forms of dates and numbers are detected. If the file leaves questions open, they are asked at a
+terminal. Otherwise the error lists them all, with a preview and the command that answers them.
+An import of a statement stores how it read its file, so the account's later files need no flags.
 Several files, or a zip archive of them, are one import; a row that two of them have counts once.
 
 The whole file is checked against the ledger first; if any entry fails, nothing is written. It is
@@ -68,6 +72,11 @@ var importOptions = [][2]string{
 	{"unmarked", "the `direction` of a statement's amounts without a sign or CR: in or out"},
 	{"directions", "the `meanings` of the values of a direction column: VALUE=in,VALUE=out,…"},
 	{"balance-rows", "the `action` for unconfirmed rows like a balance or a total: post or skip"},
+	{"balance-label", "take the rows with a cell that matches this `pattern` for balances"},
+	{"skip", "leave out the rows with a cell that matches this `pattern`"},
+	{"skip-undated", "leave out the rows without a date that match this `pattern`"},
+	{"post-status", "post the rows with this `status`"},
+	{"skip-status", "leave out the rows with this `status`"},
 	{"balance", "the bank's `balance`, if the file has none; a debt is negative"},
 	{"on", "the `date` of --balance (default: after the last row)"},
 	{"positive-balance", "the `meaning` of a positive balance of a card or a loan: owed or credit"},
@@ -81,7 +90,7 @@ var importOptions = [][2]string{
 }
 
 // importSwitches lists the name and the help of the boolean flags of juno import that are passed to
-// the importer, except for --negate, which juno reconcile has too.
+// the importer, except for --negate and --new-reading, which juno reconcile has too.
 var importSwitches = [][2]string{
 	{"create", "create missing currencies and accounts"},
 	{"dry-run", "check the file, print how it is parsed, and write nothing"},
@@ -122,6 +131,8 @@ func (i *importCall) declare(set *flag.FlagSet) {
 		set.Func(f[0], f[1], i.keep(f[0]))
 	}
 	set.BoolFunc("negate", "reverse the sign of every amount", i.keep("negate"))
+	set.BoolFunc("new-reading", "read the file without the options that the account's earlier "+
+		"imports have stored", i.keep("new-reading"))
 }
 
 func setupImportFile(set *flag.FlagSet) cli.Action {
@@ -147,8 +158,33 @@ func setupImportFile(set *flag.FlagSet) cli.Action {
 		case *undo != "":
 			return i.undo(ctx, c, path, *undo)
 		}
-		return i.run(ctx, c, path, file)
+		return i.runAsking(ctx, c, path, file)
 	}
+}
+
+// runAsking runs the import. If its file leaves questions open, it asks them at a terminal, and
+// otherwise fails with all of them.
+func (i *importCall) runAsking(ctx context.Context, c cli.Console, path, name string) error {
+	attended := name != "-" && shell.IsTerminal(c.In) && shell.IsTerminal(c.Err)
+	if name == "-" {
+		data, drop, err := bookfile.Keep(c.In)
+		if err != nil {
+			return err
+		}
+		defer drop()
+		c.In = data
+	}
+	switch err := i.run(ctx, c, path, name); {
+	case questionIn(err) == nil || !i.canReread():
+		return err
+	case !attended:
+		return i.listQuestions(ctx, c, path, name, err)
+	default:
+		if err := i.ask(ctx, c, path, name, err); err != nil {
+			return err
+		}
+	}
+	return i.run(ctx, c, path, name)
 }
 
 // options returns the importer's options. The flags are applied after the rules file, so that they
@@ -158,6 +194,9 @@ func (i *importCall) options() (o importer.Options, err error) {
 		err = bookfile.ReadRules(i.rules, o.Set)
 	}
 	for _, f := range i.given {
+		if f == [2]string{"currency", bookfile.Unknown} {
+			f[1] = standInCurrency
+		}
 		err = errors.Join(err, o.Set(f[0], f[1]))
 	}
 	o.DryRun = o.DryRun || i.plan != ""
@@ -167,44 +206,86 @@ func (i *importCall) options() (o importer.Options, err error) {
 	return o, err
 }
 
-// read parses the input files, and returns them with the options of the import. path is the
-// ledger's directory, and name is the name of the input, or "-" for standard input.
-func (i *importCall) read(
-	ctx context.Context, c cli.Console, path, name string,
-) (file *bookfile.File, o importer.Options, err error) {
-	if o, err = i.options(); err != nil {
-		return nil, o, err
+// importSession is the input of juno import or juno reconcile, and the ledger that it is for.
+type importSession struct {
+	file   *bookfile.File
+	o      importer.Options
+	ledger importer.Ledger
+	client string // signs the commands
+
+	closeLedger func() error
+}
+
+func (s *importSession) close() error {
+	if s.file != nil {
+		_ = s.file.Close() // only temporary files are left
 	}
-	// o.Place is the ledger's argument in the commands that messages suggest, so it is quoted for a
-	// shell.
-	o.Name, o.Place = filepath.Base(name), path
-	if strings.ContainsAny(path, " \t\"\\$&;()*?") {
-		o.Place = "'" + path + "'"
+	return s.closeLedger()
+}
+
+// begin parses the input files and opens the ledger, for writing unless the options or readOnly say
+// otherwise. path is the ledger's directory, and name is the name of the input, or "-" for standard
+// input.
+func (i *importCall) begin(
+	ctx context.Context, c cli.Console, path, name string, readOnly bool,
+) (_ *importSession, err error) {
+	s := &importSession{closeLedger: func() error { return nil }}
+	o := &s.o
+	if *o, err = i.options(); err != nil {
+		return nil, err
 	}
-	if i.connect != "" {
-		o.Place = "--connect " + o.Place
-	}
-	// The reader of a file asks for the currencies' decimal places only if it needs them, so the
-	// ledger is opened for that on demand.
+	// o.Place is the ledger's argument in the commands that messages suggest.
+	o.Name, o.Place, o.DryRun = filepath.Base(name), i.placeOf(path), o.DryRun || readOnly
+	// The ledger is opened only when it is needed, so that it is not locked while the program that
+	// writes standard input still reads it.
+	var failure error
+	open := sync.OnceValue(func() error {
+		var closeLedger func() error
+		if s.ledger, s.client, closeLedger, failure = i.open(ctx, c, path, o); failure == nil {
+			s.closeLedger = closeLedger
+		}
+		return failure
+	})
 	o.File.Scales = sync.OnceValues(func() (map[string]int, error) {
-		readOnly := importer.Options{As: o.As, DryRun: true}
-		ledger, _, closeLedger, err := i.open(ctx, c, path, &readOnly)
-		if err != nil {
+		if err := open(); err != nil {
 			return nil, err
 		}
-		scales, err := importer.Scales(ctx, ledger)
-		return scales, errors.Join(err, closeLedger())
+		scales, err := importer.Scales(ctx, s.ledger)
+		if i.lacksCurrency() {
+			scales[standInCurrency] = 2 // for --unit minor
+		}
+		return scales, err
 	})
-	defer startPhase(c, "reading "+name).stop()
+	var readings []bookfile.Reading
+	read := false
+	o.File.Readings = func(account string) (_ []bookfile.Reading, err error) {
+		if err = open(); err == nil && !read {
+			readings, err = importer.Readings(ctx, s.ledger, s.client, account, o.Place)
+		}
+		read = true
+		return readings, err
+	}
+	phase := startPhase(c, "reading "+name)
 	if name == "-" {
-		file, err = bookfile.Read(ctx, c.In, o.File)
+		s.file, err = bookfile.Read(ctx, c.In, o.File)
 	} else {
-		file, err = bookfile.OpenAll(ctx, i.files, o.File)
+		s.file, err = bookfile.OpenAll(ctx, i.files, o.File)
 	}
+	phase.stop()
 	if err != nil {
-		err = fmt.Errorf("%s: %w; nothing was written", name, err)
+		err = cmp.Or(failure, fmt.Errorf("%s: %w; nothing was written", name, err))
+	} else if err = open(); err == nil {
+		return s, nil
 	}
-	return file, o, err
+	return nil, errors.Join(err, s.close())
+}
+
+// placeOf returns the arguments that name the ledger on a command line.
+func (i *importCall) placeOf(path string) string {
+	if i.connect != "" {
+		return "--connect " + shellWord(path)
+	}
+	return shellWord(path)
 }
 
 // undo implements --undo. It reverses the entries that the import with this id has posted, and
@@ -250,17 +331,13 @@ func printable(text string) string {
 func (i *importCall) run(ctx context.Context, c cli.Console, path, name string) (err error) {
 	// The number of rows is known only after the file is read, so the limit is set twice.
 	defer limitImportHeap(0)()
-	file, o, err := i.read(ctx, c, path, name)
+	s, err := i.begin(ctx, c, path, name, false)
 	if err != nil {
 		return err
 	}
-	defer file.Close()
+	defer func() { err = errors.Join(err, s.close()) }()
+	file, o, ledger, client := s.file, s.o, s.ledger, s.client
 	defer limitImportHeap(file.Rows())()
-	ledger, client, closeLedger, err := i.open(ctx, c, path, &o)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, closeLedger()) }()
 	if i.plan != "" {
 		return i.writePlan(ctx, c, ledger, file, client, o)
 	}
@@ -273,6 +350,9 @@ func (i *importCall) run(ctx context.Context, c cli.Console, path, name string) 
 	}
 	if err != nil {
 		return fmt.Errorf("%s: %w; nothing was written", name, err)
+	}
+	if flags, id := file.Inherited(); flags != "" {
+		fmt.Fprintf(c.Err, "read with %s, as import %s has stored\n", printable(flags), id)
 	}
 	printTurnovers(c.Err, file, plan)
 	printPlan(c.Out, file, plan, o.DryRun)

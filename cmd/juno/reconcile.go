@@ -37,18 +37,12 @@ func (i *importCall) reconcile(ctx context.Context, c cli.Console, words []strin
 	if err != nil {
 		return err
 	}
-	file, o, err := i.read(ctx, c, path, name)
+	s, err := i.begin(ctx, c, path, name, true)
 	if err != nil {
 		return err
 	}
-	defer file.Close()
-	o.DryRun = true
-	ledger, client, closeLedger, err := i.open(ctx, c, path, &o)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, closeLedger()) }()
-	all, err := importer.Reconcile(ctx, ledger, file, client, o)
+	defer func() { err = errors.Join(err, s.close()) }()
+	all, err := importer.Reconcile(ctx, s.ledger, s.file, s.client, s.o)
 	if err != nil {
 		return fmt.Errorf("%s: %w", name, err)
 	}

@@ -284,9 +284,10 @@ func (f *File) tryReading(how reading) error {
 	// probably wrong.
 	if how.owed && !f.options.negate && KindOf(f.options.account) != "liability" &&
 		f.options.positiveBalance != balanceOwed {
-		return f.Errorf(Cell{int(how.order[len(how.order)-1]), f.at[roleBalance]}, "the balance "+
-			"rises with the amounts that go out: give --negate if they come in, or "+
-			"--positive-balance owed if the balance is a debt")
+		return Ask(f.Errorf(Cell{int(how.order[len(how.order)-1]), f.at[roleBalance]},
+			"the balance rises with the amounts that go out: give --negate if they come in, or "+
+				"--positive-balance owed if the balance is a debt"),
+			"negate true", "positive-balance owed")
 	}
 	f.order, f.checked = how.order, append(f.checked, "balances")
 	f.chains, f.owed = chains, how.owed

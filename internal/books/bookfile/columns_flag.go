@@ -14,6 +14,15 @@ func (c columnOption) String() string {
 	return c.name + "=" + roleNames[c.role]
 }
 
+// listOf returns some columns as the value of --columns.
+func listOf(columns []columnOption) string {
+	var items []string
+	for _, c := range columns {
+		items = append(items, strings.TrimPrefix(c.String(), "="))
+	}
+	return strings.Join(items, ",")
+}
+
 func (c columnOption) reverses() bool { return c.role == roleReverses }
 
 // setColumns sets the option columns. A later list, such as the flag after a rules file, normally
@@ -80,10 +89,16 @@ func (o *Options) columnsWith(roles string) string {
 // name cannot identify it, or --columns is a list by position already, the advice names its
 // position.
 func (f *File) roleFlag(i int, to role) string {
-	name := strings.NewReplacer(",", "", "=", "").Replace(f.columns[i].name)
-	twin := slices.IndexFunc(f.columns, func(c column) bool { return sameName(c.name, name) })
-	if name == "" || f.options.positional() || twin != i {
+	name, ok := f.optionName(i)
+	if !ok {
 		return fmt.Sprintf("--columns as a list with %q in place %d", roleNames[to], i+1)
 	}
 	return fmt.Sprintf("--columns %q", f.options.columnsWith(name+"="+roleNames[to]))
+}
+
+// optionName returns the name of column i in --columns, and whether that identifies the column.
+func (f *File) optionName(i int) (name string, ok bool) {
+	name = strings.NewReplacer(",", "", "=", "").Replace(f.columns[i].name)
+	twin := slices.IndexFunc(f.columns, func(c column) bool { return sameName(c.name, name) })
+	return name, name != "" && !f.options.positional() && twin == i
 }

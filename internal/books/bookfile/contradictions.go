@@ -146,10 +146,11 @@ func (f *File) compareColumn(column int, marks map[string]side) error {
 	switch {
 	case err != nil || contrary == 0:
 	case mostly && !f.signsGiven:
-		f.recordAmbiguity(f.Errorf(first,
-			"the mark contradicts the sign, by which the money %s: %s "+
-				"if every sign is reversed, or give --unmarked in if the signs are right",
-			way, f.reversal()))
+		f.recordAmbiguity(Ask(f.Errorf(first,
+			"the mark contradicts the sign, by which the money %s: %s if every sign is reversed, "+
+				"or give --unmarked in if the signs are right",
+			way, f.reversal()),
+			f.signAnswers()...))
 	case mostly || !confirmed:
 		f.note("%v", f.Errorf(first, "the money %s by its sign, against this mark; such rows: %d",
 			way, contrary))
@@ -179,13 +180,15 @@ func (f *File) compareDebts() error {
 		}
 		// If the file's balances have confirmed the rows, the amounts must be reversed together
 		// with them. A single balance can be reinterpreted alone.
-		remedy := "give --positive-balance owed if it is a debt"
+		remedy, answer := "give --positive-balance owed if it is a debt", "positive-balance owed"
 		if c.balances > 1 || !c.derived && slices.Contains(f.kinds, closingRow) {
 			remedy = f.reversal() + " if it is a debt and every sign is reversed"
+			answer = f.signAnswers()[0]
 		}
-		ambiguity := f.Errorf(Cell{c.first, noColumn},
-			"by the file's balance, %s would be in credit: "+
-				"%s, or give --positive-balance credit", c.account, remedy)
+		ambiguity := Ask(f.Errorf(Cell{c.first, noColumn},
+			"by the file's balance, %s would be in credit: %s, or give --positive-balance credit",
+			c.account, remedy),
+			answer, "positive-balance credit")
 		// harmless says that the finding is no reason to refuse the file. The user may have
 		// confirmed the signs of the amounts. Or the chain is derived from a single balance, and
 		// that balance is late, so that it gives no opening balance.
@@ -269,9 +272,11 @@ func (f *File) compareRepayments() error {
 	if err != nil || repayment == nil || agrees {
 		return err
 	}
-	ambiguity := f.Errorf(*repayment, "the text says that money came in, and by its sign it goes "+
-		"out: %s if every sign is reversed, or give --unmarked in if the signs are right",
-		f.reversal())
+	ambiguity := Ask(f.Errorf(*repayment,
+		"the text says that money came in, and by its sign it goes out: %s if every sign is "+
+			"reversed, or give --unmarked in if the signs are right",
+		f.reversal()),
+		f.signAnswers()...)
 	// Without further evidence, the finding matters only if the ledger has the account as a
 	// liability.
 	if reversed || in >= out || f.isDebtAccount() {
@@ -297,7 +302,7 @@ func (f *File) cellWith(r *row, pattern *regexp.Regexp) *Cell {
 // before by exactly the sum of the rows between them. The amount must change at least twice, and
 // only the first sampleCells rows are examined.
 func (f *File) findListedBalances() error {
-	if f.options.balanceRows == "post" || f.source == nil && f.has(roleBalance) {
+	if f.options.sumsAreMoney || f.source == nil && f.has(roleBalance) {
 		return nil
 	}
 	// series follows the rows with one text. steps counts how often their amount has changed.
@@ -346,8 +351,10 @@ func (f *File) findListedBalances() error {
 		if pattern != "" {
 			remedy = addRule("balance-label", pattern)
 		}
-		f.Ambiguity = f.Errorf(s.rows[0].at, "the rows %.40q follow the others as a balance does: "+
-			"%s, or give --balance-rows post", text, remedy)
+		f.Ambiguity = Ask(f.Errorf(s.rows[0].at,
+			"the rows %.40q follow the others as a balance does: %s, or give --balance-rows post",
+			text, remedy),
+			ruleAnswer("balance-label", pattern), "balance-rows post")
 	}
 	return nil
 }

@@ -60,6 +60,7 @@ func isUnit(word string) bool {
 type resolved struct {
 	code, cause string   // the currency, or else the reason why the unit names none
 	family      []string // the currencies that the unit can mean, if it is a symbol
+	answer      string   // the likeliest answer to cause, or ""
 }
 
 // resolveUnit returns the currency that a unit, which is a code or a symbol, stands for. A symbol
@@ -92,8 +93,11 @@ func (f *File) resolveUnit(unit string) resolved {
 	case family[0] != "":
 		return resolved{code: family[0], family: family}
 	case given == "":
-		return resolved{family: family, cause: fmt.Sprintf("the symbol %s does not say which "+
-			"currency it is: give --currency, such as --currency %s", unit, family[1])}
+		return resolved{
+			family: family, cause: fmt.Sprintf("the symbol %s does not say which "+
+				"currency it is: give --currency, such as --currency %s", unit, family[1]),
+			answer: "currency " + family[1],
+		}
 	case hasSymbol(given) || f.namedSymbol != "" && f.namedSymbol != key:
 		return resolved{family: family, cause: fmt.Sprintf("the symbol %s is not that of %s: "+
 			"correct --currency, or add a line \"symbol %s CODE\" to --rules", unit, given, unit)}
@@ -129,16 +133,18 @@ func (f *File) currency(r *row, a amount, from role) (string, error) {
 		case f.options.currency != "":
 			return f.options.currency, nil
 		case f.at[from] != noColumn:
-			return "", f.fault(r, f.at[from], "the currency is missing: fill it in, or give "+
-				"--currency")
+			return "", Ask(f.fault(r, f.at[from], "the currency is missing: fill it in, or give "+
+				"--currency"),
+				"currency "+Unknown)
 		case f.titleCurrency != "":
 			return f.titleCurrency, nil
 		}
-		return "", f.fault(r, a.column, "the file names no currency: give --currency")
+		return "", Ask(f.fault(r, a.column, "the file names no currency: give --currency"),
+			"currency "+Unknown)
 	}
 	got := f.units.get(unit, f.resolveUnit)
 	if got.cause != "" {
-		return "", f.fault(r, column, "%s", got.cause)
+		return "", Ask(f.fault(r, column, "%s", got.cause), got.answer)
 	}
 	return got.code, f.sameCurrency(r, a, got.code)
 }

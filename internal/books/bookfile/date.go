@@ -363,10 +363,11 @@ func (f *File) decideDates() error {
 				return err
 			}
 			d, _ := lexDate(r.raw(column))
-			return f.fault(&r, column,
+			return Ask(f.fault(&r, column,
 				"the dates are ambiguous: this is %s with %s, and %s with %s",
 				d.readings[c.order], f.options.spell("date-order", orderNames[c.order]),
-				d.readings[other], f.options.spell("date-order", orderNames[other]))
+				d.readings[other], f.options.spell("date-order", orderNames[other])),
+				"date-order "+orderNames[c.order], "date-order "+orderNames[other])
 		}
 	}
 	return nil

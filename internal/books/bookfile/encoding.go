@@ -3,6 +3,7 @@ package bookfile
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -40,6 +41,12 @@ func namedEncoding(name string) (encoding.Encoding, error) {
 		return nil, errors.New("want an encoding such as windows-1252, macintosh or shift_jis")
 	}
 	return e, nil
+}
+
+// nameOfEncoding returns the one name that an encoding has on the web, or "" if it has none.
+func nameOfEncoding(e encoding.Encoding) string {
+	name, _ := htmlindex.Name(cmp.Or(e, unicode.UTF8))
+	return name
 }
 
 // textOf returns data as a text in the encoding of the options.
@@ -86,7 +93,8 @@ func (l *textLines) Read(p []byte) (n int, _ error) {
 		n = l.convert(p[:n])
 	}
 	if errors.Is(l.err, encoding.ErrInvalidUTF8) {
-		l.err = &Error{Line: l.ended + 1, Cause: "the text is not UTF-8: " + l.remedy}
+		l.err = Ask(&Error{Line: l.ended + 1, Cause: "the text is not UTF-8: " + l.remedy},
+			"encoding windows-1252", "encoding windows-1250")
 	} else if errors.Is(l.err, textfile.ErrDamaged) {
 		l.err = &Error{Line: l.ended + 1, Cause: l.err.Error()}
 	}

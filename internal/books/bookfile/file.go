@@ -69,6 +69,13 @@ type File struct {
 	// SHA-256 of their sorted digests.
 	Digest string
 
+	layout string            // see Reading.Layout; "" until it is known
+	roles  map[string]string // see Reading.Roles
+	recall *recall           // nil for the first file of a layout
+	// wrongBalances says that the file is read only because --columns balance=- is given.
+	wrongBalances bool
+	initial       Options // the options before any step has changed them
+
 	options Options
 	source  *source // nil for a table
 	rows    spool
@@ -179,18 +186,32 @@ func Open(ctx context.Context, path string, options Options) (*File, error) {
 	return Read(ctx, file, options)
 }
 
-// Read is [Open] for a stream, which it copies to a temporary file.
+// Read is [Open] for a stream, which it copies to a temporary file unless [Keep] has done so.
 func Read(ctx context.Context, r io.Reader, options Options) (*File, error) {
+	if data, ok := r.(*io.SectionReader); ok {
+		return read(ctx, data, options)
+	}
+	data, drop, err := Keep(r)
+	if err != nil {
+		return nil, err
+	}
+	defer drop()
+	return read(ctx, data, options)
+}
+
+// Keep copies a stream to a temporary file, so that [Read] can read it several times. drop removes
+// the copy.
+func Keep(r io.Reader) (_ *io.SectionReader, drop func(), err error) {
 	scratch, err := ScratchFile()
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	defer CloseScratch(scratch)
 	size, err := io.Copy(scratch, io.LimitReader(r, fileBytesMax+1))
+	drop = func() { _ = CloseScratch(scratch) }
 	if err != nil {
-		return nil, err
+		drop()
 	}
-	return read(ctx, io.NewSectionReader(scratch, 0, size), options)
+	return io.NewSectionReader(scratch, 0, size), drop, err
 }
 
 // read reads a zip archive of files as several files, and anything else, such as a workbook, as
@@ -207,8 +228,7 @@ func read(ctx context.Context, data *io.SectionReader, options Options) (*File, 
 }
 
 func readOne(ctx context.Context, data *io.SectionReader, options Options) (*File, error) {
-	f := newFile(ctx, options)
-	return f.settle(func() error {
+	return openStored(ctx, options, func(f *File) error {
 		if err := f.decode(data); err != nil {
 			return err
 		}
@@ -221,15 +241,17 @@ func newFile(ctx context.Context, options Options) *File {
 	f.labels, f.stated = map[int]label{}, map[int]amount{}
 	f.lastLabels = map[string]StatedBalance{}
 	f.paymentColumn, f.signsGiven = noColumn, options.unmarked == "in"
+	f.initial = options
 	f.accountKinds, f.repeatedIDs = map[string]string{}, map[string]bool{}
 	return f
 }
 
 // settle calls fill, which must fill the spool, and then decides step by step how to read the rows.
 // It closes the file if a step fails.
-func (f *File) settle(fill func() error) (*File, error) {
+func (f *File) settle(fill func(*File) error) (*File, error) {
 	for _, step := range []func() error{
-		fill, f.checkTableOptions, f.finishRows, f.findLayout, f.alignRows, f.findExport,
+		func() error { return fill(f) },
+		f.checkTableOptions, f.finishRows, f.findLayout, f.checkLayout, f.alignRows, f.findExport,
 		f.findPaymentIDs, f.findPlaces, f.classifyRows, f.checkRefundsShape, f.vetReading,
 		f.skipTrailingRows, f.skipNotices, f.readStatementTitle, f.adoptOpeningRows,
 		f.vetBalanceColumn, f.findNamedUnit, f.adoptBalance, f.dateOpenings, f.findContradictions,

@@ -112,7 +112,7 @@ func (f *File) vetAccountColumn() error {
 			continue
 		}
 		f.recordAmbiguity(f.refuseIgnored(at, "the column may name several accounts, but all rows "+
-			"would be posted to one", remedy))
+			"would be posted to one", remedy, f.roleAnswer(i, roleSubaccount)))
 	}
 	return nil
 }
@@ -125,10 +125,15 @@ func (f *File) columnName(i int) string {
 }
 
 // refuseIgnored returns the error for a cell of an ignored column that may matter. remedy is what
-// the user can give instead, usually a flag that would use the column.
-func (f *File) refuseIgnored(at Cell, cause, remedy string) error {
-	return f.Errorf(at, "%s: give %s, or %s to ignore it", cause, remedy,
+// the user can give instead, usually a flag that would use the column. uses are the answers
+// that do so. Without one, the error is no question, because its only answer would drop the column.
+func (f *File) refuseIgnored(at Cell, cause, remedy string, uses ...string) error {
+	err := f.Errorf(at, "%s: give %s, or %s to ignore it", cause, remedy,
 		f.roleFlag(at.column, roleNone))
+	if cmp.Or(uses...) == "" {
+		return err
+	}
+	return Ask(err, append(uses, f.roleAnswer(at.column, roleNone))...)
 }
 
 // adoptColumns profiles the columns, and puts ignored ones to use if their cells show that they
@@ -206,10 +211,12 @@ func (f *File) vetStatuses() error {
 			// word is too common to be a reason for refusal.
 			case status == failedStatus && fold(v.text) != "memo":
 				return f.refuseIgnored(Cell{v.row, i}, "the column is not used, but may say that "+
-					"the row moved no money", f.roleFlag(i, roleStatus))
+					"the row moved no money", f.roleFlag(i, roleStatus),
+					f.roleAnswer(i, roleStatus))
 			case status == pendingStatus:
 				f.recordAmbiguity(f.refuseIgnored(Cell{v.row, i}, "the column is not used, but "+
-					"may say that the row is not booked yet", f.roleFlag(i, roleStatus)))
+					"may say that the row is not booked yet", f.roleFlag(i, roleStatus),
+					f.roleAnswer(i, roleStatus)))
 			}
 		}
 	}

@@ -296,7 +296,8 @@ func (v *amountVetting) verdict() error {
 			return nil
 		default:
 			ambiguity := v.refuseIgnored(Cell{*n.suspectRow, n.column},
-				"the column is not used, but may change the amount", v.remedy(n))
+				"the column is not used, but may change the amount", v.remedy(n),
+				v.uses(n)...)
 			if v.Shape != Statement {
 				return ambiguity
 			}
@@ -330,6 +331,15 @@ func (v *amountVetting) remedy(n *numbers) string {
 		return counts + ", or " + report
 	}
 	return counts
+}
+
+// uses returns the answer that puts n's column to use, unless that needs more than a role.
+func (v *amountVetting) uses(n *numbers) []string {
+	to := map[bearing]role{charged: roleFee, unexplained: roleFee, rival: roleAmount}[n.bearing]
+	if to == roleNone || unitNamedBy(v.columns[n.column].name) != "" {
+		return nil
+	}
+	return []string{v.roleAnswer(n.column, to)}
 }
 
 // feeRowsApart is how many rows away from a payment its fee's own row is looked for.
@@ -382,9 +392,10 @@ func (f *File) findFeeRows() error {
 			// If the amounts do not include the fee, the file does not show whether it was paid
 			// once or twice, so the user must say.
 			if !f.feeIncluded && !f.columns[f.at[roleFee]].given {
-				return f.Errorf(Cell{paid.index, f.at[roleFee]}, "a row nearby is this fee too: "+
-					"give %s if it was paid once, or %s if twice",
-					f.roleFlag(f.at[roleFee], roleNone), f.roleFlag(f.at[roleFee], roleFee))
+				return Ask(f.Errorf(Cell{paid.index, f.at[roleFee]},
+					"a row nearby is this fee too: give %s if it was paid once, or %s if twice",
+					f.roleFlag(f.at[roleFee], roleNone), f.roleFlag(f.at[roleFee], roleFee)),
+					f.roleAnswer(f.at[roleFee], roleNone), f.roleAnswer(f.at[roleFee], roleFee))
 			}
 			// If the amounts exclude the fee, the user has said that it was paid twice, and nothing
 			// is marked.

@@ -101,6 +101,7 @@ func (f *File) vetCurrency(column int) error {
 			return nil
 		}
 		return f.refuseIgnored(r.cell(column), "the column is not used, and the row would be "+
-			"posted in "+m.currency, f.roleFlag(column, roleCurrency))
+			"posted in "+m.currency, f.roleFlag(column, roleCurrency),
+			f.roleAnswer(column, roleCurrency))
 	})
 }

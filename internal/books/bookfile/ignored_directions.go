@@ -144,9 +144,19 @@ func (f *File) vetDirection() error {
 			if c.profile.filled < len(f.order)-len(f.labels) {
 				example = append(example, "=…")
 			}
+			var uses []string
+			if len(example) == 2 {
+				out, in := values[at].text, strings.TrimSuffix(example[1-at], "=…")
+				if f.unsignedSide() == debitSide {
+					out, in = in, out
+				}
+				uses = append(uses, "directions "+out+"=out,"+in+"=in",
+					"directions "+out+"=in,"+in+"=out")
+			}
 			return f.refuseIgnored(Cell{values[at].row, i}, "no amount has a sign, so all would "+
 				all+", but this column may give their directions", fmt.Sprintf(
-				"--directions %q with in or out for each value", strings.Join(example, ",")))
+				"--directions %q with in or out for each value", strings.Join(example, ",")),
+				uses...)
 		}
 		// A card statement may mark only its credits, so that the empty cell is the second value.
 		halfMarked := len(values) == 1 && f.direction(values[0].text) != noSide &&
@@ -154,7 +164,8 @@ func (f *File) vetDirection() error {
 		if halfMarked && c.role < rolePayee && f.options.unmarked == "" && !f.isBalanced() {
 			f.recordAmbiguity(f.refuseIgnored(Cell{values[0].row, i}, "no amount has a sign, so "+
 				"all would "+all+", but only some rows have this mark", fmt.Sprintf(
-				"--directions %q if the others go the other way", f.halfMarks(values[0].text))))
+				"--directions %q if the others go the other way", f.halfMarks(values[0].text)),
+				"directions "+f.halfMarks(values[0].text)))
 			return nil
 		}
 		// Any other column needs two short values, or a first value that names spending, to get the
@@ -191,9 +202,11 @@ func (f *File) vetRefunds() error {
 	for _, v := range f.columns[f.at[roleStatus]].profile.values {
 		_, decided := f.options.statuses[fold(v.text)]
 		if refundStems.in(v.text) && f.statusOf(v.text) == postedStatus && !decided {
-			f.recordAmbiguity(f.Errorf(Cell{v.row, f.at[roleStatus]}, "the row would be posted in "+
-				"full, and no row pays it back: add a line \"post-status %.40s\" to --rules if "+
-				"the refund is booked separately, or else \"skip-status %.40[1]s\"", v.text))
+			f.recordAmbiguity(Ask(f.Errorf(Cell{v.row, f.at[roleStatus]},
+				"the row would be posted in full, and no row pays it back: add a line "+
+					"\"post-status %.40s\" to --rules if the refund is booked separately, or else "+
+					"\"skip-status %.40[1]s\"", v.text),
+				"skip-status "+v.text, "post-status "+v.text))
 		}
 	}
 	return nil
@@ -341,8 +354,10 @@ func (f *File) vetPositiveCharges(card bool, negative int) error {
 	switch {
 	case unexplained <= negative:
 	case card:
-		f.recordAmbiguity(f.Errorf(*first, "most amounts are positive, and would repay the card: "+
-			"give --negate if they are charges, or else --unmarked in"))
+		f.recordAmbiguity(Ask(f.Errorf(*first,
+			"most amounts are positive, and would repay the card: give --negate if they are "+
+				"charges, or else --unmarked in"),
+			f.signAnswers()...))
 	default:
 		f.note("most amounts are positive, and are posted as repayments of %s; give --negate "+
 			"if they are charges", f.options.account)
@@ -380,9 +395,10 @@ func (f *File) vetCard() error {
 	}
 	return f.eachRow(func(r *row) error {
 		if f.Ambiguity == nil && !f.namesRepayment(r) {
-			f.Ambiguity = f.fault(r, column, "every amount is positive, and would repay the "+
+			f.Ambiguity = Ask(f.fault(r, column, "every amount is positive, and would repay the "+
 				"card; a charge has the opposite sign: give --unmarked out if they are charges, "+
-				"or --unmarked in")
+				"or --unmarked in"),
+				"unmarked out", "unmarked in")
 		}
 		return nil
 	})

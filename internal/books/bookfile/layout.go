@@ -55,8 +55,27 @@ func (f *File) findLayout() error {
 	if header == nil {
 		header = &head[min(f.first, len(head)-1)]
 	}
+	f.nameTableLayout(head)
 	f.readTitle(head[:f.first])
 	return f.assignRoles(header)
+}
+
+// nameTableLayout names the layout by the header, even if its names are unknown. Without a header,
+// only the width of the rows can show a change.
+func (f *File) nameTableLayout(head []row) {
+	words, width := f.header, 0
+	for _, r := range head[f.first:] {
+		width = max(width, len(r.cells), f.headWidths[r.line])
+	}
+	for _, r := range head[:f.first] {
+		if f.header == nil && isUnitsRow(&r) && len(r.cells) > 1 && 2*len(r.cells) > width {
+			words = r.cells
+		}
+	}
+	if words == nil {
+		words = make([]string, width)
+	}
+	f.nameLayout(words...)
 }
 
 // findHeader returns the row with the most known column names, or nil. Once it has a candidate, it
@@ -226,15 +245,19 @@ func (f *File) guessColumns(head []row) error {
 	dated := func(r row) bool {
 		return len(r.cells) > 1 && slices.ContainsFunc(r.cells, isWrittenDate)
 	}
+	var rows []row
 	refuse := func(r *row) error {
-		return f.fault(r, noColumn, "found no header that names a date and an amount (the line "+
-			"has %.100s): give --columns, such as --columns date,amount,-,memo",
-			fmt.Sprintf("%q", r.cells))
+		return Ask(f.fault(r, noColumn,
+			"found no header that names a date and an amount (the line has %.100s): give "+
+				"--columns, such as --columns date,amount,-,memo",
+			fmt.Sprintf("%q", r.cells)),
+			proposeColumns(rows))
 	}
 	f.first = slices.IndexFunc(head, dated)
 	if f.first < 0 {
 		return refuse(&head[0])
 	}
+	rows = slices.DeleteFunc(slices.Clone(head[f.first:]), func(r row) bool { return !dated(r) })
 	// A row above the data that is as wide as the data is probably a header with unknown names, so
 	// guessing would be wrong. A pending transaction, which has no date yet, is no such header.
 	for i := range head[:f.first] {
@@ -243,7 +266,6 @@ func (f *File) guessColumns(head []row) error {
 			return refuse(&head[i])
 		}
 	}
-	rows := slices.DeleteFunc(slices.Clone(head[f.first:]), func(r row) bool { return !dated(r) })
 	var count [roles]int
 	for i := range columnsMax {
 		c := column{meaning: meaning{guessRole(rows, i), i}}
@@ -269,6 +291,31 @@ func (f *File) guessColumns(head []row) error {
 	}
 	f.guessed = true
 	return nil
+}
+
+// proposeColumns returns the answer with the roles that the values of some dated rows suggest, or
+// "" if they leave the amount open. A second amount is proposed as the balance, which checks the
+// first.
+func proposeColumns(rows []row) string {
+	var columns []columnOption
+	var count [roles]int
+	// A title can have a date too, so only the last rows count.
+	rows = rows[len(rows)/2:]
+	for i := 0; slices.ContainsFunc(rows, func(r row) bool { return i < len(r.cells) }); i++ {
+		of := guessRole(rows, i)
+		switch count[of]++; {
+		case of == roleAmount && count[of] == 2:
+			of = roleBalance
+		case of == roleCode, of != roleMemo && count[of] > 1:
+			of = roleNone
+		}
+		columns = append(columns, columnOption{role: of})
+	}
+	if count[roleDate] == 0 || count[roleAmount] == 0 || count[roleAmount] > 2 ||
+		count[roleDebit] > 0 {
+		return ""
+	}
+	return "columns " + listOf(columns)
 }
 
 // guessRole returns the role that the values of column i suggest, in the dated rows of a file

@@ -197,8 +197,7 @@ func (s *members) readEach(ctx context.Context, options Options) (files []*File,
 		name := group[0].name
 		if len(group) > 1 {
 			name = fmt.Sprintf("%s and %d more", name, len(group)-1)
-			f = newFile(ctx, options)
-			f, err = f.settle(func() error { return f.joinBank(group) })
+			f, err = openStored(ctx, options, func(f *File) error { return f.joinBank(group) })
 		} else {
 			options.path = group[0].path
 			f, err = readOne(ctx, group[0].open(), options)

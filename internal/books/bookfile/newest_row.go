@@ -14,7 +14,7 @@ import (
 func (f *File) vetNewestRow() error {
 	if f.Shape != Statement || len(f.order) == 0 || f.source != nil || f.has(roleBalance) ||
 		slices.Contains(f.kinds, closingRow) || len(f.unclearRows) > 1 ||
-		f.options.balanceRows == "post" {
+		f.options.sumsAreMoney {
 		return nil
 	}
 	var r row
@@ -52,7 +52,8 @@ func (f *File) vetNewestRow() error {
 	}
 	d := f.unclearRowOf(&r, "the amount is the sum of all other rows, so the row may be their "+
 		"total")
-	if d.settledBy = byBalances; start.known {
+	d.settledBy = byBalances
+	if start.known {
 		d.cause = "the amount is the balance that the rows give, so the row may be the closing " +
 			"balance"
 		d.settledBy, d.checkable, terms = byLedger, true, terms+1

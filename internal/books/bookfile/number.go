@@ -276,12 +276,7 @@ func (c *numberColumn) signed() bool {
 // whose cells do not show it takes the mark of the others, if those agree. If they do not, and a
 // cell such as 1,234 has two readings, it fails.
 func (f *File) decideNumbers() error {
-	var seen [marks]bool
-	for _, column := range f.money {
-		for mark, n := range f.columns[column].numbers.only {
-			seen[mark] = seen[mark] || n > 0
-		}
-	}
+	seen := f.marksSeen()
 	for _, column := range f.money {
 		c := &f.columns[column].numbers
 		reason := "most of the column has"
@@ -308,6 +303,16 @@ func (f *File) decideNumbers() error {
 	return nil
 }
 
+// marksSeen says for each decimal mark whether some amount can be read only with it.
+func (f *File) marksSeen() (seen [marks]bool) {
+	for _, column := range f.money {
+		for mark, n := range f.columns[column].numbers.only {
+			seen[mark] = seen[mark] || n > 0
+		}
+	}
+	return seen
+}
+
 func (f *File) ambiguousNumber(index, column int) error {
 	var r row
 	if err := f.rows.read(index, &r); err != nil {
@@ -316,8 +321,14 @@ func (f *File) ambiguousNumber(index, column int) error {
 	n, _ := lexNumber(r.raw(column))
 	withPoint, _ := n.value(point)
 	withComma, _ := n.value(comma)
-	return f.fault(&r, column, "the numbers are ambiguous: this is %s with %s and %s with %s",
-		withPoint, f.options.spell("decimal", "."), withComma, f.options.spell("decimal", ","))
+	// Few currencies have three decimal places, so the mark in the cell more likely groups digits.
+	answers := []string{"decimal .", "decimal ,"}
+	if strings.Contains(n.digits, ".") {
+		slices.Reverse(answers)
+	}
+	return Ask(f.fault(&r, column, "the numbers are ambiguous: this is %s with %s and %s with %s",
+		withPoint, f.options.spell("decimal", "."), withComma, f.options.spell("decimal", ",")),
+		answers...)
 }
 
 // amount is the value of a money cell.

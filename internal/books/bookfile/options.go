@@ -2,12 +2,14 @@ package bookfile
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -26,9 +28,17 @@ type Options struct {
 	// --unit minor, and for a workbook with long fractions.
 	Scales func() (map[string]int, error)
 
+	// Readings, if not nil, returns the stored readings of an account, newest first.
+	Readings   func(account string) ([]Reading, error)
+	newReading bool // the file is read without them
+
 	account, counterAccount, feeAccount, conversionAccount string
 
 	minus, unmarked, balanceRows, payments string
+
+	// sumsAreMoney is the part of --balance-rows post that later files inherit: a row without the
+	// label of a balance or a total is a transaction, whatever sum it equals.
+	sumsAreMoney bool
 
 	balance   *juno.Amount // the statement's balance at the end of the day balanceOn
 	balanceOn Date
@@ -48,10 +58,13 @@ type Options struct {
 	path        string // the file's path; empty for a stream
 	inSQL       bool   // the options are arguments of read_csv, not flags
 	negate      bool
-	columns     []columnOption
-	symbols     map[string]string // currency codes by symbol
-	statuses    map[string]bool   // whether rows are posted, by folded status
-	rules       []rule
+	// encodingName and negation are encoding and negate as texts, or "" if they are not set.
+	encodingName, negation string
+
+	columns  []columnOption
+	symbols  map[string]string // currency codes by symbol
+	statuses map[string]bool   // whether rows are posted, by folded status
+	rules    []rule
 
 	directions  map[string]side   // by directionKey
 	subaccounts map[string]string // accounts by the value of a cell, in lower case
@@ -80,12 +93,16 @@ func (o *Options) Set(name, value string) (err error) {
 		o.decimal, err = oneOf(value, ".", ",")
 	case "encoding":
 		o.encoding, err = namedEncoding(value)
+		o.encodingName = cmp.Or(nameOfEncoding(o.encoding), strings.ToLower(value))
+	case "new-reading":
+		o.newReading, err = Switch(value)
 	case "sheet":
 		o.sheet = value
 	case "bank-account":
 		o.bankAccount = value
 	case "negate":
 		o.negate, err = Switch(value)
+		o.negation = strconv.FormatBool(o.negate)
 	case "minus":
 		o.minus, err = oneOf(value, minusReverses, minusIgnored, minusOut)
 	case "unmarked":
@@ -130,6 +147,7 @@ func (o *Options) setBalances(name, value string) (err error) {
 		err = o.balanceLabels.add(value)
 	case "balance-rows":
 		o.balanceRows, err = oneOf(value, "post", "skip")
+		o.sumsAreMoney = value == "post"
 	case "balance":
 		a, err := juno.ParseAmount(value)
 		if code, _ := a.Abs().Movable(); err != nil || code != "" {

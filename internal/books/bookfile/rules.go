@@ -44,10 +44,12 @@ type share struct {
 // everyText is the name by which a condition refers to all texts of a row.
 const everyText = "text"
 
+const patternFlags = "(?im)"
+
 // compilePattern compiles a pattern that ignores case, and in which ^ and $ match at each line of a
 // cell.
 func compilePattern(text string) (*regexp.Regexp, error) {
-	return regexp.Compile("(?im)" + norm.NFC.String(strings.TrimSpace(text)))
+	return regexp.Compile(patternFlags + norm.NFC.String(strings.TrimSpace(text)))
 }
 
 // cutArrow splits a value at its last arrow. form names the left side in the error.

@@ -49,9 +49,15 @@ func (f *File) inferUnmarked() {
 	// downloads.
 	case c.sides[debitSide] == 0:
 		f.MostlyUnmarked = c.positive > c.negative
-		f.UnmarkedAmbiguity = f.Errorf(Cell{int(f.order[0]), noColumn}, "amounts without a mark "+
-			"come in here, but go out in other downloads of the account: give --unmarked out or "+
-			"--negate in its rules file, or give --unmarked in if the signs are right")
+		answer := "unmarked out"
+		if c.negative > 0 {
+			answer = "negate true"
+		}
+		f.UnmarkedAmbiguity = Ask(f.Errorf(Cell{int(f.order[0]), noColumn},
+			"amounts without a mark come in here, but go out in other downloads of the account: "+
+				"give --unmarked out or --negate in its rules file, or give --unmarked in if the "+
+				"signs are right"),
+			answer, "unmarked in")
 	}
 }
 
@@ -101,7 +107,8 @@ func (f *File) compareSignFlags() error {
 		f.note("--negate posts negative amounts as money that comes in: %s if they go out",
 			f.reversal())
 	case !out && !o.negate && incoming != nil && outgoing == nil && forms.unmarked != nil:
-		report(forms.unmarked, false, "--unmarked in makes this amount come in, as the marked "+
+		stored := f.recall != nil && f.recall.given.unmarked == ""
+		report(forms.unmarked, stored, "--unmarked in makes this amount come in, as the marked "+
 			"ones do: give --unmarked out if it goes out")
 	}
 	return err

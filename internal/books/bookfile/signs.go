@@ -35,8 +35,10 @@ func (f *File) checkSigns() error {
 		if a, err := f.amount(&r, roleCredit); err != nil {
 			return err
 		} else if a.Sign() < 0 {
-			return f.fault(&r, column, "every credit is negative: give --minus ignored if this "+
-				"money comes in, or --minus reverses if it goes out")
+			return Ask(f.fault(&r, column,
+				"every credit is negative: give --minus ignored if this money comes in, or "+
+					"--minus reverses if it goes out"),
+				"minus ignored", "minus reverses")
 		}
 	}
 	return nil

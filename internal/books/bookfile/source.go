@@ -132,7 +132,8 @@ func (f *File) loadText(data *io.SectionReader, declared string, left *int64) (s
 	}
 	t := f.options.textOf(data)
 	text, err := t.readAll()
-	if err != nil && t.encoding == nil && !defaultEncoding.MatchString(declared) {
+	named := cmp.Or(f.options.encodingName, nameOfEncoding(nil)) != nameOfEncoding(nil)
+	if err != nil && !named && !defaultEncoding.MatchString(declared) {
 		t.encoding, _ = namedEncoding(declared) // an unknown name gives the same error again
 		text, err = t.readAll()
 	}

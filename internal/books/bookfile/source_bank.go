@@ -92,6 +92,7 @@ func (f *File) parseBank(
 		return nil, err
 	}
 	f.source, f.format = &source{format: format}, format.Name
+	f.nameLayout(format.Name)
 	o := &f.options
 	options := bankfile.Options{
 		Decimal: o.decimal, Unmarked: o.unmarked, Outgoing: map[string]bool{},
@@ -112,7 +113,7 @@ func (f *File) parseBank(
 
 func bankFault(err error) error {
 	if fault, ok := errors.AsType[*bankfile.Error](err); ok {
-		return &Error{Line: fault.Line, File: fault.File, Cause: fault.Cause}
+		return Ask(&Error{Line: fault.Line, File: fault.File, Cause: fault.Cause}, fault.Answers...)
 	}
 	return err
 }

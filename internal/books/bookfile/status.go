@@ -70,9 +70,11 @@ func (f *File) statusKind(r *row) (rowKind, error) {
 	case failedStatus:
 		return skippedRow, nil
 	}
-	return dataRow, f.fault(r, f.at[roleStatus], "unknown status: add a line "+
+	name := strings.Join(words(cell), " ")
+	return dataRow, Ask(f.fault(r, f.at[roleStatus], "unknown status: add a line "+
 		"\"post-status %.40s\" or \"skip-status %.40[1]s\" to --rules, or ignore the column "+
-		"with %[2]s", strings.Join(words(cell), " "), f.roleFlag(f.at[roleStatus], roleNone))
+		"with %[2]s", name, f.roleFlag(f.at[roleStatus], roleNone)),
+		"post-status "+name, "skip-status "+name)
 }
 
 // ambiguousStatusNames are names of status columns that other columns have too: a "state" can be

@@ -28,7 +28,8 @@ type listedRows struct {
 
 // list adds the current row to t.listed.
 func (t *totalSearch) list(r *row) {
-	if t.post || t.kinds[r.index] != dataRow || !slices.ContainsFunc(t.cells, cellTally.isFilled) {
+	if t.postSums || t.kinds[r.index] != dataRow ||
+		!slices.ContainsFunc(t.cells, cellTally.isFilled) {
 		return
 	}
 	l := &t.listed

@@ -292,13 +292,12 @@ func (f *File) surveyRow(r *row) error {
 			"export the file again, and do not save it in a spreadsheet%s",
 			f.roleHint(f.at[roleDate]))
 	} else if cell != "" {
-		hint := f.roleHint(f.at[roleDate])
 		if len(f.order) > 1 && !isDigit(r.text(f.at[roleDate])[0]) {
-			hint = f.undatedHint(r)
+			return f.askUndated(r, f.fault(r, f.at[roleDate], "not a date"))
 		}
-		return f.fault(r, f.at[roleDate], "not a date%s", hint)
+		return f.fault(r, f.at[roleDate], "not a date%s", f.roleHint(f.at[roleDate]))
 	} else if f.undated = true; r.raw(f.at[roleAccount]) == "" {
-		return f.fault(r, f.at[roleDate], "the date is missing%s", f.undatedHint(r))
+		return f.askUndated(r, f.fault(r, f.at[roleDate], "the date is missing"))
 	}
 	for _, i := range f.money {
 		if cell := r.raw(i); !isBlank(cell) {
@@ -368,9 +367,10 @@ func (f *File) findDirection() {
 		}
 		// It must name some debit. If it names no credit, single letters in ordinary rows are not
 		// enough. A column such as "Card funding" only names kinds of card.
-		if n[debitSide] > 0 && (n[creditSide] > 0 || c.values.long || ordinary == 0) && !c.given &&
+		evident := n[debitSide] > 0 && (n[creditSide] > 0 || c.values.long || ordinary == 0) &&
 			!(fundingStems.in(c.name) && cardStems.in(c.name)) &&
-			(c.role == roleType && f.Shape == Statement || complete) {
+			(c.role == roleType && f.Shape == Statement || complete)
+		if !c.given && (evident || f.recall != nil && f.recall.Direction == i+1) {
 			f.drop(c.role)
 			c.role, f.at[roleDirection] = roleDirection, i
 			f.wording.kind = f.at[roleType]
@@ -473,8 +473,9 @@ func (f *File) decideShape(keys *keySurvey) error {
 	at := Cell{max(f.first-1, 0), noColumn}
 	switch {
 	case f.has(roleSubaccount) && !given:
-		return f.Errorf(at, "name the parent of the subaccounts with --account, such as "+
-			"--account assets")
+		return Ask(f.Errorf(at, "name the parent of the subaccounts with --account, such as "+
+			"--account assets"),
+			"account assets")
 	case f.has(roleDebitAccount) && f.has(roleCreditAccount):
 		f.Shape = Payments
 		f.drop(roleSource, roleTarget)
@@ -493,14 +494,17 @@ func (f *File) decideShape(keys *keySurvey) error {
 			f.key = noColumn
 		}
 	case !given && !f.has(roleAccount) && f.source == nil && f.unusedColumns() != "":
-		return f.Errorf(at, "no column was recognized as an account, and these are not used: %s. "+
-			"If they name accounts, give %s for payments, or %s for postings. If the file is a "+
-			"statement of one account: name that account with --account, such as --account "+
-			"assets:bank", f.unusedColumns(), f.ColumnsFlag("NAME=source,NAME=target"),
-			f.ColumnsFlag("NAME=entry,NAME=account"))
+		return Ask(f.Errorf(at,
+			"no column was recognized as an account, and these are not used: %s. If they name "+
+				"accounts, give %s for payments, or %s for postings. If the file is a statement "+
+				"of one account: name that account with --account, such as --account assets:bank",
+			f.unusedColumns(), f.ColumnsFlag("NAME=source,NAME=target"),
+			f.ColumnsFlag("NAME=entry,NAME=account")),
+			"account assets:bank")
 	case !given:
-		return f.Errorf(at, "the file is a statement of one account: name that account with "+
-			"--account, such as --account assets:bank")
+		return Ask(f.Errorf(at, "the file is a statement of one account: name that account with "+
+			"--account, such as --account assets:bank"),
+			"account assets:bank")
 	// --account is given, but the rows are not grouped and name several accounts. Without a running
 	// balance to confirm that they move one account, the user must say what the column means.
 	case keys.accounts && !f.has(roleBalance) && !f.columns[f.at[roleAccount]].given:
@@ -508,9 +512,11 @@ func (f *File) decideShape(keys *keySurvey) error {
 		as := func(role string) string {
 			return f.options.columnsWith(f.columns[at.column].name + "=" + role)
 		}
-		return f.Errorf(at, "the column names several accounts: leave out --account to read a "+
+		return Ask(f.Errorf(at, "the column names several accounts: leave out --account to read a "+
 			"journal, or give --columns %q or %q, or %q if they are your own",
-			as("counter-account"), as("-"), as("subaccount"))
+			as("counter-account"), as("-"), as("subaccount")),
+			f.roleAnswer(at.column, roleCounterAccount), f.roleAnswer(at.column, roleNone),
+			f.roleAnswer(at.column, roleSubaccount))
 	default:
 		f.Shape = Statement
 		f.drop(roleAccount, roleEntry, roleSource, roleTarget)

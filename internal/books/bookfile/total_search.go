@@ -26,7 +26,8 @@ type totalSearch struct {
 	columnsOf func(*row) []int
 	confirmed int // the rows before this one are data unless they have a label
 	// post says that unclear rows are data, and postTotals that the totals before the end are too.
-	post, postTotals bool
+	// postSums says that rows without a label are data.
+	post, postTotals, postSums bool
 
 	totals  []row // the rows that are totals, without their cells; their kind becomes totalRow
 	unclear []unclearTotal
@@ -76,6 +77,7 @@ func (t *totalSearch) run() error {
 		t.postTotals = len(unclear) == 0 || slices.ContainsFunc(unclear,
 			func(u unclearTotal) bool { return t.names[u.index] >= maybeTotal })
 	}
+	t.postSums = t.options.sumsAreMoney
 	return t.pass()
 }
 
@@ -169,7 +171,7 @@ func (t *totalSearch) settleRow(r *row, moves bool) {
 	switch {
 	// The two empty cases take the row for a transaction. In the first, the user asks to post such
 	// rows, and this one has no label or is not at the end.
-	case t.post && name < maybeTotal, t.postTotals && !last:
+	case t.postSums && name < maybeTotal, t.postTotals && !last:
 	// The amount confirms a total. Before the end of the file, a change of the running balance
 	// overrules that.
 	case name != noTotal && (last || !moves) &&

@@ -2,7 +2,6 @@ package bookfile
 
 import (
 	"cmp"
-	"errors"
 	"maps"
 	"slices"
 	"strings"
@@ -117,8 +116,8 @@ func (f *File) checkTotals() error {
 // withSkipRemedy completes the error of a wrong total, if --balance-rows skip may be what has made
 // the row a total.
 func (f *File) withSkipRemedy(r *row, err error) error {
-	if fault, ok := errors.AsType[*Error](err); ok && f.options.balanceRows == "skip" {
-		fault.Cause += f.undatedHint(r)
+	if f.options.balanceRows == "skip" {
+		return f.askUndated(r, err)
 	}
 	return err
 }

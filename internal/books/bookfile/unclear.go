@@ -2,6 +2,7 @@ package bookfile
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -47,12 +48,13 @@ func (f *File) refuseUnclearRows() error {
 	slices.SortStableFunc(f.unclearRows, func(a, b unclearRow) int {
 		return cmp.Or(cmp.Compare(a.settledBy, b.settledBy), cmp.Compare(a.line, b.line))
 	})
-	remedy, err := f.unclearRemedy()
+	remedy, answers, err := f.unclearRemedy()
 	if err != nil {
 		return err
 	}
 	first := &f.unclearRows[0]
-	switch fault := f.Errorf(first.at, "%s; %s", first.cause, remedy); first.settledBy {
+	fault := Ask(f.Errorf(first.at, "%s; %s", first.cause, remedy), answers...)
+	switch first.settledBy {
 	case byBalances:
 		f.unlessBalanced = fault
 	case byLedger:
@@ -63,9 +65,9 @@ func (f *File) refuseUnclearRows() error {
 	return nil
 }
 
-// unclearRemedy returns the ways to decide all of f.unclearRows.
-func (f *File) unclearRemedy() (string, error) {
-	remedy := "give --balance-rows post if it is a transaction"
+// unclearRemedy returns the ways to decide all of f.unclearRows, as a text and as answers.
+func (f *File) unclearRemedy() (remedy string, answers []string, _ error) {
+	remedy = "give --balance-rows post if it is a transaction"
 	if len(f.unclearRows) > 1 {
 		var lines []int
 		for _, d := range f.unclearRows[1:] {
@@ -80,8 +82,9 @@ func (f *File) unclearRemedy() (string, error) {
 	if first := f.unclearRows[0]; first.opening != nil {
 		pattern, err := f.patternFor(*first.opening, first)
 		if err != nil {
-			return "", err
+			return "", nil, err
 		}
+		answers = append(answers, ruleAnswer("balance-label", pattern))
 		action := "remove both from the file"
 		if pattern != "" {
 			action = addRule("balance-label", pattern)
@@ -90,25 +93,27 @@ func (f *File) unclearRemedy() (string, error) {
 			"otherwise %s", first.opening.line, action, remedy)
 	}
 	pattern, err := f.patternFor(f.unclearRows...)
+	answer, action := ruleAnswer("skip", pattern), ", or else "+addRule("skip", pattern)
 	switch {
 	case pattern != "" && slices.ContainsFunc(f.unclearRows, func(d unclearRow) bool {
 		return d.checkable
 	}):
-		return remedy + ", or else " + addRule("balance-label", pattern), err
+		answer, action = "balance-label "+pattern, ", or else "+addRule("balance-label", pattern)
 	case pattern != "" && f.unclearRows[0].opening != nil:
-		return remedy + ", or, if it is a total and no balance, " + addRule("skip", pattern), err
+		action = ", or, if it is a total and no balance, " + addRule("skip", pattern)
 	case pattern != "":
-		return remedy + ", or else " + addRule("skip", pattern), err
 	case !slices.ContainsFunc(f.unclearRows, func(d unclearRow) bool { return d.text != "" }):
-		return remedy + ", or else --balance-rows skip", err
+		answer, action = "balance-rows skip", ", or else --balance-rows skip"
+	default:
+		action = ", or else remove what is no transaction from the file"
 	}
-	return remedy + ", or else remove what is no transaction from the file", err
+	return remedy + action, append(answers, answer, "balance-rows post"), err
 }
 
 // MayCarryBalances reports whether the first or the last row of the file may be a balance under an
 // unknown label, as far as the format and the options say.
 func (f *File) MayCarryBalances() bool {
-	return f.Account() != "" && f.source == nil && f.options.balanceRows != "post"
+	return f.Account() != "" && f.source == nil && !f.options.sumsAreMoney
 }
 
 // CarriedBalance returns the refusal of a file whose oldest row, its newest, or both are balances
@@ -136,8 +141,12 @@ func (f *File) CarriedBalance(oldest, newest bool, cause, before string) error {
 	if pattern != "" {
 		action = addRule("balance-label", pattern)
 	}
-	return f.Errorf(rows[0].at, "%s; if so, %s%s; if all rows are transactions, give "+
+	err = f.Errorf(rows[0].at, "%s; if so, %s%s; if all rows are transactions, give "+
 		"--balance-rows post", cause, before, action)
+	if before != "" {
+		return err // no option can undo an import
+	}
+	return Ask(err, ruleAnswer("balance-label", pattern), "balance-rows post")
 }
 
 // patternFor returns a pattern that matches the texts of some rows. It returns "" if a row has no
@@ -161,10 +170,14 @@ func (f *File) patternFor(rows ...unclearRow) (string, error) {
 	return pattern, nil
 }
 
-// undatedHint returns the remedies for a row with an amount and without a date. Its rule applies to
-// no dated row, so it cannot drop a payment with the same text from a later statement.
-func (f *File) undatedHint(r *row) string {
-	const hint = "; give the row a date if it is a transaction, or else "
+// askUndated adds the remedies to the refusal of a row with an amount and without a date. Its rule
+// applies to no dated row, so it cannot drop a payment with the same text from a later statement.
+func (f *File) askUndated(r *row, refusal error) error {
+	fault, ok := errors.AsType[*Error](refusal)
+	if !ok {
+		return refusal
+	}
+	fault.Cause += "; give the row a date if it is a transaction, or else "
 	// The columns of the description are not chosen yet, so the longest text stands for the row. A
 	// type or a status, which many rows share, is the last resort.
 	label, best := "", 0
@@ -181,13 +194,15 @@ func (f *File) undatedHint(r *row) string {
 	others, err := f.linesMatching(pattern, func(other *row) bool {
 		return other.index != r.index && f.isUndated(other)
 	})
-	switch {
-	case label == "" || err != nil:
-		return hint + "remove it from the file"
-	case len(others) > 0:
-		return hint + addRule("skip-undated", pattern) + ", which also skips " + spellLines(others)
+	if label == "" || err != nil {
+		fault.Cause += "remove it from the file"
+		return fault
 	}
-	return hint + addRule("skip-undated", pattern)
+	fault.Cause += addRule("skip-undated", pattern)
+	if len(others) > 0 {
+		fault.Cause += ", which also skips " + spellLines(others)
+	}
+	return Ask(fault, ruleAnswer("skip-undated", pattern))
 }
 
 // linesMatching returns the lines of the chosen rows in which a rule's pattern matches a cell.

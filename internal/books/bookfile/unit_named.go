@@ -172,8 +172,10 @@ var otherNumber = regexp.MustCompile(`[\d.,' -]*[1-9][\d.,' -]*`)
 func (f *File) recordUnit(unit Unit, at Cell, cause string) {
 	f.UnitAmbiguity = &UnitAmbiguity{
 		Minor: unit.isMinor(),
-		Fault: f.Errorf(at, "%s: give --unit %s to convert the amounts, or --unit 1 to post them "+
-			"as they are written", cause, unit),
+		Fault: Ask(f.Errorf(at,
+			"%s: give --unit %s to convert the amounts, or --unit 1 to post them as they are "+
+				"written", cause, unit),
+			"unit "+string(unit), "unit 1"),
 	}
 }
 

@@ -349,8 +349,9 @@ func (c *checker) checkPosting(p *bookfile.Posting) error {
 func (c *checker) planCurrency(p *bookfile.Posting) (_ int, err error) {
 	code := strings.Clone(p.Currency)
 	if !c.options.Create {
-		return 0, c.file.Errorf(p.AmountCell, "%s", refusal(juno.CodeCurrency,
-			fmt.Sprintf("the ledger has no currency %s; --create makes it", code)))
+		return 0, bookfile.Ask(c.file.Errorf(p.AmountCell, "%s", refusal(juno.CodeCurrency,
+			fmt.Sprintf("the ledger has no currency %s; --create makes it", code))),
+			"create")
 	}
 	scale, command := anyScale, juno.VerbCreateCurrency+" "+code+" any"
 	if places, ok := iso4217.Places(code); ok && places != iso4217.NoMinorUnit {
@@ -406,8 +407,9 @@ func (c *checker) planAccounts() error {
 			continue
 		}
 		if !c.options.Create {
-			return c.file.Errorf(a.cell, "%s", refusal(juno.CodeAccount,
-				fmt.Sprintf("the ledger has no account %q; --create opens it", name)))
+			return bookfile.Ask(c.file.Errorf(a.cell, "%s", refusal(juno.CodeAccount,
+				fmt.Sprintf("the ledger has no account %q; --create opens it", name))),
+				"create")
 		}
 		if err := cmp.Or(juno.CheckNewName(name), c.refuseOtherCase(name)); err != nil {
 			return c.file.Errorf(a.cell, "%v", err)

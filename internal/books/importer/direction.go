@@ -60,7 +60,9 @@ func (c *checker) chooseDirection() error {
 	if c.Wallets = wallet != ""; err != nil || !c.Wallets || asset == "" {
 		return err
 	}
-	return c.file.Errorf(cells[wallet], "the account can be a wallet, but %q is an asset or an "+
-		"expense: give --payments books to credit each source, as for a bank account or a card, "+
-		"or --payments wallets to debit it", asset)
+	return bookfile.Ask(c.file.Errorf(cells[wallet],
+		"the account can be a wallet, but %q is an asset or an expense: give --payments books to "+
+			"credit each source, as for a bank account or a card, or --payments wallets to debit "+
+			"it", asset),
+		"payments books", "payments wallets")
 }

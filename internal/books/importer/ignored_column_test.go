@@ -19,7 +19,8 @@ func TestAnIgnoredFeeStopsEveryImport(t *testing.T) {
 				}
 			}
 			b.want(file, ofBank+"; columns FX fee=-", "1 added")
-			b.want(file, ofBank, "0 added…all rows are known…may change the amount")
+			b.want(file, ofBank, "0 added")
+			b.want(file, ofBank+"; new-reading", "0 added…all rows are known…may change the amount")
 			b.wantBooks("bank -552.5 suspense 552.5")
 		}
 	}
@@ -58,8 +59,10 @@ func TestUnmarkedAmountsKeepTheirDirectionFromMonthToMonth(t *testing.T) {
 	for refund, flag := range map[string]string{"9 CR": "", "-9": "; negate"} {
 		b, next := newShop(t), head+"2025-04-03,Hotel,40\n"
 		b.want(head+"2025-03-03,Taxi,20\n2025-03-04,Taxi,"+refund+"\n", ofBank+flag, "2 added")
-		b.want(next, ofBank, "other downloads")
-		b.want(next, ofBank+"; unmarked out", "1 added")
-		b.want(head+"2025-06-03,Bar,5\n2025-06-04,Bar,-4\n", ofBank, "2 added…other downloads")
+		b.want(next, ofBank, "1 added")
+		b.wantCells("SELECT sum(net_debit) FROM balances('2025-04-30') WHERE account = 'suspense'",
+			"51")
+		// In another layout, even one unmarked amount is a question.
+		b.want("Date,Text,Amount\n2025-06-03,Bar,5\n2025-06-04,Bar,-4\n", ofBank, "other downloads")
 	}
 }

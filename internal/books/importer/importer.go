@@ -65,6 +65,7 @@ type Options struct {
 	// givesBalance says that the user has given the bank's balance, and namesBankAccount that the
 	// user has given the bank's number for the account.
 	givesBalance, namesBankAccount bool
+	newReading                     bool // the option new-reading is set
 
 	// Name is the name of the file. Place is the arguments that name the ledger on a command line,
 	// for the commands that messages suggest.
@@ -118,6 +119,9 @@ func (o *Options) Set(name, value string) (err error) {
 		o.postOpening, err = bookfile.Switch(value)
 	case "recategorize":
 		o.Recategorize, err = bookfile.Switch(value)
+	case "new-reading":
+		o.newReading, _ = bookfile.Switch(value)
+		err = o.File.Set(name, value)
 	case "repost":
 		o.Repost, err = bookfile.Switch(value)
 	case "match-days":

@@ -339,6 +339,9 @@ func (b *bench) open(text, options string) (*bookfile.File, Options, error) {
 	o.File.Scales = func() (map[string]int, error) {
 		return Scales(b.t.Context(), signed{bench: b})
 	}
+	o.File.Readings = func(account string) ([]bookfile.Reading, error) {
+		return Readings(b.t.Context(), signed{bench: b}, o.As, account, "")
+	}
 	file, err := b.readFiles(text, o.File)
 	if err == nil && b.decisions != "" {
 		o.Decisions, err = ReadDecisions("plan.csv", strings.NewReader(b.decisions))

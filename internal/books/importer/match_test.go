@@ -266,7 +266,7 @@ func TestAnotherDownloadWithACorrectedAmountIsRefused(t *testing.T) {
 	b := newShop(t)
 	b.want(file, ofBank+"; columns Gross price=-,Town=-", "2 added")
 	id := b.last
-	b.want(file+"2025-03-04,Tea,Kiel,-1,-1\n", right, "line 2…E-REFERENCE…--undo "+id)
+	b.want(file+"2025-03-04,Tea,Kiel,-1,-1\n", right, "contradicts…--undo "+id)
 	b.want(file, right, "--undo "+id)
 	b.undo(id, "2 reversed")
 	b.want(file, right, "2 added")
@@ -278,7 +278,7 @@ func TestAnotherDownloadInAnotherDateOrderIsRefused(t *testing.T) {
 	b := newShop(t)
 	b.want(file, ofBank+"; date-order mdy", "1 added")
 	id := b.last
-	b.want(file+"13/04/2025,Pen,-5\n", ofBank, "line 2 may be…day and month exchanged")
+	b.want(file+"13/04/2025,Pen,-5\n", ofBank, "line 3…has stored --date-order mdy")
 	b.undo(id, "1 reversed")
 	b.want(file+"13/04/2025,Pen,-5\n", ofBank, "2 added")
 	b.wantBooks("bank -45 suspense 45")

@@ -19,8 +19,9 @@ const (
 	linkBytesMax = 40 << 10
 	// nameBytesMax bounds the name of a file, and its selection, in a record.
 	nameBytesMax = 256
-	// headBytesMax bounds the command of the record at the head of a batch.
-	headBytesMax = 8<<10 + statementsBytesMax
+	// headBytesMax bounds the command of the record at the head of a batch, in which a byte of a
+	// reading can take three.
+	headBytesMax = 8<<10 + statementsBytesMax + 3*readingsBytesMax
 	// statementsBytesMax bounds the statements in that record. Further ones are left out.
 	statementsBytesMax = 24 << 10
 	// monthEndsMax is the most month ends for which a statement records the cleared balance, not
@@ -105,9 +106,10 @@ func (g *register) linkOf(l *line, linked *item) imports.Link {
 
 // planStatements sets c.statements, in which the import's record describes each register. A file
 // without new rows normally writes nothing. c.restates makes it write the record all the same, if a
-// balance from --balance or a decision says something that is not recorded yet.
+// balance from --balance, a decision or --new-reading says something that is not recorded yet.
 func (c *checker) planStatements() error {
 	size := 0
+	c.restates = c.restates || c.replacesReading()
 	for _, g := range c.registerList {
 		if !g.loaded || !imports.Covers(c.account, g.account) {
 			continue
@@ -214,17 +216,18 @@ func (c *checker) recordLinks(account string, links []imports.Link) {
 	}
 }
 
+func lastBytes(name string) string { return name[max(0, len(name)-nameBytesMax):] }
+
 // head returns the record that precedes a chunk in its atomic batch. The record of the first batch
 // is refused if a balance in p.guards has changed since the check, as matching may then differ.
 func (p *Plan) head(c *chunk) string {
-	cut := func(name string) string { return name[max(0, len(name)-nameBytesMax):] }
 	r := imports.Record{
-		ID: p.id, Part: strconv.Itoa(p.parts + 1), Account: p.account, File: cut(p.options.Name),
-		Digest: p.file.Digest, Selection: cut(p.selection()), Commands: len(c.texts),
+		ID: p.id, Part: strconv.Itoa(p.parts + 1), Account: p.account, Digest: p.file.Digest,
+		File: lastBytes(p.options.Name), Commands: len(c.texts),
 		Known: p.Known - p.Matched - p.Skipped,
 	}
 	if p.parts == 0 {
-		r.Statements = p.statements
+		r.Selection, r.Statements = p.selection(), p.statements
 	}
 	for _, entry := range c.entries {
 		switch {

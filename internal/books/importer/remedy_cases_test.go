@@ -89,6 +89,7 @@ var (
 	printedRule = regexp.MustCompile(`"([a-z-]+ [^"]*)"|--([a-z-]+)(?: "([^"]*)"| (-?[^-\s]\S*))?`)
 	onceOptions = []string{
 		"balance", "on", "post-opening", "match", "repost", "recategorize", "reconcile", "undo",
+		"new-reading",
 	}
 )
 

@@ -25,8 +25,9 @@ type run struct {
 
 	index      int64 // the log index of its first record
 	statements []journal.BankStatement
+	recorded   string // the whole selection of its record
 	unit       bookfile.Unit
-	header     string // the digest of a table with a unit other than 1
+	header     string // the digest of its table's header, or ""
 	undone     bool
 	known      int64      // the number of rows that it found in the ledger
 	batches    [][2]int64 // the first and the last log index of each
@@ -67,7 +68,7 @@ func (b *books) loadRuns() error {
 		r := &run{
 			id: row[0].Text, file: row[1].Text, digest: row[2].Text, account: row[3].Text,
 			signer: row[4].Text, undone: row[6].Kind != juno.Null,
-			known: row[8].Integer, index: row[9].Integer,
+			known: row[8].Integer, index: row[9].Integer, recorded: row[5].Text,
 			statements: journal.ParseBankStatements(row[10].Text),
 		}
 		r.selection, r.unit, r.header = cutUnit(row[5].Text)
@@ -163,11 +164,15 @@ func (r *run) lastIndex() int64 {
 	return last
 }
 
-// undoLine returns the command that undoes an import.
 func (c *checker) undoLine(r *run) string {
-	line := "juno import " + cmp.Or(c.options.Place, "DIR") + " --undo " + r.id
-	if r.signer != c.client {
-		line += " --as " + signerOf(r.signer)
+	return undoLine(c.options.Place, r.id, r.signer, c.client)
+}
+
+// undoLine returns the command that undoes an import, for a message to a client.
+func undoLine(place, id, signer, client string) string {
+	line := "juno import " + cmp.Or(place, "DIR") + " --undo " + id
+	if signer != client {
+		line += " --as " + signerOf(signer)
 	}
 	return line
 }

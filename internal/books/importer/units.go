@@ -15,24 +15,26 @@ import (
 // and later ones look for their rows in the other units too.
 
 // A record has no field for the unit, so these marks append it to the selection, which is otherwise
-// in lower case. Only a unit other than 1 is appended, with the digest of the table's header, as in
-// "UNIT minor HEADER 5ad3c7f2".
+// in lower case. The digest of the table's header follows, as in "UNIT minor HEADER 5ad3c7f2". The
+// unit 1 is left out unless a reading follows.
 const unitMark, headerMark = "UNIT ", " HEADER "
 
 // selection returns what a record says about how the file was read.
 func (p *Plan) selection() string {
+	text, readings := lastBytes(p.file.Selection()), p.readings()
 	unit, _ := p.file.Unit()
-	if unit == bookfile.WholeUnit {
-		return p.file.Selection()
+	if unit == bookfile.WholeUnit && readings == "" {
+		return text
 	}
-	return strings.TrimPrefix(p.file.Selection()+" "+unitMark, " ") + string(unit) + headerMark +
-		p.file.HeaderDigest()
+	return strings.TrimPrefix(text+" "+unitMark, " ") + string(unit) + headerMark +
+		p.file.HeaderDigest() + readings
 }
 
 // cutUnit is the inverse of Plan.selection. Any client can write a record, with any text, so a text
 // that does not parse is taken for a selection with the unit 1.
 func cutUnit(recorded string) (selection string, _ bookfile.Unit, header string) {
 	selection, text, _ := strings.Cut(recorded, unitMark)
+	text, _, _ = strings.Cut(text, readingMark)
 	text, header, _ = strings.Cut(text, headerMark)
 	unit, err := bookfile.ParseUnit(text)
 	if err != nil {

@@ -131,7 +131,7 @@ func TestAnotherUnitBooksNoRowAgain(t *testing.T) {
 		{"id,date,from,to,amount", "t%d,2026-03-0%[1]d,world,ann,2500", walletOptions},
 		{"payment_id,date,from,to,amount", "t%d,2026-03-0%[1]d,world,ann,2500", walletOptions},
 		{"date,account,amount", "2026-03-0%d,world,2500\n2026-03-0%[1]d,ann,-2500", "create"},
-		{"date,text,amount", "2026-03-0%d,Rent,-2500", "create; account ann"},
+		{"date,text,amount", "2026-03-0%d,Rent,-2500", "create; account ann; new-reading"},
 	} {
 		for first, want := range map[string]string{"1": "5000", "minor": "50"} {
 			b, options := newBench(t), c.options+"; currency USD; unit "

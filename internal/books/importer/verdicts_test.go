@@ -88,9 +88,6 @@ var situations = []situation{
 		[2]string{fmt.Sprintf(rentList, "payment_id", "q"), "payments books"}),
 	when("an id with another amount", [2]string{rentWithID, ofBank},
 		[2]string{strings.Replace(rentWithID, "450", "45", 1), ofBank}),
-	when("day and month exchanged",
-		[2]string{"Date,Amount\n03/04/2025,-4\n", ofBank + "; date-order mdy"},
-		[2]string{"Date,Amount\n03/04/2025,-4\n13/04/2025,-5\n", ofBank}),
 	when("an equal row after a download", atBank("01,Pay,9,9;02,ATM,-2,7"),
 		atBank("02,ATM,-2,5;03,Tea,-1,4")),
 }

@@ -21,7 +21,7 @@ func TestCorrectedTextColumnsAddNothing(t *testing.T) {
 	}
 	b := newBench(t)
 	for i, first := range readings {
-		options := fmt.Sprintf("create; account assets:bank%d; ", i)
+		options := fmt.Sprintf("create; new-reading; account assets:bank%d; ", i)
 		b.want(file+strings.Repeat("\n", i+1), options+first, "2 added")
 		for _, second := range readings {
 			b.want(file, options+second, "0 added, 2 known")
@@ -50,7 +50,7 @@ func TestRowThatWasReadFromOtherColumnsIsRefused(t *testing.T) {
 		{"Date,Amount,Extra\n2026-04-03,-9,1.50\n", "columns Extra=-", "columns Extra=fee"},
 		{"Date,Amount,Pot\n2026-04-03,-9,x\n", "", "columns Pot=subaccount"},
 	} {
-		options := fmt.Sprintf("create; account assets:bank%d; ", i)
+		options := fmt.Sprintf("create; new-reading; account assets:bank%d; ", i)
 		b.want(c[0], options+c[1], " added, 0 known")
 		b.want(c[0], options+c[2], "line 2…E-REFERENCE…reverse the entry if it is wrong")
 	}

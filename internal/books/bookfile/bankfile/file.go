@@ -161,6 +161,8 @@ type Error struct {
 	File  string // if there are several
 	Line  int
 	Cause string
+	// Answers are the options that decide the fault, as lines of a rules file, likeliest first.
+	Answers []string
 }
 
 // Error returns the line and the cause.

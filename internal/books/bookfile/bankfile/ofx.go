@@ -2,6 +2,7 @@ package bankfile
 
 import (
 	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -312,9 +313,13 @@ func (o *ofxReader) endStatement() {
 		return
 	}
 	if o.options.Unmarked == "" {
-		s.refusal = fault(s.rows[first].Line, "the type is %s, but no debit has a minus: give "+
-			"--unmarked out if debits go out and credits come in, --negate if every sign is "+
-			"reversed, or --unmarked in if the signs are right", s.rows[first].Type)
+		s.refusal = &Error{
+			Line:    s.rows[first].Line,
+			Answers: []string{"unmarked out", "negate true", "unmarked in"},
+			Cause: fmt.Sprintf("the type is %s, but no debit has a minus: give --unmarked out if "+
+				"debits go out and credits come in, --negate if every sign is reversed, or "+
+				"--unmarked in if the signs are right", s.rows[first].Type),
+		}
 		return
 	}
 	// Unmarked is "out", so each row gets its sign from its type. The option Outgoing overrides the

@@ -1,0 +1,52 @@
+package bookfile
+
+import (
+	"errors"
+	"slices"
+)
+
+// Unknown is the value in an answer that nothing in the file suggests, as for a missing currency.
+const Unknown = "?"
+
+// RepeatableOptions are the options of answers whose values add up. The others replace their value.
+var RepeatableOptions = []string{
+	"balance-label", "skip", "skip-undated", "post-status", "skip-status",
+}
+
+// Ask makes a fault of a file an open question. See [Error.Answers] for answers, of which it leaves
+// out the empty ones.
+func Ask(err error, answers ...string) error {
+	if fault, ok := errors.AsType[*Error](err); ok {
+		fault.Answers = slices.DeleteFunc(answers, func(line string) bool { return line == "" })
+	}
+	return err
+}
+
+// ruleAnswer returns the answer that adds a rule, or "" if there is no pattern for it.
+func ruleAnswer(name, pattern string) string {
+	if pattern == "" {
+		return ""
+	}
+	return name + " " + pattern
+}
+
+// roleAnswer returns the answer that gives column i a role, or "" if only a list by position could.
+func (f *File) roleAnswer(i int, to role) string {
+	if f.options.positional() && i < len(f.options.columns) {
+		columns := slices.Clone(f.options.columns)
+		columns[i].role = to
+		return "columns " + listOf(columns)
+	}
+	if name, ok := f.optionName(i); ok {
+		return "columns " + f.options.columnsWith(name+"="+roleNames[to])
+	}
+	return ""
+}
+
+// signAnswers returns the answers that reverse every sign, and that confirm them.
+func (f *File) signAnswers() []string {
+	if f.options.negate {
+		return []string{"negate false", "unmarked in"}
+	}
+	return []string{"negate true", "unmarked in"}
+}
