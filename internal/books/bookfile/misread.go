@@ -23,30 +23,6 @@ func (f *File) Misread(e *Entry) ([]string, error) {
 	return append(columns, cells...), err
 }
 
-// Exchanged returns the derived reference that an entry would have if the day and the
-// month of its date were swapped, or "" if the date has no such reading. The occurrence number is
-// always 1.
-func (f *File) Exchanged(e *Entry) (string, error) {
-	f, e = f.local(e)
-	// A day above 12 cannot be a month.
-	if f.dates.order == ymd || e.Date%100 > 12 {
-		return "", nil
-	}
-	var r row
-	if err := f.rows.read(e.DateCell.row, &r); err != nil {
-		return "", err
-	}
-	d, _ := lexDate(r.raw(f.at[roleDate]))
-	// The index is mdy if the order is dmy, and the reverse.
-	other := d.readings[dmy+mdy-f.dates.order]
-	if other == 0 || other == d.readings[f.dates.order] {
-		return "", nil
-	}
-	b := builder{File: f, id: e.ID, description: e.Description()}
-	b.entry = Entry{Date: other, Postings: e.Postings}
-	return new(hasher).series(&b).Reference(1), nil
-}
-
 // misreadColumns returns the references that a statement's entry gets when the file is read without
 // a column that a flag chose or that its cells revealed: the direction, the amount, the fee, the
 // currency or the subaccount.

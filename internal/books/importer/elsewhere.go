@@ -43,23 +43,20 @@ func (c *checker) findExported(chunk []bookfile.Entry, known []bool) error {
 	return c.findJoinedExports(chunk, known)
 }
 
-// otherReading is an entry of the ledger that seems to be a row of the file, read in another way by
-// an earlier import. Its derived reference is the one that the row would have in that reading.
+// otherReading is an entry of the ledger that seems to be a row of the file, with a cell or a
+// column that an earlier import has misread. Its derived reference is the one that the row would
+// have in that reading.
 type otherReading struct {
 	reference string
 	index     int64
 	cell      bookfile.Cell
-	n         int // the number of the row, if it has day and month exchanged
-	// opposite says that the entry has the opposite sign, and exchanged that it has day and month
-	// exchanged. If neither is set, an earlier release has misread a cell.
-	opposite, exchanged bool
 }
 
 // findOtherReadings records the missing entries of a chunk that the ledger has as an otherReading.
 // The chunk begins with row n.
 func (c *checker) findOtherReadings(chunk []bookfile.Entry, n int) error {
 	known := c.known[n:]
-	forms, signs := map[string]otherReading{}, c.file.SignFlags() != ""
+	forms := map[string]otherReading{}
 	for i := range chunk {
 		e := &chunk[i]
 		if known[i] || !e.Derived || !c.books.derived {
@@ -69,18 +66,8 @@ func (c *checker) findOtherReadings(chunk []bookfile.Entry, n int) error {
 		if err != nil {
 			return err
 		}
-		exchanged, err := c.file.Exchanged(e)
-		if err != nil {
-			return err
-		}
-		if exchanged != "" {
-			forms[exchanged] = otherReading{cell: e.DateCell, n: n + i, exchanged: true}
-		}
 		for _, reference := range misread {
 			forms[reference] = otherReading{cell: e.DateCell}
-		}
-		if signs && e.Postings[0].Amount.Sign() != 0 {
-			forms[c.file.Opposite(e)] = otherReading{cell: e.Postings[0].AmountCell, opposite: true}
 		}
 	}
 	const query = "SELECT reference, log_index, reversed_by FROM entry_references WHERE reference"
@@ -96,17 +83,15 @@ func (c *checker) findOtherReadings(chunk []bookfile.Entry, n int) error {
 }
 
 // refuseOtherReadings refuses a row that the ledger has as an otherReading, unless the file has
-// both readings, such as a purchase and its refund. Exchanged dates are left to
-// findExchanged, as rent may well be paid on 4 March and on 3 April.
+// both readings, such as a purchase and its refund.
 func (c *checker) refuseOtherReadings() error {
 	if len(c.otherReadings) == 0 {
 		return nil
 	}
-	// alone has the references of the entries that no row of the file accounts for. An entry with
-	// the opposite sign counts unless a row has exactly its reference.
+	// alone has the references of the entries that no row of the file accounts for.
 	alone := map[string]bool{}
 	for _, o := range c.otherReadings {
-		alone[o.reference] = !c.isClaimed(usedAt{o.index, o.reference}) || o.opposite
+		alone[o.reference] = !c.isClaimed(usedAt{o.index, o.reference})
 	}
 	err := c.file.Each(func(e *bookfile.Entry) error {
 		delete(alone, e.Reference)
@@ -116,14 +101,7 @@ func (c *checker) refuseOtherReadings() error {
 		return cmp.Compare(a.index, b.index)
 	})
 	for _, o := range c.otherReadings {
-		switch {
-		case err != nil || !alone[o.reference]:
-		case o.exchanged:
-			c.exchangedRows = append(c.exchangedRows, o)
-		case o.opposite:
-			return c.file.Errorf(o.cell, "entry %d of the ledger is this row with the opposite "+
-				"sign: say how the file's signs are meant with %s", o.index, c.file.SignFlags())
-		default:
+		if err == nil && alone[o.reference] {
 			return c.file.Errorf(o.cell, undecided, juno.CodeReference, o.index, o.reference,
 				"differs only in cells that an earlier release may have misread",
 				"reverse the entry if it is wrong, or "+together)

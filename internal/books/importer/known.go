@@ -41,8 +41,6 @@ type matching struct {
 	clashes []clash
 	// reusesIDs says that the ledger has the id of a row for another day.
 	reusesIDs bool
-	// exchangedRows has the rows that the ledger has with day and month exchanged.
-	exchangedRows []otherReading
 	// entryOf has the entries of the known rows, if it is not nil.
 	entryOf map[int]usedAt
 	// open says, by row, that the ledger has some entry under one of the row's identities, so that

@@ -92,8 +92,8 @@ var verdicts = [...]struct {
 		verdictRefuse, verdictLink, verdictPost,
 	},
 	similar: {
-		"An entry resembles the row but differs, for example by a mistyped amount or exchanged " +
-			"day and month, or the row's entry was reversed",
+		"An entry resembles the row but differs, for example by a mistyped amount, or the " +
+			"row's entry was reversed",
 		verdictRefuse, "", verdictPost,
 	},
 	conflicting: {
@@ -194,10 +194,6 @@ var (
 		similar, "linked before, and reversed by hand",
 		"in the books already, as it was linked with the reversed %s",
 	}
-	exchanged = &reason{
-		similar, "day and month exchanged",
-		"%s with day and month exchanged; if so, correct --date-order or undo that import",
-	}
 	laterText      = &reason{similar, "equal entry, later date", "%s, with a mistyped date"}
 	reversedEntry  = &reason{similar, "reversed entry", "%s"}
 	correctedEntry = &reason{similar, "corrected entry", "%s, if that corrects a reversed entry"}
@@ -221,7 +217,7 @@ var (
 func (c *checker) findEvidence() error {
 	for _, detect := range []func() ([]*evidence, error){
 		c.matchRows, c.findIgnoredAmounts, c.findCrossed, c.findRebooked, c.findUncompared,
-		c.findExchanged, c.findTwins,
+		c.findTwins,
 	} {
 		found, err := detect()
 		if err != nil {
