@@ -33,14 +33,11 @@ type File struct {
 	// LiabilityAmbiguity counts like Ambiguity, but only if the ledger has the account as a
 	// liability, although its name does not say so.
 	LiabilityAmbiguity error
-	// UnmarkedOut and the next two fields let the caller compare the signs with other downloads of
-	// the account. UnmarkedOut says that amounts without a mark go out in this file. MostlyUnmarked
-	// says that more amounts are positive than negative.
-	//
-	// UnmarkedAmbiguity applies only if unmarked amounts went out in another download. It then
-	// counts like Ambiguity if MostlyUnmarked is set, and otherwise as a note.
-	UnmarkedOut, MostlyUnmarked bool
-	UnmarkedAmbiguity           error
+	// UnmarkedOut says that amounts without a mark go out in this file. UnmarkedAmbiguity is set if
+	// they come in, and nothing says that they should. It counts like Ambiguity if they went out in
+	// another download of the account.
+	UnmarkedOut       bool
+	UnmarkedAmbiguity error
 	// UnitAmbiguity is nil unless the file names a scale, as the header amount_cents does, and
 	// --unit is not given.
 	UnitAmbiguity *UnitAmbiguity

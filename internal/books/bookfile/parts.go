@@ -132,7 +132,6 @@ func (f *File) adoptPart(p *part) {
 	f.UnitAmbiguity = cmp.Or(f.UnitAmbiguity, p.UnitAmbiguity)
 	f.LiabilityAmbiguity = cmp.Or(f.LiabilityAmbiguity, inFile(p.name, p.LiabilityAmbiguity))
 	f.UnmarkedOut = f.UnmarkedOut || p.UnmarkedOut
-	f.MostlyUnmarked = f.MostlyUnmarked || p.MostlyUnmarked
 	f.UnmarkedAmbiguity = cmp.Or(f.UnmarkedAmbiguity, inFile(p.name, p.UnmarkedAmbiguity))
 	f.Skipped, f.SkippedIDs = f.Skipped+p.Skipped, append(f.SkippedIDs, p.SkippedIDs...)
 	f.Statements, f.Prices = append(f.Statements, p.Statements...), append(f.Prices, p.Prices...)

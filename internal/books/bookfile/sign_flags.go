@@ -37,8 +37,8 @@ func (f *File) amountForms() (forms amountForms, _ error) {
 	return forms, err
 }
 
-// inferUnmarked may set UnmarkedOut, or else MostlyUnmarked and UnmarkedAmbiguity, for a table that
-// is read without --unmarked and --negate.
+// inferUnmarked may set UnmarkedOut, or else UnmarkedAmbiguity, for a table that is read
+// without --unmarked and --negate.
 func (f *File) inferUnmarked() {
 	switch c := &f.mainColumn().numbers; {
 	case f.source != nil:
@@ -47,8 +47,7 @@ func (f *File) inferUnmarked() {
 		f.UnmarkedOut = true
 	// No debit has a suffix, so the unmarked amounts come in. The caller compares that with earlier
 	// downloads.
-	case c.sides[debitSide] == 0:
-		f.MostlyUnmarked = c.positive > c.negative
+	case c.sides[debitSide] == 0 && c.positive > 0:
 		answer := "unmarked out"
 		if c.negative > 0 {
 			answer = "negate true"

@@ -13,15 +13,10 @@ import (
 func (c *checker) findAmbiguity() error {
 	f := c.file
 	c.ambiguity = f.Ambiguity
-	// Amounts without a mark for their direction are in question only if this file or an earlier
-	// import of the account takes them for money out. They refuse the file only if most amounts are
-	// unmarked, because a few may be refunds.
-	switch {
-	case f.UnmarkedAmbiguity == nil || !f.UnmarkedOut && !c.books.hadUnmarkedOut(c.account):
-	case f.MostlyUnmarked:
+	// A file without a stored reading must say what its unmarked amounts mean, if they go out in
+	// another file of the import, in another layout, or in an import by an earlier release.
+	if f.UnmarkedOut || c.books.hadUnmarkedOut(c.account) {
 		c.ambiguity = cmp.Or(c.ambiguity, f.UnmarkedAmbiguity)
-	default:
-		c.Notes = append(c.Notes, f.UnmarkedAmbiguity.Error())
 	}
 	if c.ambiguity != nil || f.LiabilityAmbiguity == nil {
 		return nil
