@@ -5,8 +5,6 @@ import (
 	"encoding/hex"
 	"io"
 	"strings"
-
-	"juno"
 )
 
 // This file has the facts about a file that the importer records with an import, or compares with
@@ -32,25 +30,6 @@ func (f *File) Account() string {
 // is empty if they chose none.
 func (f *File) Selection() string {
 	return strings.ToLower(f.options.sheet + f.options.bankAccount)
-}
-
-// OtherAmounts returns the absolute amounts in the ignored columns of an entry's row, except any
-// that equal the entry's own amount.
-func (f *File) OtherAmounts(e *Entry) (all []juno.Amount, err error) {
-	f, e = f.local(e)
-	var r row
-	if err := f.rows.read(e.DateCell.row, &r); err != nil {
-		return nil, err
-	}
-	for i := range min(len(r.cells), len(f.columns)) {
-		if f.columns[i].role != roleNone {
-			continue
-		}
-		if a := f.ignoredAmount(&r, i); a.present && !a.Abs().Equal(e.Postings[0].Amount.Abs()) {
-			all = append(all, a.Abs())
-		}
-	}
-	return all, nil
 }
 
 // IsUncategorized reports whether neither a rule nor a cell chose the other side of a row.

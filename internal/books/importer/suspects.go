@@ -65,8 +65,7 @@ func (c *checker) refuseSuspects() error {
 		remedy = "give --match all if the bank has changed that row, or --match none if it is " +
 			"another payment; to decide row by row, " + remedy
 	}
-	return cmp.Or(e.fault, fmt.Errorf("line %s may be %s%s: %s", c.lineOf(e.rows[0].cell),
-		e.claim(), more, remedy))
+	return fmt.Errorf("line %s may be %s%s: %s", c.lineOf(e.rows[0].cell), e.claim(), more, remedy)
 }
 
 // noteVerdicts adds the notes about the verdicts. It names the posted rows that may be duplicates

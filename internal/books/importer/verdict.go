@@ -12,7 +12,7 @@ import (
 // A line is a missing row of a statement during matching. A detector is a search that returns
 // evidence, which says that some lines may be some items. Evidence has a reason, and each reason
 // has a certainty. The certainties are, from the strongest to the weakest: imported, certain,
-// inferred, disputed, likely, similar, conflicting, distinct and unrelated. The verdict on evidence
+// inferred, disputed, likely, similar, distinct and unrelated. The verdict on evidence
 // is to link the row to the items, post it, skip it or refuse the file. A link is the record that a
 // row is an entry which was in the books already. A plan file lists the verdicts, and the user's
 // edits of it are decisions.
@@ -24,9 +24,7 @@ type evidence struct {
 	entries  []*item
 	reason   *reason
 	register *register // nil outside a statement
-	// fault is the refusal, if the usual wording does not fit.
-	fault   error
-	verdict verdict
+	verdict  verdict
 }
 
 // certainty says how strong some evidence is. It selects a row of the table verdicts, which
@@ -40,7 +38,6 @@ const (
 	disputed
 	likely
 	similar
-	conflicting
 	distinct
 	unrelated
 )
@@ -94,10 +91,6 @@ var verdicts = [...]struct {
 	similar: {
 		"An entry resembles the row but differs, for example by a mistyped amount, or the " +
 			"row's entry was reversed",
-		verdictRefuse, "", verdictPost,
-	},
-	conflicting: {
-		"Another import has posted the amount of a column that is now ignored",
 		verdictRefuse, "", verdictPost,
 	},
 	distinct: {
@@ -202,8 +195,6 @@ var (
 			"snapshot, and its earlier entries without a reference cannot be compared",
 	}
 
-	ignoredAmount = &reason{conflicting, "amount of an ignored column", "%s"}
-
 	otherPayment = &reason{distinct, "probably another payment", "%s"}
 	otherID      = &reason{distinct, "equal entry with another id", twinNote + twinRemedy}
 	otherBankID  = &reason{distinct, otherID.name, twinNote + bankTwinRemedy}
@@ -216,7 +207,7 @@ var (
 // findEvidence runs the detectors, the strongest first, and looks up the verdicts.
 func (c *checker) findEvidence() error {
 	for _, detect := range []func() ([]*evidence, error){
-		c.matchRows, c.findIgnoredAmounts, c.findCrossed, c.findRebooked, c.findUncompared,
+		c.matchRows, c.findCrossed, c.findRebooked, c.findUncompared,
 		c.findTwins,
 	} {
 		found, err := detect()
