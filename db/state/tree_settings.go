@@ -249,7 +249,7 @@ func (j *journalRun) admitBounds(a *Account, t *journal.Terms, s *journal.Settin
 		case b.HasMin && b.HasMax && b.Min.Cmp(b.Max) > 0:
 			return j.refuseIn(l.Currency, juno.CodeRange, "the min of %s %s is above the max of %s",
 				b.Min, l.Currency, b.Max)
-		case s.FloorZero && b.ReplacesFloor() && b == old:
+		case s.FloorZero && b.ReplacesFloor() && !s.ChangesBounds():
 			return refuse(juno.CodeRange, "floor 0 would have no effect in %s, where the min and "+
 				"the max of %s replace its floor: change those", l.Currency, s.Name)
 		case lendsMore(&b, &old):
