@@ -33,7 +33,10 @@ func TestDownloads(t *testing.T) {
 	page, _ := fetch("/sql?sql=" + url.QueryEscape(`SELECT iif(value = 600, '=1+1', 'a') AS "@x", `+
 		`-5 AS n, fixed(-5, 'USD') AS amount FROM generate_series(1, 600)`))
 	for _, c := range []struct{ link, first, last, disposition string }{
-		{"CSV for spreadsheets", "\ufeff'@x", "'=1+1", `attachment; filename="answer-2-escaped.csv"`},
+		{
+			"CSV for spreadsheets", "\ufeff'@x", "'=1+1",
+			`attachment; filename="answer-2-escaped.csv"`,
+		},
 		{"Exact CSV", "@x", `"=1+1"`, ""},
 	} {
 		link := regexp.MustCompile(`href="([^"]*)"[^>]*>` + c.link + `<`).FindStringSubmatch(page)
