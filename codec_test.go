@@ -310,6 +310,12 @@ func formats(t testing.TB) []format {
 	replace.Approve(testKey(90), scene.cluster)
 	replace.Request = 5
 	replace.Sign(testKey(1), nil, scene.cluster)
+	limited := &KeyOp{Action: KeyRegister, Request: 6, Subject: "dan", Role: RoleClient}
+	limits := ClientLimits{Scope: []string{"dan"}, Quota: new(uint64(0))}
+	if err := limited.Limit(limits); err != nil {
+		t.Fatal(err)
+	}
+	limited.Sign(testKey(1), new(testKey(23)), scene.cluster)
 	held := scene.certificate(Commit, 5)
 	detached := scene.detached(Commit, 5, 7)
 	entry := *scene.entry(2)
@@ -336,6 +342,7 @@ func formats(t testing.TB) []format {
 		{"key register", scene.entries[2].Payload, keyOpAgain},
 		{"key revoke", revoke.Payload(), keyOpAgain},
 		{"key replace", replace.Payload(), keyOpAgain},
+		{"key with limits", limited.Payload(), keyOpAgain},
 		{"mode change", mode.Payload(), modeAgain},
 		{"mode protect", protect.Payload(), modeAgain},
 		{"membership change", scene.entries[7].Payload, configAgain},

@@ -41,6 +41,9 @@ func (a KeyAction) String() string {
 // replaces. Its proof of possession is KeyRequest.Proof, and the approvals of administrators follow
 // it (count, then key id (8) and signature (64) each, ascending by key id). An approval is of
 // kindKeyOp, over "juno1/key-approval", the action, and the four fields from the subject on.
+//
+// Version 3 needs RulesControls, and is made by Limit. It registers a client. It is version 2 with
+// ClientLimits after the key id that ends, and an approval covers them too.
 type KeyOp struct {
 	Action  KeyAction
 	Key     KeyID // the sender's key
@@ -57,11 +60,14 @@ type KeyOp struct {
 	// approvals holds the encoded list of approvals. It is a string so that a KeyOp stays
 	// comparable. It is empty in version 1; in version 2 it has at least the count.
 	approvals string
+	// limits holds the encoded ClientLimits. It is empty except in version 3.
+	limits string
 }
 
 const (
 	keyOpVersion         = 1
 	keyOpApprovedVersion = 2
+	keyOpLimitedVersion  = 3
 	keyApprovalTag       = "juno1/key-approval"
 )
 
@@ -93,7 +99,7 @@ func (o *KeyOp) Approvals() []Approval {
 	return NewDecoder([]byte(o.approvals)).approvals(approvalsMax)
 }
 
-// isVersion2 reports whether the change has the encoding with approvals.
+// isVersion2 reports whether the change has an encoding with approvals: version 2 or 3.
 func (o *KeyOp) isVersion2() bool { return o.approvals != "" }
 
 // approvedBody returns what an administrator signs. It leaves out the sender and the request id.
@@ -105,17 +111,20 @@ func (o *KeyOp) approvedBody() []byte {
 // them.
 func (o *KeyOp) body() []byte {
 	b := append(make([]byte, 0, 320), keyOpVersion, byte(o.Action))
-	if o.isVersion2() {
+	if o.limits != "" {
+		b[0] = keyOpLimitedVersion
+	} else if o.isVersion2() {
 		b[0] = keyOpApprovedVersion
 	}
 	return o.appendKeys(AppendUvarint(append(b, o.Key[:]...), uint64(o.Request)))
 }
 
 // appendKeys appends the four fields that say which keys change: Subject, Role, Public and Ends.
+// The limits follow them, if there are any.
 func (o *KeyOp) appendKeys(b []byte) []byte {
 	b = append(AppendText(b, o.Subject), byte(o.Role))
 	b = append(b, o.Public[:]...)
-	return append(b, o.Ends[:]...)
+	return append(append(b, o.Ends[:]...), o.limits...)
 }
 
 // Sign fills in the signer's key id and both signatures. newKey is nil for a revocation, and for a
@@ -126,7 +135,11 @@ func (o *KeyOp) Sign(signer PrivateKey, newKey *PrivateKey, cluster ClusterID) {
 	if !o.isVersion2() {
 		o.Public, o.Possessed = PublicKey{}, Signature{}
 	}
-	if newKey != nil {
+	if newKey != nil && o.isVersion2() {
+		r := KeyRequest{Name: o.Subject, Role: o.Role}
+		r.Sign(*newKey)
+		o.Public, o.Possessed = r.Public, r.Proof
+	} else if newKey != nil {
 		o.Public = newKey.Public()
 		o.Possessed = Seal(*newKey, cluster, KindProof, o.body()).Signature
 	}
@@ -152,7 +165,7 @@ func ParseKeyOp(payload []byte) (KeyOp, error) {
 	// Version 1 has no KeyReplace, and version 2 has no KeyRotate.
 	version, excluded := uint8(keyOpVersion), KeyReplace
 	if len(payload) > 0 && payload[0] >= keyOpApprovedVersion {
-		version, excluded = keyOpApprovedVersion, KeyRotate
+		version, excluded = min(payload[0], keyOpLimitedVersion), KeyRotate
 	}
 	d.Version(version, "key change")
 	o := KeyOp{Action: KeyAction(d.U8())}
@@ -160,8 +173,15 @@ func ParseKeyOp(payload []byte) (KeyOp, error) {
 	o.Request, o.Subject, o.Role = RequestID(d.Uvarint()), d.Name(), Role(d.U8())
 	copy(o.Public[:], d.Fixed(PublicKeyBytes))
 	copy(o.Ends[:], d.Fixed(KeyIDBytes))
+	if version == keyOpLimitedVersion {
+		limits := d.limits()
+		if limits.IsZero() || o.Action != KeyRegister || o.Role != RoleClient {
+			d.Fail("version 3 that registers no limited client")
+		}
+		o.limits = string(appendLimits(nil, limits))
+	}
 	copy(o.Possessed[:], d.Fixed(SignatureBytes))
-	if version == keyOpApprovedVersion {
+	if version >= keyOpApprovedVersion {
 		o.approvals = string(appendApprovals(nil, d.approvals(adminsMax)))
 	}
 	copy(o.Signature[:], d.Fixed(SignatureBytes))

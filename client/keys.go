@@ -115,13 +115,20 @@ func (k *Keys) Close() error {
 // juno.ErrUnknown means that the change may be in the log or get there later: repeat the call to
 // find out and complete it.
 func (k *Keys) Register(ctx context.Context, name string, role juno.Role) (juno.Outcome, error) {
+	return k.RegisterWith(ctx, name, role, juno.ClientLimits{})
+}
+
+// RegisterWith is Register for a client that has a scope or a quota from its first entry on.
+func (k *Keys) RegisterWith(
+	ctx context.Context, name string, role juno.Role, limits juno.ClientLimits,
+) (juno.Outcome, error) {
 	if err := datadir.CheckClientName(name); err != nil {
 		return juno.Outcome{}, err
 	}
 	if err := k.connect(ctx, k.keys.Key); err != nil { // fail before a key is generated
 		return juno.Outcome{}, err
 	}
-	return k.changes().Register(ctx, name, role)
+	return k.changes().RegisterWith(ctx, name, role, limits)
 }
 
 // Rotate replaces the key of the client that signs. The present key signs the change, and then

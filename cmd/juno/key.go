@@ -35,6 +35,8 @@ keys are kept; repeat the command to resolve and complete the change.
 			Name: "new", Args: "[DIR] NAME", Summary: "add a client with a new key",
 			Help: `  juno key new books carol --as alice
   juno key new --connect books carol --as alice
+  juno key new books shop --scope shop --quota '500 MiB' --as alice
+  juno key new books auditor --quota 0 --as alice      a read-only client
 `,
 			Setup: setupKey("new", "NAME"),
 		},
@@ -72,7 +74,7 @@ func setupKey(action, word string) func(*flag.FlagSet) cli.Action {
 		name := set.String("as", "", "sign as the client with this `name`")
 		far := set.String("connect", "",
 			"change the keys of the cluster of this client `directory`")
-		operator := new(bool)
+		operator, limits := new(bool), new(juno.ClientLimits)
 		// to is a pointer so that an empty --to, as from an unset shell variable, does not count as
 		// an absent flag and generate a fresh key.
 		var to *string
@@ -83,6 +85,7 @@ func setupKey(action, word string) func(*flag.FlagSet) cli.Action {
 		if action == "new" {
 			operator = set.Bool("operator", false, "make the client an operator, who may issue "+
 				"money")
+			limits = limitFlags(set)
 		}
 		return func(ctx context.Context, c cli.Console, words []string) error {
 			path, word, err := place(words, *far, word)
@@ -99,7 +102,7 @@ func setupKey(action, word string) func(*flag.FlagSet) cli.Action {
 			err = changeKey(ctx, c, path, *name, *far != "",
 				func(k keyClient) (juno.Outcome, error) {
 					if action == "new" {
-						return k.Register(ctx, word, role)
+						return k.RegisterWith(ctx, word, role, *limits)
 					}
 					if to != nil {
 						return k.RotateTo(ctx, *to)
@@ -141,7 +144,7 @@ func showKeys(c cli.Console, path string) error {
 // keyClient changes the keys of clients, either in a ledger that this or another process has open,
 // or in a cluster.
 type keyClient interface {
-	Register(ctx context.Context, name string, role juno.Role) (juno.Outcome, error)
+	RegisterWith(context.Context, string, juno.Role, juno.ClientLimits) (juno.Outcome, error)
 	Rotate(ctx context.Context) (juno.Outcome, error)
 	RotateTo(ctx context.Context, file string) (juno.Outcome, error)
 	Revoke(ctx context.Context, id juno.KeyID) (juno.Outcome, error)

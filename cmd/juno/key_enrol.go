@@ -18,6 +18,7 @@ import (
 var enrolVerb = cli.Verb{
 	Name: "enrol", Args: "[DIR] FILE.pub", Summary: "add a client by its key request",
 	Help: `  juno key enrol books carol.key.pub --as alice
+  juno key enrol books shop.key.pub --scope shop --quota '500 MiB' --as alice
   juno key enrol --connect town bank.key.pub --sign-only change --by ann   and on another machine:
   juno key enrol --connect town bank.key.pub --with change --by ben --as alice
 
@@ -25,7 +26,12 @@ The request comes from juno key generate; compare its fingerprint with its owner
 enrols clients. If the ledger protects its clients, administrators must approve a new operator.
 Repeating the command is safe.
 `,
-	Setup: setupKeyOp("FILE.pub", (*keyOpCall).enrol),
+	Setup: func(set *flag.FlagSet) cli.Action {
+		limits := limitFlags(set)
+		return setupKeyOp("FILE.pub", func(k *keyOpCall, ctx context.Context) error {
+			return k.enrol(ctx, *limits)
+		})(set)
+	},
 }
 
 var replaceVerb = cli.Verb{
@@ -95,13 +101,16 @@ func (k *keyOpCall) request() (*juno.KeyRequest, error) {
 
 // enrol adds a client with the key in the request. With --with, it continues the change in that
 // file, which has the approvals so far.
-func (k *keyOpCall) enrol(ctx context.Context) error {
+func (k *keyOpCall) enrol(ctx context.Context, limits juno.ClientLimits) error {
 	r, err := k.request()
 	if err != nil {
 		return err
 	}
 	// The zero id says that the change ends no old key.
 	op := juno.NewKeyOp(r, juno.KeyID{})
+	if err := op.Limit(limits); err != nil {
+		return cli.Usagef("%v", err)
+	}
 	if *k.s.with != "" {
 		if op, err = k.begun(func(o *juno.KeyOp) bool { return sameKeyOp(o, &op) }); err != nil {
 			return err
@@ -180,7 +189,8 @@ func (k *keyOpCall) revoke(ctx context.Context) error {
 // invalid.
 func sameKeyOp(a, b *juno.KeyOp) bool {
 	return a.Action == b.Action && a.Subject == b.Subject && a.Role == b.Role &&
-		a.Public == b.Public && a.Ends == b.Ends && a.Possessed == b.Possessed
+		a.Public == b.Public && a.Ends == b.Ends && a.Possessed == b.Possessed &&
+		describeLimits(a.Limits()) == describeLimits(b.Limits())
 }
 
 // begun returns the change in the file of --with. It fails unless asked reports that the change
@@ -206,7 +216,8 @@ func describeKeyOp(o *juno.KeyOp) string {
 	whom := fmt.Sprintf("the %s %s", o.Role, juno.Clean(o.Subject))
 	switch o.Action {
 	case juno.KeyRegister:
-		return fmt.Sprintf("enrol %s with key %s", whom, enrol.Fingerprint(o.Public))
+		return fmt.Sprintf("enrol %s with key %s%s", whom, enrol.Fingerprint(o.Public),
+			describeLimits(o.Limits()))
 	case juno.KeyRevoke:
 		return fmt.Sprintf("revoke key %s of %s", o.Ends, whom)
 	}
@@ -227,7 +238,15 @@ func (k *keyOpCall) finish(ctx context.Context, op juno.KeyOp) error {
 			return err
 		}
 	}
-	return k.send(ctx, func(to keyClient) (juno.Outcome, error) { return to.SendKeyOp(ctx, op) })
+	var o juno.Outcome
+	err := k.send(ctx, func(to keyClient) (_ juno.Outcome, err error) {
+		o, err = to.SendKeyOp(ctx, op)
+		return o, err
+	})
+	if err != nil || !o.Replayed || op.Limits().IsZero() {
+		return err
+	}
+	return k.checkEnrolledWith(ctx, &op, o.Index)
 }
 
 func (k *keyOpCall) send(ctx context.Context, change keyChange) error {
@@ -261,7 +280,8 @@ func (k *keyOpCall) approve(ctx context.Context, op *juno.KeyOp) (complete bool,
 		return false, fmt.Errorf("no client's key in %s to submit the change: --sign-only FILE "+
 			"writes it to a file for any client", k.path)
 	}
-	command := fmt.Sprintf("key %s DIR %s", keyOpAction(op), shellWord(k.word))
+	command := fmt.Sprintf("key %s DIR %s", keyOpAction(op), shellWord(k.word)) +
+		describeLimits(op.Limits())
 	submitter := "any other client than " + juno.Clean(op.Subject)
 	return false, k.s.handOnTo(k.c, op.Payload(), p, command, submitter)
 }

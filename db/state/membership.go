@@ -25,6 +25,9 @@ func (r *run) keyOp() (juno.Result, error) {
 	if refusal != nil {
 		return refusal.Result(), nil
 	}
+	if err := r.limitClient(o.Subject, o.Limits()); err != nil {
+		return juno.Result{}, err
+	}
 	result, err := r.settleName(&o)
 	result.Value = cmp.Or(result.Value, r.revocationWarning(&o))
 	return result, err

@@ -43,6 +43,8 @@ type Prefix struct {
 	config *juno.EpochConfig
 	mode   Mode
 	rules  uint8
+	// open is true for an open ledger.
+	open bool
 	// last is the index of the last entry.
 	last juno.Index
 	// clients has the used request ids of each client, by name.
@@ -104,7 +106,7 @@ func NewPrefix(g *juno.Genesis) (*Prefix, error) {
 	config := g.Config
 	p := &Prefix{
 		ring: ring, config: &config, clients: make(map[string]*requests),
-		mode: Mode{Protected: g.ProtectClients}, rules: g.Contracts,
+		mode: Mode{Protected: g.ProtectClients}, rules: g.Contracts, open: g.Open,
 	}
 	p.Inherit(g)
 	return p, nil

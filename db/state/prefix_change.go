@@ -14,6 +14,9 @@ func (p *Prefix) keyOp(e *juno.Entry, u *undo) error {
 	if err != nil {
 		return err
 	}
+	if err := p.checkClientLimits(&o); err != nil {
+		return err
+	}
 	policy := juno.KeyPolicy{ProtectClients: p.mode.Protected}
 	if p.rules >= juno.RulesJournal {
 		policy.Members = p.config

@@ -61,6 +61,7 @@ func (p *Prefix) loadKeys(view View) error {
 	if err != nil {
 		return err
 	}
+	p.open = l.Open
 	var records []juno.KeyRecord
 	err = scan(view, KindKey, func(key, value []byte) error {
 		r, err := ParseKeyRecord(value)

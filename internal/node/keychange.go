@@ -19,8 +19,15 @@ import (
 func (c *Client) Register(
 	ctx context.Context, name string, role juno.Role,
 ) (juno.Outcome, error) {
+	return c.RegisterWith(ctx, name, role, juno.ClientLimits{})
+}
+
+// RegisterWith is Register for a client that has a scope or a quota from its first entry on.
+func (c *Client) RegisterWith(
+	ctx context.Context, name string, role juno.Role, limits juno.ClientLimits,
+) (juno.Outcome, error) {
 	return c.changeKeys(ctx, name, func(k *submit.Keys) (juno.Outcome, error) {
-		return k.Register(ctx, name, role)
+		return k.RegisterWith(ctx, name, role, limits)
 	})
 }
 

@@ -65,6 +65,17 @@ type Keys struct {
 // that the ledger does not know. Only an operator can do so. If an earlier call had an unknown
 // outcome and its change is in the log, this call finishes it, and the outcome is Replayed.
 func (k *Keys) Register(ctx context.Context, name string, role juno.Role) (juno.Outcome, error) {
+	return k.RegisterWith(ctx, name, role, juno.ClientLimits{})
+}
+
+// RegisterWith is Register for a client that has some limits from its first entry on.
+func (k *Keys) RegisterWith(
+	ctx context.Context, name string, role juno.Role, limits juno.ClientLimits,
+) (juno.Outcome, error) {
+	op := juno.KeyOp{Action: juno.KeyRegister, Subject: name, Role: role}
+	if err := op.Limit(limits); err != nil {
+		return juno.Outcome{}, err
+	}
 	settled, err := k.settle(ctx, name)
 	if err != nil || settled != nil {
 		return take(settled), wrap("register", name, err)
@@ -73,7 +84,7 @@ func (k *Keys) Register(ctx context.Context, name string, role juno.Role) (juno.
 	if err != nil {
 		return juno.Outcome{}, wrap("register", name, err)
 	}
-	return k.introduce(ctx, juno.KeyOp{Action: juno.KeyRegister, Subject: name, Role: role}, file)
+	return k.introduce(ctx, op, file)
 }
 
 // unenrolled returns the file of a client's key that the ledger does not know, as after a recovery
