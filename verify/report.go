@@ -95,7 +95,7 @@ func (r *Report) caller() string {
 	if r.Command == nil || r.Command.Language != juno.LanguageJournal {
 		return ""
 	}
-	return journal.CallerOf(r.Command.Text)
+	return journal.AuthorityOf(r.Command.Text).Caller
 }
 
 func describeClient(line func(string, ...any), client string) {

@@ -426,9 +426,13 @@ REFERENCE_FIRST = re.compile(
     rf'( +(of|id){NEXT_TEXT})* +(ref|key) +"[^"]'
 )
 STRING = re.compile(r'"(?:[^"\\]|\\.)*"', re.DOTALL)
-# The groups are the first word of a journal command, its quoted caller, and the rest.
+# The groups are the first word of a journal command, its quoted caller if it has one, and what
+# follows the clauses by, plain and within.
 CALLER = re.compile(
-    r'([ \t\r\n]*[A-Za-z]+)[ \t\r\n]+by[ \t\r\n]*("(?:[^"\\]|\\.)*")(.*)', re.DOTALL
+    rf"([ \t\r\n]*[A-Za-z]+\b)(?:[ \t\r\n]+by[ \t\r\n]*({STRING.pattern}))?"
+    r'(?:[ \t\r\n]*plain(?![^ \t\r\n",;({}]))?'
+    rf"(?:[ \t\r\n]*within[ \t\r\n]*{STRING.pattern})*(.*)",
+    re.DOTALL,
 )
 NEWEST_WORD = re.compile(r'(?<=[ \t\r\n"])(all|prorata|by)\b')
 # A string, a comment, or the beginning of a Hoplite primitive, which is the group.
@@ -575,17 +579,18 @@ def unquote(token: str) -> str:
 
 
 def cut_caller(text: str) -> tuple[str | None, str]:
-    """Returns the caller that a journal command names, and the command without that clause."""
+    """Returns the caller that a journal command names, and the command without the clauses by,
+    plain and within."""
     found = CALLER.fullmatch(text)
-    if not found:
+    if not found or found[1] + found[3] == text:
         return None, text
     gap = "" if found[3][:1] in ' \t\r\n"{' else " "
-    return unquote(found[2]), found[1] + gap + found[3]
+    return found[2] and unquote(found[2]), found[1] + gap + found[3]
 
 
 def unwrapped(text: str) -> str:
-    """Returns the command of another language that a gateway has put into a group to name its
-    caller, which is what the feed shows of it. Any other text is returned as it is."""
+    """Returns the command of another language that a gateway has put into a group to add its
+    clauses, which is what the feed shows of it. Any other text is returned as it is."""
     found = WRAPPED_TEXT.fullmatch(text)
     return unquote(found[1]) if found else text
 
@@ -1137,14 +1142,17 @@ def read_batch_head(r: Reader) -> Thing:
 
 def read_key_change(r: Reader) -> Thing:
     """A client's key is registered (1), rotated (2), revoked (3) or replaced (4)."""
-    version = r.version(1, 2)
+    version = r.version(1, 2, 3)
     o = Thing(kind=KEY_CHANGE, action=r.number(1), key=r.fixed(8), request=r.uvarint())
     o.version, start = version, r.at
     o.client, o.role, o.new = r.name(), r.number(1), r.fixed(32)
     o.requested, o.ends = b"juno1/request" + r.since(start) + b"\0", r.fixed(8)
+    if version == 3:  # a new client with a scope or a quota
+        prefixes, quota = [r.name() for _ in range(r.uvarint(32))], r.uvarint((1 << 63) - 1)
+        want((prefixes or quota) and o.action == o.role == 1, "limits of no new client")
     o.approved = b"juno1/key-approval" + bytes([o.action]) + r.since(start)
     o.unsigned, o.possessed = r.since(0), r.fixed(64)
-    o.approvals = read_approvals(r, 100) if version == 2 else []
+    o.approvals = read_approvals(r, 100) if version > 1 else []
     o.body = r.since(0)
     o.signature = r.fixed(64)
     actions = (1, 2, 3) if version == 1 else (1, 3, 4)
@@ -5239,13 +5247,15 @@ def check_signed_fields(entry: Any, payload: bytes, altered: str) -> Thing:
     signed, told = whole(payload, read_command), entry["command"]
     want((told["key"], int(told["request"])) == (signed.key.hex(), signed.request), altered)
     caller, rest = cut_caller(signed.text) if signed.language == 3 else (None, signed.text)
-    # A ledger before rules version 7 refuses the clause, and shows it as a part of the text.
-    if "caller" in told or told["status"] == "applied":
+    has_clauses = rest != signed.text
+    # A ledger whose rules lack a clause refuses it, and shows it as a part of the text.
+    if "caller" in told or told["status"] == "applied" or told.get("text") != signed.text:
         want(told.get("caller") == caller, altered)
         signed.text = rest
     if told.get("text", "") != signed.text:
         keyed = signed.language == 3 and has_idempotency_key(signed.text)
-        want(keyed or "caller" in told, altered)
+        wraps = rest.lstrip().startswith("Group") or told["status"] != "applied"
+        want(keyed or (has_clauses and wraps), altered)
         told["text"] = (without_idempotency_key if keyed else unwrapped)(signed.text)
     return signed
 
@@ -6555,7 +6565,8 @@ class Books:
         until: str | datetime.date | types.EllipsisType = ...,
     ) -> str:
         """Gives a book a token in place of any other of that name, and returns its secret, which is
-        random unless one is given. role is read or submit. The options are those of juno token."""
+        random unless one is given. role is read, submit or admin. The options are those of juno
+        token."""
         if isinstance(until, datetime.date):
             until = until.isoformat()
         if secret is ...:

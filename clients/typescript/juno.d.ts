@@ -412,7 +412,7 @@ export interface TokenOptions {
 /** A token of a book, with the options that it has. Its secret is not stored. */
 export interface BookToken {
 	name: string;
-	role: "read" | "submit";
+	role: "read" | "submit" | "admin";
 	accounts?: string[];
 	client?: string;
 	until?: string;
@@ -436,7 +436,7 @@ export declare class Books {
 	/** Returns the tokens of a book. */
 	tokens(book: string): Promise<BookToken[]>;
 	/** Gives a book a token in place of any other of that name, and returns its secret. */
-	putToken(book: string, name: string, role: "read" | "submit", options?: TokenOptions): Promise<string>;
+	putToken(book: string, name: string, role: "read" | "submit" | "admin", options?: TokenOptions): Promise<string>;
 	/** Revokes a token, and waits until no gateway admits it, which takes 32 seconds with an archive.
 	 * It throws a Problem with status 404 if the book has none of that name. */
 	revokeToken(book: string, name: string): Promise<void>;

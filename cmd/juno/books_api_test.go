@@ -70,7 +70,7 @@ func secretOf(book, token string) string { return "the-long-secret-of-" + book +
 func (s site) issue(p served, book, token string) {
 	s.t.Helper()
 	s.manage(p, http.StatusOK, "PUT "+book+"/tokens/"+token,
-		fmt.Sprintf(`{"role":"submit","secret":%q}`, secretOf(book, token)))
+		fmt.Sprintf(`{"role":"admin","secret":%q}`, secretOf(book, token)))
 }
 
 func (p served) as(book, token string) served { return p.book(book, secretOf(book, token)) }

@@ -23,7 +23,7 @@ func (s site) addBook(name string) (secret string) {
 	s.must(err)
 	defer file.Close()
 	var said strings.Builder
-	cmd := s.command("token", "shop", "submit", "--tokens", path)
+	cmd := s.command("token", "shop", "admin", "--tokens", path)
 	cmd.Stdout, cmd.Stderr = file, &said
 	s.must(cmd.Run())
 	words := strings.Fields(said.String())

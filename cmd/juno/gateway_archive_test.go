@@ -277,7 +277,7 @@ func TestEveryBookIsArchived(t *testing.T) {
 	tokens := map[string]string{}
 	for _, book := range []string{"north", "south", "copy"} {
 		var stderr bytes.Buffer
-		cmd := s.command("token", "shop", "submit")
+		cmd := s.command("token", "shop", "admin")
 		cmd.Stderr = &stderr
 		line, err := cmd.Output()
 		s.must(err)

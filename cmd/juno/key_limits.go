@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"encoding/hex"
 	"errors"
 	"flag"
 	"fmt"
@@ -56,7 +57,8 @@ func (k *keyOpCall) checkEnrolledWith(ctx context.Context, op *juno.KeyOp, at ju
 		return fmt.Errorf("look up the limits of the client: %w", err)
 	}
 	if row != nil {
-		first, err := juno.ParseKeyOp(row[0].Blob)
+		payload, _ := hex.DecodeString(row[0].Text) // any other text is no change of keys
+		first, err := juno.ParseKeyOp(payload)
 		if err == nil && describeLimits(first.Limits()) == describeLimits(op.Limits()) {
 			return nil
 		}

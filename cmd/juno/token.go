@@ -20,7 +20,9 @@ var tokenVerb = cli.Verb{
 	Summary: "create or revoke an authentication token for a gateway",
 	Help: `  juno token alice read >> tokens
   juno token report read --accounts shop --accounts 'Accounts payable:shop' >> tokens
-  juno token till submit --accounts shop --client shop >> tokens
+  juno token api submit >> tokens
+  juno token desk submit --accounts expenses:goodwill >> tokens
+  juno token setup admin >> tokens
   juno token ops read --monitor >> tokens
   juno token signup read --manage >> operators
   juno token auditor read --until 2031-03-31 >> tokens
@@ -32,14 +34,18 @@ which contains no secret. HTTP callers send the token with each request. On the 
 the user name and the token is the password. To rotate a token, add a second one with the same name
 and rights, and delete the first line once no program uses it.
 
+A submit token pays, holds, refunds and opens plain accounts, but has no operator's rights. Only an
+admin token has the whole authority of the gateway's client, such as to issue money, force a payment
+or close the books. On a ledger with rules before version 8, submit is like admin.
+
 To revoke a token, delete its line. If the ledger has a standby, use revoke on the primary instead.
 It stores the revocation in the archive, waits about 30 seconds, and exits with 0 only when the
 token works nowhere. It may be repeated. It turns the token's lines into comments. --dir is the
 ledger's directory, unless the file is in there.
 
-With --accounts, the token sees only the accounts with that name and those below it: shop covers
-shop and shop:eu, but not shop2. With --client it also sees all commands of that client, and
-writes only as that client. Both need a SetScope that limits the client to the token's accounts.
+With --accounts, the token sees and debits only the accounts with that name and those below it: shop
+covers shop and shop:eu, but not shop2. With --client it writes only as that client. It then also
+sees that client's commands and may send its signed ones, if SetScope limits the client likewise.
 
 With --manage, a token in the --tokens file of juno gateway --books can create books, and issue and
 revoke their tokens, below /-/books. It cannot read a book itself. See docs/operate/TENANTS.md.
@@ -47,7 +53,7 @@ revoke their tokens, below /-/books. It cannot read a book itself. See docs/oper
 If standard output is the file tokens in a ledger's directory, that file also gets a comment with
 the ledger's hash. juno gateway --books then serves no other ledger with these tokens.
 `,
-	Args: "NAME read|submit|revoke",
+	Args: "NAME read|submit|admin|revoke",
 	Setup: func(set *flag.FlagSet) cli.Action {
 		var t tokenFlags
 		set.Func("accounts", "limit the token to the accounts under this `prefix`; may be repeated",

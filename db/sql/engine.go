@@ -198,6 +198,9 @@ func (e *Engine) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 		return nil, err
 	}
 	ctx = scope.With(ctx, own)
+	if r.Settings().Rights == query.PlainRights {
+		ctx = scope.WithPlain(ctx)
+	}
 	if r.clock, err = r.CutClock(); err != nil {
 		return nil, err
 	}

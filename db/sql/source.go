@@ -245,7 +245,7 @@ type CommandScan struct {
 	Request juno.RequestID
 	NoKind  bool // the caller does not read Kind
 	NoBody  bool // the caller does not read Body
-	// Called selects the commands that have a CommandRow.Caller. It excludes Request and NoBody.
+	// Called selects the commands that have a journal.Authority. It excludes Request and NoBody.
 	Called bool
 }
 

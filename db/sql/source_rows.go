@@ -127,8 +127,8 @@ type CommandRow struct {
 	CommittedAt juno.Millis
 	// Cosigners is the clients that cosigned an applied command, as a JSON array; empty for none.
 	Cosigners string
-	// Caller is the name for which the client has signed the command; empty for none.
-	Caller string
+	// Authority says for whom the client has signed the command, and under which limits.
+	journal.Authority
 }
 
 // LogRow is one entry of the log.

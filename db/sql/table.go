@@ -362,7 +362,7 @@ var filled = map[string]string{
 	"account_changes": "account committed_at",
 	"restatements":    "change subject last_day committed_at closed_through",
 	"commands":        "committed_at",
-	"callers":         "caller committed_at",
+	"callers":         "committed_at",
 	"log":             "committed_at",
 	"operations":      "committed_at",
 	"events":          "committed_at",

@@ -1,10 +1,12 @@
 package sql
 
-// callersTable defines the table callers, which has the rows of commands that name a caller.
+import "encoding/json/v2"
+
+// callersTable defines the table callers, which has the commands with a journal.Authority.
 func callersTable() *tableInfo {
 	type row = CommandRow
 	return table(tableInfo{
-		name: "callers", doc: "every command that names the caller for whom it was signed",
+		name: "callers", doc: "every command that names its caller, or the limits of that caller",
 		key: "log_index, as_of", order: []string{"log_index"}, backward: true,
 		unique: [][]string{{"log_index"}}, evidence: true,
 	}, []field[row]{
@@ -16,7 +18,20 @@ func callersTable() *tableInfo {
 			func(o *result, r *row) { o.text(r.Client) }),
 		f("committed_at", kindInstant, pushTime, "commit time of the entry",
 			func(o *result, r *row) { o.time(r.CommittedAt) }),
+		hidden(f("plain", kindBoolean, pushNone, "it ran without the rights of an operator",
+			func(o *result, r *row) { o.bool(r.Plain) })),
+		hidden(f("within", kindText, pushNone, "account prefixes that limited it, as a JSON array",
+			func(o *result, r *row) { o.text(prefixesOf(r)) })),
 	}, func(v View, s *scan) (Cursor[row], error) {
 		return v.Commands(CommandScan{Range: s.Range, Client: s.client, NoKind: true, Called: true})
 	})
+}
+
+// prefixesOf returns the prefixes of a command's clause "within" as a JSON array, or "".
+func prefixesOf(r *CommandRow) string {
+	if !r.Within.Limited() {
+		return ""
+	}
+	text, _ := json.Marshal(r.Within.Prefixes()) // names are valid UTF-8
+	return string(text)
 }

@@ -1,6 +1,8 @@
 package state
 
 import (
+	"cmp"
+
 	"juno"
 	"juno/db/internal/decoded"
 	"juno/internal/command"
@@ -61,7 +63,14 @@ func (j *journalRun) parse(c *juno.Command) *journal.Error {
 		return nil
 	}
 	j.parsed = &j.m.command
-	return j.parsed.ParseUnder(rules, c.Text)
+	err := j.parsed.ParseUnder(rules, c.Text)
+	// The author of a text does not know the clauses that a gateway has inserted, so the position
+	// of an error must not count them.
+	if err != nil && rules >= juno.RulesControls {
+		_, written := journal.CutAuthority(rules, c.Text)
+		return cmp.Or(j.parsed.ParseUnder(rules, written), err)
+	}
+	return err
 }
 
 // content returns the digest of the i-th statement, which has a reference.

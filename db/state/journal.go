@@ -78,6 +78,7 @@ func (r *run) journal(c *juno.Command) (juno.Result, error) {
 	if err := j.parse(c); err != nil {
 		return refuse(err.Code, "%v", err).Result(), nil
 	}
+	r.restrict(&j.parsed.Authority)
 	if c.Gas != 0 {
 		j.gas = int64(min(c.Gas, hopper.GasMax))
 	}
@@ -131,10 +132,13 @@ func (j *journalRun) result(err error) (result juno.Result, _ error) {
 	if result.Status == juno.StatusOK {
 		j.concealPostings()
 		result.Value, result.Message = string(j.value), j.notice
-	} else if located && i >= 0 {
+		return result, nil
+	}
+	if located && i >= 0 {
 		result.Message = refuse(result.Code, "%s", journal.Locate(i, result.Message)).Message
 	}
-	return result, nil
+	err = j.explainPlain(&result, err == errProgram)
+	return result, err
 }
 
 // valueBytesMax returns the longest value that the command may have. The limit lets a reference
@@ -167,6 +171,9 @@ func (j *journalRun) answer(i int, value string) error {
 // statements checks the preconditions of the command, executes its statements in order, and stores
 // what a replay or a reversal will need.
 func (j *journalRun) statements() error {
+	if err := j.checkConfinedNames(); err != nil {
+		return err
+	}
 	if err := j.checkExpectations(); err != nil {
 		return err
 	}
@@ -182,6 +189,7 @@ func (j *journalRun) statements() error {
 		j.fx.statements[i].Statement, j.fx.statements[i].Ops = j.parsed.Statements[i], nil
 		j.fx.statements[i].Refunded = journal.Name{}
 		j.fx.statements[i].Resolved = effects.Resolved{}
+		j.lacksOperator = false
 		if err := j.step(i, &j.fx.statements[i]); err != nil {
 			return err
 		}

@@ -243,6 +243,8 @@ func (j *journalRun) configure(a *Account, s *journal.Settings) error {
 	}
 	if j.progress.follows(juno.RulesControls) {
 		if err := j.admitSettings(a, t, s, operator); err != nil {
+			// Those checks go by the value of operator, and test no guard that could note this.
+			j.lacksOperator = j.lacksOperator || j.plain && j.signer.Role == juno.RoleOperator
 			return err
 		}
 	}

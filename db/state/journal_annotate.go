@@ -20,6 +20,9 @@ func (j *journalRun) annotate(t *journal.Target, tag journal.Tag) error {
 	if err := j.checkTaggable(name); err != nil {
 		return err
 	}
+	if err := j.checkConfinedTag(name); err != nil {
+		return err
+	}
 	all, before, err := j.annotations(name)
 	if err != nil {
 		return err

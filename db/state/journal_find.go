@@ -55,7 +55,10 @@ func (j *journalRun) findByID(e *journal.Entry) (*storedEntry, error) {
 // sender finds another client's entry only if one of its postings is in the scope.
 func (j *journalRun) sees(e *storedEntry) bool {
 	covered := func(p journal.Posting) bool { return j.scope.Covers(p.Account) }
-	return e != nil && (!j.hides(e) || slices.ContainsFunc(e.Postings, covered))
+	// The reference of a group has no postings. A confined command may find the groups of its
+	// client, and is refused if the reversal debits a hidden account.
+	return e != nil && (!j.hides(e) || slices.ContainsFunc(e.Postings, covered) ||
+		e.name.Client == j.client && len(e.Postings) == 0)
 }
 
 // resolve returns the payment that a Reverse means by its reference, or nil if there is none. It

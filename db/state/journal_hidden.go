@@ -29,7 +29,7 @@ type earlierEntry struct {
 
 // earlier returns a pending entry as the argument of partOf.
 func (r *run) earlier(p *pendingEntry, state string) *earlierEntry {
-	known := p.Authored && p.name.Client == r.client
+	known := p.Authored && r.owns(p.name.Client)
 	return &earlierEntry{p.name.Reference, p.Postings, state, known}
 }
 

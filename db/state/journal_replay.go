@@ -32,6 +32,9 @@ func (j *journalRun) repeats() (*journal.Reference, error) {
 		*j.group = j.digest(bare.AppendContent)
 	}
 	first, _, err := j.reference(j.lead)
+	if first != nil && err == nil {
+		err = j.checkConfinedReplay(first)
+	}
 	switch {
 	case first == nil || err != nil:
 		return nil, err

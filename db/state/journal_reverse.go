@@ -52,7 +52,7 @@ func (j *journalRun) reverse(i int, st *effects.Applied) error {
 		return err
 	}
 	// Only a debit needs anybody's authority. Without one, any client could reverse this entry.
-	if original.name.Client != j.client && !slices.ContainsFunc(e.Postings, isDebit) &&
+	if !j.owns(original.name.Client) && !slices.ContainsFunc(e.Postings, isDebit) &&
 		j.progress.follows(juno.RulesParties) {
 		return refuse(juno.CodeAuth, "%q is the entry of another client, so its reversal must "+
 			"debit an account", name)
@@ -86,7 +86,7 @@ func (j *journalRun) checkReversalScope(name string, postings []journal.Posting)
 
 // hides reports whether a journal entry may have postings that the sender must not know of.
 func (j *journalRun) hides(e *storedEntry) bool {
-	return j.scope.Limited() && e.name.Client != j.client
+	return j.scope.Limited() && !j.owns(e.name.Client)
 }
 
 // codeNoEntry returns the error code of a Reverse that finds nothing to reverse.

@@ -355,7 +355,7 @@ func (r *run) adjust(st *Statement) error {
 	if reserved(name) {
 		return refuseReserved(name)
 	}
-	if err := r.operator("adjust a balance"); err != nil {
+	if err := r.checkAdjuster(st.Currency); err != nil {
 		return err
 	}
 	for _, account := range []string{name, IssuanceAccount} {
@@ -388,15 +388,32 @@ func (r *run) adjust(st *Statement) error {
 	return r.move(account, issuance, op)
 }
 
+// checkAdjuster refuses an AdjustAccount whose sender is no operator. Since juno.RulesControls, a
+// currency's own guard replaces that rule, and run.currency tests it.
+func (r *run) checkAdjuster(currency string) error {
+	if r.progress.follows(juno.RulesControls) {
+		// An unknown currency is refused later.
+		if c, err := r.readCurrency(currency); err == nil && c.Guard != nil {
+			return nil
+		} else if _, unknown := errors.AsType[*Refusal](err); err != nil && !unknown {
+			return err
+		}
+	}
+	return r.operator("adjust a balance")
+}
+
 // operator refuses a sender who is not an operator, unless the ledger is open. The text deed names
 // the action in the refusal.
 func (r *run) operator(deed string) error {
-	if r.signer.Role == juno.RoleOperator {
+	if r.signer.Role == juno.RoleOperator && !r.plain {
 		return nil
 	}
 	open, err := r.open()
-	if err != nil || open {
+	if err != nil || open && !r.plain {
 		return err
+	}
+	if r.lacksOperator = operates(r.signer, open); r.lacksOperator {
+		return refuse(juno.CodeAuth, "only an operator may %s", deed)
 	}
 	return refuse(juno.CodeAuth, "%s is a %s; only an operator may %s",
 		r.client, r.signer.Role, deed)

@@ -147,7 +147,11 @@ func (r *run) authorized(g *hopper.Guard) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	return r.passes(g, env.Signers)
+	ok, err := r.passes(g, env.Signers)
+	if r.plain && !ok && err == nil {
+		err = r.notePlainFailure(g)
+	}
+	return ok, err
 }
 
 // checkSlots calls checkChange for each balance that a transfer or an adjustment has changed. It

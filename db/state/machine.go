@@ -265,6 +265,12 @@ type run struct {
 	// scope is the scope of the sender. In a trial it is narrowed by the scope of the reader who
 	// asked for the trial.
 	scope scope.Scope
+	// clientScope is the scope of the sender's client alone, which neither a reader nor the clause
+	// "within" narrows.
+	clientScope scope.Scope
+	// plain is true if no signer counts as an operator. lacksOperator is true once the current
+	// statement has failed a check for that reason. See authority.go.
+	plain, lacksOperator bool
 
 	// cost is the part of the command's cost, in gas, that its result and its writes do not show.
 	cost int64

@@ -163,13 +163,19 @@ func (j *journalRun) settle(i int, st *effects.Applied) error {
 func (j *journalRun) mayKnow(p *pendingEntry) bool {
 	holds := func(k *juno.KeyRecord) bool { return k.Subject == p.Holder }
 	covered := func(l journal.Posting) bool { return j.scope.Covers(l.Account) }
-	return j.client == p.name.Client || holds(j.signer) ||
+	return j.owns(p.name.Client) || j.owns(p.Holder) ||
 		slices.ContainsFunc(j.cosigners, holds) || slices.ContainsFunc(p.Postings, covered)
 }
 
 // checkHolder refuses the signers unless they include the holder of a pending entry, or satisfy the
 // guard other, which may be nil. The text deed names the action in the refusal.
 func (j *journalRun) checkHolder(p *pendingEntry, other *hopper.Guard, deed string) error {
+	// The client may hold the entry for another of its tokens (authority.go).
+	if j.confined() {
+		if err := j.checkPayersInScope(p, p.Postings); err != nil {
+			return err
+		}
+	}
 	if p.Holder == j.client {
 		return nil
 	}

@@ -145,7 +145,7 @@ func (r *run) payPending(p *pendingEntry, part, lines []journal.Posting) error {
 // not see.
 func (r *run) deductPending(p *pendingEntry, left, part []journal.Posting) error {
 	err := r.deduct(p.name.Reference, left, part, "pending")
-	if err == nil || p.name.Client == r.client {
+	if err == nil || r.owns(p.name.Client) {
 		return err
 	}
 	hidden := 0

@@ -179,10 +179,9 @@ func (r *run) env() (*hopper.Env, error) {
 		if err != nil {
 			return nil, err
 		}
-		// In an open ledger every client has the rights of an operator.
 		env.Signers = append(env.Signers, hopper.Signer{
 			Key: hopper.Key(record.Public), Client: client,
-			Operator: open || record.Role == juno.RoleOperator,
+			Operator: operates(record, open) && !r.plain,
 		})
 	}
 	return env, nil

@@ -51,9 +51,19 @@ func (r *run) checkOwnerSigned(a *Account, name, deed string) error {
 		"is %s", deed, name, g)
 }
 
-// checkRedemption applies client protection to an AdjustAccount that takes money out of an account.
+// checkRedemption checks an AdjustAccount that takes money out of an account. The signers must be
+// able to debit the account, unless they include an operator and there is no client protection.
 func (r *run) checkRedemption(s *slot) error {
 	a := Account{Owner: s.owner, Public: s.public, Guard: s.guard}
+	// Under earlier rules the sender is always an operator.
+	if r.progress.follows(juno.RulesControls) {
+		if ok, err := r.speaksFor(s.name, &a); err != nil {
+			return err
+		} else if !ok {
+			return refuse(juno.CodeAuth, "to redeem money from account %s, its owner or an "+
+				"operator must sign", s.name)
+		}
+	}
 	return r.checkOwnerSigned(&a, s.name, "redeem money from")
 }
 

@@ -29,6 +29,7 @@ func appendScopeKey(b []byte, client string) []byte {
 // loadScope narrows the scope of the run to the scope of its sender.
 func (r *run) loadScope() error {
 	s, err := r.scopeOf(r.client)
+	r.clientScope = s
 	if s.Limited() {
 		r.scope = r.scope.Intersect(s)
 	}
@@ -78,8 +79,8 @@ func (j *journalRun) setScope(i int, client string, s scope.Scope) error {
 }
 
 // admitRestriction checks the client for which the i-th statement sets a scope or a quota of zero.
-// The argument what names that setting, and limits is false if it is lifted. The client need not
-// have a key yet, so that it can be restricted from its first entry on.
+// The argument what names that setting, and limits is false if it is lifted. Before
+// juno.RulesControls the client need not have a key yet, so a mistyped name limits nobody.
 func (j *journalRun) admitRestriction(i int, client, what string, limits bool) error {
 	known, operator, err := j.roleOf(client)
 	if err != nil {
@@ -95,6 +96,9 @@ func (j *journalRun) admitRestriction(i int, client, what string, limits bool) e
 	case limits && operator:
 		return refuse(juno.CodeAuth, "%s is an operator, and could lift its own limit: limit a "+
 			"client instead", client)
+	case !known && j.progress.follows(juno.RulesControls):
+		return refuse(juno.CodeKey, "no client %q; a new client gets its %s with its key: juno "+
+			"key new --%[2]s", client, what)
 	case !known:
 		return j.answer(i, fmt.Sprintf("no client %s yet: the %s applies from its first key on",
 			journal.Quote(client), what))

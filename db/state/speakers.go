@@ -5,7 +5,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/access/scope"
+	"juno/internal/command/journal"
 )
 
 // This file has the rule for who may speak for an account, which means to assert its balance, to
@@ -24,15 +24,15 @@ func (r *run) speaksFor(name string, a *Account) (bool, error) {
 }
 
 // SpeaksFor reports whether a command in entry e could speak for an account (see speaksFor), if the
-// given keys signed it. The first signer is the sender.
+// given keys signed it under some limits. The first signer is the sender.
 func (m *Machine) SpeaksFor(
-	view View, e *juno.Entry, signers []*juno.KeyRecord, account string,
+	view View, e *juno.Entry, signers []*juno.KeyRecord, limits journal.Authority, account string,
 ) (bool, error) {
 	r, err := m.trial(view, e)
 	if err != nil {
 		return false, err
 	}
-	ok, err := r.wouldSpeakFor(signers, account)
+	ok, err := r.wouldSpeakFor(signers, limits, account)
 	if _, outOfGas := errors.AsType[*Refusal](err); outOfGas {
 		return false, nil
 	}
@@ -41,10 +41,12 @@ func (m *Machine) SpeaksFor(
 
 // wouldSpeakFor is like speaksFor, but for other signers than the run has. The run pays the gas for
 // the test.
-func (r *run) wouldSpeakFor(signers []*juno.KeyRecord, name string) (bool, error) {
+func (r *run) wouldSpeakFor(
+	signers []*juno.KeyRecord, limits journal.Authority, name string,
+) (bool, error) {
 	other := *r
 	other.signer, other.cosigners, other.client = signers[0], signers[1:], signers[0].Subject
-	other.scope = scope.Scope{}
+	other.scope, other.plain = limits.Within, limits.Plain
 	a, err := other.account(name)
 	if err == nil {
 		err = other.loadScope()

@@ -89,7 +89,7 @@ func (m *Machine) Try(
 func (m *Machine) trial(view View, e *juno.Entry) (*run, error) {
 	r := &run{m: m, view: view, entry: e, fx: &Effects{}, guardGas: hopper.GasDefault, trying: true}
 	if limited, ok := view.(scope.Reader); ok {
-		r.scope = limited.Scope()
+		r.scope, r.plain = limited.Scope(), limited.Plain()
 	}
 	version, err := r.contracts()
 	if version >= juno.RulesJournal {

@@ -22,6 +22,8 @@ type Settings struct {
 	User, Database string
 	// Scope narrows the accounts that the statement reads; see scope.Scope.Encode.
 	Scope string
+	// Rights is PlainRights if the dry runs of the statement have no operator's rights.
+	Rights string
 	// StatementTime and TransactionTime are the fields of a Clock, in RFC 3339.
 	StatementTime, TransactionTime string
 	// Warnings is Accept if a write goes ahead although its query has warnings. It has no effect on
@@ -34,6 +36,8 @@ const (
 	Exact = "exact"
 	// Accept is the one value of Settings.Warnings.
 	Accept = "accept"
+	// PlainRights is the one value of Settings.Rights.
+	PlainRights = "plain"
 )
 
 // field is a setting's name in the prefix, with the field of Settings that holds its value.
@@ -53,6 +57,7 @@ func (s *Settings) fields() []field {
 		{"user", &s.User},
 		{"database", &s.Database},
 		{"scope", &s.Scope},
+		{"rights", &s.Rights},
 		{"statement_time", &s.StatementTime},
 		{"transaction_time", &s.TransactionTime},
 		{"warnings", &s.Warnings},
@@ -84,8 +89,8 @@ func (s Settings) Over(defaults Settings) Settings {
 	return s
 }
 
-// Check refuses an unknown value of Dialect, Quotients or Warnings. The other fields are checked
-// where they are used.
+// Check refuses an unknown value of Dialect, Quotients, Warnings or Rights. The other fields are
+// checked where they are used.
 func (s Settings) Check() error {
 	switch {
 	case s.Dialect != "" && s.Dialect != juno.DialectJuno && s.Dialect != juno.DialectPostgres:
@@ -95,6 +100,8 @@ func (s Settings) Check() error {
 		return invalid(-1, "unknown value %.40q of quotients: want %s", s.Quotients, Exact)
 	case s.Warnings != "" && s.Warnings != Accept:
 		return invalid(-1, "unknown value %.40q of warnings: want %s", s.Warnings, Accept)
+	case s.Rights != "" && s.Rights != PlainRights:
+		return invalid(-1, "unknown value %.40q of rights: want %s", s.Rights, PlainRights)
 	}
 	return nil
 }

@@ -99,6 +99,7 @@ func (b *book) prepare(tokens *tokenFile, config *tls.Config) error {
 			return err
 		}
 		b.signer = loggedSigner{signer, b}
+		b.coordinator.Rules.Begin(b.backend.Genesis().Contracts)
 	}
 	if b.keyCheck != nil {
 		go b.logKeyChanges()
@@ -150,7 +151,7 @@ func (b *book) context(ctx context.Context) context.Context {
 // serveHTTP answers a request of one of the book's callers.
 func (b *book) serveHTTP(w http.ResponseWriter, r *http.Request) {
 	b.tokens.checkAge()
-	b.drain.guard(b.gateway).ServeHTTP(w, r)
+	b.drain.guard(b.gateway).ServeHTTP(w, r.WithContext(b.withPlainSigner(r.Context())))
 }
 
 // newGateway returns the HTTP handler of the book. If tokens is nil, callers need no token. If the
@@ -202,7 +203,7 @@ func (b *book) newSessions(config *tls.Config) *postgres.Server {
 	})
 	sessions.UseRegistry(&b.registry)
 	sessions.UseBudget(b.budget)
-	sessions.UseContext(b.context(context.Background()))
+	sessions.UseContext(b.withPlainSigner(b.context(context.Background())))
 	return sessions
 }
 

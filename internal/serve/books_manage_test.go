@@ -56,7 +56,8 @@ func TestManagingCallsTakeEffectAtOnce(t *testing.T) {
 	h.want(h.ask("signup", "PUT "+web+tokenBody(long, "")), "200", `{"book":"acme","token":"app"}`)
 	conn, err := h.connect("acme", long)
 	h.must(err)
-	h.want(h.sql(conn, "CALL CreateCurrency USD 2"), "[")
+	h.want(h.sql(conn, `CALL Open "till"`), "[")
+	h.want(h.sql(conn, "CALL CreateCurrency USD 2"), "42501")
 
 	// A repeated call changes nothing, and so ends no session.
 	h.want(h.ask("signup", "PUT "+web+tokenBody(long, "")), "200")
@@ -122,7 +123,7 @@ func TestManagingCallsRefuseBadInput(t *testing.T) {
 		put + tokenBody(long, `,"accounts":null`):          "400",
 		put + tokenBody(long, `,"accounts":[]`):            "400",
 		put + tokenBody(long, `,"accounts":"shop"`):        "400",
-		put + tokenBody(long, `,"accounts":["shop"]`):      "400",
+		put + tokenBody(long, `,"accounts":[""]`):          "400",
 		put + tokenBody(long, `,"account":["shop"]`):       "400",
 		put + tokenBody(long, `,"manage":true`):            "400",
 		put + tokenBody(long, `,"role":"read"`):            "400",

@@ -71,7 +71,7 @@ func (h *hosted) line(name, rights string) []byte {
 func (h *hosted) add(folder, name string) {
 	_, err := datadir.Create(h.path(folder), datadir.Options{Clients: []string{"bank"}})
 	h.must(err)
-	h.must(os.WriteFile(h.path(folder, "tokens"), h.line(name, "monitor submit"), 0o600))
+	h.must(os.WriteFile(h.path(folder, "tokens"), h.line(name, "monitor admin"), 0o600))
 }
 
 // start runs the gateway, under a program such as prlimit if one is given.

@@ -37,7 +37,7 @@ func BenchmarkAccounting(b *testing.B) {
 // multiple of their CPU time without it.
 func BenchmarkRecordedCallers(b *testing.B) {
 	tokens := filepath.Join(b.TempDir(), "tokens")
-	if err := os.WriteFile(tokens, []byte(tokenLines(b, "alice submit")), 0o600); err != nil {
+	if err := os.WriteFile(tokens, []byte(tokenLines(b, "alice admin")), 0o600); err != nil {
 		b.Fatal(err)
 	}
 	comparePayments(b, Flags{Tokens: tokens, RecordCallers: true},

@@ -30,7 +30,7 @@ func payments(rows, memoBytes int) io.Reader {
 func smallWorld(t *testing.T) *world {
 	w := newWorldWith(t, false, func(o *Options) {
 		o.buffers = budget.NewBuffers(func() int64 { return 1 << 20 })
-	}, "loader submit", "web submit")
+	}, "loader submit", "web admin")
 	for _, text := range []string{`CreateCurrency USD 2`, `Open "shop" floor none`, `Open "till"`} {
 		w.wantHTTP("web", text, 200)
 	}
@@ -215,7 +215,7 @@ func TestUnreadAnswerGivesWay(t *testing.T) {
 	t.Parallel()
 	w := newWorldWith(t, false, func(o *Options) {
 		o.buffers = budget.NewBuffers(func() int64 { return 56 << 20 })
-	}, "loader submit", "web submit")
+	}, "loader submit", "web admin")
 	w.wantHTTP("web", "CreateCurrency USD 2", 200)
 	ask := func(name string, megabytes int) *http.Response {
 		return w.request(name, "/v1/query/receipt", strings.NewReader(fmt.Sprintf(

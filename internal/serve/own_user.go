@@ -61,10 +61,10 @@ func (a *access) prepareWithoutTokens() error {
 	}
 	if !o.GenerateToken {
 		return cli.Usagef("every user of this machine could use the gateway (%v): create a token "+
-			"with juno token NAME submit >> FILE, and add --tokens FILE", err)
+			"with juno token NAME admin >> FILE, and add --tokens FILE", err)
 	}
 	a.generated, a.tokens = rand.Text(), newTokenFile(o)
-	line := fmt.Appendf(nil, "%s %x %s submit\n", generatedName, sha256.Sum256([]byte(a.generated)),
+	line := fmt.Appendf(nil, "%s %x %s admin\n", generatedName, sha256.Sum256([]byte(a.generated)),
 		caller.MonitorMark)
 	return a.tokens.setTokens([][]byte{line})
 }

@@ -430,18 +430,22 @@ func checkWrites(shop, bank *world) {
 	before := bank.fetch("all", "GET /v1/query?sql=SELECT+count(*)+FROM+commands")
 	for _, request := range append(writes, theirs) {
 		bank.want(bank.fetch("till", request), "403\n", "--sign-as CLIENT")
-		bank.want(bank.fetch("boss", request), "403\n", `SetScope \"bank\" \"Café Nord\" \"shop\"`)
 	}
-	for _, token := range []string{"till", "boss"} {
-		for _, statement := range []string{
-			"CALL ObserveAccounts", "BEGIN; INSERT INTO accounts (name) VALUES ('shop:x'); COMMIT",
-			"SHOW juno.request",
-		} {
-			bank.want(bank.exec(bank.session(token), statement), "42501")
-		}
+	for _, statement := range []string{
+		"CALL ObserveAccounts", "BEGIN; INSERT INTO accounts (name) VALUES ('shop:x'); COMMIT",
+		"SHOW juno.request",
+	} {
+		bank.want(bank.exec(bank.session("till"), statement), "42501")
 	}
+	// The ledger does not limit the client of boss, so it has only what the gateway signs for it.
+	bank.want(bank.fetch("boss", theirs), "403\n", `SetScope \"bank\" \"Café Nord\" \"shop\"`)
+	bank.want(bank.fetch("boss", writes[2]), "403\n")
+	bank.want(bank.exec(bank.session("boss"), "SHOW juno.request"), "42501")
 	_, rows, _ := strings.Cut(before, `"rows"`)
 	bank.want(bank.fetch("all", "GET /v1/query?sql=SELECT+count(*)+FROM+commands"), rows)
+	if answer := bank.fetch("boss", observe); reveals(answer) || !strings.Contains(answer, "Café") {
+		bank.Errorf("a limited token of an unlimited client observes %s", answer)
+	}
 
 	for _, request := range writes {
 		if !strings.Contains(request, `"request":7`) {
@@ -464,8 +468,10 @@ func checkWrites(shop, bank *world) {
 	o := shop.submit("bank", `SetScope "shop" none`)
 	shop.must(shop.backend.AwaitExecuted(shop.Context(), o.Index))
 	shop.submit("shop", "ObserveAccounts")
-	shop.want(shop.fetch("till", observe), "403\n")
-	shop.want(shop.exec(session, "CALL ObserveAccounts"), "42501")
+	shop.want(shop.fetch("till", shop.signed("shop", "ObserveAccounts")), "403\n")
+	if reveals(shop.fetch("till", observe) + shop.exec(session, "CALL ObserveAccounts")) {
+		shop.Error("the token has grown with its client")
+	}
 	shop.want(shop.exec(session, "SELECT * FROM commands"), "SELECT 0")
 }
 

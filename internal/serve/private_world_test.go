@@ -37,7 +37,7 @@ var hiddenA, hiddenB = hidden{marker + "one", 700}, hidden{"a" + marker + "eleve
 
 // privateLimits are the limits and roles of the tokens.
 var privateLimits = map[string]string{
-	"all":    "submit",
+	"all":    "admin",
 	"ops":    "monitor read",
 	"reader": "accounts=shop,Café%20Nord read",
 	"till":   "accounts=shop,Café%20Nord client=shop submit",

@@ -37,7 +37,7 @@ func (w *world) wantRows(text, want string) {
 }
 
 func TestCallersAreRecorded(t *testing.T) {
-	w := newWorldWith(t, false, recording, "ann submit", "ben submit")
+	w := newWorldWith(t, false, recording, "ann admin", "ben submit")
 	const pay = `Post ref "r" debit "a" 1 USD, credit "b" 1 USD`
 	w.wantHTTP("ann", "CreateCurrency USD 2", http.StatusOK)
 	w.wantHTTP("ann", `Group { Open "a" floor none; Open "b" }`, http.StatusOK)
@@ -80,7 +80,7 @@ func TestCallersAreRecorded(t *testing.T) {
 
 func TestCallerCannotClaimAName(t *testing.T) {
 	for _, records := range []bool{true, false} {
-		w := newWorldWith(t, false, func(o *Options) { o.RecordCallers = records }, "ann submit")
+		w := newWorldWith(t, false, func(o *Options) { o.RecordCallers = records }, "ann admin")
 		for _, text := range []string{
 			`Open by "ben" "a"`, "Open\n\tby\"ben\"\"a\"", `Group by "ben" { Open "a" }`,
 		} {
@@ -99,7 +99,7 @@ func TestCallerCannotClaimAName(t *testing.T) {
 }
 
 func TestCallerNeedsSpace(t *testing.T) {
-	w := newWorldWith(t, false, recording, "ann submit")
+	w := newWorldWith(t, false, recording, "ann admin")
 	text := `Open "a"` + strings.Repeat(" ", juno.CommandTextBytesMax-len(`Open "a" by "ann"`))
 	w.wantHTTP("ann", text+" ", http.StatusBadRequest)
 	w.wantRows("SELECT count(*) FROM commands", "0")
@@ -107,7 +107,7 @@ func TestCallerNeedsSpace(t *testing.T) {
 }
 
 func TestRecordingNeedsTokensAndAKey(t *testing.T) {
-	w := newWorld(t, false, "ann submit")
+	w := newWorld(t, false, "ann admin")
 	for _, f := range []Flags{{SignAs: "alice"}, {Tokens: w.path("tokens")}} {
 		f.RecordCallers = true
 		_, err := Start(backend.NewLocal(w.ledger), Options{HTTP: "127.0.0.1:0", Flags: f})
@@ -126,7 +126,7 @@ func TestRecordingNeedsTheRules(t *testing.T) {
 	w.ledger, err = node.Open(w.path("books"), node.Options{})
 	w.must(err)
 	defer w.ledger.Close()
-	w.write("tokens", tokenLines(t, "ann submit"))
+	w.write("tokens", tokenLines(t, "ann admin"))
 	w.Server, err = Start(backend.NewLocal(w.ledger), Options{HTTP: "127.0.0.1:0", Flags: Flags{
 		Postgres: "127.0.0.1:0", SignAs: "alice", Tokens: w.path("tokens"), RecordCallers: true,
 	}})

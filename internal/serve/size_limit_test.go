@@ -82,7 +82,7 @@ func TestFullBookRefusesOnlyNewWrites(t *testing.T) {
 }
 
 func TestSizeBoundary(t *testing.T) {
-	w := newWorld(t, false, "web submit")
+	w := newWorld(t, false, "web admin")
 	for bytes, want := range map[int64]int{1 << 30: 200, 1<<30 + 1: 429} {
 		w.size.mu.Lock()
 		w.size.bytesMax, w.size.measured = 1<<30, time.Time{}
@@ -95,7 +95,7 @@ func TestSizeBoundary(t *testing.T) {
 // TestFullLedgerAnswersSignedRetries sends commands that their client has signed.
 func TestFullLedgerAnswersSignedRetries(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t, false, "web submit")
+	w := newWorld(t, false, "web admin")
 	for _, text := range []string{`CreateCurrency USD 2`, `Open "shop" floor none`, `Open "till"`} {
 		w.wantHTTP("web", text, 200)
 	}

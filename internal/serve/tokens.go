@@ -171,7 +171,7 @@ func logins(tokens *gateway.Tokens) (map[string][]postgres.Login, time.Time) {
 	for _, l := range valid {
 		users[l.Name] = append(users[l.Name], postgres.Login{
 			Password: l.Hash, Verifier: l.Verifier, Writes: l.Role >= gateway.RoleSubmit,
-			Limit: l.Limit, Monitor: l.Monitor,
+			Plain: l.Role == gateway.RoleSubmit, Limit: l.Limit, Monitor: l.Monitor,
 		})
 	}
 	return users, expiry

@@ -41,8 +41,8 @@ func (s *submission) memory() int {
 	return n
 }
 
-// loggedSigner is what both ports sign with. It refuses revoked callers, records callers in the
-// commands, and logs every write.
+// loggedSigner is what both ports sign with. It refuses revoked callers, signs the callers'
+// names and limits into the commands, and logs every write.
 type loggedSigner struct {
 	postgres.Signer
 	book *book
@@ -52,7 +52,7 @@ type loggedSigner struct {
 func (s loggedSigner) SubmitEach(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
-	texts, err := s.book.nameCaller(ctx, texts)
+	texts, err := s.book.addAuthority(ctx, texts)
 	if err != nil {
 		return nil, err
 	}
@@ -67,7 +67,7 @@ func (s loggedSigner) SubmitEachAt(
 	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 	progress juno.Progress,
 ) ([]juno.Outcome, error) {
-	texts, err := s.book.nameCaller(ctx, texts)
+	texts, err := s.book.addAuthority(ctx, texts)
 	if err != nil {
 		return nil, err
 	}

@@ -31,7 +31,7 @@ export interface TokenOptions {
 /** A token of a book, with the options that it has. Its secret is not stored. */
 export interface BookToken {
   name: string;
-  role: "read" | "submit";
+  role: "read" | "submit" | "admin";
   accounts?: string[];
   client?: string;
   until?: string;
@@ -75,7 +75,7 @@ export class Books {
   async putToken(
     book: string,
     name: string,
-    role: "read" | "submit",
+    role: "read" | "submit" | "admin",
     options: TokenOptions = {},
   ): Promise<string> {
     checkNames(options, TOKEN_OPTIONS);

@@ -105,14 +105,16 @@ function checkContent(entry: Entry): Signed | undefined {
   const [signed, told] = [whole(payload, readCommand), entry.command!];
   want(told.key === signed.key && BigInt(told.request!) === signed.request, altered);
   const [caller, rest] = signed.language === 3 ? cutCaller(signed.text) : [undefined, signed.text];
-  // A ledger before rules version 7 refuses the clause, and shows it as a part of the text.
-  if ("caller" in told || told.status === "applied") {
+  const hasClauses = rest !== signed.text;
+  // A ledger whose rules lack a clause refuses it, and shows it as a part of the text.
+  if ("caller" in told || told.status === "applied" || told.text !== signed.text) {
     want(told.caller === caller, altered);
     signed.text = rest;
   }
   if ((told.text ?? "") !== signed.text) {
     const keyed = signed.language === 3 && hasIdempotencyKey(signed.text);
-    want(keyed || "caller" in told, altered);
+    const wraps = rest.trimStart().startsWith("Group") || told.status !== "applied";
+    want(keyed || (hasClauses && wraps), altered);
     told.text = (keyed ? withoutIdempotencyKey : unwrapped)(signed.text);
   }
   return signed;

@@ -49,14 +49,15 @@ export const unquote = (token: string) =>
       digits ? String.fromCodePoint(parseInt(digits, 16)) : (SHORT_ESCAPES[c] ?? c),
     );
 
-/** Returns the caller that a journal command names, and the command without that clause. */
+/** Returns the caller that a journal command names, and the command without the clauses by, plain
+ * and within. */
 export function cutCaller(text: string): [caller: string | undefined, rest: string] {
   const [, verb, name, rest = ""] = CALLER.exec(text) ?? [];
-  if (!verb || !name) return [undefined, text];
-  return [unquote(name), verb + (/^[^ \t\r\n"{]/.test(rest) ? " " : "") + rest];
+  if (!verb || verb + rest === text) return [undefined, text];
+  return [name && unquote(name), verb + (/^[^ \t\r\n"{]/.test(rest) ? " " : "") + rest];
 }
 
-/** Returns the command of another language that a gateway has put into a group to name its caller,
+/** Returns the command of another language that a gateway has put into a group to add its clauses,
  * which is what the feed shows of it. Any other text is returned as it is. */
 export function unwrapped(text: string): string {
   const [, quoted] = WRAPPED_TEXT.exec(text) ?? [];

@@ -253,16 +253,24 @@ export function readBatchHead(r: Reader) {
 export type KeyChange = ReturnType<typeof readKeyChange>;
 
 export function readKeyChange(r: Reader) {
-  const version = r.version(1, 2);
+  const version = r.version(1, 2, 3);
   const [action, key, request] = [r.byte(1, 3, version === 1 ? 2 : 4), r.hex(8), r.uvarint()];
   const start = r.at;
   const [client, role, fresh] = [r.name(), r.byte(1, 2), r.hex(32)];
   const requested = join(utf8("juno1/request"), r.since(start), fixed(0, 1));
   const ends = r.hex(8);
+  if (version === 3) {
+    // A new client with a scope or a quota.
+    const count = r.uvarint();
+    want(count <= 32n, "too many account prefixes");
+    for (let i = 0n; i < count; i++) r.name();
+    const quota = r.uvarint();
+    want(quota < 1n << 63n && (count || quota) && action === 1 && role === 1, "limits of no new client");
+  }
   const approved = join(utf8("juno1/key-approval"), fixed(action, 1), r.since(start));
   const unsigned = r.since(0);
   const possessed = r.bytes(64);
-  const approvals = version === 2 ? readApprovals(r, 100) : [];
+  const approvals = version > 1 ? readApprovals(r, 100) : [];
   want(request, "request 0");
   want(/[^0]/.test(fresh) === (action !== 3), "with or without a new key");
   want(possessed.some(Boolean) === (action !== 3), "with or without a proof of possession");

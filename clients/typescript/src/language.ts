@@ -100,8 +100,10 @@ export function newestWord(text: string): string | undefined {
   return found && languageOf(text) === 3 ? found[1] : undefined;
 }
 
-/** The groups are the first word of a journal command, its quoted caller, and the rest. */
-export const CALLER = /^([ \t\r\n]*[A-Za-z]+)[ \t\r\n]+by[ \t\r\n]*("(?:[^"\\]|\\.)*")(.*)$/s;
+/** The groups are the first word of a journal command, its quoted caller if it has one, and what
+ * follows the clauses by, plain and within. */
+export const CALLER =
+  /^([ \t\r\n]*[A-Za-z]+\b)(?:[ \t\r\n]+by[ \t\r\n]*("(?:[^"\\]|\\.)*"))?(?:[ \t\r\n]*plain(?![^ \t\r\n",;({}]))?(?:[ \t\r\n]*within[ \t\r\n]*"(?:[^"\\]|\\.)*")*(.*)$/s;
 
 const REFERENCE_FIRST =
   /^[ \t\r\n]*(Group( +expect +"([^"\\]|\\.)*" +([0-9A-Z]+ +version +[0-9]+|(min|max)( +[0-9A-Z.%-]+){2}))* +\{ +)?(Post|Group|(Reverse( +id)?|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2}( +cleared)? +on +[0-9-]+( +cleared)?)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/;

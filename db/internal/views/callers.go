@@ -10,41 +10,46 @@ import (
 	"juno/internal/command/journal"
 )
 
-// cutCaller moves the clause "by" of a journal command from its text to e.caller.
-func (d *decoder) cutCaller(e *decoded) error {
-	caller, rest := journal.CutCaller(e.command.Text)
-	if caller == "" {
+// cutAuthority moves the clauses by, plain and within of a journal command from its text to
+// e.authority.
+func (d *decoder) cutAuthority(e *decoded) error {
+	a, rest := journal.CutAuthority(juno.RulesVersion(), e.command.Text)
+	if a == (journal.Authority{}) {
 		return nil
 	}
-	// Earlier rules have refused the clause. A gateway of that time has signed it for anybody, so
-	// the name means nothing.
-	if d.callersFrom == 0 || e.Index < d.callersFrom {
+	needs := uint8(juno.RulesShares)
+	if a.Plain || a.Within.Limited() {
+		needs = juno.RulesControls
+	}
+	// Earlier rules have refused a clause. A gateway of that time has signed it for anybody, so it
+	// means nothing.
+	if d.rules < needs || e.Index < d.rulesFrom {
 		rules, err := state.Rules(d.l.store.StateAt(e.Index))
-		if rules < juno.RulesShares || err != nil {
+		if err != nil {
 			return err
 		}
-		d.callersFrom = e.Index
+		d.rules, d.rulesFrom = rules, e.Index
+		a, rest = journal.CutAuthority(rules, e.command.Text)
 	}
-	e.caller, e.command.Text = caller, rest
+	e.authority, e.command.Text = a, rest
 	return nil
 }
 
-var callerWord = []byte("by")
-
-// namesCaller reports whether an entry is a journal command with the clause "by".
-func namesCaller(e *juno.Entry) bool {
-	if e.Type != juno.EntryCommand || !bytes.Contains(e.Payload, callerWord) {
+// hasAuthority reports whether an entry is a journal command with the clause by, plain or within.
+func hasAuthority(e *juno.Entry) bool {
+	has := func(word string) bool { return bytes.Contains(e.Payload, []byte(word)) }
+	if e.Type != juno.EntryCommand || !has("plain") && !has("by") && !has("within") {
 		return false
 	}
 	c, malformed := juno.ParseCommand(e.Payload)
 	if malformed != nil || c.Language != juno.LanguageJournal {
 		return false
 	}
-	caller, _ := journal.CutCaller(c.Text)
-	return caller != ""
+	a, _ := journal.CutAuthority(juno.RulesVersion(), c.Text)
+	return a != journal.Authority{}
 }
 
-// calledEntries returns a superset of the entries of a range that name a caller.
+// calledEntries returns a superset of the entries of a range that have a journal.Authority.
 func (v *View) calledEntries(in span) (spans, error) {
 	indexed, err := v.indexedUnderShares()
 	if err != nil {
@@ -66,9 +71,9 @@ func (v *View) calledEntries(in span) (spans, error) {
 	return v.rareEntries(store.IndexPrefix(store.IndexCalled), indexed.from, in)
 }
 
-// callerRows is commandRows for the commands that name a caller.
+// callerRows is commandRows for the commands that have a journal.Authority.
 func callerRows(rows []sql.CommandRow, e *decoded) ([]sql.CommandRow, error) {
-	if e.caller == "" {
+	if e.authority == (journal.Authority{}) {
 		return rows, nil
 	}
 	return commandRows(rows, e)

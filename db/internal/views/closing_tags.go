@@ -123,7 +123,7 @@ func (v *View) replayClosingTag(tag *closingTag) error {
 	// the Tag. was and is say whether the entry counts as a closing entry before and after the Tag.
 	counts, closed := false, r.Days.Overlaps(books.Period{To: r.Close.Through})
 	if closed {
-		counts, err = v.hasOperator(tag.keys)
+		counts, err = v.hasOperator(tag.author)
 	} else {
 		counts, err = v.mayClose(tag.author, r.accounts)
 	}
@@ -216,13 +216,13 @@ func (v *View) addReversalDays(r *books.Restatement) error {
 	return nil
 }
 
-// hasOperator reports whether some keys satisfy the guard of operators, as in the state machine. A
-// key never changes its role.
-func (v *View) hasOperator(keys []juno.KeyID) (bool, error) {
-	if v.l.options.Genesis.Open {
-		return true, nil
+// hasOperator reports whether an author satisfied the guard of operators, as in the state machine.
+// A key never changes its role.
+func (v *View) hasOperator(by author) (bool, error) {
+	if by.limits.Plain || v.l.options.Genesis.Open {
+		return !by.limits.Plain, nil
 	}
-	for _, key := range keys {
+	for _, key := range by.keys {
 		record, _, err := store.Parsed(v.l.store, state.AppendKeyKey(nil, key), v.at,
 			state.ParseKeyRecord)
 		if err != nil || record.Role == juno.RoleOperator {

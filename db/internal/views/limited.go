@@ -465,7 +465,7 @@ func (l *limitedView) Report(
 // checkSigners refuses a trial, or dry run, in the name of another client, because that would read
 // the other client's references and quota.
 func (l *limitedView) checkSigners(signers ...string) error {
-	if slices.ContainsFunc(signers, func(name string) bool { return !l.scope.Owns(name) }) {
+	if slices.ContainsFunc(signers, func(name string) bool { return !l.scope.MayTry(name) }) {
 		return scope.Forbid("a dry run in the name of another client")
 	}
 	return nil

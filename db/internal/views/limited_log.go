@@ -161,7 +161,7 @@ func (l *limitedView) Commands(scan sql.CommandScan) (sql.Cursor[sql.CommandRow]
 		return sql.CommandRow{
 			LogIndex: r.LogIndex, Client: r.Client, KeyID: r.KeyID, RequestID: r.RequestID,
 			Kind: r.Kind, Body: r.Body, Status: r.Status, ErrorCode: r.ErrorCode, Result: r.Result,
-			Cost: r.Cost, CommittedAt: r.CommittedAt, Caller: r.Caller,
+			Cost: r.Cost, CommittedAt: r.CommittedAt, Authority: r.Authority,
 		}, l.scope.Owns(r.Client)
 	})
 }

@@ -6,7 +6,6 @@ import (
 
 	"juno"
 	"juno/internal/access/budget"
-	"juno/internal/access/scope"
 	sqlquery "juno/internal/query"
 )
 
@@ -36,7 +35,7 @@ type executedBasis struct {
 	time    juno.Millis
 	signer  juno.KeyID
 	batched bool
-	reader  scope.Scope
+	reader  trialReader
 }
 
 var executedSeed = maphash.MakeSeed()
@@ -59,7 +58,7 @@ func (v *View) executeOrReuse(log *pendingLog, sums []sqlquery.Sum) (*pendingSou
 		return v.executeWrites(log, sums)
 	}
 	slot := v.l.shared.executed.slot(log)
-	basis := executedBasis{log.head, log.time, log.signer.ID, log.batched, scope.From(v.ctx)}
+	basis := executedBasis{log.head, log.time, log.signer.ID, log.batched, v.trialReader()}
 	same := func(a, b sqlquery.Step) bool { return a.Command == b.Command }
 	k := slot.Load()
 	if k == nil || k.basis != basis || !slices.EqualFunc(k.outcome.log.steps, log.steps, same) {

@@ -7,7 +7,6 @@ import (
 
 	"juno"
 	"juno/db/state"
-	"juno/internal/access/scope"
 )
 
 // A node keeps the writes of long transactions between their trials, so that a trial does not
@@ -31,7 +30,7 @@ var kept keptCache
 type keptName struct {
 	ledger *Ledger
 	trials juno.Hash
-	reader scope.Scope
+	reader trialReader
 }
 
 // keptWrites is one entry of the cache.

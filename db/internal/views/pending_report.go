@@ -4,7 +4,6 @@ import (
 	"juno"
 	"juno/db/internal/store"
 	"juno/db/state"
-	"juno/internal/access/scope"
 	"juno/internal/command/replay"
 	sqlquery "juno/internal/query"
 )
@@ -27,7 +26,7 @@ func (v *View) Report(w *sqlquery.Writes, r *sqlquery.Report, add func([]string)
 	}
 	earlier := &keptWrites{}
 	if r.After != (juno.Hash{}) {
-		earlier = kept.take(keptName{v.l, r.After, scope.From(v.ctx)})
+		earlier = kept.take(keptName{v.l, r.After, v.trialReader()})
 		if earlier == nil {
 			return sqlquery.ErrNotKept
 		}
@@ -50,7 +49,7 @@ func (v *View) Report(w *sqlquery.Writes, r *sqlquery.Report, add func([]string)
 	})
 	// More steps than fit an atomic batch could not be committed, and are not kept.
 	if err == nil && next.writes != nil && next.steps <= juno.AtomicCommandsMax {
-		next.name = keptName{v.l, w.Kept(r, v.at), scope.From(v.ctx)}
+		next.name = keptName{v.l, w.Kept(r, v.at), v.trialReader()}
 		// The cache entry takes over the state machine, so that modules are not checked again.
 		next.machine, next.loaded, v.machine, v.loaded = v.machine, v.loaded, nil, nil
 		kept.put(next)

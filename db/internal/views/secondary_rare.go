@@ -32,13 +32,16 @@ func AppendRare(
 	all []store.Record, e *juno.Entry, r *juno.Result, after state.View,
 ) ([]store.Record, error) {
 	all, err := appendCosignedAndAltered(all, e, r)
-	called, emits := namesCaller(e), mayEmit(r)
+	called, emits := hasAuthority(e), mayEmit(r)
 	if !called && !emits || err != nil {
 		return all, err
 	}
-	// Releases that lack the other two indexes can write to a ledger of earlier rules.
-	if rules, err := state.Rules(after); rules < juno.RulesShares || err != nil {
-		return all, err
+	// Releases that lack the other two indexes can write to a ledger of earlier rules. Those rules
+	// refuse the clauses, so the usual command of a token needs no lookup.
+	if !called || r.Status != juno.StatusOK {
+		if rules, err := state.Rules(after); rules < juno.RulesShares || err != nil {
+			return all, err
+		}
 	}
 	if called {
 		all = append(all, entryRecord(store.IndexPrefix(store.IndexCalled), e.Index))

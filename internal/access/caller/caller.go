@@ -43,18 +43,18 @@ type Caller struct {
 	writing bool  // the current request has begun a write
 }
 
-// Rights describe what a token may do. Submits allows writes, and Monitor allows seeing and ending
-// the sessions of all tokens. For example, the token of "juno token till submit --accounts shop
-// --client shop" has Submits, and a Scope with the prefix shop and the client shop.
+// Rights describe what a token may do. Submits allows writes, Plain denies them the rights of an
+// operator, and Monitor allows seeing and ending the sessions of all tokens. For example, the token
+// of "juno token till submit --accounts shop" has Submits, Plain, and a Scope with the prefix shop.
 type Rights struct {
-	Scope            scope.Scope
-	Submits, Monitor bool
+	Scope                   scope.Scope
+	Submits, Plain, Monitor bool
 }
 
 // Include reports whether r allows everything that other allows.
 func (r Rights) Include(other Rights) bool {
 	return Within(other.Scope, r.Scope) && (r.Submits || !other.Submits) &&
-		(r.Monitor || !other.Monitor)
+		(!r.Plain || other.Plain || !other.Submits) && (r.Monitor || !other.Monitor)
 }
 
 type key struct{}

@@ -109,7 +109,19 @@ var ErrUnguarded = scope.Forbid("a server that another program has set up")
 // CheckClient refuses a limited caller that acts as any client other than the one that its token
 // names. The scope that the ledger gives this client is checked where the command is submitted.
 func CheckClient(ctx context.Context, client string) error {
-	s := scope.From(ctx)
+	return checkClient(scope.From(ctx), client)
+}
+
+// CheckSigner is CheckClient for the client as which a server signs. A token that names no client
+// may use that one, because the server signs the token's scope into each command.
+func CheckSigner(token scope.Scope, client string) error {
+	if token.Client() == "" {
+		return nil
+	}
+	return checkClient(token, client)
+}
+
+func checkClient(s scope.Scope, client string) error {
 	if s.Owns(client) {
 		return nil
 	}
@@ -117,9 +129,9 @@ func CheckClient(ctx context.Context, client string) error {
 	if s.Client() != "" {
 		message = fmt.Sprintf("the token is limited to the commands of client %q", s.Client())
 	}
-	return Refusal(message, "A limited token acts as one client: juno token NAME submit "+
-		"--accounts PREFIX --client CLIENT. Sign with that client's key, or start the server "+
-		"with --sign-as CLIENT.")
+	return Refusal(message, "A limited token needs --client CLIENT to send what that client has "+
+		"signed, or to see its requests. A server signs for such a token only with --sign-as "+
+		"CLIENT.")
 }
 
 // Refusal returns an error that wraps scope.ErrForbidden, with a hint.

@@ -3,7 +3,7 @@ package caller
 import "net"
 
 // TokensHint tells a caller whom a server without tokens has refused how to get access.
-const TokensHint = "Create a token with juno token NAME submit >> FILE, start the gateway with " +
+const TokensHint = "Create a token with juno token NAME admin >> FILE, start the gateway with " +
 	"--tokens FILE, and send that token."
 
 // UserChecker is a connection whose listener admits only some users of the system.

@@ -35,9 +35,21 @@ func Lift(ctx context.Context) context.Context {
 	return context.WithValue(ctx, key{}, Scope{})
 }
 
+type plainKey struct{}
+
+// WithPlain returns a context whose dry runs execute every command as if it had the clause "plain".
+func WithPlain(ctx context.Context) context.Context {
+	return context.WithValue(ctx, plainKey{}, true)
+}
+
+// IsPlain reports whether a context is from WithPlain.
+func IsPlain(ctx context.Context) bool { return ctx.Value(plainKey{}) != nil }
+
 // Reader is implemented by a view of the ledger's state (state.View) that belongs to a limited
 // reader. Dry runs of commands and calls of contracts on that view are confined to its scope.
 type Reader interface {
 	// Scope returns the scope of whoever reads the view.
 	Scope() Scope
+	// Plain reports whether the reader's commands have no operator's rights; see WithPlain.
+	Plain() bool
 }

@@ -9,7 +9,8 @@
 // zero [Scope]. The head that a limited reader gets with an answer has no chain hash.
 //
 // A context does not limit commands: the ledger executes them in the scope of the client that
-// signs. So a limited caller may only write as a client that the ledger limits as well.
+// signs. So a limited caller's commands must have the clause "within", or be signed by a client
+// that the ledger limits as well.
 package scope
 
 import (
@@ -63,6 +64,8 @@ type Scope struct {
 	// with a line end, in byte order. No prefix covers another.
 	text   string
 	client string
+	// shared says that others write as the client too; see Sharing.
+	shared bool
 }
 
 // New returns the scope of 1 to PrefixesMax prefixes. A prefix matches whole components of a name:
@@ -179,17 +182,33 @@ func (s Scope) Ranges() (all []Range) {
 // reader without a client sees no command.
 func (s Scope) For(client string) Scope {
 	if s.Limited() {
-		s.client = client
+		s.client, s.shared = client, false
 	}
 	return s
 }
 
+// Sharing is like For, for a reader that is only one of those who write as the client, such as a
+// token of a gateway. The reader may try commands as that client, but owns none of its commands.
+func (s Scope) Sharing(client string) Scope {
+	s = s.For(client)
+	s.shared = s.client != ""
+	return s
+}
+
 // Client returns the client that For has set, or "".
-func (s Scope) Client() string { return s.client }
+func (s Scope) Client() string {
+	if s.shared {
+		return ""
+	}
+	return s.client
+}
 
 // Owns reports whether the reader sees what a client has signed. An unlimited reader sees that for
 // every client, and a limited one only for the client that For has set.
-func (s Scope) Owns(client string) bool {
+func (s Scope) Owns(client string) bool { return !s.shared && s.MayTry(client) }
+
+// MayTry reports whether the reader may make dry runs in the name of a client.
+func (s Scope) MayTry(client string) bool {
 	return s.text == "" || client != "" && client == s.client
 }
 
@@ -207,7 +226,7 @@ func (s Scope) Intersect(other Scope) Scope {
 		slices.DeleteFunc(s.Prefixes(), func(p string) bool { return !other.Covers(p) }),
 		slices.DeleteFunc(other.Prefixes(), func(p string) bool { return !s.Covers(p) })...))
 	if s.client == other.client {
-		both.client = s.client
+		both.client, both.shared = s.client, s.shared || other.shared
 	}
 	return both
 }

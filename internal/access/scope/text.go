@@ -9,13 +9,13 @@ import (
 	"juno"
 )
 
-const wordNothing, wordClient = "nothing", "as "
+const wordNothing, wordClient, wordShared = "nothing", "as ", "shared"
 
 var escaper = strings.NewReplacer(`\`, `\\`, `"`, `\"`)
 
 // Encode returns the canonical text of s, such as `"bob" "shared:bob" as "bob"`: the prefixes in
-// byte order or the word nothing, and then the client if there is one. Only \ and " are escaped. It
-// is empty if s is unlimited.
+// byte order or the word nothing, and then the client if there is one, with the word shared after
+// Sharing. Only \ and " are escaped. It is empty if s is unlimited.
 func (s Scope) Encode() string {
 	var words []string
 	for p := range s.all() {
@@ -26,6 +26,9 @@ func (s Scope) Encode() string {
 	}
 	if s.client != "" {
 		words = append(words, wordClient+`"`+escaper.Replace(s.client)+`"`)
+	}
+	if s.shared {
+		words = append(words, wordShared)
 	}
 	return strings.Join(words, " ")
 }
@@ -63,6 +66,7 @@ func Decode(text string) (s Scope, err error) {
 		if s.client, rest, err = cutQuoted(quoted); err != nil || juno.CheckName(s.client) != nil {
 			return Scope{}, errSyntax
 		}
+		rest, s.shared = strings.CutPrefix(rest, " "+wordShared)
 	}
 	if rest != "" {
 		return Scope{}, errSyntax

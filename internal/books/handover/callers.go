@@ -33,7 +33,17 @@ var (
 	}
 )
 
-func (b *builder) callers() error { return b.copyRows(&callersFile, callersStatement) }
+func (b *builder) callers() error {
+	return b.table(&callersFile, func(t *table) error {
+		return b.each(callersFile.name, callersStatement, func(row []juno.Value) error {
+			// The table also has the commands that carry only the limits of their caller.
+			if row[2].Kind == juno.Null {
+				return nil
+			}
+			return t.add(row...)
+		})
+	})
+}
 
 func (b *builder) captures() error {
 	return b.table(&capturesFile, func(t *table) error {

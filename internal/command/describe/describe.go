@@ -104,6 +104,13 @@ func (c Context) keyOp(op *juno.KeyOp) string {
 	switch op.Action {
 	case juno.KeyRegister:
 		what = fmt.Sprintf("enrol %s with key %s", whom, op.Public.ID())
+		limits := op.Limits()
+		if limits.Scope != nil {
+			what += fmt.Sprintf(", limited to the accounts %q", limits.Scope)
+		}
+		if limits.Quota != nil {
+			what += fmt.Sprintf(", with a quota of %d bytes", *limits.Quota)
+		}
 	case juno.KeyRevoke:
 		what = fmt.Sprintf("revoke key %s of %s", op.Ends, whom)
 	}

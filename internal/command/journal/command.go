@@ -26,8 +26,8 @@ type Command struct {
 	Group      bool
 	Reference  string // of a group; optional
 	Nonce      string // of a group; see Entry.Nonce
-	// Caller is the name for which the signer has signed the command; optional. See caller.go.
-	Caller string
+	// Authority has the clauses by, plain and within.
+	Authority
 	// Key is the idempotency key of a group; optional. Unlike a reference, it is not listed in the
 	// table entry_references, and it is used up even if a statement of the group is refused.
 	Key string

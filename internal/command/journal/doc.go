@@ -55,7 +55,8 @@
 //	           | "debit" TEXT "all" CURRENCY | "credit" TEXT "rest" CURRENCY
 //	amount     = NUMBER CURRENCY
 //
-// The first word of a command, but not of a member, may be followed by "by" TEXT (caller.go).
+// The first word of a command, but not of a member, may be followed by [ "by" TEXT ] [ "plain" ]
+// { "within" TEXT } (authority.go). Version 7 adds "by", and version 8 the other two.
 //
 // TEXT is in double quotes, with the escapes \" \\ \n \r \t and \u{HEX}. DATE is YYYY-MM-DD. NUMBER
 // is a decimal or a ratio, 12.50 or 1%3. PROGRAM is one or more Hopper forms in parentheses. A

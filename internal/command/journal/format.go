@@ -12,8 +12,8 @@ import (
 // syntax; currencies and programs are written as they are. Parse reports values that are invalid.
 func (c *Command) String() string {
 	text := string(c.appendText(nil, true))
-	if c.Caller != "" {
-		return insertCaller(text, c.Caller)
+	if c.Authority != (Authority{}) {
+		return InsertClauses(text, c.Clauses())
 	}
 	return text
 }
@@ -25,7 +25,7 @@ func (st *Statement) String() string { return string(st.appendText(nil, true)) }
 func (st *Statement) Append(b []byte) []byte { return st.appendText(b, true) }
 
 // AppendContent appends the content of a group, which its reference identifies: its text without
-// the caller, key, digest, ids, nonces and "expect moves". Some statements have their postings
+// its Authority, key, digest, ids, nonces and "expect moves". Some statements have their postings
 // sorted in it.
 func (c *Command) AppendContent(b []byte) []byte { return c.appendText(b, false) }
 
@@ -34,8 +34,8 @@ func (c *Command) AppendContent(b []byte) []byte { return c.appendText(b, false)
 // sweep.
 func (st *Statement) AppendContent(b []byte) []byte { return st.appendText(b, false) }
 
-// appendText appends the canonical text of the command without its caller. If nonces is false, it
-// appends only the content, which omits the key, the digest, the ids, the nonces and "expect
+// appendText appends the canonical text of the command without its Authority. If nonces is false,
+// it appends only the content, which omits the key, the digest, the ids, the nonces and "expect
 // moves".
 func (c *Command) appendText(b []byte, nonces bool) []byte {
 	if !c.Group {

@@ -36,7 +36,7 @@ func (c *Command) ParseUnder(rules uint8, text string) *Error {
 // command takes the whole text. The first statement appends to postings.
 func (s *scanner) command(c *Command, postings []Posting) {
 	if c.Group = s.takeWord(groupWord); c.Group {
-		s.caller(c)
+		s.authority(&c.Authority)
 		s.group(c)
 	} else {
 		c.Statements = append(c.Statements, Statement{Entry: Entry{Postings: postings}})
@@ -146,7 +146,7 @@ func (s *scanner) statement(c *Command, st *Statement) {
 	}
 	st.Verb = Verb(s.oneOf(verbs, what))
 	if !c.Group {
-		s.caller(c)
+		s.authority(&c.Authority)
 	}
 	switch st.Verb {
 	case Do:

@@ -45,8 +45,8 @@ type Token struct {
 // PostgreSQL port checks the secret against. An error names an option with the prefix dashes, which
 // is "--" for a flag and empty for a field.
 func (t Token) Line(secret, verifier, dashes string) (string, error) {
-	if t.Role != "read" && t.Role != "submit" {
-		return "", fmt.Errorf("the role is %.40q: want read or submit", t.Role)
+	if t.Role != "read" && t.Role != "submit" && t.Role != "admin" {
+		return "", fmt.Errorf("the role is %.40q: want read, submit or admin", t.Role)
 	}
 	if t.Name == "" || !utf8.ValidString(t.Name) || strings.ContainsFunc(t.Name, breaksLine) {
 		return "", fmt.Errorf("%.40q: a name has no spaces and no #", t.Name)
@@ -80,6 +80,9 @@ func breaksLine(r rune) bool {
 func (t Token) rights(dashes string) (words []string, _ error) {
 	limited := t.Accounts != nil || t.Client != ""
 	switch {
+	case limited && t.Role == "admin":
+		return nil, errors.New("an admin has the whole authority of the signing client, and " +
+			"cannot be limited: use the role submit")
 	case limited && t.Monitor:
 		return nil, errors.New(dashes + "monitor shows the statements of all tokens, and cannot " +
 			"be limited")
@@ -107,9 +110,6 @@ func (t Token) limit(dashes string) (s scope.Scope, err error) {
 	case len(t.Accounts) == 0:
 		return s, fmt.Errorf("%sclient needs %[1]saccounts, because only a limited token has a "+
 			"client of its own", dashes)
-	case t.Client == "" && t.Role == "submit":
-		return s, fmt.Errorf("a limited token that submits needs %sclient: the client that it "+
-			"writes as, which SetScope limits to the same accounts", dashes)
 	}
 	if s, err = scope.New(t.Accounts); err != nil {
 		return s, fmt.Errorf("%saccounts: %w", dashes, err)

@@ -8,6 +8,23 @@ import (
 	"juno/internal/access/scope"
 )
 
+// CheckNumbering returns an error that wraps scope.ErrForbidden unless the reader of ctx may choose
+// request numbers of a client. A limited reader needs that client for itself. Otherwise it would
+// use up the numbers of other writers, and could not look up its own first attempts.
+func CheckNumbering(
+	ctx context.Context, query func(context.Context, juno.Query) (juno.Rows, error), client string,
+) error {
+	own := scope.From(ctx)
+	if !own.Limited() {
+		return nil
+	}
+	limit, err := ScopeOf(ctx, query, client)
+	if err != nil || own.Owns(client) && limit.Intersect(own) == limit {
+		return err
+	}
+	return scope.Forbid("a request number of a shared client (give the write a reference instead)")
+}
+
 // CheckEntry returns an error that wraps scope.ErrForbidden if the reader of ctx may not see
 // the whole of an entry, which a receipt would show. It queries the SQL table log, whose column
 // bytes is NULL for such an entry.

@@ -3,6 +3,7 @@ package backend
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"juno"
 	"juno/internal/access/caller"
@@ -17,8 +18,8 @@ import (
 // here what a limited caller may do with it.
 //
 // The ledger filters reads by the scope of the context. It executes a command in the scope of
-// the client that signs, so a limited caller acts only as the client that its token names, and
-// only while the ledger limits that client to accounts of the token.
+// the client that signs, narrowed by the clause "within". So a limited caller's command needs that
+// clause, or a client that its token names and that the ledger limits to accounts of the token.
 //
 // A method removes the scope with scope.Lift where the result is not private, or where the
 // method checks the caller itself.
@@ -87,6 +88,9 @@ func (g guard) Err() error { return g.backend.Err() }
 // Query implements Backend.
 func (g guard) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	ctx, err := g.reader(ctx)
+	if err == nil {
+		ctx, err = dryRunner(ctx, &q)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -273,6 +277,18 @@ type guardedSigner struct {
 	signer Signer
 }
 
+// mayWrite returns an error unless the ledger will confine some texts to the caller's accounts.
+func (s guardedSigner) mayWrite(ctx context.Context, texts []string) error {
+	token := scope.From(ctx)
+	exceeds := func(text string) bool {
+		return !caller.Within(journal.AuthorityOf(text).Within, token)
+	}
+	if token.Limited() && slices.ContainsFunc(texts, exceeds) {
+		return s.guard.mayWrite(ctx, s.Name())
+	}
+	return caller.CheckSigner(token, s.Name())
+}
+
 // Name implements Signer.
 func (s guardedSigner) Name() string { return s.signer.Name() }
 
@@ -280,7 +296,7 @@ func (s guardedSigner) Name() string { return s.signer.Name() }
 func (s guardedSigner) SubmitEach(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
-	if err := s.guard.mayWrite(ctx, s.Name()); err != nil {
+	if err := s.mayWrite(ctx, texts); err != nil {
 		return nil, err
 	}
 	return s.signer.SubmitEach(scope.Lift(ctx), texts, mode, progress)
@@ -291,7 +307,7 @@ func (s guardedSigner) SubmitEachAt(
 	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 	progress juno.Progress,
 ) ([]juno.Outcome, error) {
-	if err := s.guard.mayWrite(ctx, s.Name()); err != nil {
+	if err := s.mayWrite(ctx, texts); err != nil {
 		return nil, err
 	}
 	return s.signer.SubmitEachAt(scope.Lift(ctx), first, texts, mode, progress)

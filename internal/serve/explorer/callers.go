@@ -19,5 +19,6 @@ func (v *visit) caller(index juno.Index) ([]Fact, error) {
 	if has, err := v.hasRules(juno.RulesShares); !has || err != nil {
 		return nil, err
 	}
-	return v.facts("SELECT caller FROM callers WHERE log_index = ?", juno.IndexValue(index))
+	return v.facts("SELECT caller FROM callers WHERE log_index = ? AND caller IS NOT NULL",
+		juno.IndexValue(index))
 }

@@ -149,11 +149,8 @@ func (t *Tokens) Describe() []manage.Token {
 	all := []manage.Token{}
 	for _, one := range t.current() {
 		described := manage.Token{
-			Name: one.name, Role: "read", Accounts: one.accounts.Prefixes(),
+			Name: one.name, Role: roleNames[one.role], Accounts: one.accounts.Prefixes(),
 			Client: one.accounts.Client(), Monitor: one.monitor, Manage: one.manager,
-		}
-		if one.role == RoleSubmit {
-			described.Role = "submit"
 		}
 		if !one.until.IsZero() {
 			described.Until = one.until.UTC().Format(time.RFC3339Nano)

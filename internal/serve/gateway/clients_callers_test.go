@@ -17,6 +17,8 @@ func TestClientsCheckCallers(t *testing.T) {
 		{`Group by "ben" { Do "transfer(alice->bob, 1 USD)" }`, "transfer("},
 		{`Group by "ben" key "k" { Post debit "alice" 5 USD, credit "bob" 5 USD }`, "Post debit"},
 		{`Post by "ben"debit "alice" 999 USD, credit "bob" 999 USD`, "Post debit"},
+		{`Post by "ben" plain debit "alice" 1 USD, credit "bob" 1 USD`, "Post debit"},
+		{`Group by "ben"plain within"a" within "alice"{ Do "ObserveAccount alice" }`, "Group{"},
 	}
 	eachLibrary(t, func(t *testing.T, d *driver) {
 		s := newSite(t, Options{})
@@ -45,6 +47,34 @@ func TestClientsCheckCallers(t *testing.T) {
 			f.answers["/v1/entries"] = strings.Replace(honest, c[0], c[1], 1)
 			l.fails("Refused: the content of entry "+c[2], "follow", 1, last)
 		}
+	})
+}
+
+func TestClientsFollowCommandsWithLimits(t *testing.T) {
+	commands := []struct{ sent, shown string }{
+		{`Post plain debit "alice" 1 USD, credit "bob" 1 USD`, `Post debit "alice"`},
+		{`Post plain within "bob" debit "alice" 1 USD, credit "bob" 1 USD`, `Post debit "alice"`},
+		{`Group plain { Do "transfer(alice->bob, 1 USD)" }`, "transfer("},
+		{`Group plain { Do "AdjustAccount alice 1 USD" }`, "AdjustAccount"},
+		{`Open within "a:" "a"`, `Open within "a:"`},
+	}
+	eachLibrary(t, func(t *testing.T, d *driver) {
+		s := newSite(t, Options{})
+		f := &forger{s, map[string]string{}}
+		l := d.open(s, f, true)
+		for _, c := range commands {
+			l.get(new(told), "send", c.sent)
+		}
+		var got []struct{ Command struct{ Caller, Text string } }
+		l.get(&got, "follow", 7, len(commands), named{"journal": "all"})
+		for i, c := range commands {
+			if line := got[i].Command; line.Caller != "" || !strings.HasPrefix(line.Text, c.shown) {
+				t.Errorf("%s is shown as %+v", c.sent, line)
+			}
+		}
+		honest := s.body("/v1/entries?payload=1")
+		f.answers["/v1/entries"] = strings.Replace(honest, `"Post debit`, `"Post  debit`, 1)
+		l.fails("Refused: the content of entry 7", "follow", 1, 7)
 	})
 }
 

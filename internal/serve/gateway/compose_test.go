@@ -44,8 +44,8 @@ func TestComposeTokens(t *testing.T) {
 		if got := tokens.role(watches); got != RoleRead {
 			t.Errorf("the token of Prometheus may %s, want read", roleNames[got])
 		}
-		if got := tokens.role(yours); got != RoleSubmit || !strings.Contains(string(out), yours) {
-			t.Errorf("the token %q may %s, want submit; it prints %s", yours, roleNames[got], out)
+		if got := tokens.role(yours); got != RoleAdmin || !strings.Contains(string(out), yours) {
+			t.Errorf("the token %q may %s, want admin; it prints %s", yours, roleNames[got], out)
 		}
 		if before != "" && before != watches+yours {
 			t.Error("the tokens are others the second time")

@@ -3,7 +3,7 @@ package gateway
 import "context"
 
 const feedCallers = "SELECT log_index, caller FROM callers " +
-	"WHERE log_index >= ? AND log_index < ? ORDER BY log_index"
+	"WHERE log_index >= ? AND log_index < ? AND caller IS NOT NULL ORDER BY log_index"
 
 // appendCaller appends the member "caller" to the command of an entry, if that names one.
 func (j *journalReader) appendCaller(ctx context.Context, b []byte, index int64) ([]byte, error) {

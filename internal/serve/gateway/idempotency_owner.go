@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/internal/access/caller"
+	"juno/internal/access/scope"
 	"juno/internal/command/journal"
 )
 
@@ -21,7 +22,7 @@ func (g *Gateway) keyOwner(r *http.Request, header string, text keyedText) (stri
 		return token, nil
 	}
 	// The lookups are the gateway's own, so they also work for a token that may not read here.
-	ctx := caller.With(r.Context(), &caller.Caller{})
+	ctx := caller.With(scope.Lift(r.Context()), &caller.Caller{})
 	// The empty name comes first, because a new key then needs only one lookup.
 	if used, err := g.hasUsedKey(ctx, "", header, text); err != nil || !used {
 		return token, err

@@ -12,6 +12,7 @@ import (
 
 	"juno"
 	"juno/internal/access/caller"
+	"juno/internal/access/scope"
 	"juno/internal/command"
 	"juno/internal/command/journal"
 	"juno/internal/command/written"
@@ -143,7 +144,7 @@ func (g *Gateway) setCommands(ctx context.Context, s *submission, write *juno.Wr
 		if s.parsed, _, err = transaction.Whole(write); err != nil {
 			return bad(err.Error(), nothingWritten)
 		}
-		if s.fitsCommand() {
+		if s.fitsCommand(scope.From(ctx)) {
 			return nil
 		}
 	}
@@ -158,14 +159,14 @@ func sizeOf(texts []string) (size int) {
 }
 
 // fitsCommand reports whether the group, together with its Idempotency-Key if it has one, is within
-// the size limit of one command. It leaves space for the name of the caller.
-func (s *submission) fitsCommand() bool {
+// the size limit of one command. It leaves space for the clauses of its token.
+func (s *submission) fitsCommand(token scope.Scope) bool {
 	text := s.parsed.Text
 	// All stored keys have the same length, so the zero key stands in for the real one.
 	if s.key != "" {
 		text = s.withKey(scopedKey{})
 	}
-	return len(text) <= juno.CommandTextBytesMax-journal.CallerBytesMax
+	return len(text) <= juno.CommandTextBytesMax-journal.AuthorityBytes(token)
 }
 
 // setBatch makes a submission an atomic batch of the commands in all, after it has validated them
@@ -204,7 +205,7 @@ func (s *submission) setBatch(all transaction.Commands) error {
 func (g *Gateway) addRows(ctx context.Context, s *submission, write *juno.Write) error {
 	// nearby.Writing announces a write of the query's rows (true), which a copy of the ledger
 	// refuses. A caller who cannot write at all gets that error later instead.
-	if signer := g.options.Sign; signer != nil && caller.CheckClient(ctx, signer.Name()) == nil {
+	if g.signsFor(ctx) {
 		ctx = nearby.Writing(ctx, true)
 	}
 	// nearby.Deciding keeps a node from answering from a state that may lack acknowledged writes.

@@ -84,7 +84,7 @@ func TestLimitsInTokenFiles(t *testing.T) {
 	for _, words := range []string{
 		"accounts= read", "accounts=a, read", "accounts=a b read", "accounts=a, b read",
 		"accounts=a: read", "accounts=100% read", "accounts=%ff read", "accounts=a accounts=b read",
-		"account=a read", "client=a read", "accounts=a client= read", "accounts=a submit",
+		"account=a read", "client=a read", "accounts=a client= read", "accounts=a admin",
 		"client=a accounts=a read", "accounts=a client=a b read", "read accounts=a",
 		"read Account=a", "read --accounts=a", "accounts=a read client=a",
 		"read VERIFIER accounts=a", "accounts=a read\nshop " + hashOfSecret + " read",

@@ -9,7 +9,9 @@ import (
 
 	"juno"
 	"juno/internal/access/caller"
+	"juno/internal/access/scope"
 	"juno/internal/command"
+	"juno/internal/query/reading"
 	"juno/internal/write/submit"
 )
 
@@ -22,12 +24,22 @@ var errSignsNothing = &problem{
 // to which the caller's references belong, and the token to which its idempotency keys belong. A
 // retry through another gateway is safe only if that gateway has the same two names.
 func (g *Gateway) nameSigner(w http.ResponseWriter, r *http.Request) {
-	if g.options.Sign == nil || caller.CheckClient(r.Context(), g.options.Sign.Name()) != nil {
+	if !g.signsFor(r.Context()) {
 		return
 	}
 	w.Header().Set("Juno-Signer", url.Values{
 		"client": {g.options.Sign.Name()}, "token": {caller.From(r.Context()).Token},
 	}.Encode())
+}
+
+// signsFor reports whether the gateway has a key that the caller may use.
+func (g *Gateway) signsFor(ctx context.Context) bool {
+	s, signer := scope.From(ctx), g.options.Sign
+	if signer == nil {
+		return false
+	}
+	return s.Owns(signer.Name()) ||
+		caller.From(ctx).Rights.Submits && caller.CheckSigner(s, signer.Name()) == nil
 }
 
 // sign signs a submission with the gateway's key, submits it, and writes the response. A retry must
@@ -40,6 +52,12 @@ func (g *Gateway) sign(w http.ResponseWriter, r *http.Request, s *submission) er
 	}
 	if err := checkText(s); err != nil {
 		return err
+	}
+	// The signer refuses a token that names another client, and says so.
+	if s.Request != 0 && g.signsFor(r.Context()) {
+		if err := reading.CheckNumbering(r.Context(), g.ledger.Query, signer.Name()); err != nil {
+			return err
+		}
 	}
 	if s.key != "" {
 		if s.Request != 0 {

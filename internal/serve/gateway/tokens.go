@@ -30,10 +30,13 @@ const (
 	// RoleRead allows reading the whole ledger, or the accounts that the token is limited to.
 	RoleRead
 	// RoleSubmit also allows relaying signed commands and, with Options.Sign, having them signed.
+	// The server signs them without the rights of an operator.
 	RoleSubmit
+	// RoleAdmin has commands signed with the whole authority of the server's client.
+	RoleAdmin
 )
 
-var roleNames = []string{"none", "read", "submit"}
+var roleNames = []string{"none", "read", "submit", "admin"}
 
 // Tokens holds the lines of a token file, which say who may do what. It is safe for concurrent use.
 type Tokens struct {
@@ -70,7 +73,7 @@ func (t token) sameRights(other token) bool {
 
 // ReadTokens reads a token file, which has one line for each token:
 //
-//	NAME SHA256 [until=TIME] [RIGHTS] read|submit [VERIFIER]
+//	NAME SHA256 [until=TIME] [RIGHTS] read|submit|admin [VERIFIER]
 //
 // RIGHTS is accounts=PREFIX,… [client=NAME], or one or both of the words monitor and manage.
 // SHA256 is the token's hash in hexadecimal digits. VERIFIER is what the PostgreSQL port checks the
@@ -148,7 +151,7 @@ func parseToken(fields []string) (t token, err error) {
 	// A limit after the role, also with a typing error, must not pass for a verifier.
 	if at == len(fields) || at+2 < len(fields) || misplacedLimit.MatchString(t.verifier) {
 		return t, errors.New("want NAME SHA256 [until=TIME] [accounts=PREFIX,… [client=NAME] | " +
-			"monitor | manage] read|submit [VERIFIER]")
+			"monitor | manage] read|submit|admin [VERIFIER]")
 	}
 	hash, err := hex.DecodeString(fields[1])
 	if err != nil || len(hash) != sha256.Size {
@@ -164,6 +167,8 @@ func parseToken(fields []string) (t token, err error) {
 	t.manager = slices.Contains(limit, manage.Mark)
 	isLimit := func(word string) bool { return word != caller.MonitorMark && word != manage.Mark }
 	switch limited := slices.ContainsFunc(limit, isLimit); {
+	case limited && t.role == RoleAdmin:
+		return t, errors.New("an admin has its client's whole authority, and cannot be limited")
 	case limited && t.monitor:
 		return t, errors.New("a monitor sees the statements of all tokens, and cannot be limited")
 	case limited && t.manager:
@@ -172,9 +177,6 @@ func parseToken(fields []string) (t token, err error) {
 		return t, nil
 	}
 	t.accounts, err = caller.ParseLimit(strings.Join(limit, " "))
-	if err == nil && t.role == RoleSubmit && t.accounts.Limited() && t.accounts.Client() == "" {
-		err = errors.New("a limited token that submits needs client=NAME after its accounts")
-	}
 	return t, err
 }
 

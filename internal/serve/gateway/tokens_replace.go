@@ -100,7 +100,12 @@ func (g *Gateway) identify(r *http.Request, needs Role) (_ *http.Request, done f
 	}
 	who.Token, this.sees = found.name, found.accounts
 	who.Rights = caller.Rights{
-		Scope: found.accounts, Submits: found.role >= RoleSubmit, Monitor: found.monitor,
+		Scope: found.accounts, Submits: found.role >= RoleSubmit, Plain: found.role == RoleSubmit,
+		Monitor: found.monitor,
+	}
+	// A write is signed with the rights that the token has now, so the token must keep them.
+	if needs == RoleSubmit {
+		this.needs = found.role
 	}
 	ctx, this.cancel = context.WithCancelCause(scope.With(ctx, found.accounts))
 	if t.running == nil {

@@ -19,7 +19,9 @@ func (s *Server) UseRegistry(r *activity.Registry) { s.registry = r }
 
 // register enters the session into the registry, which gives it its process id.
 func (s *session) register() {
-	s.caller.Rights = caller.Rights{Scope: s.scope, Submits: s.submits, Monitor: s.monitors()}
+	s.caller.Rights = caller.Rights{
+		Scope: s.scope, Submits: s.submits, Plain: s.login.Plain, Monitor: s.monitors(),
+	}
 	s.activity = s.server.registry.Open(activity.Client{
 		Caller: s.caller, User: s.parameters["user"],
 		Locks: s.tx.Locks, Blockers: s.tx.Blockers,

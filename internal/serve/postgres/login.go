@@ -32,6 +32,8 @@ type Login struct {
 	Verifier string
 	// Writes allows the user to write. Options.Sign signs the commands.
 	Writes bool
+	// Plain denies the user's commands the rights of an operator; see caller.Rights.
+	Plain bool
 	// Limit restricts the login to some accounts. It has the syntax of a token file: accounts=…,
 	// optionally followed by client=…, which also shows the login the commands that this client has
 	// signed. If it is empty, there is no limit.
@@ -129,7 +131,7 @@ func (s *session) limit() (err error) {
 // the server signs writes, the login must also be allowed to act as the signer's client.
 func (s *session) mayLock() bool {
 	signer := s.server.options.Sign
-	return s.submits && (signer == nil || s.scope.Owns(signer.Name()))
+	return s.submits && (signer == nil || caller.CheckSigner(s.scope, signer.Name()) == nil)
 }
 
 // authenticate checks the client's password, if the server has logins, and sets the session's right

@@ -75,7 +75,8 @@ func (s *session) stillAdmitted() bool {
 		accounts, err := caller.ParseLimit(now.Limit)
 		return err == nil && caller.Within(s.scope, accounts) &&
 			now.Password == s.login.Password && (now.Monitor || !s.monitors()) &&
-			now.Verifier == s.login.Verifier && (now.Writes || !s.submits)
+			now.Verifier == s.login.Verifier && (now.Writes || !s.submits) &&
+			(!now.Plain || s.login.Plain || !s.submits)
 	})
 }
 

@@ -11,6 +11,7 @@ import (
 	"juno/internal/access/caller"
 	"juno/internal/command/journal"
 	"juno/internal/query"
+	"juno/internal/query/reading"
 	"juno/internal/sql/dialect"
 	"juno/internal/sql/schema"
 	"juno/internal/write/transaction"
@@ -36,10 +37,11 @@ func (s *session) mayWrite(c *dialect.Statement) error {
 	}
 	// Check now that the login may use the server's client. Otherwise a transaction would fail only
 	// at COMMIT.
-	if s.scope.Limited() {
-		return caller.CheckClient(s.context(), s.server.options.Sign.Name())
+	client := s.server.options.Sign.Name()
+	if err := caller.CheckSigner(s.scope, client); err != nil || s.settings.request == 0 {
+		return err
 	}
-	return nil
+	return reading.CheckNumbering(s.context(), s.server.ledger.Query, client)
 }
 
 // describeWrite finds out what an INSERT or a CALL takes and returns.

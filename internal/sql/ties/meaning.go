@@ -31,6 +31,7 @@ var addedColumns = map[string]string{
 	"commands":  "cosigners",
 	"log":       "description",
 	"trial":     "moves",
+	"callers":   "plain within",
 	"journal": "captures_reference captures_actor refunded original_tags refunded_currency " +
 		"reverses_actor reverses_entry forced",
 	"journal_tags":     "tagged_by tagged_index tagged_at",

@@ -113,6 +113,7 @@ func (p plan) check(ctx context.Context, s script) *failure {
 					w.checkImportedRefunds()
 					w.checkTransactions(seed)
 					w.checkCallers()
+					w.checkTokens()
 					w.checkNodes()
 					w.checkUnfit()
 				} else if c.secret == secret {

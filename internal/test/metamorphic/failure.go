@@ -30,6 +30,7 @@ const (
 	ownBooks     property = "a client without a right to an account can only pay into it"
 	trueOutcomes property = "a refused or unsent request never takes effect, and an applied one has"
 	neverMisled  property = "success means that the whole request happened, and an error nothing"
+	onlyGiven    property = "a token has only the authority that it was given, and the log shows it"
 	haltLasts    property = "only juno resume ends a halt"
 	oneReader    property = "whatever verifies also restores, to the same entry and checkpoints"
 	samePlans    property = "a query gives the rows of the reference executor"

@@ -134,7 +134,7 @@ func (m *managedRoot) change(book, name string, revokes bool) {
 		return
 	}
 	secret := fmt.Sprintf("%030d", len(m.issued))
-	m.manage("PUT "+path, fmt.Sprintf(`{"role":"submit","secret":%q}`, secret), http.StatusOK,
+	m.manage("PUT "+path, fmt.Sprintf(`{"role":"admin","secret":%q}`, secret), http.StatusOK,
 		exists)
 	m.valid[book][name], m.issued = secret, append(m.issued, secret)
 	commands := []string{`Post debit "x" 1 USD, credit "y" 1 USD`}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/access/scope"
 	"juno/internal/command/cost"
 	"juno/internal/command/journal"
 	"juno/internal/query"
@@ -238,7 +239,7 @@ func (s *Session) sendItems(
 	// A request number, cosigners and a gas limit each apply to one command. Unless the items are
 	// sent separately, any of them rules out a batch.
 	oneCommand := !separate && (b.request != 0 || b.untried)
-	if !oneCommand && (separate || !fitsGroup(b, items, expect)) {
+	if !oneCommand && (separate || !fitsGroup(ctx, b, items, expect)) {
 		return s.sendBatch(ctx, b.request, items, expect)
 	}
 	if err := checkGroup(items); err != nil {
@@ -263,7 +264,7 @@ func (s *Session) sendItems(
 // fitsGroup reports whether items fit into one command, by size, by gas and by the length of the
 // values that they return. Gas and values are known only from trials, so their limits have a
 // margin.
-func fitsGroup(b *buffer, items []*item, expect []journal.Expectation) bool {
+func fitsGroup(ctx context.Context, b *buffer, items []*item, expect []journal.Expectation) bool {
 	if b.bytes > bytesMax {
 		return false
 	}
@@ -281,8 +282,8 @@ func fitsGroup(b *buffer, items []*item, expect []journal.Expectation) bool {
 		gas, values = gas+it.gas, values+len(it.value)
 	}
 	c.Expect = expect
-	return len(c.String()) <= bytesMax-pinBytes-journal.CallerBytesMax && gas <= cost.Program/2 &&
-		values <= journal.ValueBytesMax/4
+	space := bytesMax - pinBytes - journal.AuthorityBytes(scope.From(ctx))
+	return len(c.String()) <= space && gas <= cost.Program/2 && values <= journal.ValueBytesMax/4
 }
 
 // sendBatch sends items as an atomic batch that begins with the preconditions.

@@ -52,7 +52,7 @@ func (s *Session) stepsToRead(
 		b.identify()
 	}
 	items := complete(b.items)
-	if len(items) < 2 || b.logged != "" || !fitsGroup(b, items, nil) {
+	if len(items) < 2 || b.logged != "" || !fitsGroup(ctx, b, items, nil) {
 		return stepsOf(items), nil
 	}
 	if slices.ContainsFunc(items, (*item).runsProgram) {

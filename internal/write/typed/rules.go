@@ -61,12 +61,15 @@ func (r *Rules) RequireFor(ctx context.Context, query Query, texts ...string) er
 	if err := r.requireForBounds(ctx, query, texts); err != nil {
 		return err
 	}
+	if err := r.requireForLimits(ctx, query, texts); err != nil {
+		return err
+	}
 	if r.version.Load() >= juno.RulesShares {
 		return nil
 	}
 	for _, text := range texts {
 		clause := computedClause(text)
-		if journal.CallerOf(text) != "" {
+		if journal.AuthorityOf(text).Caller != "" {
 			clause = "by"
 		}
 		if clause == "" {

@@ -52,7 +52,8 @@ class Books:
         until: str | datetime.date | types.EllipsisType = ...,
     ) -> str:
         """Gives a book a token in place of any other of that name, and returns its secret, which is
-        random unless one is given. role is read or submit. The options are those of juno token."""
+        random unless one is given. role is read, submit or admin. The options are those of juno
+        token."""
         if isinstance(until, datetime.date):
             until = until.isoformat()
         if secret is ...:

@@ -107,13 +107,15 @@ def check_signed_fields(entry: Any, payload: bytes, altered: str) -> Thing:
     signed, told = whole(payload, read_command), entry["command"]
     want((told["key"], int(told["request"])) == (signed.key.hex(), signed.request), altered)
     caller, rest = cut_caller(signed.text) if signed.language == 3 else (None, signed.text)
-    # A ledger before rules version 7 refuses the clause, and shows it as a part of the text.
-    if "caller" in told or told["status"] == "applied":
+    has_clauses = rest != signed.text
+    # A ledger whose rules lack a clause refuses it, and shows it as a part of the text.
+    if "caller" in told or told["status"] == "applied" or told.get("text") != signed.text:
         want(told.get("caller") == caller, altered)
         signed.text = rest
     if told.get("text", "") != signed.text:
         keyed = signed.language == 3 and has_idempotency_key(signed.text)
-        want(keyed or "caller" in told, altered)
+        wraps = rest.lstrip().startswith("Group") or told["status"] != "applied"
+        want(keyed or (has_clauses and wraps), altered)
         told["text"] = (without_idempotency_key if keyed else unwrapped)(signed.text)
     return signed
 

@@ -36,17 +36,18 @@ def unquote(token: str) -> str:
 
 
 def cut_caller(text: str) -> tuple[str | None, str]:
-    """Returns the caller that a journal command names, and the command without that clause."""
+    """Returns the caller that a journal command names, and the command without the clauses by,
+    plain and within."""
     found = CALLER.fullmatch(text)
-    if not found:
+    if not found or found[1] + found[3] == text:
         return None, text
     gap = "" if found[3][:1] in ' \t\r\n"{' else " "
-    return unquote(found[2]), found[1] + gap + found[3]
+    return found[2] and unquote(found[2]), found[1] + gap + found[3]
 
 
 def unwrapped(text: str) -> str:
-    """Returns the command of another language that a gateway has put into a group to name its
-    caller, which is what the feed shows of it. Any other text is returned as it is."""
+    """Returns the command of another language that a gateway has put into a group to add its
+    clauses, which is what the feed shows of it. Any other text is returned as it is."""
     found = WRAPPED_TEXT.fullmatch(text)
     return unquote(found[1]) if found else text
 

@@ -246,14 +246,17 @@ def read_batch_head(r: Reader) -> Thing:
 
 def read_key_change(r: Reader) -> Thing:
     """A client's key is registered (1), rotated (2), revoked (3) or replaced (4)."""
-    version = r.version(1, 2)
+    version = r.version(1, 2, 3)
     o = Thing(kind=KEY_CHANGE, action=r.number(1), key=r.fixed(8), request=r.uvarint())
     o.version, start = version, r.at
     o.client, o.role, o.new = r.name(), r.number(1), r.fixed(32)
     o.requested, o.ends = b"juno1/request" + r.since(start) + b"\0", r.fixed(8)
+    if version == 3:  # a new client with a scope or a quota
+        prefixes, quota = [r.name() for _ in range(r.uvarint(32))], r.uvarint((1 << 63) - 1)
+        want((prefixes or quota) and o.action == o.role == 1, "limits of no new client")
     o.approved = b"juno1/key-approval" + bytes([o.action]) + r.since(start)
     o.unsigned, o.possessed = r.since(0), r.fixed(64)
-    o.approvals = read_approvals(r, 100) if version == 2 else []
+    o.approvals = read_approvals(r, 100) if version > 1 else []
     o.body = r.since(0)
     o.signature = r.fixed(64)
     actions = (1, 2, 3) if version == 1 else (1, 3, 4)

@@ -24,9 +24,13 @@ REFERENCE_FIRST = re.compile(
     rf'( +(of|id){NEXT_TEXT})* +(ref|key) +"[^"]'
 )
 STRING = re.compile(r'"(?:[^"\\]|\\.)*"', re.DOTALL)
-# The groups are the first word of a journal command, its quoted caller, and the rest.
+# The groups are the first word of a journal command, its quoted caller if it has one, and what
+# follows the clauses by, plain and within.
 CALLER = re.compile(
-    r'([ \t\r\n]*[A-Za-z]+)[ \t\r\n]+by[ \t\r\n]*("(?:[^"\\]|\\.)*")(.*)', re.DOTALL
+    rf"([ \t\r\n]*[A-Za-z]+\b)(?:[ \t\r\n]+by[ \t\r\n]*({STRING.pattern}))?"
+    r'(?:[ \t\r\n]*plain(?![^ \t\r\n",;({}]))?'
+    rf"(?:[ \t\r\n]*within[ \t\r\n]*{STRING.pattern})*(.*)",
+    re.DOTALL,
 )
 NEWEST_WORD = re.compile(r'(?<=[ \t\r\n"])(all|prorata|by)\b')
 # A string, a comment, or the beginning of a Hoplite primitive, which is the group.

@@ -8,7 +8,7 @@ const [token, ...urls] = process.argv.slice(2);
 const books = new Books(urls, { token });
 const hash = await books.create("node");
 assert.equal(await books.create("node"), hash);
-const secret = await books.putToken("node", "web/1", "submit");
+const secret = await books.putToken("node", "web/1", "admin");
 const addresses = urls.map((url) => `${url}/node/`);
 const ledger = await Ledger.open(addresses, { token: secret, ledger: hash });
 await ledger.command("CreateCurrency USD 2");

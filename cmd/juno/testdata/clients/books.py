@@ -11,7 +11,7 @@ token, urls = sys.argv[1], sys.argv[2:]
 books = juno.Books(urls, token)
 ledger_hash = books.create("python")
 check.assertEqual(books.create("python"), ledger_hash)
-secret = books.put_token("python", "web/1", "submit")
+secret = books.put_token("python", "web/1", "admin")
 ledger = juno.Ledger([f"{url}/python/" for url in urls], token=secret)
 ledger.command("CreateCurrency USD 2")
 check.assertIn((ledger_hash, "ok"), [(b["ledger"], b["state"]) for b in books.list()])

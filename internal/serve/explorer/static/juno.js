@@ -52,11 +52,11 @@ new Uint32Array(8),Math.sqrt,-1516613119);var lo=Uint32Array.from([1779033703,40
 1595750129,1359893119,2917565137,2600822924,725511199,528734635,4215389547,1541459225,327033209]);var Ks=fo(new Int32Array(64),Math.cbrt,-366505483),jn=new Int32Array(new ArrayBuffer(64)),po=!1;function Ys(t,e,n){
 t[e]=n>>>24,t[e+1]=n>>>16,t[e+2]=n>>>8,t[e+3]=n}a(Ys,"setBig32");var Mc=new Int32Array(8);function Zs(t,e){
 let n=t[0],r=t[1],o=t[2],s=t[3],i=t[4],c=t[5],u=t[6],d=t[7],f=0,l=0;for(let p=0;p<64;p+=2){let m=p&15,
-y=e[m];if(p>=16){let T=e[m+1&15],w=e[m+14&15];y=(y+((T>>>7|T<<25)^(T>>>18|T<<14)^T>>>3)|0)+(e[m+9&15]+
-((w>>>17|w<<15)^(w>>>19|w<<13)^w>>>10)|0)|0,e[m]=y}f=((d+Ks[p]|0)+y|0)+(u^i&(c^u))|0,f=f+((i>>>6|i<<
+w=e[m];if(p>=16){let T=e[m+1&15],y=e[m+14&15];w=(w+((T>>>7|T<<25)^(T>>>18|T<<14)^T>>>3)|0)+(e[m+9&15]+
+((y>>>17|y<<15)^(y>>>19|y<<13)^y>>>10)|0)|0,e[m]=w}f=((d+Ks[p]|0)+w|0)+(u^i&(c^u))|0,f=f+((i>>>6|i<<
 26)^(i>>>11|i<<21)^(i>>>25|i<<7))|0,l=((n>>>2|n<<30)^(n>>>13|n<<19)^(n>>>22|n<<10))+(n&r^o&(n^r))|0,
-d=u,u=c,c=i,i=s+f|0,s=o,o=r,r=n,n=f+l|0;let g=p+1&15,x=e[g];if(p>=16){let T=e[g+1&15],w=e[g+14&15];x=
-(x+((T>>>7|T<<25)^(T>>>18|T<<14)^T>>>3)|0)+(e[g+9&15]+((w>>>17|w<<15)^(w>>>19|w<<13)^w>>>10)|0)|0,e[g]=
+d=u,u=c,c=i,i=s+f|0,s=o,o=r,r=n,n=f+l|0;let g=p+1&15,x=e[g];if(p>=16){let T=e[g+1&15],y=e[g+14&15];x=
+(x+((T>>>7|T<<25)^(T>>>18|T<<14)^T>>>3)|0)+(e[g+9&15]+((y>>>17|y<<15)^(y>>>19|y<<13)^y>>>10)|0)|0,e[g]=
 x}f=((d+Ks[p+1]|0)+x|0)+(u^i&(c^u))|0,f=f+((i>>>6|i<<26)^(i>>>11|i<<21)^(i>>>25|i<<7))|0,l=((n>>>2|n<<
 30)^(n>>>13|n<<19)^(n>>>22|n<<10))+(n&r^o&(n^r))|0,d=u,u=c,c=i,i=s+f|0,s=o,o=r,r=n,n=f+l|0}t[0]=n+t[0]|
 0,t[1]=r+t[1]|0,t[2]=o+t[2]|0,t[3]=s+t[3]|0,t[4]=i+t[4]|0,t[5]=c+t[5]|0,t[6]=u+t[6]|0,t[7]=d+t[7]|0}
@@ -76,19 +76,19 @@ super(32,ho)}};var zs=(()=>{let t=new Uint32Array(160),e=BigInt,n=e(2),r=e(3),o=
 let c=2;for(;s%c;)c++;if(c<s)continue;let u=e(s)<<e(192),d=e(Math.ceil(Math.cbrt(s)*2**40))<<e(24),f;
 do f=d,d=(n*f+u/(f*f))/r;while(d<f);t[i++]=Number(f/o),t[i++]=Number(f%o)}return t})(),Dn=new Uint32Array(
 16),Ln=new Uint32Array(16),Lc=new Int32Array(16),mo=!1;function Xs(t,e,n){let r=t[0]|0,o=t[1]|0,s=t[2]|
-0,i=t[3]|0,c=t[4]|0,u=t[5]|0,d=t[6]|0,f=t[7]|0,l=t[8]|0,p=t[9]|0,m=t[10]|0,y=t[11]|0,g=t[12]|0,x=t[13]|
-0,T=t[14]|0,w=t[15]|0;for(let E=0;E<80;E++){let v=E&15;if(E>=16){let A=e[v+1&15],B=n[v+1&15],H=e[v+14&
+0,i=t[3]|0,c=t[4]|0,u=t[5]|0,d=t[6]|0,f=t[7]|0,l=t[8]|0,p=t[9]|0,m=t[10]|0,w=t[11]|0,g=t[12]|0,x=t[13]|
+0,T=t[14]|0,y=t[15]|0;for(let E=0;E<80;E++){let v=E&15;if(E>=16){let A=e[v+1&15],B=n[v+1&15],H=e[v+14&
 15],D=n[v+14&15],se=A>>>1^B<<31^A>>>8^B<<24^A>>>7,fe=A<<31^B>>>1^A<<24^B>>>8^A<<25^B>>>7,le=H>>>19^D<<
 13^H<<3^D>>>29^H>>>6,ge=H<<13^D>>>19^H>>>29^D<<3^H<<26^D>>>6,ye=n[v+9&15]+n[v]+(fe>>>0)+(ge>>>0);e[v]=
 e[v+9&15]+e[v]+se+le+(ye/2**32|0),n[v]=ye}let b=l>>>14^p<<18^l>>>18^p<<14^l<<23^p>>>9,I=l<<18^p>>>14^
-l<<14^p>>>18^l>>>9^p<<23,$=(w>>>0)+zs[2*E+1]+n[v]+((x^p&(y^x))>>>0)+(I>>>0),q=T+zs[2*E]+e[v]+(g^l&(m^
+l<<14^p>>>18^l>>>9^p<<23,$=(y>>>0)+zs[2*E+1]+n[v]+((x^p&(w^x))>>>0)+(I>>>0),q=T+zs[2*E]+e[v]+(g^l&(m^
 g))+b,U=r>>>28^o<<4^r<<30^o>>>2^r<<25^o>>>7,P=r<<4^o>>>28^r>>>2^o<<30^r>>>7^o<<25,G=r&s^c&(r^s),F=o&
-i^u&(o^i);T=g,w=x,g=m,x=y,m=l,y=p;let C=(f>>>0)+$;l=d+q+(C/2**32|0)|0,p=C|0,d=c,f=u,c=s,u=i,s=r,i=o;
+i^u&(o^i);T=g,y=x,g=m,x=w,m=l,w=p;let C=(f>>>0)+$;l=d+q+(C/2**32|0)|0,p=C|0,d=c,f=u,c=s,u=i,s=r,i=o;
 let R=$+(P>>>0)+(F>>>0);r=q+U+G+(R/2**32|0)|0,o=R|0}let O=(t[1]>>>0)+(o>>>0);t[0]+=r+(O/2**32|0),t[1]=
 O,O=(t[3]>>>0)+(i>>>0),t[2]+=s+(O/2**32|0),t[3]=O,O=(t[5]>>>0)+(u>>>0),t[4]+=c+(O/2**32|0),t[5]=O,O=
 (t[7]>>>0)+(f>>>0),t[6]+=d+(O/2**32|0),t[7]=O,O=(t[9]>>>0)+(p>>>0),t[8]+=l+(O/2**32|0),t[9]=O,O=(t[11]>>>
-0)+(y>>>0),t[10]+=m+(O/2**32|0),t[11]=O,O=(t[13]>>>0)+(x>>>0),t[12]+=g+(O/2**32|0),t[13]=O,O=(t[15]>>>
-0)+(w>>>0),t[14]+=T+(O/2**32|0),t[15]=O}a(Xs,"sha512Compress");function Vs(t,e,n){if(n+4<=e)return t[n]<<
+0)+(w>>>0),t[10]+=m+(O/2**32|0),t[11]=O,O=(t[13]>>>0)+(x>>>0),t[12]+=g+(O/2**32|0),t[13]=O,O=(t[15]>>>
+0)+(y>>>0),t[14]+=T+(O/2**32|0),t[15]=O}a(Xs,"sha512Compress");function Vs(t,e,n){if(n+4<=e)return t[n]<<
 24|t[n+1]<<16|t[n+2]<<8|t[n+3];let r=0;for(let o=0;o<4&&n+o<=e;o++)r|=(n+o<e?t[n+o]:128)<<24-8*o;return r}
 a(Vs,"sha512PaddedWord");function qc(t,e,n,r,o,s,i){o.set(n);let c=e<112?128:256;for(let d=0;d<c;d+=
 128){for(let f=0;f<16;f++)s[f]=Vs(t,e,d+f*8),i[f]=Vs(t,e,d+f*8+4);d+128===c&&(i[15]=e*8),Xs(o,s,i)}let u=new Uint8Array(
@@ -167,7 +167,7 @@ penAtEnd");function ei(t,e){let[n,r,o]=[0,!1,!1];for(let s=0;s<t.length;s++){let
 `;else if(r&&i==="\\")s++;else if(i==='"')r=!r;else{if(r)continue;if(i===";")o=e||n>0;else if(i==="(")
 n++;else if(i===")")n--;else if(i==="\\"||t.startsWith(ct,s))return!1}}return!r&&n===0}a(ei,"marksAr\
 eText");function ti(t){let[e=""]=t.replace(/"(?:[^"\\]|\\.)*"/gs,'""').split("(",1),n=/[ \t\r\n"](all|prorata|by)\b/.
-exec(e);return n&&ke(t)===3?n[1]:void 0}a(ti,"newestWord");var To=/^([ \t\r\n]*[A-Za-z]+)[ \t\r\n]+by[ \t\r\n]*("(?:[^"\\]|\\.)*")(.*)$/s,
+exec(e);return n&&ke(t)===3?n[1]:void 0}a(ti,"newestWord");var To=/^([ \t\r\n]*[A-Za-z]+\b)(?:[ \t\r\n]+by[ \t\r\n]*("(?:[^"\\]|\\.)*"))?(?:[ \t\r\n]*plain(?![^ \t\r\n",;({}]))?(?:[ \t\r\n]*within[ \t\r\n]*"(?:[^"\\]|\\.)*")*(.*)$/s,
 su=/^[ \t\r\n]*(Group( +expect +"([^"\\]|\\.)*" +([0-9A-Z]+ +version +[0-9]+|(min|max)( +[0-9A-Z.%-]+){2}))* +\{ +)?(Post|Group|(Reverse( +id)?|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2}( +cleared)? +on +[0-9-]+( +cleared)?)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/,
 St=a(t=>su.test(t.replace(To,"$1$3"))&&ke(t)===3,"isIdempotent");var L=class extends Error{static{a(this,"Problem")}status=0;details={};retryAfter=0},$t=class extends L{constructor(n){
 super(`${n.code} ${n.message??n.title??""}`);this.details=n;this.code=String(n.code)}details;static{
@@ -408,8 +408,8 @@ let u=Math.max(...i.map(g=>this.trust(g.url,g.patience,g.began))),d=s.findIndex(
 now());!u&&i.includes(e)&&d>=0&&(o.check(),i.push(new nn(s.splice(d,1)[0].url,n,o)),c=!0);let f=Promise.
 race(i.map(g=>g.ended)),l=await Ni(f,Math.min(u||1/0,ar));if(!l)continue;let{attempt:p,error:m}=l;if(i=
 i.filter(g=>g!==p),"error"in l&&o.signal?.throwIfAborted(),!Oe(m))return{attempt:p,error:m,repeated:c};
-if(!i.length)throw m;ht(m)||r.failed(p.url);let y=Math.max(Nt(m),ar);s.push({url:p.url,freeAt:performance.
-now()+y})}}catch(u){throw Oe(u)?ht(u)||r.failed(e.url):this.countCancellation(e.url,e.began),u}finally{
+if(!i.length)throw m;ht(m)||r.failed(p.url);let w=Math.max(Nt(m),ar);s.push({url:p.url,freeAt:performance.
+now()+w})}}catch(u){throw Oe(u)?ht(u)||r.failed(e.url):this.countCancellation(e.url,e.began),u}finally{
 for(let u of i)u.controller.abort()}}async readFeed(e,n){let r=this.limit.wait(n,Pi);if(this.addresses.
 urls.length===1)return r;let o=performance.now();do{let s=await Ni(r,ar);if(s)return s}while(this.trust(
 e,vu,o));throw this.addresses.failed(e),new Q(`the feed of ${e} is silent`)}trust(e,n,r){let o=performance.
@@ -476,21 +476,21 @@ if(r.code=t,Error.captureStackTrace&&Error.captureStackTrace(r,X),!n)throw r;ret
 for(var r=0,o=0;r<n;++r)o|=t[e++]<<(r<<3);return o},"rb"),_u=a(function(t,e){return(t[e]|t[e+1]<<8|t[e+
 2]<<16|t[e+3]<<24)>>>0},"b4"),Bu=a(function(t,e){var n=t[0]|t[1]<<8|t[2]<<16;if(n==3126568&&t[3]==253){
 var r=t[4],o=r>>5&1,s=r>>2&1,i=r&3,c=r>>6;r&8&&X(0);var u=6-o,d=i==3?4:i,f=Ui(t,u,d);u+=d;var l=c?1<<
-c:o,p=Ui(t,u,l)+(c==1&&256),m=p;if(!o){var y=1<<10+(t[5]>>3);m=y+(y>>3)*(t[5]&7)}m>2145386496&&X(1);
+c:o,p=Ui(t,u,l)+(c==1&&256),m=p;if(!o){var w=1<<10+(t[5]>>3);m=w+(w>>3)*(t[5]&7)}m>2145386496&&X(1);
 var g=new ee((e==1?p||m:e?0:m)+12);return g[0]=1,g[4]=4,g[8]=8,{b:u+l,y:0,l:0,d:f,w:e&&e!=1?e:g.subarray(
 12),e:m,o:new dr(g.buffer,0,3),u:p,c:s,m:Math.min(131072,m)}}else if((n>>4|t[3]<<20)==25481893)return _u(
 t,4)+8;X(0)},"rzfh"),lt=a(function(t){for(var e=0;1<<e<=t;++e);return e-1},"msb"),cn=a(function(t,e,n){
 var r=(e<<3)+4,o=(t[e]&15)+5;o>n&&X(3);for(var s=1<<o,i=s,c=-1,u=-1,d=-1,f=s,l=new Ru(512+(s<<2)),p=new ku(
-l,0,256),m=new ur(l,0,256),y=new ur(l,512,s),g=512+(s<<1),x=new ee(l,g,s),T=new ee(l,g+s);c<255&&i>0;){
-var w=lt(i+1),O=r>>3,E=(1<<w+1)-1,v=(t[O]|t[O+1]<<8|t[O+2]<<16)>>(r&7)&E,b=(1<<w)-1,I=E-i-1,$=v&b;if($<
-I?(r+=w,v=$):(r+=w+1,v>b&&(v-=I)),p[++c]=--v,v==-1?(i+=v,x[--f]=c):i-=v,!v)do{var q=r>>3;u=(t[q]|t[q+
+l,0,256),m=new ur(l,0,256),w=new ur(l,512,s),g=512+(s<<1),x=new ee(l,g,s),T=new ee(l,g+s);c<255&&i>0;){
+var y=lt(i+1),O=r>>3,E=(1<<y+1)-1,v=(t[O]|t[O+1]<<8|t[O+2]<<16)>>(r&7)&E,b=(1<<y)-1,I=E-i-1,$=v&b;if($<
+I?(r+=y,v=$):(r+=y+1,v>b&&(v-=I)),p[++c]=--v,v==-1?(i+=v,x[--f]=c):i-=v,!v)do{var q=r>>3;u=(t[q]|t[q+
 1]<<8)>>(r&7)&3,r+=2,c+=u}while(u==3)}(c>255||i)&&X(0);for(var U=0,P=(s>>1)+(s>>3)+3,G=s-1,F=0;F<=c;++F){
 var C=p[F];if(C<1){m[F]=-C;continue}for(d=0;d<C;++d){x[U]=F;do U=U+P&G;while(U>=f)}}for(U&&X(0),d=0;d<
-s;++d){var R=m[x[d]]++,A=T[d]=o-lt(R);y[d]=(R<<A)-s}return[r+7>>3,{b:o,s:x,n:T,t:y}]},"rfse"),Nu=a(function(t,e){
+s;++d){var R=m[x[d]]++,A=T[d]=o-lt(R);w[d]=(R<<A)-s}return[r+7>>3,{b:o,s:x,n:T,t:w}]},"rfse"),Nu=a(function(t,e){
 var n=0,r=-1,o=new ee(292),s=t[e],i=o.subarray(0,256),c=o.subarray(256,268),u=new ur(o.buffer,268);if(s<
-128){var d=cn(t,e+1,6),f=d[0],l=d[1];e+=s;var p=f<<3,m=t[e];m||X(0);for(var y=0,g=0,x=l.b,T=x,w=(++e<<
-3)-8+lt(m);w-=x,!(w<p);){var O=w>>3;if(y+=(t[O]|t[O+1]<<8)>>(w&7)&(1<<x)-1,i[++r]=l.s[y],w-=T,w<p)break;
-O=w>>3,g+=(t[O]|t[O+1]<<8)>>(w&7)&(1<<T)-1,i[++r]=l.s[g],x=l.n[y],y=l.t[y],T=l.n[g],g=l.t[g]}++r>255&&
+128){var d=cn(t,e+1,6),f=d[0],l=d[1];e+=s;var p=f<<3,m=t[e];m||X(0);for(var w=0,g=0,x=l.b,T=x,y=(++e<<
+3)-8+lt(m);y-=x,!(y<p);){var O=y>>3;if(w+=(t[O]|t[O+1]<<8)>>(y&7)&(1<<x)-1,i[++r]=l.s[w],y-=T,y<p)break;
+O=y>>3,g+=(t[O]|t[O+1]<<8)>>(y&7)&(1<<T)-1,i[++r]=l.s[g],x=l.n[w],w=l.t[w],T=l.n[g],g=l.t[g]}++r>255&&
 X(0)}else{for(r=s-127;n<r;n+=2){var E=t[++e];i[n]=E>>4,i[n+1]=E&15}++e}var v=0;for(n=0;n<r;++n){var b=i[n];
 b>11&&X(0),v+=b&&1<<b-1}var I=lt(v)+1,$=1<<I,q=$-v;for(q&q-1&&X(0),i[r++]=lt(q)+1,n=0;n<r;++n){var b=i[n];
 ++c[i[n]=b&&I+1-b]}var U=new ee($<<1),P=U.subarray(0,$),G=U.subarray($);for(u[I]=0,n=I;n>0;--n){var F=u[n];
@@ -509,11 +509,11 @@ i,e[++l]=n.s[u],f-=d=n.n[u]}(f!=c||l+1!=o)&&X(0)},"dhu"),Hu=a(function(t,e,n){va
 c),n)},"dhu4"),ju=a(function(t,e,n){var r,o=e.b,s=t[o],i=s>>1&3;e.l=s&1;var c=s>>3|t[o+1]<<5|t[o+2]<<
 13,u=(o+=3)+c;if(i==1)return o>=t.length?void 0:(e.b=o+1,n?(an(n,t[o],e.y,e.y+=c),n):an(new ee(c),t[o]));
 if(!(u>t.length)){if(i==0)return e.b=u,n?(n.set(t.subarray(o,u),e.y),e.y+=c,n):jo(t,o,u);if(i==2){var d=t[o],
-f=d&3,l=d>>2&3,p=d>>4,m=0,y=0;f<2?l&1?p|=t[++o]<<4|(l&2&&t[++o]<<12):p=d>>3:(y=l,l<2?(p|=(t[++o]&63)<<
+f=d&3,l=d>>2&3,p=d>>4,m=0,w=0;f<2?l&1?p|=t[++o]<<4|(l&2&&t[++o]<<12):p=d>>3:(w=l,l<2?(p|=(t[++o]&63)<<
 4,m=t[o]>>6|t[++o]<<2):l==2?(p|=t[++o]<<4|(t[++o]&3)<<12,m=t[o]>>2|t[++o]<<6):(p|=t[++o]<<4|(t[++o]&
 63)<<12,m=t[o]>>6|t[++o]<<2|t[++o]<<10)),++o;var g=n?n.subarray(e.y,e.y+e.m):new ee(e.m),x=g.length-
-p;if(f==0)g.set(t.subarray(o,o+=p),x);else if(f==1)an(g,t[o++],x);else{var T=e.h;if(f==2){var w=Nu(t,
-o);m+=o-(o=w[0]),e.h=T=w[1]}else T||X(0);(y?Hu:sn)(t.subarray(o,o+=m),g.subarray(x),T)}var O=t[o++];
+p;if(f==0)g.set(t.subarray(o,o+=p),x);else if(f==1)an(g,t[o++],x);else{var T=e.h;if(f==2){var y=Nu(t,
+o);m+=o-(o=y[0]),e.h=T=y[1]}else T||X(0);(w?Hu:sn)(t.subarray(o,o+=m),g.subarray(x),T)}var O=t[o++];
 if(O){O==255?O=(t[o++]|t[o++]<<8)+32512:O>127&&(O=O-128<<8|t[o++]);var E=t[o++];E&3&&X(0);for(var v=[
 Iu,Cu,Pu],b=2;b>-1;--b){var I=E>>(b<<1)+2&3;if(I==1){var $=new ee([0,0,t[o++]]);v[b]={s:$.subarray(2,
 3),n:$.subarray(0,1),t:new ur($.buffer,0,1),b:0}}else I==2?(r=cn(t,o,9-(b&1)),o=r[0],v[b]=r[1]):I==3&&
@@ -593,16 +593,16 @@ Zo,"aoddModulus");function Qi(t,e){let n=t,r=(n.ORDER+J)/Vo,o=n.pow(e,r);return 
 rt3mod4");function zu(t,e){let n=t,r=(n.ORDER-Zi)/Xi,o=n.mul(e,mt),s=n.pow(o,r),i=n.mul(e,s),c=n.mul(
 n.mul(i,mt),s),u=n.mul(i,n.sub(c,n.ONE));return Yo(n,u,e),u}a(zu,"sqrt5mod8");function Vu(t){let e=gr(
 t),n=ea(t),r=n(e,e.neg(e.ONE)),o=n(e,r),s=n(e,e.neg(r)),i=(t+qu)/Ji;return((c,u)=>{let d=c,f=d.pow(u,
-i),l=d.mul(f,r),p=d.mul(f,o),m=d.mul(f,s),y=d.eql(d.sqr(l),u),g=d.eql(d.sqr(p),u);f=d.cmov(f,l,y),l=
+i),l=d.mul(f,r),p=d.mul(f,o),m=d.mul(f,s),w=d.eql(d.sqr(l),u),g=d.eql(d.sqr(p),u);f=d.cmov(f,l,w),l=
 d.cmov(m,p,g);let x=d.eql(d.sqr(l),u),T=d.cmov(f,l,x);return Yo(d,T,u),T})}a(Vu,"sqrt9mod16");function ea(t){
 if(t<Yi)throw new Error("sqrt is not defined for small field");Zo(t,"tonelliShanks");let e=t-J,n=0;for(;e%
 mt===ue;)e/=mt,n++;let r=mt,o=gr(t);for(;ln(o,r)===1;)if(r++>1e3)throw new Error("Cannot find square\
  root: probably non-prime P");if(n===1)return Qi;let s=o.pow(r,e),i=(e+J)/mt;return a(function(u,d){
 let f=u;if(f.is0(d))return d;if(ln(f,d)!==1)throw new Error("Cannot find square root");let l=n,p=f.mul(
-f.ONE,s),m=f.pow(d,e),y=f.pow(d,i);for(;!f.eql(m,f.ONE);){if(f.is0(m))throw new Error("Cannot find s\
+f.ONE,s),m=f.pow(d,e),w=f.pow(d,i);for(;!f.eql(m,f.ONE);){if(f.is0(m))throw new Error("Cannot find s\
 quare root: probably non-prime P");let g=1,x=f.sqr(m);for(;!f.eql(x,f.ONE);)if(g++,x=f.sqr(x),g===l)
-throw new Error("Cannot find square root");let T=J<<BigInt(l-g-1),w=f.pow(p,T);l=g,p=f.sqr(w),m=f.mul(
-m,p),y=f.mul(y,w)}return y},"tonelliSlow")}a(ea,"tonelliShanks");function Yu(t){return Zo(t,"Fp.sqrt"),
+throw new Error("Cannot find square root");let T=J<<BigInt(l-g-1),y=f.pow(p,T);l=g,p=f.sqr(y),m=f.mul(
+m,p),w=f.mul(w,y)}return w},"tonelliSlow")}a(ea,"tonelliShanks");function Yu(t){return Zo(t,"Fp.sqrt"),
 t%Vo===Yi?Qi:t%Xi===Zi?zu:t%Ji===Fu?Vu(t):ea(t)}a(Yu,"FpSqrt");var ta=a((t,e)=>(oe(t,e)&J)===J,"isNe\
 gativeLE"),Zu=["create","isValid","is0","neg","inv","sqrt","sqr","eql","add","sub","mul","pow","div",
 "addN","subN","mulN","sqrN"];function jt(t){if(et(t,"field"),typeof t.ORDER!="bigint")throw new TypeError(
@@ -665,8 +665,8 @@ mn(e),this.randomBytes=nd(n,Xo),this.Point=e,this.BASE=e.BASE,this.ZERO=e.ZERO,t
 let o=Math.ceil(r/n)+1,s=2**(n-1),i=[],c=e;for(let u=0;u<o;u++){let d=c;for(let f=0;f<s;f++)i.push(d),
 d=d.add(c);c=i[i.length-1].double()}return{W:n,bits:r,windows:o,comp:i}}wnafCachedCT(e,n){let{W:r,windows:o,
 comp:s}=e,i=2**(r-1),c=id(n,r,o),u=this.ZERO,d=this.BASE;for(let f=0;f<o;f++){let l=c[f],p=f*i,m=Math.
-abs(l)-1,y=s[p];for(let x=1;x<i;x++)y=x===m?s[p+x]:y;let g=y.negate();l===0?d=d.add(s[p]):u=u.add(l<
-0?g:y)}return{p:u,f:d}}getWnafPrecomputes(e,n,r,o){let s=this.wnafPrecomputes.get(n),i=s?.find(c=>c.
+abs(l)-1,w=s[p];for(let x=1;x<i;x++)w=x===m?s[p+x]:w;let g=w.negate();l===0?d=d.add(s[p]):u=u.add(l<
+0?g:w)}return{p:u,f:d}}getWnafPrecomputes(e,n,r,o){let s=this.wnafPrecomputes.get(n),i=s?.find(c=>c.
 W===e&&c.bits===r);return i||(i=this.buildWnafTable(n,e,r),typeof o=="function"&&(i={...i,comp:o(i.comp)}),
 s||(s=[],this.wnafPrecomputes.set(n,s)),s.push(i)),i}assertPoint(e){if(!(e instanceof this.Point))throw new TypeError(
 '"point" expected Point instance, got type='+typeof e)}validateMulInput(e,n){if(this.assertPoint(e),
@@ -709,19 +709,19 @@ re top bit for the sign of x, use wider Fp");function l(O){if(!o.isOdd)throw new
 ot have .isOdd()");return o.isOdd(O)}a(l,"isOdd");let p=d===void 0?(O,E)=>{try{return{isValid:!0,value:o.
 sqrt(o.div(O,E))}}catch{return{isValid:!1,value:wr}}}:d;if(!dd(o,i,i.Gx,i.Gy))throw new Error("bad c\
 urve params: generator point");let m=o.eql(i.a,o.neg(o.ONE))?O=>o.neg(O):o.eql(i.a,o.ONE)?O=>O:O=>o.
-mul(i.a,O);function y(O,E,v=!1){let b=v?gn:wr;return Ko("coordinate "+O,E,b,o.ORDER),E}a(y,"acoord");
+mul(i.a,O);function w(O,E,v=!1){let b=v?gn:wr;return Ko("coordinate "+O,E,b,o.ORDER),E}a(w,"acoord");
 function g(O){if(!(O instanceof x))throw new Error("EdwardsPoint expected")}a(g,"aedpoint");class x{static{
 a(this,"Point")}static BASE=new x(i.Gx,i.Gy,o.ONE,o.mul(i.Gx,i.Gy));static ZERO=new x(o.ZERO,o.ONE,o.
-ONE,o.ZERO);static Fp=o;static Fn=s;X;Y;Z;T;constructor(E,v,b,I){this.X=y("x",E),this.Y=y("y",v),this.
-Z=y("z",b,!0),this.T=y("t",I),Object.freeze(this)}static CURVE(){return i}static fromAffine(E){if(E instanceof
-x)throw new Error("extended point not allowed");let{x:v,y:b}=E||{};return y("x",v),y("y",b),new x(v,
+ONE,o.ZERO);static Fp=o;static Fn=s;X;Y;Z;T;constructor(E,v,b,I){this.X=w("x",E),this.Y=w("y",v),this.
+Z=w("z",b,!0),this.T=w("t",I),Object.freeze(this)}static CURVE(){return i}static fromAffine(E){if(E instanceof
+x)throw new Error("extended point not allowed");let{x:v,y:b}=E||{};return w("x",v),w("y",b),new x(v,
 b,o.ONE,o.mul(v,b))}static fromBytes(E,v=!1){let b=o.BYTES,{a:I,d:$}=i;E=nt(he(E,b,"point")),Ae(v,"z\
 ip215");let q=nt(E),U=E[b-1];q[b-1]=U&-129;let P=Ht(q),G=v?f:o.ORDER;Ko("point.y",P,wr,G);let F=o.sqr(
 P),C=o.sub(F,o.ONE),R=o.sub(o.mulN($,F),I),{isValid:A,value:B}=p(C,R);if(!A)throw new RangeError("ba\
 d point: invalid y coordinate");let H=l(B),D=(U&128)!==0;if(!v&&o.is0(B)&&D)throw new RangeError("ba\
 d point: x=0 and x_0=1");return D!==H&&(B=o.neg(B)),x.fromAffine({x:B,y:v?o.create(P):P})}static fromHex(E,v=!1){
 return x.fromBytes(Fi(E),v)}get x(){return this.toAffine().x}get y(){return this.toAffine().y}precompute(E=6,v=!0){
-return Ae(v,"isLazy"),w.setWindowSize(this,E),v||this.multiply(xr),this}assertValidity(){let E=this,
+return Ae(v,"isLazy"),y.setWindowSize(this,E),v||this.multiply(xr),this}assertValidity(){let E=this,
 {a:v,d:b}=i;if(E.is0())throw new RangeError("bad point: ZERO");let{X:I,Y:$,Z:q,T:U}=E,P=o.sqr(I),G=o.
 sqr($),F=o.sqr(q),C=o.sqr(F),R=o.mul(P,v),A=o.mul(o.add(R,G),F),B=o.add(C,o.mul(b,o.mul(P,G)));if(!o.
 eql(A,B))throw new RangeError("bad point: equation left != right (1)");let H=o.mul(I,$),D=o.mul(q,U);
@@ -734,31 +734,31 @@ H=o.mul(G,R),D=o.mul(C,F);return new x(A,B,D,H)}add(E){g(E);let{d:v}=i,{X:b,Y:I,
 Z:G,T:F}=E,C=o.mul(b,U),R=o.mul(I,P),A=o.mul(o.mulN(q,v),F),B=o.mul($,G),H=o.sub(o.subN(o.mulN(o.addN(
 b,I),o.addN(U,P)),C),R),D=o.subN(B,A),se=o.addN(B,A),fe=o.sub(R,m(C)),le=o.mul(H,D),ge=o.mul(se,fe),
 ye=o.mul(H,fe),qe=o.mul(D,se);return new x(le,ge,qe,ye)}subtract(E){return g(E),this.add(E.negate())}multiply(E){
-if(!s.isValidNot0(E))throw new RangeError("invalid scalar: expected 1 <= sc < curve.n");let{p:v,f:b}=w.
+if(!s.isValidNot0(E))throw new RangeError("invalid scalar: expected 1 <= sc < curve.n");let{p:v,f:b}=y.
 mulSecret(this,E,c,T);return T([v,b])[0]}multiplyUnsafe(E){if(!s.isValid(E))throw new RangeError("in\
-valid scalar: expected 0 <= sc < curve.n");return E===wr?x.ZERO:this.is0()||E===gn?this:w.mulUnsafe(
-this,E,T)}isSmallOrder(){return this.clearCofactor().is0()}isTorsionFree(){return w.mulUnsafe(this,i.
+valid scalar: expected 0 <= sc < curve.n");return E===wr?x.ZERO:this.is0()||E===gn?this:y.mulUnsafe(
+this,E,T)}isSmallOrder(){return this.clearCofactor().is0()}isTorsionFree(){return y.mulUnsafe(this,i.
 n).is0()}toAffine(E){let v=this,b=E;if(b!=null&&typeof b!="bigint")throw new TypeError('"invertedZ" \
 expected bigint, got type='+typeof b);let{X:I,Y:$,Z:q}=v,U=v.is0();b==null&&(b=U?o.create(da):o.inv(
 q));let P=o.mul(I,b),G=o.mul($,b),F=o.mul(q,b);if(U)return{x:o.ZERO,y:o.ONE};if(!o.eql(F,o.ONE))throw new Error(
 "invZ was invalid");return{x:P,y:G}}clearCofactor(){return c===gn?this:c===xr?this.double():c===ud?this.
 double().double():c===da?this.double().double().double():this.multiplyUnsafe(c)}toBytes(){let{x:E,y:v}=this.
 toAffine(),b=o.toBytes(v);return b[b.length-1]|=l(E)?128:0,b}toHex(){return qi(this.toBytes())}toString(){
-return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let T=a(O=>sa(x,O),"normalize"),w=new yr(x,u);return w.
+return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let T=a(O=>sa(x,O),"normalize"),y=new yr(x,u);return y.
 bits>=6&&x.BASE.precompute(6),Object.freeze(x.prototype),Object.freeze(x),x}a(fa,"edwards");function ha(t,e,n={}){if(mn(t),typeof e!="function")throw new Error('"hash" function param is requir\
 ed');let r=e,o=n;je(o,{},{adjustScalarBytes:"function",randomBytes:"function",domain:"function",prehash:"\
 function",zip215:"boolean",mapToCurve:"function",toMontgomery:"function",toMontgomerySecret:"functio\
 n"});let s=Z(o,"prehash"),{BASE:i,Fp:c,Fn:u}=t;if(!u.isLE)throw new RangeError("eddsa: Fn must be li\
 ttle-endian");let d=r.outputLen,f=2*c.BYTES;if(d!==void 0&&(hn(d,"hash.outputLen"),d!==f))throw new Error(
 `hash.outputLen must be ${f}, got ${d}`);let l=Z(o,"randomBytes")??Fo,p=Z(o,"toMontgomery"),m=Z(o,"t\
-oMontgomerySecret"),y=Z(o,"adjustScalarBytes"),g=y===void 0?A=>A:y,x=Z(o,"domain"),T=x===void 0?(A,B,H)=>{
-if(Ae(H,"phflag"),B.length||H)throw new Error("Contexts/pre-hash are not supported");return A}:x;function w(A){
-return u.create(Ht(A))}a(w,"modN_LE");function O(A){let B=P.secretKey;he(A,P.secretKey,"secretKey");
-let H=he(r(A),2*B,"hashedSecretKey"),D=g(H.slice(0,B)),se=H.slice(B,2*B),fe=w(D);return{head:D,prefix:se,
+oMontgomerySecret"),w=Z(o,"adjustScalarBytes"),g=w===void 0?A=>A:w,x=Z(o,"domain"),T=x===void 0?(A,B,H)=>{
+if(Ae(H,"phflag"),B.length||H)throw new Error("Contexts/pre-hash are not supported");return A}:x;function y(A){
+return u.create(Ht(A))}a(y,"modN_LE");function O(A){let B=P.secretKey;he(A,P.secretKey,"secretKey");
+let H=he(r(A),2*B,"hashedSecretKey"),D=g(H.slice(0,B)),se=H.slice(B,2*B),fe=y(D);return{head:D,prefix:se,
 scalar:fe}}a(O,"getPrivateScalar");function E(A){let{head:B,prefix:H,scalar:D}=O(A),se=i.multiply(D),
 fe=se.toBytes();return{head:B,prefix:H,scalar:D,point:se,pointBytes:fe}}a(E,"getExtendedPublicKey");
 function v(A){return E(A).pointBytes}a(v,"getPublicKey");function b(A=Uint8Array.of(),...B){let H=qo(
-...B);return w(r(T(H,he(A,void 0,"context"),!!s)))}a(b,"hashDomainToScalar");function I(A,B,H={}){je(
+...B);return y(r(T(H,he(A,void 0,"context"),!!s)))}a(b,"hashDomainToScalar");function I(A,B,H={}){je(
 H,{},{},"options"),A=nt(he(A,void 0,"message"));let D=Z(H,"context");D!==void 0&&(D=nt(he(D,void 0,"\
 context"))),s&&(A=s(A));let{prefix:se,scalar:fe,pointBytes:le}=E(B),ge=b(D,se,A),ye=i.multiply(ge).toBytes(),
 qe=b(D,ye,le,A),it=u.create(ge+qe*fe);if(!u.isValid(it))throw new Error("sign failed: invalid s");let we=qo(
@@ -783,7 +783,7 @@ b6ffe738cc740797779e89800700a4d4141d8ab75eb4dca135978a3"),Gx:BigInt("0x216936d3c
 c5c692cc7609525a7b2c9562d608f25d51a"),Gy:BigInt("0x6666666666666666666666666666666666666666666666666\
 666666666666658")};function pd(t){let e=BigInt(10),n=BigInt(20),r=BigInt(40),o=BigInt(80),s=ts,c=t*t%
 s*t%s,u=Be(c,la,s)*c%s,d=Be(u,es,s)*t%s,f=Be(d,fd,s)*d%s,l=Be(f,e,s)*f%s,p=Be(l,n,s)*l%s,m=Be(p,r,s)*
-p%s,y=Be(m,o,s)*m%s,g=Be(y,o,s)*m%s,x=Be(g,e,s)*f%s;return{pow_p_5_8:Be(x,la,s)*t%s,b2:c}}a(pd,"ed25\
+p%s,w=Be(m,o,s)*m%s,g=Be(w,o,s)*m%s,x=Be(g,e,s)*f%s;return{pow_p_5_8:Be(x,la,s)*t%s,b2:c}}a(pd,"ed25\
 519_pow_2_252_3");function ga(t){return t[0]&=248,t[31]&=127,t[31]|=64,t}a(ga,"adjustScalarBytes");var pa=BigInt(
 "19681161376707505956807079304988542015446066515923890162744021073123829784752");function md(t,e){let n=ts,
 r=oe(e*e*e,n),o=oe(r*r*e,n),s=pd(t*o).pow_p_5_8,i=oe(t*r*s,n),c=oe(e*i*i,n),u=i,d=oe(i*pa,n),f=c===t,
@@ -813,36 +813,36 @@ wt,"readHeader");function De(t){let[e,n,r]=[t.u64(),t.u64(),t.u64(zt)],[o,s]=[t.
 7),t.sized(524288)];return h(e,"entry 0"),{index:e,term:n,time:r,type:o,payload:s,payloadHash:j("",s)}}
 a(De,"readEntry");function ne(t,e,n){let r=k(K(e,8),K(n.term,8),K(n.time,8),K(n.type,1));return j("j\
 uno1/entry",t,r,n.payloadHash)}a(ne,"chainHash");function Ar(t){let e=t.at;t.version(1);let n=t.u32(),
-r=a(w=>({node:w.u32(),address:w.line(),key:w.hex(32)}),"member"),[o,s]=[t.list(100,r),t.list(1e3,r)],
-i=t.list(100,w=>({name:w.name(),key:w.hex(32)})),[c,u]=[Number(t.uvarint(100n)),t.u32()];h(t.uvarint(),
-"no checkpoints");let d=[...o,...s,...i].map(w=>w.key),f=new Map(d.map(w=>[V(w),w])),l=new Map(o.map(
-w=>[w.node,w.key])),p=[...o,...s].map(w=>w.node);for(let w of[o,s]){let O=w.every((E,v)=>v===0||w[v-
-1].node<E.node);h(O,"nodes that are not in order")}h(qn(i.map(w=>w.name)),"administrators that are n\
+r=a(y=>({node:y.u32(),address:y.line(),key:y.hex(32)}),"member"),[o,s]=[t.list(100,r),t.list(1e3,r)],
+i=t.list(100,y=>({name:y.name(),key:y.hex(32)})),[c,u]=[Number(t.uvarint(100n)),t.u32()];h(t.uvarint(),
+"no checkpoints");let d=[...o,...s,...i].map(y=>y.key),f=new Map(d.map(y=>[V(y),y])),l=new Map(o.map(
+y=>[y.node,y.key])),p=[...o,...s].map(y=>y.node);for(let y of[o,s]){let O=y.every((E,v)=>v===0||y[v-
+1].node<E.node);h(O,"nodes that are not in order")}h(qn(i.map(y=>y.name)),"administrators that are n\
 ot in order"),h(!p.includes(0)&&new Set(p).size===p.length,"a node twice, or node 0"),h(f.size===d.length&&
 !f.has(br),"a key that is there twice"),h(c<=i.length,"more approvals wanted than there are administ\
-rators"),h(l.has(u),"a first leader who does not vote");let m=new Map(i.map(w=>[V(w.key),w.key])),y=new Map(
-i.map(w=>[V(w.key),w.name])),g=Math.floor((o.length-1)/3),x=Math.ceil((o.length+g+1)/2),T=j("juno1/c\
-onfig",t.since(e));return{epoch:n,voters:l,admins:m,names:y,keys:f,threshold:c,faulty:g,quorum:x,hash:T}}
+rators"),h(l.has(u),"a first leader who does not vote");let m=new Map(i.map(y=>[V(y.key),y.key])),w=new Map(
+i.map(y=>[V(y.key),y.name])),g=Math.floor((o.length-1)/3),x=Math.ceil((o.length+g+1)/2),T=j("juno1/c\
+onfig",t.since(e));return{epoch:n,voters:l,admins:m,names:w,keys:f,threshold:c,faulty:g,quorum:x,hash:T}}
 a(Ar,"readMembership");function Pe(t){let e=t.version(1,2,3),n=e===3?t.at:t.at-1,r=e===3?t.byte(1,2):
-e;t.u64(zt);let o=t.bytes(32),s=t.byte(0,1)===1,i=Ar(t),c=ba(t),u=r===2?t.byte(1,2):0,d=a((w,O)=>String.
-fromCharCode(...o.subarray(w,O)),"tag"),f=u===2&&d(0,11)==="juno1/rules"&&o[11]>=3,l=f?o[11]:0,p=f&&
+e;t.u64(zt);let o=t.bytes(32),s=t.byte(0,1)===1,i=Ar(t),c=ba(t),u=r===2?t.byte(1,2):0,d=a((y,O)=>String.
+fromCharCode(...o.subarray(y,O)),"tag"),f=u===2&&d(0,11)==="juno1/rules"&&o[11]>=3,l=f?o[11]:0,p=f&&
 d(12,20)==="/protect";h(!p||i.threshold,"client protection without administrators"),h(i.epoch===0,"a\
- genesis of a later epoch");let m=new Set(c.map(w=>V(w.key)));h(m.size===c.length&&!m.has(br),"a cli\
-ent's key that is there twice");for(let w of i.keys.values())xe(w);let y=j("juno1/genesis",t.since(n)),
-g=e===3?t.list(64,bd):[];h(e!==3||g.length,"a recovered ledger without a recovery");let[x,T]=[y,0];for(let{
-ends:w,predecessor:O,term:E,next:v,at:b}of g)T+=w.length+1,h(O===x,"a recovery of another ledger"),h(
+ genesis of a later epoch");let m=new Set(c.map(y=>V(y.key)));h(m.size===c.length&&!m.has(br),"a cli\
+ent's key that is there twice");for(let y of i.keys.values())xe(y);let w=j("juno1/genesis",t.since(n)),
+g=e===3?t.list(64,bd):[];h(e!==3||g.length,"a recovered ledger without a recovery");let[x,T]=[w,0];for(let{
+ends:y,predecessor:O,term:E,next:v,at:b}of g)T+=y.length+1,h(O===x,"a recovery of another ledger"),h(
 Number(E>>32n)+1===T&&v.epoch===T,"a recovery of another epoch"),x=b.hash;return{ledger:x,open:s,membership:i,
-clients:c,upgraded:f,rules:l,protects:p,origin:y,recoveries:g}}a(Pe,"readGenesis");function ba(t){let e=t.
+clients:c,upgraded:f,rules:l,protects:p,origin:w,recoveries:g}}a(Pe,"readGenesis");function ba(t){let e=t.
 list(1e4,n=>({name:n.name(),role:n.byte(1,2),key:n.hex(32)}));h(new Set(e.map(n=>n.name)).size===e.length,
-"a client twice");for(let{key:n}of e)xe(n);return e}a(ba,"readClients");function bd(t){let e=a(w=>({
-before:w.hex(32),entry:De(w),certificate:is(w)}),"end"),n=t.list(65536,e),[r,o,s]=[t.u64(),t.u64(zt),
-t.sized(524288)],i=t.byte(0,1)?is(t):void 0,[c,u]=[qt(t,100),qt(t,100)],d=S(s,w=>{let O=w.version(2,
-3)===3,[E,v]=[w.hex(32),Ar(w)],[b,I]=[w.hex(32),w.position()],$=O?w.byte(...Array.from({length:15},(G,F)=>F+
-1)):0,[q,U,P]=[!!($&1),!!($&4),!!($&8)];return P&&ba(w),{previous:E,next:v,predecessor:b,head:I,halted:q,
-rewound:U,sandbox:P}}),{head:f,next:l}=d;h(f.index<2n**63n-1n,"a recovery after too many entries");for(let w of l.
-keys.values())xe(w);let[p,m]=[f.index+1n,j("",s)],y={index:p,hash:ne(f.hash,p,{term:r,time:o,type:Ne,
-payloadHash:m})},g=a(w=>M(K(w,8)),"u64"),x=`${g(r)}${g(o)}04${m}`,T=`010201${g(r)}${g(p)}${y.hash}00${f.
-hash}${x}00`;return{ends:n,term:r,time:o,certificate:i,approvals:c,halts:u,...d,at:y,end:T}}a(bd,"re\
+"a client twice");for(let{key:n}of e)xe(n);return e}a(ba,"readClients");function bd(t){let e=a(y=>({
+before:y.hex(32),entry:De(y),certificate:is(y)}),"end"),n=t.list(65536,e),[r,o,s]=[t.u64(),t.u64(zt),
+t.sized(524288)],i=t.byte(0,1)?is(t):void 0,[c,u]=[qt(t,100),qt(t,100)],d=S(s,y=>{let O=y.version(2,
+3)===3,[E,v]=[y.hex(32),Ar(y)],[b,I]=[y.hex(32),y.position()],$=O?y.byte(...Array.from({length:15},(G,F)=>F+
+1)):0,[q,U,P]=[!!($&1),!!($&4),!!($&8)];return P&&ba(y),{previous:E,next:v,predecessor:b,head:I,halted:q,
+rewound:U,sandbox:P}}),{head:f,next:l}=d;h(f.index<2n**63n-1n,"a recovery after too many entries");for(let y of l.
+keys.values())xe(y);let[p,m]=[f.index+1n,j("",s)],w={index:p,hash:ne(f.hash,p,{term:r,time:o,type:Ne,
+payloadHash:m})},g=a(y=>M(K(y,8)),"u64"),x=`${g(r)}${g(o)}04${m}`,T=`010201${g(r)}${g(p)}${w.hash}00${f.
+hash}${x}00`;return{ends:n,term:r,time:o,certificate:i,approvals:c,halts:u,...d,at:w,end:T}}a(bd,"re\
 adRecovery");function vd(t){let e=t.at;t.version(1);let[n,r,o]=[t.u64(),t.u32(),t.byte(0,1,2,3)],s=o&
 1?t.position():void 0,i=o&2?t.position():void 0,c=t.position();h(r,"a vote of node 0");let u=t.since(
 e);return{term:n,node:r,accepted:s,prepared:i,committed:c,body:u,key:t.hex(8),signature:t.bytes(64)}}
@@ -859,28 +859,30 @@ t)}}a(xn,"readChange");function as(t){let e=t.version(1,2,3,4),[n,r]=[e===2,e===
 0,[s,i]=[!n&&!r&&t.byte(0,1)===1,t.uvarint()],[c,u]=e===3?[!1,s]:[s,void 0];t.text(1024);let d=t.since(
 0);return{upgrade:n,rules:o,halted:c,holds:r,protects:u,nonce:i,body:d,approvals:qt(t,100)}}a(as,"re\
 adModeChange");function de(t){t.version(1);let[e,n,r,o]=[t.byte(0,1,2),t.hex(8),t.uvarint(),t.uvarint()],
-[s,i,c]=[t.at,t.bytes(1)[0],t.text(65536)],u=e===2?t.uvarint():0n,d=e===2?t.list(63,w=>w.hex(8)):[];
+[s,i,c]=[t.at,t.bytes(1)[0],t.text(65536)],u=e===2?t.uvarint():0n,d=e===2?t.list(63,y=>y.hex(8)):[];
 h(e!==2||u||d.length,"a long form without a reason"),h(qn(d)&&!d.includes(n),"cosigners that are not\
  in order"),h(r,"request 0");let[f,l]=[t.since(0),t.since(s)],p=d.length>0&&un(o),m=p?dn(n,o,1n,l):f,
-y=e===1?new Uint8Array:t.bytes(64),g=d.map(()=>t.bytes(64)),x=k(f,...g);return{kind:te,...{form:e,key:n,
-request:r,expires:o,language:i,text:c,gas:u,cosigners:d},cosigned:m,cosignatures:g,body:x,signature:y,
+w=e===1?new Uint8Array:t.bytes(64),g=d.map(()=>t.bytes(64)),x=k(f,...g);return{kind:te,...{form:e,key:n,
+request:r,expires:o,language:i,text:c,gas:u,cosigners:d},cosigned:m,cosignatures:g,body:x,signature:w,
 terms:l,deal:p}}a(de,"readCommand");function rt(t){let e=t.version(1,2)===2,[n,r,o]=[t.hex(8),t.uvarint(),
 t.uvarint(e?110000n:4095n)];h(o&&r&&r+o<=me,"a batch without commands or numbers");let[s,i]=[t.hex(32),
 t.since(0)];return{kind:gt,atomic:e,key:n,first:r,count:o,root:s,body:i,signature:t.bytes(64)}}a(rt,
-"readBatchHead");function bn(t){let e=t.version(1,2),[n,r,o]=[t.byte(1,3,e===1?2:4),t.hex(8),t.uvarint()],
-s=t.at,[i,c,u]=[t.name(),t.byte(1,2),t.hex(32)],d=k(N("juno1/request"),t.since(s),K(0,1)),f=t.hex(8),
-l=k(N("juno1/key-approval"),K(n,1),t.since(s)),p=t.since(0),m=t.bytes(64),y=e===2?qt(t,100):[];h(o,"\
-request 0"),h(/[^0]/.test(u)===(n!==3),"with or without a new key"),h(m.some(Boolean)===(n!==3),"wit\
-h or without a proof of possession"),h(f!==br==(n!==1),"with or without a key that ends");let g=t.since(
-0);return{kind:xa,key:r,request:o,...{action:n,client:i,role:c,fresh:u,ends:f,unsigned:p,possessed:m},
-...{version:e,requested:d,approved:l,approvals:y},body:g,signature:t.bytes(64)}}a(bn,"readKeyChange");
-function Rr(t){let e=t.at,n=t.version(1,2),[r,o,s]=[t.byte(1,2),t.text(32),t.text(65536)];n===2&&(h(
-t.uvarint(),"a program that cost nothing"),t.text(128),t.bytes(32));let i=j("juno1/result",t.since(e)),
-c=t.text(65536);return h((r===1?/^$/:/^E(-[A-Z0-9]+)+$/).test(o),`status ${r}, code ${o}`),{code:o,value:s,
-message:c,hash:i}}a(Rr,"readResult");function cs(t){t.version(1);let[e,n,r,o]=[t.u32(),t.name(),t.u64(),
-t.hex(32)],s=t.position();h(e&&r&&s.index,"an answer of nobody or to nothing");let i=t.since(0),c=Rr(
-t),u={node:e,client:n,request:r,command:o,at:s,result:c},d=k(i,_(c.hash));return{...u,body:d,key:t.hex(
-8),signature:t.bytes(64)}}a(cs,"readAnswer");var Sr="assumed: nobody has the keys of a third or more of the voters of any epoch, however old: who\
+"readBatchHead");function bn(t){let e=t.version(1,2,3),[n,r,o]=[t.byte(1,3,e===1?2:4),t.hex(8),t.uvarint()],
+s=t.at,[i,c,u]=[t.name(),t.byte(1,2),t.hex(32)],d=k(N("juno1/request"),t.since(s),K(0,1)),f=t.hex(8);
+if(e===3){let y=t.uvarint();h(y<=32n,"too many account prefixes");for(let E=0n;E<y;E++)t.name();let O=t.
+uvarint();h(O<1n<<63n&&(y||O)&&n===1&&c===1,"limits of no new client")}let l=k(N("juno1/key-approval"),
+K(n,1),t.since(s)),p=t.since(0),m=t.bytes(64),w=e>1?qt(t,100):[];h(o,"request 0"),h(/[^0]/.test(u)===
+(n!==3),"with or without a new key"),h(m.some(Boolean)===(n!==3),"with or without a proof of possess\
+ion"),h(f!==br==(n!==1),"with or without a key that ends");let g=t.since(0);return{kind:xa,key:r,request:o,
+...{action:n,client:i,role:c,fresh:u,ends:f,unsigned:p,possessed:m},...{version:e,requested:d,approved:l,
+approvals:w},body:g,signature:t.bytes(64)}}a(bn,"readKeyChange");function Rr(t){let e=t.at,n=t.version(
+1,2),[r,o,s]=[t.byte(1,2),t.text(32),t.text(65536)];n===2&&(h(t.uvarint(),"a program that cost nothi\
+ng"),t.text(128),t.bytes(32));let i=j("juno1/result",t.since(e)),c=t.text(65536);return h((r===1?/^$/:
+/^E(-[A-Z0-9]+)+$/).test(o),`status ${r}, code ${o}`),{code:o,value:s,message:c,hash:i}}a(Rr,"readRe\
+sult");function cs(t){t.version(1);let[e,n,r,o]=[t.u32(),t.name(),t.u64(),t.hex(32)],s=t.position();
+h(e&&r&&s.index,"an answer of nobody or to nothing");let i=t.since(0),c=Rr(t),u={node:e,client:n,request:r,
+command:o,at:s,result:c},d=k(i,_(c.hash));return{...u,body:d,key:t.hex(8),signature:t.bytes(64)}}a(cs,
+"readAnswer");var Sr="assumed: nobody has the keys of a third or more of the voters of any epoch, however old: who\
 ever has can write another history from there on, and only an entry that you know shows it",ve=a(t=>Number(
 t>>32n),"epochOf");function vn(t){t.slice(1).forEach((e,n)=>{let r=t[n],o=ve(r.term)+(r.type===Ne?1:
 0);h(ve(e.term)===o,"an entry of another epoch"),h(e.term>=r.term&&e.time>=r.time,"a term or a time \
@@ -928,15 +930,15 @@ before:i,entry:c,certificate:{...u,before:u.before,first:u.first}};n.push(En(s.p
 d)),o.push(r(d))}n.push(Ed(n,s)),o.push(s.at.hash+s.end)}return e.forEach((s,i)=>{i>=o.length?n.push(
 En(t.ledger,n.at(-1),s)):h(r(s)===o[i],"an end of an epoch that is not the genesis's")}),n}a(bt,"pro\
 veEpochs");function Ed(t,e){let[{members:n,begin:r,time:o},s]=[t.at(-1),e.certificate],[i,c,u]=[r,BigInt(
-n.epoch)<<32n,o];if(s){let{before:y,first:g}=s;h(y&&g,"a certificate that does not stand alone"),st(
-t,s.term,s.at),$r(e.predecessor,n,{...s,before:y,first:g}),i=g.type===Ne?{index:s.at.index-1n,hash:y}:
+n.epoch)<<32n,o];if(s){let{before:w,first:g}=s;h(w&&g,"a certificate that does not stand alone"),st(
+t,s.term,s.at),$r(e.predecessor,n,{...s,before:w,first:g}),i=g.type===Ne?{index:s.at.index-1n,hash:w}:
 s.at,[c,u]=[s.term,g.time>u?g.time:u]}h(pe(e.head,i),"a recovery after another entry than the certif\
 ied one"),h(e.term===c&&e.time>=u,"a recovery of another term, or before its head"),h(e.previous===n.
 hash,"a recovery of other members");let d=e.rewound?ds(n):n,f=k(_("0101"),z(me),ae(N(`superseded by \
 ledger ${e.at.hash}`)));e.sandbox||(ot(e.predecessor,d,vr,_("02"+e.at.hash),e.approvals),ot(e.predecessor,
-d,wn,f,e.halts));let l=i.index;if(s?.prepare){let y=s.votes.map(x=>x.committed.index).sort((x,T)=>x>
-T?-1:+(x<T)),g=y[n.faulty]>r.index?y[n.faulty]:r.index;g<l&&(l=g)}let p=[...n.names].filter(([y])=>e.
-approvals.some(g=>g.id===y)),m={...e,committed:l,names:p.map(([,y])=>y)};return{members:e.next,begin:e.
+d,wn,f,e.halts));let l=i.index;if(s?.prepare){let w=s.votes.map(x=>x.committed.index).sort((x,T)=>x>
+T?-1:+(x<T)),g=w[n.faulty]>r.index?w[n.faulty]:r.index;g<l&&(l=g)}let p=[...n.names].filter(([w])=>e.
+approvals.some(g=>g.id===w)),m={...e,committed:l,names:p.map(([,w])=>w)};return{members:e.next,begin:e.
 at,time:e.time,recovery:m}}a(Ed,"recoveredEpoch");function Ea(t){let e=t.flatMap(n=>n.recovery??[]);
 return e.slice(e.map(n=>n.sandbox).lastIndexOf(!0)+1)}a(Ea,"recoveriesOf");function Od(t){let e=t.filter(
 n=>n.recovery?.sandbox).at(-1)?.recovery;return e?[`proven: ledger ${e.at.hash} is a SANDBOX, which \
@@ -974,8 +976,8 @@ ls],s,i=-1;for(;;){let c=r.at,u=r.byte(1,2,3,4,5,6,7);h(u!==2&&u!==3,"it begins 
 hole ledgers are checked here");let d=new Qe(r.bytes(r.u32()));r.bytes(4);let f=o.indexOf(e&&u===hs?
 fs:u),l=f>i||f===i&&u!==Cr;if(h(d.data.length&&l,`a frame of type ${u} in the wrong place`),i=f,u===
 Cr){let p=S(d.data,Pe);h((n??p.ledger)===p.ledger,`it is of ledger ${p.ledger}`),s=new ms(p);continue}
-if(h(s,"an export without a genesis"),u===ls){let[p,m,y]=[d.u64(),d.u64(),d.hex(32)],g=!p&&m===s.tip.
-index&&d.at===d.data.length;return h(g&&y===j("",t.subarray(0,c)),"an export that was changed"),h(r.
+if(h(s,"an export without a genesis"),u===ls){let[p,m,w]=[d.u64(),d.u64(),d.hex(32)],g=!p&&m===s.tip.
+index&&d.at===d.data.length;return h(g&&w===j("",t.subarray(0,c)),"an export that was changed"),h(r.
 at===t.length,"something behind the end"),s}if(u===Oa)s.end(S(d.data,$d));else if(u===hs)s.record(d,
 e);else for(;d.at<d.data.length;)s.append(De(d))}}a(Sd,"readFrames");function $d(t){let[e,n]=[t.hex(
 32),De(t)];return{before:e,entry:n,certificate:Ve(t)}}a($d,"readEnd");var ps=2,Aa=4096n,ms=class{constructor(e){
@@ -1066,19 +1068,19 @@ Hd=/^Group(?: (?:key|digest|nonce) "(?:[^"\\]|\\.)*")+ \{ (?:Do ("(?:[^"\\]|\\.)
 Dd={n:`
 `,r:"\r",t:"	"},Ld=["Do","Post","Reverse","Capture","Adjust","Void"],Rn={pending:"placed",Adjust:"ad\
 justed",Void:"voided"},Re=a(t=>t.slice(1,-1).replace(Md,(e,n,r="")=>n?String.fromCodePoint(parseInt(
-n,16)):Dd[r]??r),"unquote");function Ur(t){let[,e,n,r=""]=To.exec(t)??[];return!e||!n?[void 0,t]:[Re(
-n),e+(/^[^ \t\r\n"{]/.test(r)?" ":"")+r]}a(Ur,"cutCaller");function $a(t){let[,e]=jd.exec(t)??[];return e?
-Re(e):t}a($a,"unwrapped");function _a(t){let e=t.match(Sa)??[];return e[0]==="Group"&&e.slice(0,e.indexOf(
-"{")).includes("key")}a(_a,"hasIdempotencyKey");function Ba(t){let[,e,n=t]=Hd.exec(t)??[];return e?Re(
-e):n}a(Ba,"withoutIdempotencyKey");function Na(t,e,n,r){let o=0;for(let s of jr(t,r)){if(s.verb==="D\
-o")return!0;if(Rn[s.verb])continue;let i=e[o++];if(!i||!Ua(s,i,n))return!1;if(s.runs)return!0}return o===
-e.length}a(Na,"journalMatches");function Pa(t,e,n){let r=0;for(let o of jr(t,n)){let{verb:s,target:i,
-header:c,runs:u}=o;if(u)return!0;let d=Rn[s],f=Mr(o,e[r]?.actor),l={event:d,reference:i??c.reference,
-actor:f};if(d&&ie({...e[r++]})!==ie(l))return!1}return r===e.length}a(Pa,"pendingMatches");function Mr(t,e){
-return(t.verb==="Reverse"||t.hasIndex)&&!t.hasOf?e:t.of}a(Mr,"expectedActor");function Ia(t,e){let n={
-...t[0],memo:void 0,postings:void 0};return t.length===1&&ie(n)===ie({date:e})}a(Ia,"isPlainEntry");
-function Ca({journal:t,pending:e},n){if(!t)return(e??[]).every(({event:s})=>s==="expired");let[r]=t;
-if(e||t.length!==1||!r?.captures||!r.captures_actor)return!1;let o=Ma("Capture",r.captures,r.captures_actor);
+n,16)):Dd[r]??r),"unquote");function Ur(t){let[,e,n,r=""]=To.exec(t)??[];return!e||e+r===t?[void 0,t]:
+[n&&Re(n),e+(/^[^ \t\r\n"{]/.test(r)?" ":"")+r]}a(Ur,"cutCaller");function $a(t){let[,e]=jd.exec(t)??
+[];return e?Re(e):t}a($a,"unwrapped");function _a(t){let e=t.match(Sa)??[];return e[0]==="Group"&&e.
+slice(0,e.indexOf("{")).includes("key")}a(_a,"hasIdempotencyKey");function Ba(t){let[,e,n=t]=Hd.exec(
+t)??[];return e?Re(e):n}a(Ba,"withoutIdempotencyKey");function Na(t,e,n,r){let o=0;for(let s of jr(t,
+r)){if(s.verb==="Do")return!0;if(Rn[s.verb])continue;let i=e[o++];if(!i||!Ua(s,i,n))return!1;if(s.runs)
+return!0}return o===e.length}a(Na,"journalMatches");function Pa(t,e,n){let r=0;for(let o of jr(t,n)){
+let{verb:s,target:i,header:c,runs:u}=o;if(u)return!0;let d=Rn[s],f=Mr(o,e[r]?.actor),l={event:d,reference:i??
+c.reference,actor:f};if(d&&ie({...e[r++]})!==ie(l))return!1}return r===e.length}a(Pa,"pendingMatches");
+function Mr(t,e){return(t.verb==="Reverse"||t.hasIndex)&&!t.hasOf?e:t.of}a(Mr,"expectedActor");function Ia(t,e){
+let n={...t[0],memo:void 0,postings:void 0};return t.length===1&&ie(n)===ie({date:e})}a(Ia,"isPlainE\
+ntry");function Ca({journal:t,pending:e},n){if(!t)return(e??[]).every(({event:s})=>s==="expired");let[
+r]=t;if(e||t.length!==1||!r?.captures||!r.captures_actor)return!1;let o=Ma("Capture",r.captures,r.captures_actor);
 return o.header.reference=r.captures,Hr(r.postings)&&Ua(o,r,n)}a(Ca,"isDeadlineStep");function Ua(t,e,n){
 let r={date:n,...t.header},{tags:o}=t;return t.verb==="Reverse"&&(r.reverses=t.target??e.reverses),t.
 verb==="Reverse"&&!t.header.date&&e.date>n&&(r.date=e.date),t.verb==="Capture"&&([r.captures,r.captures_actor]=
@@ -1091,8 +1093,8 @@ r,n,"account","side","currency");let o=r.map(i=>({...i,amount:Ee(i.amount)})),s=
 Vt[t.side],"isComputed");function Hr(t){let e=a(r=>t.filter(o=>o.side===r),"side");return t.every(r=>!r.
 amount.startsWith("-"))&&Tn(e("debit"),e("credit"),"currency")}a(Hr,"isBalanced");function Tn(t,e,...n){
 let r=new Map;for(let[o,s]of[...t,...e].entries()){let i=JSON.stringify(n.map(g=>s[g])),[c,u]=r.get(
-i)??[0n,1n],[d="",f="1"]=Ee(s.amount).split("%"),[l="",p=""]=d.split("."),[m,y]=[BigInt(l+p),BigInt(
-f)*10n**BigInt(p.length)];r.set(i,[c*y+(o<t.length?m:-m)*u,u*y])}return[...r.values()].every(([o])=>o===
+i)??[0n,1n],[d="",f="1"]=Ee(s.amount).split("%"),[l="",p=""]=d.split("."),[m,w]=[BigInt(l+p),BigInt(
+f)*10n**BigInt(p.length)];r.set(i,[c*w+(o<t.length?m:-m)*u,u*w])}return[...r.values()].every(([o])=>o===
 0n)}a(Tn,"sameTotals");function Ma(t,e,n){return{verb:t,target:e,of:n,header:{},tags:[],postings:[]}}
 a(Ma,"newStatement");function*jr(t,e){let n=t.matchAll(Sa),r=a(()=>n.next().value?.[0]??"","next");for(let o=r();o;o=
 r()){if(!Ld.includes(o))continue;let s=o==="Do"||o==="Post"?"":r(),i=s.startsWith('"')?Re(s):void 0,
@@ -1124,8 +1126,8 @@ if(t){h(t.origin==="juno/"+e,"a checkpoint of another ledger"),h(n.index<=t.size
 esses have not seen");let c=Br(j("\0",n.hash),n.index-1n,t.size,t.path);h(c===t.root,"an entry that \
 is not the one that witnesses have seen")}if(!r.length)return h(!o,`${o} of 0 witnesses: name their \
 keys`),t?["not checked: which witnesses have seen it; name their keys"]:[];h(t,"a receipt that says \
-nothing of witnesses");let s=new Map;for(let{name:c,data:u}of t.signatures){let d=r.find(y=>y.name===
-c&&y.id===M(u.subarray(0,4)));if(!d||s.has(d.key))continue;let f=BigInt("0x"+M(u.subarray(4,12)).padStart(
+nothing of witnesses");let s=new Map;for(let{name:c,data:u}of t.signatures){let d=r.find(w=>w.name===
+c&&w.id===M(u.subarray(0,4)));if(!d||s.has(d.key))continue;let f=BigInt("0x"+M(u.subarray(4,12)).padStart(
 1,"0")),l=N(`cosignature/v1
 time ${f}
 ${t.text}`),p=u.length===76&&f<=253402300799n;h(p&&Lt(d.key,l,u.subarray(12)),`${c} did not sign tha\
@@ -1227,17 +1229,17 @@ d another statement, setting, argument or index`),h(pe(o.at,t.at),`${s} signed a
 o.answer===t.answer,`${s} signed other rows or columns`),n.push(s)}let r=`${n.length} of the ${e.faulty+
 1} voter signatures`;return h(n.length>e.faulty,`the result has ${r} that it needs`),n}a(df,"checkRe\
 adings");function vt(t,e,n=[],r=n.length,o,s){let i=Ft(e),c=uf(typeof t=="string"?N(t):t),{query:u,columns:d,
-rows:f,position:l}=c.words,[p,{index:m,hash:y}]=[c.genesis.ledger,c.at],g=Pr(c.genesis,o,i),x=bt(c.genesis,
+rows:f,position:l}=c.words,[p,{index:m,hash:w}]=[c.genesis.ledger,c.at],g=Pr(c.genesis,o,i),x=bt(c.genesis,
 c.ends);h(m>=u.at,"a position before the entry that was asked for");let T=m>1n||l.previous_hash===c.
 genesis.origin;h(T,"a first entry that follows no genesis"),h(c.header.time>=st(x,c.header.term,c.at).
-time,"an entry older than its epoch");let[w,O]=[x.at(-1).members,Le(c.header.time)],E=df(c,w),v=qr(c.
-seen,p,c.at,n.map(Lr),r),b={ledger:p,epochs:x,index:m,term:c.header.term,chain:[y],committedIn:me},I=[
-`proven: that is the result at entry ${m} of ${O} in ledger ${p}`,`because that was signed in epoch ${w.
-epoch} by ${E.join(", ")}; it needs ${w.faulty+1} of the voters' signatures`,`proven: the chain hash\
- of entry ${m} is ${y}`,...Da(u.sql,u.settings),...Fr(b,s),...v.map($=>`${$}; witnesses check the en\
-try, and not the rows`),...Ir(b,g,i),`assumed: at most ${w.faulty} of those ${w.voters.size} voters \
+time,"an entry older than its epoch");let[y,O]=[x.at(-1).members,Le(c.header.time)],E=df(c,y),v=qr(c.
+seen,p,c.at,n.map(Lr),r),b={ledger:p,epochs:x,index:m,term:c.header.term,chain:[w],committedIn:me},I=[
+`proven: that is the result at entry ${m} of ${O} in ledger ${p}`,`because that was signed in epoch ${y.
+epoch} by ${E.join(", ")}; it needs ${y.faulty+1} of the voters' signatures`,`proven: the chain hash\
+ of entry ${m} is ${w}`,...Da(u.sql,u.settings),...Fr(b,s),...v.map($=>`${$}; witnesses check the en\
+try, and not the rows`),...Ir(b,g,i),`assumed: at most ${y.faulty} of those ${y.voters.size} voters \
 lie`,nf,"not proven: that later entries have not changed the result"];return i||I.push("not proven: \
-that this is the ledger you mean; compare its hash"),{ledger:p,...u,index:m,hash:y,time:O,columns:d,
+that this is the ledger you mean; compare its hash"),{ledger:p,...u,index:m,hash:w,time:O,columns:d,
 rows:f,proven:I.map(Ce)}}a(vt,"verifyQuery");function Ka(t){let e=a(r=>Ce(ie(r)),"json"),n={dialect:"\
 juno",timezone:"UTC",...t.settings};return[`proven: the statement ${e(t.sql)}`,`with settings ${e(n)}\
  and arguments ${e(t.args)}`,`has the columns ${e(t.columns)}`,`and exactly ${t.rows.length} ${t.rows.
@@ -1257,16 +1259,16 @@ S(_(e.head),rt),path:(e?.path??[]).map(Sn),result:t.result&&ff(t.result),answers
 cs)),links:r.map(c=>S(_(c),wt)),certificate:S(_(o.bytes),Ve),ends:t.epochs.map(i),genesis:S(_(t.genesis),
 Pe),seen:t.witnessed===void 0?void 0:Dr(t.witnessed)}}a(lf,"readParts");function Sn(t){return _(t,32),
 t}a(Sn,"hex32");var za=a(t=>t.length?t:void 0,"unlessEmpty");function pf(t,e){let{entry:n,certificate:r,
-signed:o,head:s}=t,i;if(o?.kind===te){let{key:f,request:l,expires:p,language:m,text:y}=o;i={key:f,request:l,
-expires:p,language:m,text:y},i={...i,gas:o.gas||void 0,cosigners:za(o.cosigners)}}let c=s&&o?.kind===
+signed:o,head:s}=t,i;if(o?.kind===te){let{key:f,request:l,expires:p,language:m,text:w}=o;i={key:f,request:l,
+expires:p,language:m,text:w},i={...i,gas:o.gas||void 0,cosigners:za(o.cosigners)}}let c=s&&o?.kind===
 te?o.request-s.first:0n,u=s&&{place:c,count:s.count,head:e.batch.head,path:e.batch.path},d=r.votes.map(
 f=>`node${f.node}`);return{format:`juno receipt ${o?.kind===te&&o.deal?3:t.seen?2:1}`,cluster:t.genesis.
 ledger,entry:{index:n.index,hash:ne(t.before,n.index,n),term:xt(n.term),time:Le(n.time),type:Te[n.type],
 command:i,previous_hash:e.entry.previous_hash,bytes:e.entry.bytes},signer:e.signer,cosigners:za(t.cosigners),
 batch:u,result:t.result?.words,answers:t.answers.map((f,l)=>({node:`node${f.node}`,bytes:e.answers[l].
 bytes})),links:e.links,certificate:{index:r.at.index,term:xt(r.term),nodes:d,bytes:e.certificate.bytes},
-epochs:t.ends.map(({entry:f},l)=>{let{previous_hash:p,entry:m,certificate:y}=e.epochs[l];return{index:f.
-index,previous_hash:p,entry:m,certificate:y}}),genesis:e.genesis,witnessed:t.seen&&{checkpoint:e.witnessed.
+epochs:t.ends.map(({entry:f},l)=>{let{previous_hash:p,entry:m,certificate:w}=e.epochs[l];return{index:f.
+index,previous_hash:p,entry:m,certificate:w}}),genesis:e.genesis,witnessed:t.seen&&{checkpoint:e.witnessed.
 checkpoint,path:e.witnessed.path}}}a(pf,"inWords");function Yr(t){h(t.length<=32<<20,"a receipt of m\
 ore than 32 MiB");try{let e=An(t);Rt(e.format,"juno receipt",3);let n=lf(e);return h(ie(e)===ie(pf(n,
 e)),"words that are not those of its bytes"),n}catch(e){throw e instanceof Y?e:new Y(`this is no rec\
@@ -1275,19 +1277,19 @@ return i;let{entry:c,result:u}=Yr(typeof t=="string"?N(t):t),d="the receipt does
 command was applied";if(!u&&Te[c.type]==="command")throw new Ye(`${d}: it has no result`,i);if(u&&u.
 status!=="ok")throw new Vr(`${d}: it was refused with ${u.code}`,i);return i}a(mf,"verify");function Ze(t,e,n=[],r=n.
 length,o,s){let i=Ft(e);if(Kr(t))return Ka(vt(t,e,n,r,o,s));let c=Yr(typeof t=="string"?N(t):t),{entry:u,
-certificate:d,links:f}=c,l=c.genesis.ledger,p=Pr(c.genesis,o,i),m=bt(c.genesis,c.ends),{members:y,voted:g}=_r(
+certificate:d,links:f}=c,l=c.genesis.ledger,p=Pr(c.genesis,o,i),m=bt(c.genesis,c.ends),{members:w,voted:g}=_r(
 On(c.genesis,d.term),m,d);h(u.index>1n||c.before===c.genesis.origin,"a first entry that follows no g\
 enesis");let x={index:u.index,hash:ne(c.before,u.index,u)};st(m,u.term,x);let T=[x.hash];if(pe(x,d.at))
 h(!f.length,"links that lead nowhere");else{let $=x;for(let U of f){let P=$.index+1n;$={index:P,hash:ne(
 $.hash,P,U)},st(m,U.term,$),T.push($.hash)}let q=$.index+1n===d.at.index&&$.hash===d.before;h(q,"a c\
-hain that does not lead to the certificate"),vn([u,...f,d.first]),T.push(d.at.hash)}let w=`entry ${u.
+hain that does not lead to the certificate"),vn([u,...f,d.first]),T.push(d.at.hash)}let y=`entry ${u.
 index} (${Te[u.type]}) of ${Le(u.time)}`,O=gf(c),{result:E,problem:v}=yf(c,x,m.at(-1).members),b={ledger:l,
-epochs:m,index:u.index,term:u.term,chain:T,committedIn:d.term},I=[`proven: ${w} is in ledger ${l}`,`\
+epochs:m,index:u.index,term:u.term,chain:T,committedIn:d.term},I=[`proven: ${y} is in ledger ${l}`,`\
 proven: its chain hash is ${x.hash}, and with it everything before it`,g.length?`because ${g.length}\
- of the ${y.voters.size} voters of epoch ${y.epoch} signed that entry ${d.at.index} is final: ${g.map(
+ of the ${w.voters.size} voters of epoch ${w.epoch} signed that entry ${d.at.index} is final: ${g.map(
 $=>`node${$}`).join(", ")}`:`because the chain leads to the recovery at index ${d.at.index}, which t\
 he ledger's id covers; no voter attests that entry`,...O,...E,...qr(c.seen,l,x,n.map(Lr),r),...Fr(b,
-s),...Ir(b,p,i),`assumed: at most ${y.faulty} of those ${y.voters.size} voters lie`,n.length?Ha:Sr];
+s),...Ir(b,p,i),`assumed: at most ${w.faulty} of those ${w.voters.size} voters lie`,n.length?Ha:Sr];
 if(i||I.push("not proven: that this is the ledger you mean; compare its hash"),v)throw new Ye(v,I.map(
 Ce));return I.map(Ce)}a(Ze,"verifyAnyResult");function Va(t,e){let n=t.genesis.clients.find(r=>r.key===
 e)?.name;return n?`proven: the genesis says that this is a key of ${JSON.stringify(n)}`:"attested on\
@@ -1309,16 +1311,16 @@ without a result"),{result:r?["not claimed: what came of it"+(r.kind===te?"; the
 sult, and the command may have been refused":"")]:[]};let i=["noop","term-start"].includes(Te[t.entry.
 type]??"")&&o.words.gas;h(i||r&&r.kind!==gt,"a result of an entry that has none");let c=r&&r.kind!==
 gt?r.request:t.entry.index,u=t.genesis.clients.find(g=>g.key===t.signer)?.name??s[0]?.client,d=new Set;
-for(let g of s){let[x,T]=[`node${g.node}`,n.voters.get(g.node)],w=g.client===u&&g.request===c&&pe(g.
-at,e);h(w&&g.command===t.entry.payloadHash,"an answer about something else"),h(g.result.hash===o.hash,
+for(let g of s){let[x,T]=[`node${g.node}`,n.voters.get(g.node)],y=g.client===u&&g.request===c&&pe(g.
+at,e);h(y&&g.command===t.entry.payloadHash,"an answer about something else"),h(g.result.hash===o.hash,
 "an answer with another result"),h(T&&!d.has(g.node),`an answer of ${x}, who is no voter or answered\
  twice`),h(g.key===V(T),`an answer under a key that is not that of ${x}`),be(T,wa,t.genesis.ledger,g.
 body,g.signature,x),d.add(g.node)}let f=s.some(g=>g.result.message===o.message);if(h(f||!s.length,"a\
  message that is not that of any answer"),d.size<=n.faulty){let g=`it has ${d.size} of the ${n.faulty+
 1} voter signatures that it needs`;return{result:[],problem:`the result is not proven: ${g}; the ent\
 ry itself is proven`}}let l=o.value&&JSON.stringify(o.value),p=[o.status,o.code,l].filter(Boolean).join(
-" "),m=n.faulty+1,y=`it has ${d.size} of the voters' signatures, and needs ${m}`;return{result:[`pro\
-ven: its result is ${p}; ${y}`]}}a(yf,"checkResult");var Os=2n**52n,$n=a(()=>BigInt("0x"+M(os(8))),"random64"),Zr=a(()=>Os+$n()%Os,"newCallTag"),Xr=a(()=>M(
+" "),m=n.faulty+1,w=`it has ${d.size} of the voters' signatures, and needs ${m}`;return{result:[`pro\
+ven: its result is ${p}; ${w}`]}}a(yf,"checkResult");var Os=2n**52n,$n=a(()=>BigInt("0x"+M(os(8))),"random64"),Zr=a(()=>Os+$n()%Os,"newCallTag"),Xr=a(()=>M(
 os(16)),"newIdempotencyKey");function _n(t){try{let{expires:e,request:n}=S(t,de);return e/Os===1n?n:
 void 0}catch(e){if(e instanceof Y)return;throw e}}a(_n,"taggedRequest");async function Jr(t,e,n){let o=on(
 "SELECT log_index FROM commands WHERE client = ? AND request_id = ?",[e,n]),[s]=(await t.ask("/v1/qu\
@@ -1347,8 +1349,8 @@ t,r.client,S(o,de).request),{text:u,r:d}=await Bn(t,e,c);Ze(u,e),h(Za(d,o)&&d.re
 gas,i),h(d.result.value.startsWith(`replay of entry ${s} at `),i)}}a(bf,"checkSent");async function Xa(t,e,n,r){
 let[o,s]=[n.entry.index,r.entry],c=s&&S(rn(r.command),de).form===1?await xf(t,e,n,s):n;if(await bf(t,
 e,c,r),!n.result)return;let{status:u,code:d,value:f,message:l}=n.result,m=(d==="E-CONFLICT"&&r.code===
-"E-ID"&&/^the payment/.test(l)||d===(r.code??""))&&f===(r.value??""),y=r.status===(u==="ok"?"applied":
-"refused");h(m&&y,`entry ${o} has another result`)}a(Xa,"checkOutcome");async function Ja(t,e,n){let r=S(
+"E-ID"&&/^the payment/.test(l)||d===(r.code??""))&&f===(r.value??""),w=r.status===(u==="ok"?"applied":
+"refused");h(m&&w,`entry ${o} has another result`)}a(Xa,"checkOutcome");async function Ja(t,e,n){let r=S(
 n,de),{client:o}=await t.ask(`/v1/keys/${r.key}`),s=await Jr(t,o,r.request),{text:i,r:c}=await Bn(t,
 e,s),{answers:u}=c;try{Ze(i,e)}catch(p){if(!(p instanceof Ye))throw p;u=[]}let{signed:d}=c;if(h(d?.kind===
 te,`entry ${s} is not a command`),h(d.request===r.request,`entry ${s} has another request number`),h(
@@ -1446,7 +1448,7 @@ f.amount),c=["account","side","currency"],u=o.filter(ys),d=a(f=>f.filter(l=>!u.s
 p[m]))),"stated");return i&&Tn(d(e.postings),d(o),...c)&&Hr(e.postings)}a(Af,"changeMatches");async function*pc(t,e,n,r,o,s){let i=Number(n),c=`follow=1&payload=1${r?"&journal=all":""}${o?"&pend\
 ing=all":""}`;s&&(c+="&balances=1");for(let u=i===1?e:void 0;;){let d=1e3;try{let{url:f,response:l}=await t.
 open(`/v1/entries?from=${i}&${c}`);for await(let p of Sf(l,t,f)){let m=_s(i,()=>Tf(JSON.parse(p),i,u)),
-y=_s(i,()=>Rf(m));try{_s(i,()=>{kf(o?dc(m):m,r,y);let g=o?fc(m,y):!m.pending_changes;h(g,`the conten\
+w=_s(i,()=>Rf(m));try{_s(i,()=>{kf(o?dc(m):m,r,w);let g=o?fc(m,w):!m.pending_changes;h(g,`the conten\
 t of entry ${i} was altered`)})}catch(g){throw await ai(t,i),g}s&&(m.balances??=[]),[u,i]=[m.hash,i+
 1],yield m}}catch(f){if(!Oe(f))throw f;d=Math.min(Math.max(Nt(f),d),Mo)}await t.limit.pause(d)}}a(pc,
 "followLog");function _s(t,e){try{return e()}catch(n){throw n instanceof Y?n:new Y(`entry ${t} is ma\
@@ -1459,15 +1461,16 @@ term===xt(i)&&t.time===Le(c),f=t.hash===ne(n,BigInt(e),u);return h(d&&f,`entry $
 a(Tf,"checkLink");function Rf(t){let e=`the content of entry ${t.index} was altered`,n=_(t.payload??
 "");if(h(j("",n)===t.payload_hash,e),t.type==="key"&&delete t.command,t.type!=="command"){h(!t.command,
 e);return}let[r,o]=[S(n,de),t.command];h(o.key===r.key&&BigInt(o.request)===r.request,e);let[s,i]=r.
-language===3?Ur(r.text):[void 0,r.text];if(("caller"in o||o.status==="applied")&&(h(o.caller===s,e),
-r.text=i),(o.text??"")!==r.text){let c=r.language===3&&_a(r.text);h(c||"caller"in o,e),o.text=(c?Ba:
-$a)(r.text)}return r}a(Rf,"checkContent");function kf(t,e,n){let r=`the content of entry ${t.index} \
-was altered`,o=t.time.slice(0,10);if(t.type==="noop"||t.type==="term-start")return h(Ca(t,o),r);if(!n)
-return h(!t.journal&&!t.pending,r);let s=t.command;if(t.pending){let c=n.language===3&&s.status==="a\
-pplied";h(c&&Pa(n.text,t.pending,s.client),r)}if(!t.journal)return;let i=n.language===3?Na(n.text,t.
-journal,o,s.client):e&&Ia(t.journal,o);h(i&&s.status==="applied",r)}a(kf,"checkMovements");async function*Sf(t,e,n){
-let[r,o]=[t.body.getReader(),new TextDecoder];try{for(let s="";;){let{done:i,value:c}=await e.failover.
-readFeed(n,r.read());if(i)return;let u=(s+o.decode(c,{stream:!0})).split(`
+language===3?Ur(r.text):[void 0,r.text],c=i!==r.text;if(("caller"in o||o.status==="applied"||o.text!==
+r.text)&&(h(o.caller===s,e),r.text=i),(o.text??"")!==r.text){let u=r.language===3&&_a(r.text),d=i.trimStart().
+startsWith("Group")||o.status!=="applied";h(u||c&&d,e),o.text=(u?Ba:$a)(r.text)}return r}a(Rf,"check\
+Content");function kf(t,e,n){let r=`the content of entry ${t.index} was altered`,o=t.time.slice(0,10);
+if(t.type==="noop"||t.type==="term-start")return h(Ca(t,o),r);if(!n)return h(!t.journal&&!t.pending,
+r);let s=t.command;if(t.pending){let c=n.language===3&&s.status==="applied";h(c&&Pa(n.text,t.pending,
+s.client),r)}if(!t.journal)return;let i=n.language===3?Na(n.text,t.journal,o,s.client):e&&Ia(t.journal,
+o);h(i&&s.status==="applied",r)}a(kf,"checkMovements");async function*Sf(t,e,n){let[r,o]=[t.body.getReader(),
+new TextDecoder];try{for(let s="";;){let{done:i,value:c}=await e.failover.readFeed(n,r.read());if(i)
+return;let u=(s+o.decode(c,{stream:!0})).split(`
 `);s=u.pop(),yield*u.filter(Boolean)}}finally{await r.cancel()}}a(Sf,"lines");var mc=1e3,Bs="SELECT kind FROM accounts WHERE name = ? LIMIT 1",gc={sql:a(t=>`SELECT log_index, op,\
  side, amount, currency, balance_after, actor, reference, date, memo, committed_at FROM postings WHE\
 RE account = ? AND log_index >= ? ${t}`,"sql"),key:["log_index","op"],fields:"index _ side amount cu\
@@ -1482,7 +1485,7 @@ stringify(e)}`)}a(no,"requireAccount");async function Ns(t,e,n){let{rows:r}=awai
 rrency ${JSON.stringify(e)}`)}a(Ns,"requireCurrency");async function*Ps(t,{sql:e,key:n,fields:r},o,s){
 $e(o,"account");let i=(await no(t,o,s.at)).head.index,c=r.split(" ");for(let u=[];;){let d=u.length?
 `AND (${n}) > (${n.map(()=>"?")})`:"",f={sql:`${e(d)} ORDER BY ${n} LIMIT ${mc}`,at:i},{rows:l}=await t.
-run(f,[o,u[0]??s.start??1,...u]);for(let p of l){let m=Object.fromEntries(c.map((y,g)=>[y,p[g]]));delete m.
+run(f,[o,u[0]??s.start??1,...u]);for(let p of l){let m=Object.fromEntries(c.map((w,g)=>[w,p[g]]));delete m.
 _,yield{...m,side:m.side==="D"?"debit":"credit"}}if(l.length<mc)return;u=l.at(-1).slice(0,n.length)}}
 a(Ps,"accountRows");function $f(t){return t===null?{type:"null"}:typeof t=="object"?t:typeof t!="number"?{type:typeof t==
 "boolean"?"boolean":"text",value:String(t)}:{type:Number.isInteger(t)&&Math.abs(t)<2**63?"integer":"\
@@ -1498,8 +1501,8 @@ ent");let{headers:o,text:s}=await t.send("/v1/query/receipt",n),i=o.get("Juno-Wa
  receipt is of another statement");let{dialect:d="juno",timezone:f="",scope:l,...p}=c.settings;h(r||
 !l,"the receipt is limited to some accounts; pass limited: true to accept that");let m=d===(n.dialect||
 "juno")&&f===(n.timezone??"");h(m&&!Object.keys(p).length,"the receipt has other settings"),h(!n.at||
-c.at===BigInt(n.at),`the receipt was asked at entry ${c.at}`);let y=JSON.parse(JSON.stringify(n.args)).
-map($f),g=y.length===c.args.length&&c.args.every((x,T)=>x.name===void 0&&_f(y[T],x));return h(g,"the\
+c.at===BigInt(n.at),`the receipt was asked at entry ${c.at}`);let w=JSON.parse(JSON.stringify(n.args)).
+map($f),g=w.length===c.args.length&&c.args.every((x,T)=>x.name===void 0&&_f(w[T],x));return h(g,"the\
  receipt has other arguments"),s}a(ro,"fetchQueryReceipt");var Bf=4096n,Nf="SELECT subject FROM keys WHERE key_id = ?1 AND subject = ?2 AND EXISTS (SELECT 1 FR\
 OM commands WHERE client = ?2 AND request_id > ?3) AND NOT EXISTS (SELECT 1 FROM commands WHERE clie\
 nt = ?2 AND request_id = ?4)";async function xc(t,e,n){try{let r=S(n,de),o=await t.ask(`/v1/keys/${r.
@@ -1565,9 +1568,9 @@ this.gateway.limit.started())}async skipUsedNumbers(n){let{numbers:r}=this,o=awa
 n),...o){let[s]=o,{key:i,cosigners:c}=this;if(!i)throw new Error("a command has to be signed: open t\
 he ledger with a key");if(o.length&&_e({expires:s},"expires","for a command without expiry"),s&&!St(
 n))throw new RangeError('a command that expires needs a reference: write Post ref "NAME" \u2026, or Group\
- ref "NAME" { \u2026 }');let u=k(z(this.numbers.next++),z(s||Zr())),d=c.map(({id:y})=>_(y)),f=k(K(d.
+ ref "NAME" { \u2026 }');let u=k(z(this.numbers.next++),z(s||Zr())),d=c.map(({id:w})=>_(w)),f=k(K(d.
 length?258:256,2),_(i.id),u),l=d.length?[z(0),z(d.length),...d]:[],p=k(f,K(r,1),ae(N(n)),...l),m=c.map(
-y=>yt(y,te,this.hash,p));return k(p,yt(i,te,this.hash,k(p,...m)),...m)}async submit(n,r){return Et(this.
+w=>yt(w,te,this.hash,p));return k(p,yt(i,te,this.hash,k(p,...m)),...m)}async submit(n,r){return Et(this.
 sendPayload(n,r))}async sendPayload(n,r){if($s(n))return this.started().submitDeal(n,r);let{gateway:o}=this.
 started(),s=a(d=>new Me(n,d),"unknown"),i=a(()=>Ja(o,this.hash,n),"taken"),c=n[0]===Is?Rc:Ya,u=a(()=>c(
 o,n,i),"attempt");try{return this.remember(await Qr(u,o.limit,s,r))}catch(d){throw!(d instanceof Se)||
