@@ -106,9 +106,10 @@ func TestPartsRevealNoHiddenAmount(t *testing.T) {
 		w := drawTwins(t)
 		text := w.drawCommand(t)
 		signers := rapid.SampledFrom([]string{"bob", "bob+ops@900"}).Draw(t, "signers")
+		rules := rapid.Uint8Range(juno.RulesShares, juno.RulesControls).Draw(t, "rules")
 		var seen [2]string
 		for i, amounts := range w.amounts {
-			l := twinBooks(t, juno.RulesShares, "ops+bob", w.postings(amounts, false))
+			l := twinBooks(t, rules, "ops+bob", w.postings(amounts, false))
 			r := l.send(signers, text)
 			seen[i] = fmt.Sprint(r.Hash(), r.Status, r.Code, r.Message, r.Value)
 			for _, account := range []string{"shop:out", "shop:in"} {

@@ -25,12 +25,19 @@ type earlierEntry struct {
 	state string
 	// known is true if the sender knows all amounts, whatever its scope.
 	known bool
+	// adjusts is true if the part is a new pending amount, and so takes nothing from the entry.
+	adjusts bool
+	// partOf updates the proportions, and its caller stores them.
+	proportions
 }
 
 // earlier returns a pending entry as the argument of partOf.
 func (r *run) earlier(p *pendingEntry, state string) *earlierEntry {
-	known := p.Authored && r.owns(p.name.Client)
-	return &earlierEntry{p.name.Reference, p.Postings, state, known}
+	return &earlierEntry{
+		name: p.name.Reference, sides: p.Postings, state: state,
+		known:       p.Authored && r.owns(p.name.Client),
+		proportions: proportions{p.Weights, p.Shared},
+	}
 }
 
 // mayHide reports whether an entry can have amounts that the sender must not learn.
@@ -63,6 +70,19 @@ func (r *run) visibilityOf(sides []journal.Posting) map[direction]visibility {
 		all[d] = v
 	}
 	return all
+}
+
+// hidesAmounts reports whether the sender cannot tell every amount of an entry. The only hidden
+// posting in a currency is the difference of the others.
+func (r *run) hidesAmounts(of *earlierEntry) bool {
+	if !r.mayHide(of) {
+		return false
+	}
+	seen := r.visibilityOf(of.sides)
+	return slices.ContainsFunc(of.sides, func(p journal.Posting) bool {
+		debits, credits := seen[direction{p.Currency, true}], seen[direction{p.Currency, false}]
+		return debits.hidden+credits.hidden > 1
+	})
 }
 
 // checkSharesVisible refuses prorata if the shares that the sender sees depend on a hidden amount.

@@ -18,6 +18,8 @@ func (r *run) partOf(of *earlierEntry, e *journal.Entry) ([]journal.Posting, err
 	if e.Prorata {
 		return r.prorated(of, e.Amount)
 	}
+	// The next part with prorata takes its proportions from what this part leaves.
+	of.proportions = proportions{}
 	name, whole, given := of.name, of.sides, e.Postings
 	if a := e.Amount; a != nil {
 		if !isPair(whole) {

@@ -9,17 +9,34 @@ import (
 	"juno/internal/command/journal"
 )
 
+// proportions say how prorata divides an entry. They have an amount for each side.
+type proportions struct {
+	weights []juno.Amount // see internal/command/journal/weights.go
+	taken   []juno.Amount // by the parts since the weights were set
+}
+
 // prorated returns the result of partOf for an amount with the word prorata. The amount is divided
 // among the entry's debits, and again among its credits. For example, 40 of "debit buyer 100,
 // credit seller 96.80, credit fees 3.20" gives the amounts 40, 38.72 and 1.28.
+//
+// If the entry has no proportions yet, prorated sets them from what is left.
 func (r *run) prorated(of *earlierEntry, a *journal.Limit) ([]journal.Posting, error) {
 	if err := r.checkSharesVisible(of, a.Currency); err != nil {
 		return nil, err
 	}
 	name, whole, state := of.name, of.sides, of.state
-	// A side of which nothing is left gets no share, so it does not matter for the checks.
-	sides := journal.WithoutZeros(whole)
-	if err := checkDivisible(name, sides, a.Currency); err != nil {
+	if of.weights == nil {
+		of.taken = make([]juno.Amount, len(whole))
+		for _, p := range whole {
+			of.weights = append(of.weights, p.Amount)
+		}
+	}
+	weighted := slices.Clone(whole)
+	for i := range weighted {
+		weighted[i].Amount = of.weights[i]
+	}
+	// A side without a weight gets no share, so it does not matter for the checks.
+	if err := checkDivisible(name, journal.WithoutZeros(weighted), a.Currency); err != nil {
 		return nil, err
 	}
 	c, err := r.readCurrency(a.Currency)
@@ -35,33 +52,104 @@ func (r *run) prorated(of *earlierEntry, a *journal.Limit) ([]journal.Posting, e
 	}
 	var sum sums
 	var total juno.Amount
-	for _, p := range sides {
+	for _, p := range whole {
 		if p.Debit {
 			total = sum.add(total, p.Amount)
 		}
 	}
-	switch exceeds := a.Amount.Cmp(total) > 0; {
+	exceeds, weightless := a.Amount.Cmp(total) > 0, journal.AllZero(weighted)
+	switch {
 	case sum.overflowed:
 		return nil, refuseSum
 	case exceeds && state != "":
-		return nil, r.refuseTotal(name, sides, a, total, state)
-	case exceeds && total.Sign() == 0 && !isPair(whole):
+		return nil, r.refuseTotal(name, journal.WithoutZeros(whole), a, total, state)
+	case exceeds && weightless && !isPair(whole):
 		return nil, refuse(juno.CodeAmount, "nothing of %q is pending, so prorata has no "+
 			"proportions: list the postings", name)
 	}
 	r.cost += int64(scannedCost * len(whole))
 	part := slices.Clone(whole)
-	for _, debit := range []bool{true, false} {
-		var side []*juno.Amount
+	if weightless {
 		for i := range part {
-			// A posting of zero can get a share only if there are no others.
-			if part[i].Debit == debit && (part[i].Amount.Sign() != 0 || total.Sign() == 0) {
-				side = append(side, &part[i].Amount)
-			}
+			part[i].Amount = a.Amount
 		}
-		divide(a.Amount, side, total, uint8(c.Scale))
+	} else {
+		plans := !of.adjusts && r.progress.follows(juno.RulesControls)
+		of.divide(part, a.Amount, exceeds, plans, uint8(c.Scale))
+	}
+	// Earlier rules store no proportions, and a pair needs none.
+	if weightless || isPair(whole) || !r.progress.follows(juno.RulesControls) {
+		of.proportions = proportions{}
 	}
 	return part, nil
+}
+
+// divide replaces the amounts of part, a copy of of.sides, by their shares of an amount. It divides
+// the running total of all parts, and subtracts what the earlier parts have taken.
+//
+// No share exceeds what is left of its side, or falls short of it if the amount exceeds the entry.
+// So lowering a pending entry asks more of no payer, and raising it takes from no payee.
+func (of *earlierEntry) divide(
+	part []journal.Posting, amount juno.Amount, exceeds, plans bool, scale uint8,
+) {
+	for _, debit := range []bool{true, false} {
+		var places []int
+		var shares []*share
+		total := unitsOf(amount, scale)
+		for i, p := range part {
+			if p.Debit != debit || of.weights[i].Sign() == 0 {
+				continue
+			}
+			s := &share{weight: unitsOf(of.weights[i], scale), least: unitsOf(of.taken[i], scale)}
+			total.Add(total, s.least)
+			if all := new(big.Int).Add(s.least, unitsOf(p.Amount, scale)); exceeds {
+				s.least = all
+			} else {
+				s.most = all
+			}
+			places, shares = append(places, i), append(shares, s)
+		}
+		apportion(total, shares, plans)
+		for n, i := range places {
+			units := shares[n].units
+			part[i].Amount = amountOfUnits(units.Sub(units, unitsOf(of.taken[i], scale)), scale)
+		}
+	}
+}
+
+// proportions returns what earlier refunds with prorata have stored, given what is left of each
+// side. It returns none if a refund from before them has come back, so that a side has more than
+// its weight.
+func (e *storedEntry) proportions(left []journal.Posting) proportions {
+	if len(e.Weights) != len(left) {
+		return proportions{}
+	}
+	taken := make([]juno.Amount, len(left))
+	for i, weight := range e.Weights {
+		if taken[i] = beyond(weight, left[i].Amount.Neg()); taken[i].Sign() < 0 {
+			return proportions{}
+		}
+	}
+	return proportions{e.Weights, taken}
+}
+
+// partOfPending returns the result of partOf for a pending entry, and keeps the entry's proportions
+// for the next part.
+func (r *run) partOfPending(p *pendingEntry, state string, st *journal.Statement) (
+	[]journal.Posting, error,
+) {
+	of := r.earlier(p, state)
+	of.adjusts = st.Verb == journal.Adjust
+	part, err := r.partOf(of, &st.Entry)
+	if err != nil {
+		return nil, err
+	}
+	var sum sums
+	for i := 0; i < len(of.taken) && !of.adjusts; i++ {
+		of.taken[i] = sum.add(of.taken[i], part[i].Amount)
+	}
+	p.Weights, p.Shared = of.weights, of.taken
+	return part, sum.err()
 }
 
 // checkDivisible refuses postings, one for each side, among which an amount in a currency cannot be
@@ -115,69 +203,4 @@ func (r *run) refuseTotal(
 		Currency: a.Currency,
 	}
 	return r.refuseExcess(name, &excess, true, total, state)
-}
-
-// divide replaces weights, whose sum is total, by their shares of an amount. All are whole numbers
-// of units of 10^-scale. If total is zero, there must be only one weight or no amount.
-//
-// This is the largest remainder method. Each share is first rounded down. The units that remain go
-// to the shares that have lost most by that, one each, and to the earlier share in a tie. A share
-// is therefore less than a unit away from its exact value, and never exceeds its weight unless the
-// amount exceeds the total.
-func divide(amount juno.Amount, weights []*juno.Amount, total juno.Amount, scale uint8) {
-	if len(weights) == 1 || amount.Sign() == 0 {
-		for _, w := range weights {
-			*w = amount
-		}
-		return
-	}
-	// The products can exceed the range of a juno.Amount.
-	type share struct {
-		units, lost big.Int
-		of          *juno.Amount
-	}
-	var units, totalUnits, product big.Int
-	setUnits(&units, amount, scale)
-	setUnits(&totalUnits, total, scale)
-	spare := new(big.Int).Set(&units)
-	shares := make([]*share, len(weights))
-	for i, w := range weights {
-		s := &share{of: w}
-		product.Mul(&units, setUnits(&s.units, *w, scale))
-		s.units.QuoRem(&product, &totalUnits, &s.lost)
-		shares[i] = s
-		spare.Sub(spare, &s.units)
-	}
-	slices.SortStableFunc(shares, func(a, b *share) int { return b.lost.Cmp(&a.lost) })
-	for i, s := range shares {
-		if int64(i) < spare.Int64() {
-			s.units.Add(&s.units, big.NewInt(1))
-		}
-		*s.of = amountOfUnits(&s.units, scale)
-	}
-}
-
-// unitsPerWhole returns 10^scale. The scale of a currency is at most juno.MinorScaleMax.
-func unitsPerWhole(scale uint8) int64 {
-	n, _ := juno.NewAmount(1).Minor(scale)
-	return n
-}
-
-// setUnits sets z to an amount in units of 10^-scale, and returns z.
-func setUnits(z *big.Int, a juno.Amount, scale uint8) *big.Int {
-	if units, fits := a.Minor(scale); fits {
-		return z.SetInt64(units)
-	}
-	exact := a.Rat()
-	return z.Quo(z.Mul(exact.Num(), big.NewInt(unitsPerWhole(scale))), exact.Denom())
-}
-
-// amountOfUnits is the inverse of setUnits. It cannot fail for a share of an amount.
-func amountOfUnits(units *big.Int, scale uint8) (a juno.Amount) {
-	if units.IsInt64() {
-		a, _ = juno.NewRatio(units.Int64(), unitsPerWhole(scale))
-	} else {
-		a, _ = juno.AmountFromRat(new(big.Rat).SetFrac(units, big.NewInt(unitsPerWhole(scale))))
-	}
-	return a
 }

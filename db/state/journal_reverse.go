@@ -196,10 +196,12 @@ func (j *journalRun) reversePart(
 		}
 	}
 	// Even the sender's own entry may have amounts that it has not seen, as a capture does.
-	part, err := j.partOf(&earlierEntry{name: name, sides: left, state: "left"}, given)
+	of := &earlierEntry{name: name, sides: left, state: "left", proportions: e.proportions(left)}
+	part, err := j.partOf(of, given)
 	if err != nil {
 		return nil, err
 	}
+	e.Weights = of.weights
 	if err := j.deduct(name, left, part, "left"); err != nil {
 		// The refusal of deduct quotes an amount that is left. With two postings, that is an amount
 		// which the sender can see. With more, it may be a hidden one.

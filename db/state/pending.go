@@ -270,7 +270,7 @@ func (r *run) end(p *pendingEntry, state journal.State) error {
 	p.State, p.Ended = state, r.entry.Index
 	// No capture can follow, so the fields that only a capture needs are dropped.
 	if state != journal.StateExpired {
-		p.Lines, p.Unfunded = nil, nil
+		p.Lines, p.Unfunded, p.Weights, p.Shared = nil, nil, nil, nil
 	}
 	if released {
 		return nil
@@ -278,8 +278,8 @@ func (r *run) end(p *pendingEntry, state journal.State) error {
 	return r.release(p.Postings)
 }
 
-// exchanges reports whether a pending entry has postings in several currencies. Such an entry can
-// only be captured whole. Otherwise its holder could take one currency without giving the other.
+// exchanges reports whether a pending entry has postings in several currencies. Its holder alone
+// must not change the rates between them (pending_exchange.go).
 func (p *pendingEntry) exchanges() bool {
 	return slices.ContainsFunc(p.Postings, func(l journal.Posting) bool {
 		return l.Currency != p.Postings[0].Currency
@@ -291,7 +291,7 @@ func (p *pendingEntry) exchanges() bool {
 func (j *journalRun) adjustPending(i int, p *pendingEntry, st *journal.Statement) (err error) {
 	wanted := p.Postings
 	if st.Entry.HasPart() {
-		if wanted, err = j.partOf(j.earlier(p, ""), &st.Entry); err != nil {
+		if wanted, err = j.partOfPending(p, "", st); err != nil {
 			return err
 		}
 	}

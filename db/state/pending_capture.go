@@ -24,7 +24,7 @@ func (j *journalRun) capture(i int, p *pendingEntry, st *effects.Applied) (err e
 		if e.Force && !keep { // such a capture may exceed what is pending
 			state = ""
 		}
-		if part, err = j.partOf(j.earlier(p, state), e); err != nil {
+		if part, err = j.partOfPending(p, state, &st.Statement); err != nil {
 			return err
 		}
 		lines = j.linesOf(part, e)
@@ -41,10 +41,13 @@ func (j *journalRun) capture(i int, p *pendingEntry, st *effects.Applied) (err e
 	if err != nil {
 		return err
 	}
-	switch whole := journal.AllZero(p.Postings); {
-	case !whole && p.exchanges():
-		return refuse(juno.CodeAmount, "%q is in several currencies, and is captured whole",
-			p.name.Reference)
+	whole := journal.AllZero(p.Postings)
+	if !whole && p.exchanges() {
+		if err := j.checkExchangePart(p); err != nil {
+			return err
+		}
+	}
+	switch {
 	case whole || !keep:
 		// A forced capture may follow a failed scheduled payment, whose error code no longer
 		// applies.

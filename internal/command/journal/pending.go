@@ -97,12 +97,21 @@ type Pending struct {
 	// amounts. That client then knows the amounts outside its scope too. It is set since
 	// juno.RulesShares.
 	Authored bool
+
+	// Weights has the weight of each posting (weights.go), after a part with prorata. Shared is
+	// then what captures have taken from each posting since the weights were set.
+	Weights, Shared []juno.Amount
 }
 
 const pendingVersion, pendingLinesVersion, pendingSignersVersion = 1, 2, 3
 
+const pendingWeightsVersion = 4
+
 // version returns the lowest version that has all fields of p.
 func (p *Pending) version() uint8 {
+	if len(p.Weights) > 0 {
+		return pendingWeightsVersion
+	}
 	if len(p.Signers) > 0 || p.Authored {
 		return pendingSignersVersion
 	}
@@ -116,7 +125,8 @@ func (p *Pending) version() uint8 {
 // (text), index, time, expires, ended (uvarint each), code, memo (texts), tags (as in AppendTerms),
 // postings (as in AppendReference), and the captured amount of each. Version 2 adds the lines (as
 // the postings) and unfunded (count, then uvarints). Version 3 also adds the signers (count, then
-// texts), signed (uvarint) and authored (1).
+// texts), signed (uvarint) and authored (1). Version 4 also adds the weights and shared (each a
+// count, then amounts).
 func AppendPending(b []byte, p *Pending) []byte {
 	b = juno.AppendBool(append(b, p.version(), byte(p.State)), p.Scheduled)
 	b = juno.AppendUvarint(juno.AppendText(b, p.Holder), uint64(p.Index))
@@ -138,6 +148,9 @@ func AppendPending(b []byte, p *Pending) []byte {
 			b = juno.AppendText(b, client)
 		}
 		b = juno.AppendBool(juno.AppendUvarint(b, uint64(p.Signed)), p.Authored)
+	}
+	if p.version() >= pendingWeightsVersion {
+		b = encodeAmounts(encodeAmounts(b, p.Weights), p.Shared)
 	}
 	return b
 }
@@ -166,6 +179,12 @@ func ParsePending(value []byte) (p Pending, err error) {
 		}
 		p.Signed, p.Authored = juno.Index(d.Uvarint()), d.Bool()
 	}
+	if version >= pendingWeightsVersion {
+		p.Weights, p.Shared = decodeAmounts(d), decodeAmounts(d)
+		if n := len(p.Postings); len(p.Weights) != n || len(p.Shared) != n {
+			d.Fail("%d weights and %d shares of %d postings", len(p.Weights), len(p.Shared), n)
+		}
+	}
 	if version != p.version() {
 		d.Fail("version %d without any of its fields", version)
 	}
@@ -186,7 +205,7 @@ func HasEnded(value []byte) bool {
 }
 
 func (p *Pending) readHead(d *juno.Decoder, value []byte) (version uint8) {
-	version = takeVersion(d, value, pendingSignersVersion, "pending entry")
+	version = takeVersion(d, value, pendingWeightsVersion, "pending entry")
 	p.State, p.Scheduled, p.Holder = State(d.U8()), d.Bool(), d.Name()
 	if p.State < StatePending || p.State > StateExpired {
 		d.Fail("state %d", p.State)

@@ -121,6 +121,12 @@ func FuzzPendingElements(f *testing.F) {
 	for _, b := range pendingElements() {
 		f.Add(b)
 	}
+	one := []juno.Amount{juno.NewAmount(1)}
+	f.Add(AppendReference(nil, &Reference{Weights: one}))
+	f.Add(AppendPending(nil, &Pending{
+		State: StatePending, Holder: "b", Postings: []Posting{{Account: "a", Currency: "X"}},
+		Captured: one, Weights: one, Shared: one,
+	}))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		check := func(again []byte, err error) {
 			if err == nil && len(b) > 0 && !bytes.Equal(again, b) {

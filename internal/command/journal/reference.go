@@ -66,6 +66,9 @@ type Reference struct {
 	// group's first reversal they are in Left. Since juno.RulesHold, that reversal copies them here
 	// before it changes Left.
 	Unnamed []Posting
+
+	// Weights has the weight of each side of Postings (weights.go), after a refund with prorata.
+	Weights []juno.Amount
 }
 
 // Refund says that the Lines [From, To) of an entry took money back from an earlier one.
@@ -118,9 +121,13 @@ func AppendReferenceKey(b []byte, reference, client string) []byte {
 
 const referenceVersion, referenceExtendedVersion, referenceRefundsVersion = 1, 2, 3
 
+const referenceWeightsVersion = 4
+
 // version returns the lowest version that has all fields of r.
 func (r *Reference) version() uint8 {
 	switch {
+	case len(r.Weights) > 0:
+		return referenceWeightsVersion
 	case len(r.Refunds)+len(r.Unnamed) > 0:
 		return referenceRefundsVersion
 	case r.extended():
@@ -144,8 +151,9 @@ func takeVersion(d *juno.Decoder, value []byte, newest uint8, what string) uint8
 const codeBytesMax = 32
 
 // AppendReference appends the canonical bytes of r. They begin with the version (1), which is the
-// lowest one that has all fields of r. Up to three sections follow:
+// lowest one that has all fields of r. Up to four sections follow:
 //
+//   - From version 4 on: weights (count, then amounts).
 //   - From version 3 on: unnamed (as the postings) and refunds (count, then reference and client
 //     (texts), from and to (uvarint each)).
 //   - From version 2 on: posted (uvarint), left (as the postings), members (count, then texts),
@@ -156,6 +164,9 @@ const codeBytesMax = 32
 func AppendReference(b []byte, r *Reference) []byte {
 	version := r.version()
 	b = append(b, version)
+	if version >= referenceWeightsVersion {
+		b = encodeAmounts(b, r.Weights)
+	}
 	if version >= referenceRefundsVersion {
 		b = juno.AppendUvarint(encodePostings(b, r.Unnamed), uint64(len(r.Refunds)))
 		for _, of := range r.Refunds {
@@ -253,7 +264,10 @@ func (r *Reference) readGroupAndValue(d *juno.Decoder) {
 
 // readHead decodes the fields up to Content. value is the whole input of d.
 func (r *Reference) readHead(d *juno.Decoder, value []byte) {
-	version := takeVersion(d, value, referenceRefundsVersion, "reference")
+	version := takeVersion(d, value, referenceWeightsVersion, "reference")
+	if version >= referenceWeightsVersion {
+		r.Weights = decodeAmounts(d)
+	}
 	if version >= referenceRefundsVersion {
 		r.Unnamed = decodePostings(d)
 		for n := d.Count(d.Rest()); n > 0 && d.Err() == nil; n-- {

@@ -77,3 +77,16 @@ func TestElementsOfRules5(t *testing.T) {
 	}, AppendPending, ParsePending,
 		"02010001630000000000000001016101010001015800000101610101000101580100")
 }
+
+func TestElementsOfRules8(t *testing.T) {
+	lines := []Posting{{Account: "a", Debit: true, Amount: juno.NewAmount(1), Currency: "X"}}
+	three, two := []juno.Amount{juno.NewAmount(3)}, []juno.Amount{juno.NewAmount(2)}
+	checkElement(t, Reference{Index: 7, Weights: three}, AppendReference, ParseReference,
+		"04"+"01010003"+"0000"+"000000000000"+"07000000"+strings.Repeat("00", 20)+"000000")
+	checkElement(t, Pending{
+		State: StatePending, Holder: "c", Postings: lines, Captured: two,
+		Weights: three, Shared: two,
+	}, AppendPending, ParsePending,
+		"040100016300000000000000"+"010161010100010158"+"010002"+"0000"+"000000"+
+			"01010003"+"01010002")
+}
