@@ -126,14 +126,14 @@ func (c *completer) journal(text string, skip int) completion {
 	case len(tokens) > 1 && tokens[len(tokens)-2] == "for":
 		candidates = []string{"seconds", "minutes", "hours", "days"}
 	case last[0] >= '0' && last[0] <= '9' && !slices.Contains(beforeDate, tokens[len(tokens)-2]) ||
-		last[0] == '-' || followsAccount(tokens, 1) && (last == "all" || last == "rest"):
+		last[0] == '-' || followsAccount(tokens, 1) && slices.Contains(computedAmounts, last):
 		// A currency follows an amount.
 		return choose(start-skip, word, c.names(placesText))
 	case followsAccount(tokens, 0):
 		// An amount follows the account of a posting. It is rarely a word, so offer that only once
 		// it is begun.
 		if verb == "Post" && word != "" {
-			candidates = computedAmounts[tokens[len(tokens)-2]]
+			candidates = computedAmounts
 		}
 	case verb == "Post" && slices.Contains(statement, "pending"):
 		candidates = pendingClauses
@@ -147,13 +147,13 @@ func (c *completer) journal(text string, skip int) completion {
 	return choose(start-skip, word, spaced)
 }
 
-// computedAmounts has the word that a sweep has in place of the amount of a debit and of a credit.
-var computedAmounts = map[string][]string{"debit": {"all"}, "credit": {"rest"}}
+// computedAmounts are the words that a sweep has in place of an amount.
+var computedAmounts = []string{"all", "fill", "rest"}
 
 // followsAccount reports whether the account of a posting is followed by exactly n of the tokens.
 func followsAccount(tokens []string, n int) bool {
 	side := len(tokens) - n - 2
-	return side >= 0 && computedAmounts[tokens[side]] != nil
+	return side >= 0 && (tokens[side] == "debit" || tokens[side] == "credit")
 }
 
 // lastIndex returns the position of the last occurrence of a token, or 0 if there is none.

@@ -52,6 +52,7 @@ func TestComplete(t *testing.T) {
 		{"", `Reverse "r" a`, "amount "},
 		{"", `Reverse "r" amount 5 USD p`, "prorata "},
 		{"", `Post debit "a" a`, "all "},
+		{"", `Post debit "a" 5 USD, credit "b" f`, "fill "},
 		{"", `Post debit "a" all USD, credit "b" r`, "rest "},
 		{"", `Open "a" currencies U`, "USD"},
 		{"", `Open "a" currencies an`, "any"},

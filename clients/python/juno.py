@@ -365,8 +365,8 @@ Amount = Decimal | Fraction | int | str  # never a float
 
 AMOUNT_PATTERN = re.compile(r"-?[0-9]+(\.[0-9]+|%0*[1-9][0-9]*)?")
 AMOUNT_DIGITS_MAX = 1000  # far beyond the ledger's 512 bits; bounds the work for 1E+999999999
-# What a sweep has in place of the amount of a debit and of a credit.
-SWEEP_WORDS = {"debit": "all", "credit": "rest"}
+# What a sweep has in place of an amount.
+SWEEP_WORDS = ("all", "fill", "rest")
 
 
 def amount_value(amount: Amount) -> Fraction:
@@ -399,6 +399,1155 @@ def parse_amount(text: str) -> Decimal | Fraction:
     """Reads an amount that the ledger wrote. Only one without a decimal form is a Fraction."""
     value = amount_value(text)
     return value if "%" in text else Decimal(text)
+
+
+# --- addresses ------------------------------------------------------------------------------------
+# The gateways of one ledger, and the conditions under which one stands in for another.
+
+
+class GatewayHealth:
+    """What the calls know of one gateway. Times are those of time.monotonic."""
+
+    def __init__(self) -> None:
+        self.answered_at = -math.inf
+        self.probed_at = self.down_at = -math.inf  # when a probe last began, and last failed
+        self.cancellations, self.counted_at = 0, -math.inf  # of calls since the last response
+
+    def answered(self) -> None:
+        self.answered_at, self.cancellations = time.monotonic(), 0
+
+
+class Addresses:
+    """Calls use one address until it fails, and then the next."""
+
+    def __init__(self, urls: str | Sequence[str]) -> None:
+        self.urls = [urls] if isinstance(urls, str) else list(dict.fromkeys(urls))
+        if not self.urls:
+            raise ValueError("want the URL of a gateway, or a list of them")
+        for url in self.urls:
+            if not isinstance(url, str) or not urllib.parse.urlsplit(url).netloc:
+                raise ValueError(f"{url!r} is not a URL such as http://127.0.0.1:7180")
+        self.current = self.urls[0]
+        self.identities: dict[str, Mapping[str, str]] = {}  # the headers of GET /v1/genesis
+        self.health = {url: GatewayHealth() for url in self.urls}
+        self.unfit_at: dict[str, float] = {}  # when a response last had the header Juno-Unfit
+        self._pinned: dict[str, str] = {}
+
+    def starting_with(self, url: str) -> list[str]:
+        place = self.urls.index(url)
+        return self.urls[place:] + self.urls[:place]
+
+    def failed(self, url: str) -> None:
+        self.health[url].cancellations = 0
+        self.identities.pop(url, None)  # it may return with other flags
+        if self.current == url:
+            self.current = self.urls[(self.urls.index(url) + 1) % len(self.urls)]
+
+    def check(self, url: str, identity: Mapping[str, str], signs: bool) -> None:
+        """Requires a gateway to serve the same ledger as the others. If it is to sign, it must do
+        so for the same client and token name, to which references and idempotency keys belong."""
+        ledger = identity.get("Juno-Ledger", "")
+        if self._pinned.setdefault("ledger", ledger) != ledger:
+            raise Unavailable(f"{url} serves another ledger, {ledger}")
+        if not signs:
+            return
+        # A gateway that does not name its signer can stand in only for itself.
+        signer = identity.get("Juno-Signer", f"the unnamed signer of {url}")
+        first = self._pinned.setdefault("signer", signer)
+        if first != signer:
+            raise Unavailable(f"{url} could pay again: it signs as {signer}, not as {first}")
+
+
+# --- timeouts -------------------------------------------------------------------------------------
+# The deadline and the cancellation of the running call, which every wait obeys.
+
+
+class CallCancelled(BaseException):
+    """Ends a call whose task was cancelled. It is no Exception, so that nothing retries."""
+
+
+class Cancellation:
+    """Lets one thread end the waits of a call that runs in another."""
+
+    def __init__(self) -> None:
+        self.requested = threading.Event()
+        self._lock = threading.Lock()
+        self._interrupt: Callable[[], None] | None = None
+        self.observer: Callable[[], None] | None = None
+        self.active_at = time.monotonic()  # when a wait last began or ended
+
+    def request(self) -> None:
+        if observer := self.observer:
+            observer()
+        with self._lock, contextlib.suppress(OSError):
+            self.requested.set()
+            if self._interrupt:
+                self._interrupt()
+
+    def watch(self, interrupt: Callable[[], None] | None) -> None:
+        """Says how to end the current wait of the call. Raises if the call is cancelled."""
+        with self._lock:
+            if self.requested.is_set():
+                raise CallCancelled
+            self._interrupt, self.active_at = interrupt, time.monotonic()
+
+
+CALL_DEADLINE = contextvars.ContextVar("deadline", default=math.inf)  # as time.monotonic
+CALL_CANCELLATION = contextvars.ContextVar[Cancellation | None]("cancellation", default=None)
+
+
+def checked_timeout(timeout: float | None) -> float | None:
+    if isinstance(timeout, bool) or not isinstance(timeout, int | float | None):
+        raise TypeError(f"timeout is a number of seconds, not {timeout!r}")
+    if timeout is not None and not 0 < timeout <= 86_400:
+        raise ValueError(f"timeout is {timeout}: want more than 0 seconds, and at most a day")
+    return timeout
+
+
+@contextlib.contextmanager
+def deadline_after(timeout: float | None) -> Iterator[None]:
+    """Sets the deadline, unless an enclosing call has an earlier one."""
+    token = CALL_DEADLINE.set(min(CALL_DEADLINE.get(), time.monotonic() + (timeout or math.inf)))
+    try:
+        yield
+    finally:
+        CALL_DEADLINE.reset(token)
+
+
+def seconds_left() -> float:
+    return CALL_DEADLINE.get() - time.monotonic()
+
+
+def seconds_to_wait(most: float) -> float:
+    """Returns how long the next wait may take, or raises TimeoutError."""
+    left = seconds_left()
+    if left <= 0:
+        raise TimeoutError("the deadline of the call has passed")
+    return min(left, most)
+
+
+def waiting_for(sock: socket.socket, most: float) -> contextlib.AbstractContextManager[None]:
+    """Surrounds one operation on a socket."""
+    sock.settimeout(seconds_to_wait(most))
+    # SSLSocket.shutdown would free the state that the call is using.
+    return interrupted_by(lambda: socket.socket.shutdown(sock, socket.SHUT_RDWR))
+
+
+@contextlib.contextmanager
+def interrupted_by(interrupt: Callable[[], None]) -> Iterator[None]:
+    """Surrounds a wait, which a cancellation ends by calling interrupt."""
+    cancellation = CALL_CANCELLATION.get()
+    if cancellation:
+        cancellation.watch(interrupt)
+    try:
+        yield
+    finally:
+        if cancellation:
+            cancellation.watch(None)
+
+
+@contextlib.contextmanager
+def on_cancellation(observer: Callable[[], None]) -> Iterator[None]:
+    """Calls observer in the thread that cancels, so that the caller's next call sees its effect."""
+    cancellation = CALL_CANCELLATION.get() or Cancellation()
+    cancellation.observer = observer
+    try:
+        yield
+    finally:
+        cancellation.observer = None
+
+
+def check_cancellation() -> None:
+    cancellation = CALL_CANCELLATION.get()
+    if cancellation and cancellation.requested.is_set():
+        raise CallCancelled
+
+
+def pause(seconds: float) -> None:
+    cancellation = CALL_CANCELLATION.get()
+    if cancellation is None:
+        time.sleep(seconds)
+    elif cancellation.requested.wait(seconds):
+        raise CallCancelled
+
+
+# --- background -----------------------------------------------------------------------------------
+# Steps of a call that run in their own threads, so that the call can stop waiting for them.
+
+
+class BackgroundStep:
+    """Has the deadline of its call, and a cancellation of its own."""
+
+    def __init__(self) -> None:
+        self.cancellation = Cancellation()
+        self.result: Any = None
+        self.error: BaseException | None = None
+
+
+class BackgroundSteps:
+    """The running steps of one call. Leaving the with block cancels them."""
+
+    def __init__(self) -> None:
+        self.running: list[BackgroundStep] = []
+        self._ended: queue.SimpleQueue[BackgroundStep | None] = queue.SimpleQueue()
+
+    def __enter__(self) -> "BackgroundSteps":
+        return self
+
+    def __exit__(self, *exception: object) -> None:
+        for step in self.running:
+            step.cancellation.request()
+
+    def start(self, work: Callable[[], object]) -> BackgroundStep:
+        check_cancellation()
+        step, context = BackgroundStep(), contextvars.copy_context()
+        context.run(CALL_CANCELLATION.set, step.cancellation)
+
+        def run() -> None:
+            try:
+                step.result = context.run(work)
+            except BaseException as err:
+                step.error = err
+            self._ended.put(step)
+
+        self.running.append(step)
+        start_daemon(run)
+        return step
+
+    def wait(self, seconds: float | None) -> BackgroundStep | None:
+        """Returns the next step that ends, or None if none does in time."""
+        try:
+            with interrupted_by(lambda: self._ended.put(None)):
+                step = self._ended.get(timeout=seconds)
+        except queue.Empty:
+            return None
+        if step:
+            self.running.remove(step)
+        return step
+
+
+def start_daemon(work: Callable[[], None]) -> None:
+    """Runs work in a thread that does not delay the exit of the process."""
+    try:
+        threading.Thread(target=work, name="juno", daemon=True).start()
+    except RuntimeError:  # Python starts no thread for an atexit handler, or beyond a system limit.
+        work()
+
+
+# --- connections ----------------------------------------------------------------------------------
+# Persistent connections for urllib, which by itself opens one for each request.
+
+
+IDLE_CONNECTIONS_MAX = 64  # for each address; as many as a gateway runs queries at once
+
+
+class DeadlineReader(io.RawIOBase):
+    """Reads a socket. A socket's own timeout would never end a response that trickles in."""
+
+    # Replaces the timeout: it is told when a silence began, and raises or grants more seconds.
+    check_silence: Callable[[float], float] | None = None
+
+    def __init__(self, sock: socket.socket, raw: io.RawIOBase, timeout: float) -> None:
+        self._socket, self._raw, self._timeout = sock, raw, timeout
+
+    def readable(self) -> bool:
+        return True
+
+    def readinto(self, buffer: Any) -> int | None:
+        since = time.monotonic()
+        while self.check_silence:
+            wait = waiting_for(self._socket, self.check_silence(since))
+            with contextlib.suppress(TimeoutError), wait:
+                return self._socket.recv_into(buffer)  # _raw refuses to read after a timeout.
+        with waiting_for(self._socket, self._timeout):
+            return self._raw.readinto(buffer)
+
+    def close(self) -> None:
+        self._raw.close()
+        super().close()
+
+
+class PooledResponse(http.client.HTTPResponse):
+    """A response that releases its connection when it is closed."""
+
+    release: Callable[[bool], None] | None = None  # is told whether all of the body was read
+
+    def __init__(self, timeout: float, sock: socket.socket, *args: Any, **options: Any) -> None:
+        super().__init__(sock, *args, **options)
+        self.reader = DeadlineReader(sock, self.fp.detach(), timeout)
+        self.fp = io.BufferedReader(self.reader)
+
+    def close(self) -> None:
+        complete, release, self.release = self.isclosed(), self.release, None
+        super().close()
+        if release:
+            release(complete)
+
+
+class BufferedResponse(io.BytesIO):
+    """A response whose body has arrived."""
+
+    def __init__(self, response: Any) -> None:
+        self._response = response
+        with response:
+            super().__init__(response.read())
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._response, name)
+
+
+class ConnectionPool:
+    """Idle connections by address. A copy, or the pool of a forked process, begins empty."""
+
+    def __init__(self) -> None:
+        self._lock = threading.RLock()  # the garbage collector may close a response at any time
+        self._idle: dict[object, list[http.client.HTTPConnection]] = {}
+        self._openers: dict[object, urllib.request.OpenerDirector] = {}
+
+    def __reduce__(self) -> tuple[type["ConnectionPool"], tuple[()]]:
+        return ConnectionPool, ()
+
+    def close(self) -> None:
+        with self._lock:
+            idle, self._idle = self._idle, {}
+        for connections in idle.values():
+            for connection in connections:
+                connection.close()
+
+    __del__ = close
+
+    def open(self, request: urllib.request.Request, timeout: float) -> Any:
+        """Is urlopen, with the proxies and the TLS settings of urllib.request.install_opener."""
+        installed = getattr(urllib.request, "_opener", None)
+        if installed not in self._openers:
+            self._openers[installed] = self._pooled(installed or urllib.request.build_opener())
+        return self._openers[installed].open(request, timeout=seconds_to_wait(timeout))
+
+    def _pooled(self, opener: Any) -> urllib.request.OpenerDirector:
+        pool = weakref.proxy(self)  # without a cycle, dropping a Ledger closes its connections
+        pooled = urllib.request.OpenerDirector()
+        pooled.addheaders = opener.addheaders
+        for original in opener.handlers:
+            handler = copy.copy(original)
+            if hasattr(handler, "do_open"):
+                handler.do_open = functools.partial(ConnectionPool._exchange, pool, original)
+            pooled.add_handler(handler)
+        return pooled
+
+    def _exchange(self, handler: Any, connect: Any, request: Any, **options: Any) -> Any:
+        if request._tunnel_host:  # urllib sets up the tunnel through a proxy
+            return handler.do_open(connect, request, **options)
+        address = os.getpid(), handler, request.host
+        c: Any = self._take(address) or connect(request.host, timeout=request.timeout, **options)
+        c.response_class = functools.partial(PooledResponse, request.timeout)
+        try:
+            send_request(c, request)
+            response = c.getresponse()
+        except BaseException as err:
+            c.close()
+            if isinstance(err, OSError):  # After a host's restart, the others are broken too.
+                self._close_idle(address)
+            raise
+        response.url, response.msg = request.full_url, response.reason  # as urllib expects them
+        response.release = functools.partial(self._release, address, c)
+        return response
+
+    def _close_idle(self, address: object) -> None:
+        with self._lock:
+            connections = self._idle.pop(address, [])
+        for connection in connections:
+            connection.close()
+
+    def _take(self, address: object) -> http.client.HTTPConnection | None:
+        while True:
+            with self._lock:
+                if not self._idle.get(address):
+                    return None
+                connection = self._idle[address].pop()
+            with selectors.DefaultSelector() as selector:
+                selector.register(connection.sock, selectors.EVENT_READ)
+                if not selector.select(0):  # an idle socket is readable once its peer has closed it
+                    return connection
+            connection.close()
+
+    def _release(self, address: object, c: http.client.HTTPConnection, complete: bool) -> None:
+        with self._lock:
+            idle = self._idle.setdefault(address, [])
+            if complete and c.sock and len(idle) < IDLE_CONNECTIONS_MAX:
+                idle.append(c)
+                return
+        c.close()
+
+
+def connect_cancellably(connection: http.client.HTTPConnection) -> None:
+    """Nothing interrupts name resolution or connecting, so a cancelled call leaves them behind."""
+    if not CALL_CANCELLATION.get():
+        return connection.connect()
+
+    def connect() -> None:
+        connection.connect()
+        try:
+            check_cancellation()
+        except CallCancelled:
+            connection.close()
+
+    with BackgroundSteps() as steps:
+        step = steps.start(connect)
+        steps.wait(None)
+    if step.error:
+        raise step.error
+
+
+def send_request(connection: http.client.HTTPConnection, request: Any) -> None:
+    headers = {name.title(): value for name, value in request.header_items()}
+    try:
+        if not connection.sock:
+            connect_cancellably(connection)
+        with waiting_for(connection.sock, request.timeout):
+            connection.request(request.get_method(), request.selector, request.data, headers)
+    except OSError as err:
+        raise urllib.error.URLError(err) from err
+
+
+# --- retries --------------------------------------------------------------------------------------
+# When a request is sent again.
+
+
+# What a connection that breaks gives, or a gateway that is away.
+LOST = (OSError, http.client.HTTPException, Unavailable)
+# The attempts of a call without a deadline. Their pauses take about 25 s, so that the call outlasts
+# a failover with --promote-after 15s. Each pause is short, because an attempt tries one gateway.
+ATTEMPTS_DEFAULT = 18
+RETRY_AFTER_MAX = 60  # a call without a deadline gives up rather than wait more seconds
+
+
+def retry_after_of(header: str | None) -> float:
+    """Reads Retry-After, which has seconds or a date."""
+    with contextlib.suppress(ValueError):
+        return max(int(header or 0), 0)
+    with contextlib.suppress(ValueError):
+        return max(email.utils.parsedate_to_datetime(str(header)).timestamp() - time.time(), 0)
+    return 0
+
+
+def is_overload(err: BaseException | None) -> bool:
+    return isinstance(err, Problem) and err.status == 429
+
+
+def requested_pause(err: BaseException | None) -> float:
+    """Returns the Retry-After of the status 429 that has caused an error, if one has."""
+    while err and not is_overload(err):
+        err = err.__cause__
+    return err.retry_after if isinstance(err, Problem) else 0
+
+
+def back_off(err: Exception, attempts: int, tries: int | None = None) -> bool:
+    """Waits after some failed attempts, unless the call is to give up: then it returns False."""
+    left = seconds_left()
+    unlimited = left == math.inf
+    if attempts >= (tries or (ATTEMPTS_DEFAULT if unlimited else math.inf)):
+        return False
+    seconds = max(2 ** min(attempts, 5) / 20, requested_pause(err))
+    if seconds > (RETRY_AFTER_MAX if unlimited else left):
+        return False
+    # Callers that were refused together must not all return together.
+    pause(seconds + min(seconds / 4, (left - seconds) / 2) * secrets.randbelow(100) / 100)
+    return True
+
+
+# --- failover -------------------------------------------------------------------------------------
+# Leaves a gateway that hangs or has lost its cluster, and waits for one that is slow.
+#
+# No probe tells them apart for certain. So a request to a suspect gateway stays open while the next
+# gateway gets it too, and the first response counts. That is as safe as a retry, which can also
+# overtake the request that it repeats.
+
+
+SILENCE_CHECK_SECONDS = 0.5  # Most responses arrive sooner, and cost no probe.
+PROBE_SECONDS = 2  # This allows for a TLS handshake with a lost packet on a slow link.
+FEED_SILENCE_SECONDS = 45  # An idle feed has an empty line every 15 seconds.
+CANCELLATIONS_TO_LEAVE = 3  # Callers also cancel for reasons of their own.
+
+
+def result_of(step: BackgroundStep) -> Any:
+    if step.error:
+        raise step.error
+    return step.result
+
+
+def discard(*steps: BackgroundStep) -> None:
+    """Closes responses that no caller gets."""
+    for step in steps:
+        if not step.error:
+            step.result.close()
+
+
+class Failover:
+    """Sends one request to one or more of several gateways. is_fit probes /livez of an address."""
+
+    def __init__(
+        self, addresses: Addresses, is_fit: Callable[[str], bool], timeout: float | None
+    ) -> None:
+        self._addresses, self._is_fit, self._timeout = addresses, is_fit, timeout or math.inf
+
+    def send(self, exchange: Callable[[str], Any], writes: bool) -> Any:
+        """Returns the first response that exchange gets from an address."""
+        url, step, repeated = self._answer(exchange)
+        turned_away = isinstance(step.error, Problem) and not is_logged_refusal(step.error)
+        if repeated and writes and turned_away:
+            raise Unavailable(f"{url} refuses a write that another may execute") from step.error
+        return result_of(step)
+
+    def read(self, exchange: Callable[[str], Any]) -> Any:
+        """Is send for a read. An unfit node may lack acknowledged writes, so its response counts
+        only if no other address gives a better one."""
+        began = time.monotonic()
+        stale: dict[str, BackgroundStep] = {}
+        for _ in self._addresses.urls:
+            try:
+                url, step, _repeated = self._answer(exchange)
+            except LOST as err:
+                if not stale or is_overload(err):
+                    discard(*stale.values())
+                    raise
+                if seconds_left() <= 0:
+                    break
+                continue
+            if self._addresses.unfit_at.get(url, -math.inf) < began:
+                discard(*stale.values())
+                return result_of(step)
+            if url in stale:
+                discard(step)
+                break
+            stale[url] = step
+            self._addresses.failed(url)
+        self._addresses.current = url = next(iter(stale))
+        step = stale.pop(url)
+        discard(*stale.values())
+        return result_of(step)
+
+    def _answer(self, exchange: Callable[[str], Any]) -> tuple[str, BackgroundStep, bool]:
+        """Runs _race from the current address, and chooses the address of later calls."""
+        first = self._addresses.current
+        count = functools.partial(self._count_cancellation, first, time.monotonic())
+        try:
+            with on_cancellation(count), BackgroundSteps() as steps:
+                url, step, repeated = self._race(steps, first, exchange)
+        except TimeoutError:
+            self._addresses.failed(first)
+            raise
+        self._addresses.health[url].answered()
+        if url != first:
+            self._addresses.failed(first)
+        if repeated:
+            self._addresses.current = url
+        return url, step, repeated
+
+    def send_once(self, exchange: Callable[[str], Any]) -> Any:
+        """Is send for a write that a second gateway would execute again."""
+        url = self._addresses.current
+        try:
+            return exchange(url)
+        except LOST as err:
+            if not is_overload(err):
+                self._addresses.failed(url)
+            raise
+
+    def _race(
+        self, steps: BackgroundSteps, first: str, exchange: Callable[[str], Any]
+    ) -> tuple[str, BackgroundStep, bool]:
+        """Returns the address that has answered, its step, and whether another was tried."""
+        attempts: dict[BackgroundStep, tuple[str, float]] = {}
+        free_at = dict.fromkeys(self._addresses.starting_with(first), -math.inf)
+
+        def start(url: str) -> BackgroundStep:
+            patience = min(self._timeout, seconds_left()) / 2
+            step = steps.start(functools.partial(exchange, url))
+            attempts[step], free_at[url] = (url, patience), math.inf
+            return step
+
+        original, seconds = start(first), 0.0
+        while True:
+            if step := steps.wait(seconds_to_wait(seconds)):
+                url = attempts[step][0]
+                if not isinstance(step.error, LOST):
+                    return url, step, len(attempts) > 1
+                if not is_overload(step.error):
+                    self._addresses.failed(url)
+                if not steps.running:
+                    raise step.error
+                rest = max(requested_pause(step.error), SILENCE_CHECK_SECONDS)
+                free_at[url] = time.monotonic() + rest
+            trust = max(self._trust(*attempts[s], s.cancellation.active_at) for s in steps.running)
+            spare = min(free_at, key=free_at.__getitem__)
+            seconds = min(trust or math.inf, SILENCE_CHECK_SECONDS)
+            # Attempts end with the original one, or two hung gateways would alternate for ever.
+            if not trust and original in steps.running and free_at[spare] <= time.monotonic():
+                start(spare)
+
+    def _trust(self, url: str, patience: float, since: float) -> float:
+        """Returns the seconds until a gateway that is silent since a time becomes suspect. Patience
+        limits them, because /livez also answers while a disk hangs."""
+        silence = time.monotonic() - since
+        if silence >= SILENCE_CHECK_SECONDS:
+            self._start_probe(url)
+        return 0 if self._addresses.health[url].down_at > since else max(patience - silence, 0)
+
+    def check_feed(self, url: str, since: float) -> float:
+        """Leaves a suspect gateway and raises, or returns the seconds until the next check."""
+        if self._trust(url, FEED_SILENCE_SECONDS, since):
+            return SILENCE_CHECK_SECONDS
+        self._addresses.failed(url)
+        raise TimeoutError(f"the feed of {url} is silent")
+
+    def _count_cancellation(self, url: str, began: float) -> None:
+        health = self._addresses.health[url]
+        if began >= health.counted_at:  # Calls that are cancelled together count once.
+            health.cancellations, health.counted_at = health.cancellations + 1, time.monotonic()
+        if health.cancellations >= CANCELLATIONS_TO_LEAVE:
+            self._addresses.failed(url)
+        self._start_probe(url)
+
+    def _start_probe(self, url: str) -> None:
+        """All calls share a probe, so it has neither the deadline nor the cancellation of one."""
+        health, now = self._addresses.health[url], time.monotonic()
+        if now >= health.probed_at + PROBE_SECONDS:
+            health.probed_at = now
+            start_daemon(lambda: contextvars.Context().run(self._probe, url, now))
+
+    def _probe(self, url: str, began: float) -> None:
+        health = self._addresses.health[url]
+        if not self._passes_probe(url) and health.answered_at < began:
+            self._addresses.failed(url)
+            health.down_at = time.monotonic()
+
+    def _passes_probe(self, url: str) -> bool:
+        try:
+            with deadline_after(PROBE_SECONDS):
+                return self._is_fit(url)
+        except Problem as problem:  # Other statuses come from proxies that do not forward /livez.
+            return problem.status not in (502, 504)
+        except LOST:
+            return False
+
+
+# --- journal --------------------------------------------------------------------------------------
+# Journal entries and balances, as the typed methods take and return them.
+
+
+Kind = Literal["asset", "liability", "equity", "income", "expense"]
+Status = Literal["open", "blocked", "frozen", "closed"]
+Floor = Literal["none", "0"] | Mapping[str, Amount]  # by currency
+Ceiling = Literal["none"] | Mapping[str, Amount]
+Currencies = Literal["any"] | Sequence[str]
+SweepWord = Literal["all", "fill", "rest"]
+# A reference, a payment id or an idempotency key. The default ... tells an absent one from None.
+Identifier = str | None | EllipsisType
+
+
+@dataclass(frozen=True)
+class Posting:
+    """One line of a journal entry. debit and credit make one."""
+
+    account: str
+    side: Literal["debit", "credit"]
+    amount: Decimal | Fraction
+    currency: str
+
+
+@dataclass(frozen=True)
+class SweepPosting:
+    """A line of a new entry whose amount the ledger computes. "all" brings its account to zero: a
+    debit takes what is available, and a credit pays what is owed. "fill" does the same, but takes
+    no more than the entry still lacks, in the order of the postings. "rest" balances the entry.
+
+    ledger.post([debit("seller", "all", "USD"), credit("bank", "rest", "USD")], reference="p-7")
+    """
+
+    account: str
+    side: Literal["debit", "credit"]
+    amount: SweepWord
+    currency: str
+
+
+# The ignored overlap is that the words of a sweep are also strings, and so have the type Amount.
+@overload
+def debit(  # type: ignore[misc]
+    account: str, amount: SweepWord, currency: str
+) -> SweepPosting: ...
+@overload
+def debit(account: str, amount: Amount, currency: str) -> Posting: ...
+def debit(account: str, amount: Amount, currency: str) -> Posting | SweepPosting:
+    """Returns a posting that lowers the stored balance of an account."""
+    if amount in SWEEP_WORDS:
+        return SweepPosting(account, "debit", cast(SweepWord, amount), currency)
+    return Posting(account, "debit", parse_amount(amount_text(amount)), currency)
+
+
+@overload
+def credit(  # type: ignore[misc]
+    account: str, amount: SweepWord, currency: str
+) -> SweepPosting: ...
+@overload
+def credit(account: str, amount: Amount, currency: str) -> Posting: ...
+def credit(account: str, amount: Amount, currency: str) -> Posting | SweepPosting:
+    """Returns a posting that raises the stored balance of an account."""
+    if amount in SWEEP_WORDS:
+        return SweepPosting(account, "credit", cast(SweepWord, amount), currency)
+    return Posting(account, "credit", parse_amount(amount_text(amount)), currency)
+
+
+@dataclass(frozen=True)
+class Condition:
+    """What a write expects of one balance. version is compared before the write, and the bounds
+    after it. None is an error, so that an unset variable cannot remove a condition.
+
+    ledger.post(postings, reference="order-17", expect=[Condition("ann", "USD", min=10)])
+    """
+
+    account: str
+    currency: str
+    _: KW_ONLY
+    version: int | None | EllipsisType = ...  # the type admits Balance.version
+    # These two bound the total of the account and those below it, in the sign of its kind.
+    min: Amount | EllipsisType = ...
+    max: Amount | EllipsisType = ...
+    # These three bound the account's own credits less its debits.
+    balance_min: Amount | EllipsisType = ...
+    balance_max: Amount | EllipsisType = ...
+    available_min: Amount | EllipsisType = ...
+
+
+@dataclass(frozen=True)
+class NewEntry:
+    """An entry for Ledger.post_all, with the arguments of Ledger.post."""
+
+    postings: Sequence[Posting | SweepPosting]
+    _: KW_ONLY
+    id: Identifier = ...
+    reference: Identifier = ...
+    date: datetime.date | str | None = None
+    memo: str | None = None
+    tags: Mapping[str, str] | None = None
+    force: bool = False
+    expect: Sequence[Condition] = ()
+
+
+@dataclass(frozen=True)
+class PaymentEvent:
+    """A step in the life of a payment, such as placed, adjusted, captured or reversed."""
+
+    event: str
+    index: int
+    committed_at: datetime.datetime
+    client: str | None
+    reference: str | None
+    of: str | None  # the reference of the entry that it captures or reverses
+    force: bool
+    expires_at: datetime.datetime | None
+    postings: list[Posting]
+
+
+@dataclass(frozen=True)
+class JournalEntry:
+    """An entry that Ledger.lookup found."""
+
+    index: int
+    client: str | None  # None if it is hidden from a limited reader
+    reference: str | None  # None if only its group has one
+    date: datetime.date
+    memo: str | None
+    tags: dict[str, str]
+    reverses: str | None  # a reference
+    reversed_by: int | None  # a log index
+    committed_at: datetime.datetime
+    postings: list[Posting]
+    id: str | None = None  # None unless it was posted with one
+    force: bool = False
+    # The pending entry, captures and refunds of the same payment; empty if it was only posted.
+    life: list[PaymentEvent] = field(default_factory=list, compare=False)
+
+
+@dataclass(frozen=True)
+class Balance:
+    """What an account holds in one currency. book_balance has the sign of the account's kind."""
+
+    account: str
+    kind: Kind | None
+    currency: str
+    balance: Decimal | Fraction
+    book_balance: Decimal | Fraction
+    # These four are None at a date. They are not compared, so a Balance equals one that a program
+    # makes of the fields above.
+    pending_debits: Decimal | Fraction | None = field(default=None, compare=False)
+    pending_credits: Decimal | Fraction | None = field(default=None, compare=False)
+    available: Decimal | Fraction | None = field(default=None, compare=False)
+    version: int | None = field(default=None, compare=False)  # counts the changes of balance
+
+
+def read_postings(e: Any) -> list[Posting]:
+    postings = []
+    for p in e["postings"]:
+        side: Literal["debit", "credit"] = "credit" if p.get("debit") is None else "debit"
+        postings.append(Posting(p["account"], side, parse_amount(p[side]), p["currency"]))
+    return postings
+
+
+def payment_event_of(e: Any) -> PaymentEvent:
+    return PaymentEvent(
+        event=e["event"],
+        index=e["index"],
+        committed_at=datetime.datetime.fromisoformat(e["committed_at"]),
+        client=e.get("client"),
+        reference=e.get("reference"),
+        of=e.get("of"),
+        force=e.get("force", False),
+        expires_at=datetime.datetime.fromisoformat(e["expires_at"]) if "expires_at" in e else None,
+        postings=read_postings(e),
+    )
+
+
+def journal_entry_of(e: Any) -> JournalEntry:
+    return JournalEntry(
+        index=e["index"],
+        client=e["client"],
+        reference=e["reference"],
+        date=datetime.date.fromisoformat(e["date"]),
+        memo=e["memo"],
+        tags=e["tags"] or {},
+        reverses=e["reverses"],
+        reversed_by=e["reversed_by"],
+        committed_at=datetime.datetime.fromisoformat(e["committed_at"]),
+        postings=read_postings(e),
+        id=e.get("id"),
+        force=e.get("force", False),
+        life=[payment_event_of(event) for event in e.get("life", ())],
+    )
+
+
+def balance_of(b: Any) -> Balance:
+    amounts = parse_amount(b["balance"]), parse_amount(b["book_balance"])
+    names = "pending_debits", "pending_credits", "available"
+    funds = {name: parse_amount(b[name]) for name in names if name in b}
+    version = b.get("version")
+    return Balance(b["account"], b["kind"], b["currency"], *amounts, **funds, version=version)
+
+
+# --- gateway --------------------------------------------------------------------------------------
+# HTTP requests to a gateway.
+
+
+SILENCE_SECONDS_MAX = 60  # how long a request without a deadline waits for the next byte
+PROBLEM_BYTES_MAX = 1 << 20  # a refusal has its message of up to 64 KiB twice, with JSON's escapes
+
+Fetched = TypeVar("Fetched")
+
+
+class Gateway:
+    """The addresses of a ledger's gateways, a token, and the timeout of a call."""
+
+    def __init__(
+        self, url: str | Sequence[str], token: str | None, timeout: float | None = None
+    ) -> None:
+        self.token, self._timeout = token, checked_timeout(timeout)
+        self._addresses, self._pool = Addresses(url), ConnectionPool()
+        self._wants_balances = False
+        self._reading: str | None = None  # the read consistency; None: the gateway's default
+
+    @property
+    def url(self) -> str:
+        """The address that the next request goes to."""
+        return self._addresses.current
+
+    @url.setter
+    def url(self, url: str) -> None:
+        self._addresses = Addresses(url)
+
+    def close(self) -> None:
+        """Closes the idle connections. A later call opens new ones."""
+        self._pool.close()
+
+    def open(
+        self, path: str, body: object = None, method: str | None = None, key: str | None = None
+    ) -> BinaryIO:
+        """Sends a request, a POST if it has a body. key is its Idempotency-Key. A failure is not
+        retried, but if a gateway seems to hang, the next one gets an idempotent request too."""
+        addresses = self._addresses
+        seconds_to_wait(0)  # a deadline that has passed is no fault of the gateway
+        if len(addresses.urls) == 1:
+            return cast(BinaryIO, self._request(self.url, path, body, method, key))
+        failover = Failover(addresses, self._is_fit, self._timeout)
+
+        def exchange(url: str) -> Any:
+            addresses.check(url, self._identity(url), signs=key is not None)
+            response = self._request(url, path, body, method, key)
+            if "follow=1" in path and isinstance(response, PooledResponse):
+                response.reader.check_silence = functools.partial(failover.check_feed, url)
+            elif response.headers.get_content_type() == "application/json":
+                return BufferedResponse(response)  # A gateway can also hang within a body.
+            return response
+
+        writes = bool(body) and not path.startswith("/v1/query")
+        if writes and not key and not is_signed(body):
+            return cast(BinaryIO, failover.send_once(exchange))
+        if writes or "follow=1" in path:  # An unfit node ends a feed itself.
+            return cast(BinaryIO, failover.send(exchange, writes))
+        return cast(BinaryIO, failover.read(exchange))
+
+    def _ask_write(
+        self, path: str, body: object, method: str | None = None, key: str | None = None
+    ) -> Any:
+        """Is ask for a write. It asks for the resulting balances too, if they are wanted. It
+        returns a logged refusal as an outcome, because that may belong to another command."""
+        if self._wants_balances:
+            path += ("&" if "?" in path else "?") + "balances=1"
+        try:
+            answer = self.ask(path, body, method, key)
+        except Problem as err:
+            if not is_logged_refusal(err):
+                raise
+            return {k: v for k, v in err.details.items() if k != "title"} | {"status": "refused"}
+        for outcome in answer.get("outcomes", [answer]):
+            if "balances" in outcome:
+                outcome["balances"] = [balance_of(b) for b in outcome["balances"]]
+        return answer
+
+    def _ask_read(self, path: str, body: object = None) -> Any:
+        """Returns the JSON of a read at the chosen consistency, and issues its warnings."""
+        if self._reading:
+            path += ("&" if "?" in path else "?") + f"read={self._reading}"
+        return with_warnings(retry_read(self, functools.partial(self.ask, path, body)))
+
+    def _is_fit(self, url: str) -> bool:
+        with self._request(url, "/livez?verbose=1") as response:
+            body = response.read()
+        with contextlib.suppress(ValueError, AttributeError):  # A proxy may answer in its place.
+            return not json.loads(body).get("unfit")
+        return True
+
+    def _identity(self, url: str) -> Mapping[str, str]:
+        identity = self._addresses.identities.get(url)
+        try:
+            return self._fetch_identity(url) if identity is None else identity
+        except Problem as err:
+            # A standby learns of a new book or token a few seconds after its primary.
+            others = self._addresses.starting_with(url)[1:]
+            if err.status == 401 and any(map(self._admits_token, others)):
+                raise Unavailable(f"{url} does not know the token yet") from err
+            raise
+
+    def _fetch_identity(self, url: str) -> Mapping[str, str]:
+        with self._request(url, "/v1/genesis") as response:
+            response.read()
+            identity = {name.title(): value for name, value in response.headers.items()}
+        self._addresses.identities[url] = identity
+        return identity
+
+    def _admits_token(self, url: str) -> bool:
+        with contextlib.suppress(Problem, *LOST):
+            self._fetch_identity(url)
+            return True
+        return False
+
+    def _request(
+        self,
+        url: str,
+        path: str,
+        body: object = None,
+        method: str | None = None,
+        key: str | None = None,
+    ) -> Any:
+        headers = {"Content-Type": "application/json"}
+        if self.token:
+            headers["Authorization"] = f"Bearer {self.token}"
+        if key:
+            headers["Idempotency-Key"] = key
+        data = json.dumps(body).encode() if body else None
+        timeout: float = SILENCE_SECONDS_MAX
+        if self._timeout and seconds_left() <= self._timeout:  # the feed has no deadline
+            timeout = self._timeout
+        try:
+            request = urllib.request.Request(url.rstrip("/") + path, data, headers, method=method)
+            response = self._pool.open(request, timeout)
+        except urllib.error.HTTPError as err:
+            self._note_unfit(url, err.headers)
+            with err:
+                text = err.read(PROBLEM_BYTES_MAX).decode(errors="replace")
+            problem = problem_of(err.code, text)
+            problem.retry_after = retry_after_of(err.headers["Retry-After"])
+            raise problem from None
+        self._note_unfit(url, response.headers)
+        return response
+
+    def _note_unfit(self, url: str, headers: Any) -> None:
+        if headers.get("Juno-Unfit"):
+            self._addresses.unfit_at[url] = time.monotonic()
+
+    def ask(
+        self, path: str, body: object = None, method: str | None = None, key: str | None = None
+    ) -> Any:
+        """Sends a request as open does, and returns the JSON of the response."""
+        with self.open(path, body, method, key) as response:
+            try:
+                return json.load(response)
+            except ValueError:
+                raise Unavailable("an answer that was cut off") from None
+
+    def query(
+        self,
+        sql: str,
+        *args: object,
+        at: int | None = None,
+        dialect: str | None = None,
+        timezone: str | None = None,
+    ) -> list[list[Any]]:
+        """Returns the rows, at a log index or at the newest. Amounts are texts, exactly as they
+        are: "12.5", "1%3". dialect is juno or postgres; timezone is a name such as Asia/Tokyo."""
+        answer = run_query(self, sql, args, at=at, dialect=dialect, timezone=timezone)
+        return cast(list[list[Any]], answer["rows"])
+
+    def rows(
+        self,
+        sql: str,
+        *args: object,
+        at: int | None = None,
+        dialect: str | None = None,
+        timezone: str | None = None,
+    ) -> list[dict[str, Any]]:
+        """Is query, with each row as a dict by column name."""
+        answer = run_query(self, sql, args, at=at, dialect=dialect, timezone=timezone)
+        names = [column["name"] for column in answer["columns"]]
+        for name in names:
+            if names.count(name) > 1:
+                raise ValueError(f"two columns are named {name!r}: rename one with AS")
+        return [dict(zip(names, row)) for row in answer["rows"]]
+
+
+def is_signed(body: object) -> bool:
+    """Says whether a body is a signed command or batch, which its request number makes unique."""
+    return isinstance(body, dict) and list(body) in (["command"], ["batch"])
+
+
+def retry_read(gateway: Gateway, read: Callable[[], Fetched]) -> Fetched:
+    """Repeats a read while the gateway is overloaded. After other failures it tries each address
+    once, and once more if a connection was reset, as an idle one can be at any time. With a
+    timeout it goes on until then, unless the failure is an internal error."""
+    refusals, failures = 0, 0
+    with deadline_after(gateway._timeout):
+        while True:
+            try:
+                return read()
+            except LOST as err:
+                if is_overload(err):
+                    refusals += 1
+                    if not back_off(err, refusals):
+                        raise
+                    continue
+                if seconds_left() <= 0:
+                    raise TimeoutError("the deadline of the call has passed") from err
+                failures += 1
+                reset = isinstance(getattr(err, "reason", err), ConnectionError)
+                if failures < len(gateway._addresses.urls) + reset:
+                    continue
+                internal = isinstance(err, Problem) and err.status == 500
+                if internal or not gateway._timeout or not back_off(err, failures):
+                    raise
+
+
+def run_query(gateway: Gateway, sql: str, args: tuple[object, ...], **options: object) -> Any:
+    """Returns the JSON of a query's result, and issues its warnings."""
+    return gateway._ask_read("/v1/query", question_body(sql, args, **options))
+
+
+def with_warnings(answer: Any) -> Any:
+    """Issues the warnings in the JSON of a read, and returns it."""
+    if answer.get("lacks"):
+        warn_caller(f"the result lacks entries 1 to {answer['lacks']}, which are not held there")
+    for text in answer.get("warnings", ()):
+        warn_caller(text)
+    return answer
+
+
+def question_body(sql: str, args: tuple[object, ...], **options: object) -> dict[str, Any]:
+    given = {name: value for name, value in options.items() if value}
+    return {"sql": declare_times(sql, args), "args": [query_argument(a) for a in args], **given}
+
+
+def has_microseconds(value: object) -> bool:
+    if not isinstance(value, datetime.datetime) or value.utcoffset() is None:
+        return False
+    return value.astimezone(datetime.UTC).microsecond % 1000 != 0
+
+
+def declare_times(sql: str, args: tuple[object, ...]) -> str:
+    """An argument of type time has milliseconds. A finer one is sent as a text, and the prefix of
+    the statement declares its type."""
+    names = ["timestamptz" if has_microseconds(arg) else "" for arg in args]
+    if not any(names):
+        return sql
+    declared = f"SET STATEMENT parameters = '{','.join(names)}'"
+    own = re.match(r"(?is)(?:\s|--[^\n]*\n|/\*.*?\*/)*SET\s+STATEMENT\b", sql)
+    return f"{declared},{sql[own.end() :]}" if own else f"{declared} FOR {sql}"
+
+
+def problem_of(status: int, text: str) -> Problem:
+    kind = Unavailable if status in (408, 429) or status >= 500 else Problem
+    problem = kind(f"{status}: {text[:4096]}")
+    problem.status = status
+    with contextlib.suppress(ValueError, TypeError):  # a proxy does not answer in JSON
+        problem.details = dict(json.loads(text))
+    return problem
+
+
+def query_argument(value: object) -> object:
+    if isinstance(value, Decimal | Fraction):
+        return {"type": "amount", "value": amount_text(value)}
+    if isinstance(value, datetime.datetime):
+        if value.utcoffset() is None:
+            raise ValueError(f"{value} has no time zone")
+        if has_microseconds(value):
+            return value.astimezone(datetime.UTC).isoformat()
+        instant = value.astimezone(datetime.UTC).isoformat(timespec="milliseconds")
+        return {"type": "time", "value": instant.replace("+00:00", "Z")}
+    return value.isoformat() if isinstance(value, datetime.date) else value
+
+
+# --- rules ----------------------------------------------------------------------------------------
+# Compares the rules version of a ledger with what a call needs, and what this library knows.
+
+
+RULES_JOURNAL = 3
+RULES_ATOMIC = 4
+RULES_PAYMENTS = 5
+RULES_PARTIES = 6
+RULES_SHARES = 7
+RULES_CONTROLS = 8
+RULES_NEWEST = RULES_CONTROLS
+
+
+def rules_of(gateway: Gateway) -> int | None:
+    """Returns the rules version, or None if the gateway does not say."""
+    try:
+        rows = gateway.query("SELECT value FROM settings WHERE name = 'rules_version'")
+    except (Problem, *LOST):
+        return None
+    return int(rows[0][0]) if rows else None
+
+
+def refuse_newer_rules(gateway: Gateway, index: int) -> None:
+    """Raises Newer if later rules may explain an entry that this library cannot confirm."""
+    rules = rules_of(gateway)
+    if rules and rules > RULES_NEWEST:
+        raise too_new(f"entry {index} cannot be checked: rules version {rules}")
+
+
+def require_atomic(gateway: Gateway, what: str, least: int = RULES_ATOMIC) -> bool:
+    """Raises Problem if the ledger has rules before a version, which would log a syntax error.
+    Returns False if the gateway does not say: the write can go ahead, and is refused if need be."""
+    rules = rules_of(gateway)
+    if rules is None or rules >= least:
+        return rules is not None
+    raise coded_problem(422, "E-LANG", f"{what} needs rules version {least}: run juno upgrade")
 
 
 # --- language -------------------------------------------------------------------------------------
@@ -434,7 +1583,9 @@ CALLER = re.compile(
     rf"(?:[ \t\r\n]*within[ \t\r\n]*{STRING.pattern})*(.*)",
     re.DOTALL,
 )
-NEWEST_WORD = re.compile(r'(?<=[ \t\r\n"])(all|prorata|by)\b')
+NEWEST_WORD = re.compile(r'(?<=[ \t\r\n"])(all|fill|rest|prorata|by)\b')
+COMPUTED_POSTING = re.compile(r'(debit|credit)\s*""\s*(all|fill|rest)\s+(\w+)')
+PAYOUT = ("credit", "rest"), ("debit", "all")
 # A string, a comment, or the beginning of a Hoplite primitive, which is the group.
 PRIMITIVE = re.compile(r'"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)', re.DOTALL)
 # The beginning of a program, which is the group, or of a journal command.
@@ -526,11 +1677,19 @@ def is_idempotent(text: str) -> bool:
     return bool(REFERENCE_FIRST.match(rest)) and language_of(text) == 3
 
 
-def newest_word(text: str) -> str:
-    """Returns "all", "prorata" or "by" if a command has that word of rules version 7, or "". It
+def newest_clause(text: str) -> tuple[str, int]:
+    """Returns the words of a command that need rules version 7 or 8, or "", and that version. It
     stops at a program, in which those words mean nothing special."""
-    found = NEWEST_WORD.search(STRING.sub('""', text).partition("(")[0])
-    return found[0] if found and language_of(text) == 3 else ""
+    words = STRING.sub('""', text).partition("(")[0]
+    found = NEWEST_WORD.search(words)
+    if not found or language_of(text) != 3:
+        return "", RULES_ATOMIC
+    for statement in words.split(";"):
+        # Version 7 has only one debit of all with one credit of rest, in the same currency.
+        computed = sorted(COMPUTED_POSTING.findall(statement))
+        if computed and computed != [(*use, computed[0][2]) for use in PAYOUT]:
+            return "this use of all, fill or rest", RULES_CONTROLS
+    return "all" if found[0] == "rest" else found[0], RULES_SHARES
 
 
 def marks_are_text(text: str, program: bool) -> bool:
@@ -698,18 +1857,30 @@ def postings_match(statement: Thing, told: list[dict[str, Any]]) -> bool:
         return True
     if statement.verb == "Post":
         shown = [p | {"amount": amount_text(p["amount"])} for p in told]
+        # The ledger leaves out a computed posting without an amount. A side has at most one.
+        written = [
+            p
+            for p in statement.postings
+            if not is_computed(p) or count_side(p, told) == count_side(p, statement.postings)
+        ]
         expected = [
             p | {"amount": line["amount"]} if is_computed(p) else p
-            for p, line in zip(statement.postings, shown, strict=False)
+            for p, line in zip(written, shown, strict=False)
         ]
-        return shown == expected and len(told) == len(statement.postings) and is_balanced(told)
+        return shown == expected and len(told) == len(written) and is_balanced(told)
     by = "account", "side", "currency"  # the ledger sums and orders the postings of a part
     return totals(told, *by) == totals(statement.postings, *by)
 
 
+def count_side(posting: dict[str, Any], postings: list[dict[str, Any]]) -> int:
+    """Counts the postings that have the account, the side and the currency of one."""
+    by = "account", "side", "currency"
+    return sum(all(p[name] == posting[name] for name in by) for p in postings)
+
+
 def is_computed(posting: dict[str, Any]) -> bool:
     """Says whether a posting of a statement leaves its amount to the ledger."""
-    return posting["amount"] in SWEEP_WORDS.values()
+    return posting["amount"] in SWEEP_WORDS
 
 
 def is_balanced(postings: list[dict[str, Any]]) -> bool:
@@ -776,7 +1947,7 @@ def read_clause(statement: Thing, word: str, tokens: Iterator[str]) -> None:
     elif word in ("debit", "credit"):
         account, amount, currency = itertools.islice(tokens, 3)
         posting = {"account": unquote(account), "side": word, "currency": currency}
-        text = amount if amount in SWEEP_WORDS.values() else amount_text(amount)
+        text = amount if amount in SWEEP_WORDS else amount_text(amount)
         statement.postings.append(posting | {"amount": text})
 
 
@@ -2349,63 +3520,6 @@ def main(check: Callable[..., list[str]] = verify_file) -> int:
     return 0
 
 
-# --- addresses ------------------------------------------------------------------------------------
-# The gateways of one ledger, and the conditions under which one stands in for another.
-
-
-class GatewayHealth:
-    """What the calls know of one gateway. Times are those of time.monotonic."""
-
-    def __init__(self) -> None:
-        self.answered_at = -math.inf
-        self.probed_at = self.down_at = -math.inf  # when a probe last began, and last failed
-        self.cancellations, self.counted_at = 0, -math.inf  # of calls since the last response
-
-    def answered(self) -> None:
-        self.answered_at, self.cancellations = time.monotonic(), 0
-
-
-class Addresses:
-    """Calls use one address until it fails, and then the next."""
-
-    def __init__(self, urls: str | Sequence[str]) -> None:
-        self.urls = [urls] if isinstance(urls, str) else list(dict.fromkeys(urls))
-        if not self.urls:
-            raise ValueError("want the URL of a gateway, or a list of them")
-        for url in self.urls:
-            if not isinstance(url, str) or not urllib.parse.urlsplit(url).netloc:
-                raise ValueError(f"{url!r} is not a URL such as http://127.0.0.1:7180")
-        self.current = self.urls[0]
-        self.identities: dict[str, Mapping[str, str]] = {}  # the headers of GET /v1/genesis
-        self.health = {url: GatewayHealth() for url in self.urls}
-        self.unfit_at: dict[str, float] = {}  # when a response last had the header Juno-Unfit
-        self._pinned: dict[str, str] = {}
-
-    def starting_with(self, url: str) -> list[str]:
-        place = self.urls.index(url)
-        return self.urls[place:] + self.urls[:place]
-
-    def failed(self, url: str) -> None:
-        self.health[url].cancellations = 0
-        self.identities.pop(url, None)  # it may return with other flags
-        if self.current == url:
-            self.current = self.urls[(self.urls.index(url) + 1) % len(self.urls)]
-
-    def check(self, url: str, identity: Mapping[str, str], signs: bool) -> None:
-        """Requires a gateway to serve the same ledger as the others. If it is to sign, it must do
-        so for the same client and token name, to which references and idempotency keys belong."""
-        ledger = identity.get("Juno-Ledger", "")
-        if self._pinned.setdefault("ledger", ledger) != ledger:
-            raise Unavailable(f"{url} serves another ledger, {ledger}")
-        if not signs:
-            return
-        # A gateway that does not name its signer can stand in only for itself.
-        signer = identity.get("Juno-Signer", f"the unnamed signer of {url}")
-        first = self._pinned.setdefault("signer", signer)
-        if first != signer:
-            raise Unavailable(f"{url} could pay again: it signs as {signer}, not as {first}")
-
-
 # --- deadlines ------------------------------------------------------------------------------------
 # The deadlines of pending entries, as the ledger writes them.
 
@@ -2460,1096 +3574,6 @@ def duration_text(duration: datetime.timedelta | str) -> str:
         raise ValueError(f"{duration}: want a duration from 1 second to {DEADLINE_DAYS_MAX} days")
     unit = next(unit for unit, size in UNIT_SECONDS.items() if seconds % size == 0)
     return f"{seconds // UNIT_SECONDS[unit]} {unit}s"
-
-
-# --- journal --------------------------------------------------------------------------------------
-# Journal entries and balances, as the typed methods take and return them.
-
-
-Kind = Literal["asset", "liability", "equity", "income", "expense"]
-Status = Literal["open", "blocked", "frozen", "closed"]
-Floor = Literal["none", "0"] | Mapping[str, Amount]  # by currency
-Ceiling = Literal["none"] | Mapping[str, Amount]
-Currencies = Literal["any"] | Sequence[str]
-# A reference, a payment id or an idempotency key. The default ... tells an absent one from None.
-Identifier = str | None | EllipsisType
-
-
-@dataclass(frozen=True)
-class Posting:
-    """One line of a journal entry. debit and credit make one."""
-
-    account: str
-    side: Literal["debit", "credit"]
-    amount: Decimal | Fraction
-    currency: str
-
-
-@dataclass(frozen=True)
-class SweepPosting:
-    """A line of a new entry whose amount the ledger computes. A debit of "all" takes what its
-    account has available above its floor, and a credit of "rest" balances the entry.
-
-    ledger.post([debit("seller", "all", "USD"), credit("bank", "rest", "USD")], reference="p-7")
-    """
-
-    account: str
-    side: Literal["debit", "credit"]
-    amount: Literal["all", "rest"]
-    currency: str
-
-
-# The ignored overlap is that "all" and "rest" are also strings, and so have the type Amount.
-@overload
-def debit(  # type: ignore[misc]
-    account: str, amount: Literal["all"], currency: str
-) -> SweepPosting: ...
-@overload
-def debit(account: str, amount: Amount, currency: str) -> Posting: ...
-def debit(account: str, amount: Amount, currency: str) -> Posting | SweepPosting:
-    """Returns a posting that lowers the stored balance of an account."""
-    if amount == "all":
-        return SweepPosting(account, "debit", "all", currency)
-    return Posting(account, "debit", parse_amount(amount_text(amount)), currency)
-
-
-@overload
-def credit(  # type: ignore[misc]
-    account: str, amount: Literal["rest"], currency: str
-) -> SweepPosting: ...
-@overload
-def credit(account: str, amount: Amount, currency: str) -> Posting: ...
-def credit(account: str, amount: Amount, currency: str) -> Posting | SweepPosting:
-    """Returns a posting that raises the stored balance of an account."""
-    if amount == "rest":
-        return SweepPosting(account, "credit", "rest", currency)
-    return Posting(account, "credit", parse_amount(amount_text(amount)), currency)
-
-
-@dataclass(frozen=True)
-class Condition:
-    """What a write expects of one balance. version is compared before the write, and the bounds
-    after it. None is an error, so that an unset variable cannot remove a condition.
-
-    ledger.post(postings, reference="order-17", expect=[Condition("ann", "USD", min=10)])
-    """
-
-    account: str
-    currency: str
-    _: KW_ONLY
-    version: int | None | EllipsisType = ...  # the type admits Balance.version
-    # These two bound the total of the account and those below it, in the sign of its kind.
-    min: Amount | EllipsisType = ...
-    max: Amount | EllipsisType = ...
-    # These three bound the account's own credits less its debits.
-    balance_min: Amount | EllipsisType = ...
-    balance_max: Amount | EllipsisType = ...
-    available_min: Amount | EllipsisType = ...
-
-
-@dataclass(frozen=True)
-class NewEntry:
-    """An entry for Ledger.post_all, with the arguments of Ledger.post."""
-
-    postings: Sequence[Posting | SweepPosting]
-    _: KW_ONLY
-    id: Identifier = ...
-    reference: Identifier = ...
-    date: datetime.date | str | None = None
-    memo: str | None = None
-    tags: Mapping[str, str] | None = None
-    force: bool = False
-    expect: Sequence[Condition] = ()
-
-
-@dataclass(frozen=True)
-class PaymentEvent:
-    """A step in the life of a payment, such as placed, adjusted, captured or reversed."""
-
-    event: str
-    index: int
-    committed_at: datetime.datetime
-    client: str | None
-    reference: str | None
-    of: str | None  # the reference of the entry that it captures or reverses
-    force: bool
-    expires_at: datetime.datetime | None
-    postings: list[Posting]
-
-
-@dataclass(frozen=True)
-class JournalEntry:
-    """An entry that Ledger.lookup found."""
-
-    index: int
-    client: str | None  # None if it is hidden from a limited reader
-    reference: str | None  # None if only its group has one
-    date: datetime.date
-    memo: str | None
-    tags: dict[str, str]
-    reverses: str | None  # a reference
-    reversed_by: int | None  # a log index
-    committed_at: datetime.datetime
-    postings: list[Posting]
-    id: str | None = None  # None unless it was posted with one
-    force: bool = False
-    # The pending entry, captures and refunds of the same payment; empty if it was only posted.
-    life: list[PaymentEvent] = field(default_factory=list, compare=False)
-
-
-@dataclass(frozen=True)
-class Balance:
-    """What an account holds in one currency. book_balance has the sign of the account's kind."""
-
-    account: str
-    kind: Kind | None
-    currency: str
-    balance: Decimal | Fraction
-    book_balance: Decimal | Fraction
-    # These four are None at a date. They are not compared, so a Balance equals one that a program
-    # makes of the fields above.
-    pending_debits: Decimal | Fraction | None = field(default=None, compare=False)
-    pending_credits: Decimal | Fraction | None = field(default=None, compare=False)
-    available: Decimal | Fraction | None = field(default=None, compare=False)
-    version: int | None = field(default=None, compare=False)  # counts the changes of balance
-
-
-def read_postings(e: Any) -> list[Posting]:
-    postings = []
-    for p in e["postings"]:
-        side: Literal["debit", "credit"] = "credit" if p.get("debit") is None else "debit"
-        postings.append(Posting(p["account"], side, parse_amount(p[side]), p["currency"]))
-    return postings
-
-
-def payment_event_of(e: Any) -> PaymentEvent:
-    return PaymentEvent(
-        event=e["event"],
-        index=e["index"],
-        committed_at=datetime.datetime.fromisoformat(e["committed_at"]),
-        client=e.get("client"),
-        reference=e.get("reference"),
-        of=e.get("of"),
-        force=e.get("force", False),
-        expires_at=datetime.datetime.fromisoformat(e["expires_at"]) if "expires_at" in e else None,
-        postings=read_postings(e),
-    )
-
-
-def journal_entry_of(e: Any) -> JournalEntry:
-    return JournalEntry(
-        index=e["index"],
-        client=e["client"],
-        reference=e["reference"],
-        date=datetime.date.fromisoformat(e["date"]),
-        memo=e["memo"],
-        tags=e["tags"] or {},
-        reverses=e["reverses"],
-        reversed_by=e["reversed_by"],
-        committed_at=datetime.datetime.fromisoformat(e["committed_at"]),
-        postings=read_postings(e),
-        id=e.get("id"),
-        force=e.get("force", False),
-        life=[payment_event_of(event) for event in e.get("life", ())],
-    )
-
-
-def balance_of(b: Any) -> Balance:
-    amounts = parse_amount(b["balance"]), parse_amount(b["book_balance"])
-    names = "pending_debits", "pending_credits", "available"
-    funds = {name: parse_amount(b[name]) for name in names if name in b}
-    version = b.get("version")
-    return Balance(b["account"], b["kind"], b["currency"], *amounts, **funds, version=version)
-
-
-# --- timeouts -------------------------------------------------------------------------------------
-# The deadline and the cancellation of the running call, which every wait obeys.
-
-
-class CallCancelled(BaseException):
-    """Ends a call whose task was cancelled. It is no Exception, so that nothing retries."""
-
-
-class Cancellation:
-    """Lets one thread end the waits of a call that runs in another."""
-
-    def __init__(self) -> None:
-        self.requested = threading.Event()
-        self._lock = threading.Lock()
-        self._interrupt: Callable[[], None] | None = None
-        self.observer: Callable[[], None] | None = None
-        self.active_at = time.monotonic()  # when a wait last began or ended
-
-    def request(self) -> None:
-        if observer := self.observer:
-            observer()
-        with self._lock, contextlib.suppress(OSError):
-            self.requested.set()
-            if self._interrupt:
-                self._interrupt()
-
-    def watch(self, interrupt: Callable[[], None] | None) -> None:
-        """Says how to end the current wait of the call. Raises if the call is cancelled."""
-        with self._lock:
-            if self.requested.is_set():
-                raise CallCancelled
-            self._interrupt, self.active_at = interrupt, time.monotonic()
-
-
-CALL_DEADLINE = contextvars.ContextVar("deadline", default=math.inf)  # as time.monotonic
-CALL_CANCELLATION = contextvars.ContextVar[Cancellation | None]("cancellation", default=None)
-
-
-def checked_timeout(timeout: float | None) -> float | None:
-    if isinstance(timeout, bool) or not isinstance(timeout, int | float | None):
-        raise TypeError(f"timeout is a number of seconds, not {timeout!r}")
-    if timeout is not None and not 0 < timeout <= 86_400:
-        raise ValueError(f"timeout is {timeout}: want more than 0 seconds, and at most a day")
-    return timeout
-
-
-@contextlib.contextmanager
-def deadline_after(timeout: float | None) -> Iterator[None]:
-    """Sets the deadline, unless an enclosing call has an earlier one."""
-    token = CALL_DEADLINE.set(min(CALL_DEADLINE.get(), time.monotonic() + (timeout or math.inf)))
-    try:
-        yield
-    finally:
-        CALL_DEADLINE.reset(token)
-
-
-def seconds_left() -> float:
-    return CALL_DEADLINE.get() - time.monotonic()
-
-
-def seconds_to_wait(most: float) -> float:
-    """Returns how long the next wait may take, or raises TimeoutError."""
-    left = seconds_left()
-    if left <= 0:
-        raise TimeoutError("the deadline of the call has passed")
-    return min(left, most)
-
-
-def waiting_for(sock: socket.socket, most: float) -> contextlib.AbstractContextManager[None]:
-    """Surrounds one operation on a socket."""
-    sock.settimeout(seconds_to_wait(most))
-    # SSLSocket.shutdown would free the state that the call is using.
-    return interrupted_by(lambda: socket.socket.shutdown(sock, socket.SHUT_RDWR))
-
-
-@contextlib.contextmanager
-def interrupted_by(interrupt: Callable[[], None]) -> Iterator[None]:
-    """Surrounds a wait, which a cancellation ends by calling interrupt."""
-    cancellation = CALL_CANCELLATION.get()
-    if cancellation:
-        cancellation.watch(interrupt)
-    try:
-        yield
-    finally:
-        if cancellation:
-            cancellation.watch(None)
-
-
-@contextlib.contextmanager
-def on_cancellation(observer: Callable[[], None]) -> Iterator[None]:
-    """Calls observer in the thread that cancels, so that the caller's next call sees its effect."""
-    cancellation = CALL_CANCELLATION.get() or Cancellation()
-    cancellation.observer = observer
-    try:
-        yield
-    finally:
-        cancellation.observer = None
-
-
-def check_cancellation() -> None:
-    cancellation = CALL_CANCELLATION.get()
-    if cancellation and cancellation.requested.is_set():
-        raise CallCancelled
-
-
-def pause(seconds: float) -> None:
-    cancellation = CALL_CANCELLATION.get()
-    if cancellation is None:
-        time.sleep(seconds)
-    elif cancellation.requested.wait(seconds):
-        raise CallCancelled
-
-
-# --- background -----------------------------------------------------------------------------------
-# Steps of a call that run in their own threads, so that the call can stop waiting for them.
-
-
-class BackgroundStep:
-    """Has the deadline of its call, and a cancellation of its own."""
-
-    def __init__(self) -> None:
-        self.cancellation = Cancellation()
-        self.result: Any = None
-        self.error: BaseException | None = None
-
-
-class BackgroundSteps:
-    """The running steps of one call. Leaving the with block cancels them."""
-
-    def __init__(self) -> None:
-        self.running: list[BackgroundStep] = []
-        self._ended: queue.SimpleQueue[BackgroundStep | None] = queue.SimpleQueue()
-
-    def __enter__(self) -> "BackgroundSteps":
-        return self
-
-    def __exit__(self, *exception: object) -> None:
-        for step in self.running:
-            step.cancellation.request()
-
-    def start(self, work: Callable[[], object]) -> BackgroundStep:
-        check_cancellation()
-        step, context = BackgroundStep(), contextvars.copy_context()
-        context.run(CALL_CANCELLATION.set, step.cancellation)
-
-        def run() -> None:
-            try:
-                step.result = context.run(work)
-            except BaseException as err:
-                step.error = err
-            self._ended.put(step)
-
-        self.running.append(step)
-        start_daemon(run)
-        return step
-
-    def wait(self, seconds: float | None) -> BackgroundStep | None:
-        """Returns the next step that ends, or None if none does in time."""
-        try:
-            with interrupted_by(lambda: self._ended.put(None)):
-                step = self._ended.get(timeout=seconds)
-        except queue.Empty:
-            return None
-        if step:
-            self.running.remove(step)
-        return step
-
-
-def start_daemon(work: Callable[[], None]) -> None:
-    """Runs work in a thread that does not delay the exit of the process."""
-    try:
-        threading.Thread(target=work, name="juno", daemon=True).start()
-    except RuntimeError:  # Python starts no thread for an atexit handler, or beyond a system limit.
-        work()
-
-
-# --- connections ----------------------------------------------------------------------------------
-# Persistent connections for urllib, which by itself opens one for each request.
-
-
-IDLE_CONNECTIONS_MAX = 64  # for each address; as many as a gateway runs queries at once
-
-
-class DeadlineReader(io.RawIOBase):
-    """Reads a socket. A socket's own timeout would never end a response that trickles in."""
-
-    # Replaces the timeout: it is told when a silence began, and raises or grants more seconds.
-    check_silence: Callable[[float], float] | None = None
-
-    def __init__(self, sock: socket.socket, raw: io.RawIOBase, timeout: float) -> None:
-        self._socket, self._raw, self._timeout = sock, raw, timeout
-
-    def readable(self) -> bool:
-        return True
-
-    def readinto(self, buffer: Any) -> int | None:
-        since = time.monotonic()
-        while self.check_silence:
-            wait = waiting_for(self._socket, self.check_silence(since))
-            with contextlib.suppress(TimeoutError), wait:
-                return self._socket.recv_into(buffer)  # _raw refuses to read after a timeout.
-        with waiting_for(self._socket, self._timeout):
-            return self._raw.readinto(buffer)
-
-    def close(self) -> None:
-        self._raw.close()
-        super().close()
-
-
-class PooledResponse(http.client.HTTPResponse):
-    """A response that releases its connection when it is closed."""
-
-    release: Callable[[bool], None] | None = None  # is told whether all of the body was read
-
-    def __init__(self, timeout: float, sock: socket.socket, *args: Any, **options: Any) -> None:
-        super().__init__(sock, *args, **options)
-        self.reader = DeadlineReader(sock, self.fp.detach(), timeout)
-        self.fp = io.BufferedReader(self.reader)
-
-    def close(self) -> None:
-        complete, release, self.release = self.isclosed(), self.release, None
-        super().close()
-        if release:
-            release(complete)
-
-
-class BufferedResponse(io.BytesIO):
-    """A response whose body has arrived."""
-
-    def __init__(self, response: Any) -> None:
-        self._response = response
-        with response:
-            super().__init__(response.read())
-
-    def __getattr__(self, name: str) -> Any:
-        return getattr(self._response, name)
-
-
-class ConnectionPool:
-    """Idle connections by address. A copy, or the pool of a forked process, begins empty."""
-
-    def __init__(self) -> None:
-        self._lock = threading.RLock()  # the garbage collector may close a response at any time
-        self._idle: dict[object, list[http.client.HTTPConnection]] = {}
-        self._openers: dict[object, urllib.request.OpenerDirector] = {}
-
-    def __reduce__(self) -> tuple[type["ConnectionPool"], tuple[()]]:
-        return ConnectionPool, ()
-
-    def close(self) -> None:
-        with self._lock:
-            idle, self._idle = self._idle, {}
-        for connections in idle.values():
-            for connection in connections:
-                connection.close()
-
-    __del__ = close
-
-    def open(self, request: urllib.request.Request, timeout: float) -> Any:
-        """Is urlopen, with the proxies and the TLS settings of urllib.request.install_opener."""
-        installed = getattr(urllib.request, "_opener", None)
-        if installed not in self._openers:
-            self._openers[installed] = self._pooled(installed or urllib.request.build_opener())
-        return self._openers[installed].open(request, timeout=seconds_to_wait(timeout))
-
-    def _pooled(self, opener: Any) -> urllib.request.OpenerDirector:
-        pool = weakref.proxy(self)  # without a cycle, dropping a Ledger closes its connections
-        pooled = urllib.request.OpenerDirector()
-        pooled.addheaders = opener.addheaders
-        for original in opener.handlers:
-            handler = copy.copy(original)
-            if hasattr(handler, "do_open"):
-                handler.do_open = functools.partial(ConnectionPool._exchange, pool, original)
-            pooled.add_handler(handler)
-        return pooled
-
-    def _exchange(self, handler: Any, connect: Any, request: Any, **options: Any) -> Any:
-        if request._tunnel_host:  # urllib sets up the tunnel through a proxy
-            return handler.do_open(connect, request, **options)
-        address = os.getpid(), handler, request.host
-        c: Any = self._take(address) or connect(request.host, timeout=request.timeout, **options)
-        c.response_class = functools.partial(PooledResponse, request.timeout)
-        try:
-            send_request(c, request)
-            response = c.getresponse()
-        except BaseException as err:
-            c.close()
-            if isinstance(err, OSError):  # After a host's restart, the others are broken too.
-                self._close_idle(address)
-            raise
-        response.url, response.msg = request.full_url, response.reason  # as urllib expects them
-        response.release = functools.partial(self._release, address, c)
-        return response
-
-    def _close_idle(self, address: object) -> None:
-        with self._lock:
-            connections = self._idle.pop(address, [])
-        for connection in connections:
-            connection.close()
-
-    def _take(self, address: object) -> http.client.HTTPConnection | None:
-        while True:
-            with self._lock:
-                if not self._idle.get(address):
-                    return None
-                connection = self._idle[address].pop()
-            with selectors.DefaultSelector() as selector:
-                selector.register(connection.sock, selectors.EVENT_READ)
-                if not selector.select(0):  # an idle socket is readable once its peer has closed it
-                    return connection
-            connection.close()
-
-    def _release(self, address: object, c: http.client.HTTPConnection, complete: bool) -> None:
-        with self._lock:
-            idle = self._idle.setdefault(address, [])
-            if complete and c.sock and len(idle) < IDLE_CONNECTIONS_MAX:
-                idle.append(c)
-                return
-        c.close()
-
-
-def connect_cancellably(connection: http.client.HTTPConnection) -> None:
-    """Nothing interrupts name resolution or connecting, so a cancelled call leaves them behind."""
-    if not CALL_CANCELLATION.get():
-        return connection.connect()
-
-    def connect() -> None:
-        connection.connect()
-        try:
-            check_cancellation()
-        except CallCancelled:
-            connection.close()
-
-    with BackgroundSteps() as steps:
-        step = steps.start(connect)
-        steps.wait(None)
-    if step.error:
-        raise step.error
-
-
-def send_request(connection: http.client.HTTPConnection, request: Any) -> None:
-    headers = {name.title(): value for name, value in request.header_items()}
-    try:
-        if not connection.sock:
-            connect_cancellably(connection)
-        with waiting_for(connection.sock, request.timeout):
-            connection.request(request.get_method(), request.selector, request.data, headers)
-    except OSError as err:
-        raise urllib.error.URLError(err) from err
-
-
-# --- retries --------------------------------------------------------------------------------------
-# When a request is sent again.
-
-
-# What a connection that breaks gives, or a gateway that is away.
-LOST = (OSError, http.client.HTTPException, Unavailable)
-# The attempts of a call without a deadline. Their pauses take about 25 s, so that the call outlasts
-# a failover with --promote-after 15s. Each pause is short, because an attempt tries one gateway.
-ATTEMPTS_DEFAULT = 18
-RETRY_AFTER_MAX = 60  # a call without a deadline gives up rather than wait more seconds
-
-
-def retry_after_of(header: str | None) -> float:
-    """Reads Retry-After, which has seconds or a date."""
-    with contextlib.suppress(ValueError):
-        return max(int(header or 0), 0)
-    with contextlib.suppress(ValueError):
-        return max(email.utils.parsedate_to_datetime(str(header)).timestamp() - time.time(), 0)
-    return 0
-
-
-def is_overload(err: BaseException | None) -> bool:
-    return isinstance(err, Problem) and err.status == 429
-
-
-def requested_pause(err: BaseException | None) -> float:
-    """Returns the Retry-After of the status 429 that has caused an error, if one has."""
-    while err and not is_overload(err):
-        err = err.__cause__
-    return err.retry_after if isinstance(err, Problem) else 0
-
-
-def back_off(err: Exception, attempts: int, tries: int | None = None) -> bool:
-    """Waits after some failed attempts, unless the call is to give up: then it returns False."""
-    left = seconds_left()
-    unlimited = left == math.inf
-    if attempts >= (tries or (ATTEMPTS_DEFAULT if unlimited else math.inf)):
-        return False
-    seconds = max(2 ** min(attempts, 5) / 20, requested_pause(err))
-    if seconds > (RETRY_AFTER_MAX if unlimited else left):
-        return False
-    # Callers that were refused together must not all return together.
-    pause(seconds + min(seconds / 4, (left - seconds) / 2) * secrets.randbelow(100) / 100)
-    return True
-
-
-# --- failover -------------------------------------------------------------------------------------
-# Leaves a gateway that hangs or has lost its cluster, and waits for one that is slow.
-#
-# No probe tells them apart for certain. So a request to a suspect gateway stays open while the next
-# gateway gets it too, and the first response counts. That is as safe as a retry, which can also
-# overtake the request that it repeats.
-
-
-SILENCE_CHECK_SECONDS = 0.5  # Most responses arrive sooner, and cost no probe.
-PROBE_SECONDS = 2  # This allows for a TLS handshake with a lost packet on a slow link.
-FEED_SILENCE_SECONDS = 45  # An idle feed has an empty line every 15 seconds.
-CANCELLATIONS_TO_LEAVE = 3  # Callers also cancel for reasons of their own.
-
-
-def result_of(step: BackgroundStep) -> Any:
-    if step.error:
-        raise step.error
-    return step.result
-
-
-def discard(*steps: BackgroundStep) -> None:
-    """Closes responses that no caller gets."""
-    for step in steps:
-        if not step.error:
-            step.result.close()
-
-
-class Failover:
-    """Sends one request to one or more of several gateways. is_fit probes /livez of an address."""
-
-    def __init__(
-        self, addresses: Addresses, is_fit: Callable[[str], bool], timeout: float | None
-    ) -> None:
-        self._addresses, self._is_fit, self._timeout = addresses, is_fit, timeout or math.inf
-
-    def send(self, exchange: Callable[[str], Any], writes: bool) -> Any:
-        """Returns the first response that exchange gets from an address."""
-        url, step, repeated = self._answer(exchange)
-        turned_away = isinstance(step.error, Problem) and not is_logged_refusal(step.error)
-        if repeated and writes and turned_away:
-            raise Unavailable(f"{url} refuses a write that another may execute") from step.error
-        return result_of(step)
-
-    def read(self, exchange: Callable[[str], Any]) -> Any:
-        """Is send for a read. An unfit node may lack acknowledged writes, so its response counts
-        only if no other address gives a better one."""
-        began = time.monotonic()
-        stale: dict[str, BackgroundStep] = {}
-        for _ in self._addresses.urls:
-            try:
-                url, step, _repeated = self._answer(exchange)
-            except LOST as err:
-                if not stale or is_overload(err):
-                    discard(*stale.values())
-                    raise
-                if seconds_left() <= 0:
-                    break
-                continue
-            if self._addresses.unfit_at.get(url, -math.inf) < began:
-                discard(*stale.values())
-                return result_of(step)
-            if url in stale:
-                discard(step)
-                break
-            stale[url] = step
-            self._addresses.failed(url)
-        self._addresses.current = url = next(iter(stale))
-        step = stale.pop(url)
-        discard(*stale.values())
-        return result_of(step)
-
-    def _answer(self, exchange: Callable[[str], Any]) -> tuple[str, BackgroundStep, bool]:
-        """Runs _race from the current address, and chooses the address of later calls."""
-        first = self._addresses.current
-        count = functools.partial(self._count_cancellation, first, time.monotonic())
-        try:
-            with on_cancellation(count), BackgroundSteps() as steps:
-                url, step, repeated = self._race(steps, first, exchange)
-        except TimeoutError:
-            self._addresses.failed(first)
-            raise
-        self._addresses.health[url].answered()
-        if url != first:
-            self._addresses.failed(first)
-        if repeated:
-            self._addresses.current = url
-        return url, step, repeated
-
-    def send_once(self, exchange: Callable[[str], Any]) -> Any:
-        """Is send for a write that a second gateway would execute again."""
-        url = self._addresses.current
-        try:
-            return exchange(url)
-        except LOST as err:
-            if not is_overload(err):
-                self._addresses.failed(url)
-            raise
-
-    def _race(
-        self, steps: BackgroundSteps, first: str, exchange: Callable[[str], Any]
-    ) -> tuple[str, BackgroundStep, bool]:
-        """Returns the address that has answered, its step, and whether another was tried."""
-        attempts: dict[BackgroundStep, tuple[str, float]] = {}
-        free_at = dict.fromkeys(self._addresses.starting_with(first), -math.inf)
-
-        def start(url: str) -> BackgroundStep:
-            patience = min(self._timeout, seconds_left()) / 2
-            step = steps.start(functools.partial(exchange, url))
-            attempts[step], free_at[url] = (url, patience), math.inf
-            return step
-
-        original, seconds = start(first), 0.0
-        while True:
-            if step := steps.wait(seconds_to_wait(seconds)):
-                url = attempts[step][0]
-                if not isinstance(step.error, LOST):
-                    return url, step, len(attempts) > 1
-                if not is_overload(step.error):
-                    self._addresses.failed(url)
-                if not steps.running:
-                    raise step.error
-                rest = max(requested_pause(step.error), SILENCE_CHECK_SECONDS)
-                free_at[url] = time.monotonic() + rest
-            trust = max(self._trust(*attempts[s], s.cancellation.active_at) for s in steps.running)
-            spare = min(free_at, key=free_at.__getitem__)
-            seconds = min(trust or math.inf, SILENCE_CHECK_SECONDS)
-            # Attempts end with the original one, or two hung gateways would alternate for ever.
-            if not trust and original in steps.running and free_at[spare] <= time.monotonic():
-                start(spare)
-
-    def _trust(self, url: str, patience: float, since: float) -> float:
-        """Returns the seconds until a gateway that is silent since a time becomes suspect. Patience
-        limits them, because /livez also answers while a disk hangs."""
-        silence = time.monotonic() - since
-        if silence >= SILENCE_CHECK_SECONDS:
-            self._start_probe(url)
-        return 0 if self._addresses.health[url].down_at > since else max(patience - silence, 0)
-
-    def check_feed(self, url: str, since: float) -> float:
-        """Leaves a suspect gateway and raises, or returns the seconds until the next check."""
-        if self._trust(url, FEED_SILENCE_SECONDS, since):
-            return SILENCE_CHECK_SECONDS
-        self._addresses.failed(url)
-        raise TimeoutError(f"the feed of {url} is silent")
-
-    def _count_cancellation(self, url: str, began: float) -> None:
-        health = self._addresses.health[url]
-        if began >= health.counted_at:  # Calls that are cancelled together count once.
-            health.cancellations, health.counted_at = health.cancellations + 1, time.monotonic()
-        if health.cancellations >= CANCELLATIONS_TO_LEAVE:
-            self._addresses.failed(url)
-        self._start_probe(url)
-
-    def _start_probe(self, url: str) -> None:
-        """All calls share a probe, so it has neither the deadline nor the cancellation of one."""
-        health, now = self._addresses.health[url], time.monotonic()
-        if now >= health.probed_at + PROBE_SECONDS:
-            health.probed_at = now
-            start_daemon(lambda: contextvars.Context().run(self._probe, url, now))
-
-    def _probe(self, url: str, began: float) -> None:
-        health = self._addresses.health[url]
-        if not self._passes_probe(url) and health.answered_at < began:
-            self._addresses.failed(url)
-            health.down_at = time.monotonic()
-
-    def _passes_probe(self, url: str) -> bool:
-        try:
-            with deadline_after(PROBE_SECONDS):
-                return self._is_fit(url)
-        except Problem as problem:  # Other statuses come from proxies that do not forward /livez.
-            return problem.status not in (502, 504)
-        except LOST:
-            return False
-
-
-# --- gateway --------------------------------------------------------------------------------------
-# HTTP requests to a gateway.
-
-
-SILENCE_SECONDS_MAX = 60  # how long a request without a deadline waits for the next byte
-PROBLEM_BYTES_MAX = 1 << 20  # a refusal has its message of up to 64 KiB twice, with JSON's escapes
-
-Fetched = TypeVar("Fetched")
-
-
-class Gateway:
-    """The addresses of a ledger's gateways, a token, and the timeout of a call."""
-
-    def __init__(
-        self, url: str | Sequence[str], token: str | None, timeout: float | None = None
-    ) -> None:
-        self.token, self._timeout = token, checked_timeout(timeout)
-        self._addresses, self._pool = Addresses(url), ConnectionPool()
-        self._wants_balances = False
-        self._reading: str | None = None  # the read consistency; None: the gateway's default
-
-    @property
-    def url(self) -> str:
-        """The address that the next request goes to."""
-        return self._addresses.current
-
-    @url.setter
-    def url(self, url: str) -> None:
-        self._addresses = Addresses(url)
-
-    def close(self) -> None:
-        """Closes the idle connections. A later call opens new ones."""
-        self._pool.close()
-
-    def open(
-        self, path: str, body: object = None, method: str | None = None, key: str | None = None
-    ) -> BinaryIO:
-        """Sends a request, a POST if it has a body. key is its Idempotency-Key. A failure is not
-        retried, but if a gateway seems to hang, the next one gets an idempotent request too."""
-        addresses = self._addresses
-        seconds_to_wait(0)  # a deadline that has passed is no fault of the gateway
-        if len(addresses.urls) == 1:
-            return cast(BinaryIO, self._request(self.url, path, body, method, key))
-        failover = Failover(addresses, self._is_fit, self._timeout)
-
-        def exchange(url: str) -> Any:
-            addresses.check(url, self._identity(url), signs=key is not None)
-            response = self._request(url, path, body, method, key)
-            if "follow=1" in path and isinstance(response, PooledResponse):
-                response.reader.check_silence = functools.partial(failover.check_feed, url)
-            elif response.headers.get_content_type() == "application/json":
-                return BufferedResponse(response)  # A gateway can also hang within a body.
-            return response
-
-        writes = bool(body) and not path.startswith("/v1/query")
-        if writes and not key and not is_signed(body):
-            return cast(BinaryIO, failover.send_once(exchange))
-        if writes or "follow=1" in path:  # An unfit node ends a feed itself.
-            return cast(BinaryIO, failover.send(exchange, writes))
-        return cast(BinaryIO, failover.read(exchange))
-
-    def _ask_write(
-        self, path: str, body: object, method: str | None = None, key: str | None = None
-    ) -> Any:
-        """Is ask for a write. It asks for the resulting balances too, if they are wanted. It
-        returns a logged refusal as an outcome, because that may belong to another command."""
-        if self._wants_balances:
-            path += ("&" if "?" in path else "?") + "balances=1"
-        try:
-            answer = self.ask(path, body, method, key)
-        except Problem as err:
-            if not is_logged_refusal(err):
-                raise
-            return {k: v for k, v in err.details.items() if k != "title"} | {"status": "refused"}
-        for outcome in answer.get("outcomes", [answer]):
-            if "balances" in outcome:
-                outcome["balances"] = [balance_of(b) for b in outcome["balances"]]
-        return answer
-
-    def _ask_read(self, path: str, body: object = None) -> Any:
-        """Returns the JSON of a read at the chosen consistency, and issues its warnings."""
-        if self._reading:
-            path += ("&" if "?" in path else "?") + f"read={self._reading}"
-        return with_warnings(retry_read(self, functools.partial(self.ask, path, body)))
-
-    def _is_fit(self, url: str) -> bool:
-        with self._request(url, "/livez?verbose=1") as response:
-            body = response.read()
-        with contextlib.suppress(ValueError, AttributeError):  # A proxy may answer in its place.
-            return not json.loads(body).get("unfit")
-        return True
-
-    def _identity(self, url: str) -> Mapping[str, str]:
-        identity = self._addresses.identities.get(url)
-        try:
-            return self._fetch_identity(url) if identity is None else identity
-        except Problem as err:
-            # A standby learns of a new book or token a few seconds after its primary.
-            others = self._addresses.starting_with(url)[1:]
-            if err.status == 401 and any(map(self._admits_token, others)):
-                raise Unavailable(f"{url} does not know the token yet") from err
-            raise
-
-    def _fetch_identity(self, url: str) -> Mapping[str, str]:
-        with self._request(url, "/v1/genesis") as response:
-            response.read()
-            identity = {name.title(): value for name, value in response.headers.items()}
-        self._addresses.identities[url] = identity
-        return identity
-
-    def _admits_token(self, url: str) -> bool:
-        with contextlib.suppress(Problem, *LOST):
-            self._fetch_identity(url)
-            return True
-        return False
-
-    def _request(
-        self,
-        url: str,
-        path: str,
-        body: object = None,
-        method: str | None = None,
-        key: str | None = None,
-    ) -> Any:
-        headers = {"Content-Type": "application/json"}
-        if self.token:
-            headers["Authorization"] = f"Bearer {self.token}"
-        if key:
-            headers["Idempotency-Key"] = key
-        data = json.dumps(body).encode() if body else None
-        timeout: float = SILENCE_SECONDS_MAX
-        if self._timeout and seconds_left() <= self._timeout:  # the feed has no deadline
-            timeout = self._timeout
-        try:
-            request = urllib.request.Request(url.rstrip("/") + path, data, headers, method=method)
-            response = self._pool.open(request, timeout)
-        except urllib.error.HTTPError as err:
-            self._note_unfit(url, err.headers)
-            with err:
-                text = err.read(PROBLEM_BYTES_MAX).decode(errors="replace")
-            problem = problem_of(err.code, text)
-            problem.retry_after = retry_after_of(err.headers["Retry-After"])
-            raise problem from None
-        self._note_unfit(url, response.headers)
-        return response
-
-    def _note_unfit(self, url: str, headers: Any) -> None:
-        if headers.get("Juno-Unfit"):
-            self._addresses.unfit_at[url] = time.monotonic()
-
-    def ask(
-        self, path: str, body: object = None, method: str | None = None, key: str | None = None
-    ) -> Any:
-        """Sends a request as open does, and returns the JSON of the response."""
-        with self.open(path, body, method, key) as response:
-            try:
-                return json.load(response)
-            except ValueError:
-                raise Unavailable("an answer that was cut off") from None
-
-    def query(
-        self,
-        sql: str,
-        *args: object,
-        at: int | None = None,
-        dialect: str | None = None,
-        timezone: str | None = None,
-    ) -> list[list[Any]]:
-        """Returns the rows, at a log index or at the newest. Amounts are texts, exactly as they
-        are: "12.5", "1%3". dialect is juno or postgres; timezone is a name such as Asia/Tokyo."""
-        answer = run_query(self, sql, args, at=at, dialect=dialect, timezone=timezone)
-        return cast(list[list[Any]], answer["rows"])
-
-    def rows(
-        self,
-        sql: str,
-        *args: object,
-        at: int | None = None,
-        dialect: str | None = None,
-        timezone: str | None = None,
-    ) -> list[dict[str, Any]]:
-        """Is query, with each row as a dict by column name."""
-        answer = run_query(self, sql, args, at=at, dialect=dialect, timezone=timezone)
-        names = [column["name"] for column in answer["columns"]]
-        for name in names:
-            if names.count(name) > 1:
-                raise ValueError(f"two columns are named {name!r}: rename one with AS")
-        return [dict(zip(names, row)) for row in answer["rows"]]
-
-
-def is_signed(body: object) -> bool:
-    """Says whether a body is a signed command or batch, which its request number makes unique."""
-    return isinstance(body, dict) and list(body) in (["command"], ["batch"])
-
-
-def retry_read(gateway: Gateway, read: Callable[[], Fetched]) -> Fetched:
-    """Repeats a read while the gateway is overloaded. After other failures it tries each address
-    once, and once more if a connection was reset, as an idle one can be at any time. With a
-    timeout it goes on until then, unless the failure is an internal error."""
-    refusals, failures = 0, 0
-    with deadline_after(gateway._timeout):
-        while True:
-            try:
-                return read()
-            except LOST as err:
-                if is_overload(err):
-                    refusals += 1
-                    if not back_off(err, refusals):
-                        raise
-                    continue
-                if seconds_left() <= 0:
-                    raise TimeoutError("the deadline of the call has passed") from err
-                failures += 1
-                reset = isinstance(getattr(err, "reason", err), ConnectionError)
-                if failures < len(gateway._addresses.urls) + reset:
-                    continue
-                internal = isinstance(err, Problem) and err.status == 500
-                if internal or not gateway._timeout or not back_off(err, failures):
-                    raise
-
-
-def run_query(gateway: Gateway, sql: str, args: tuple[object, ...], **options: object) -> Any:
-    """Returns the JSON of a query's result, and issues its warnings."""
-    return gateway._ask_read("/v1/query", question_body(sql, args, **options))
-
-
-def with_warnings(answer: Any) -> Any:
-    """Issues the warnings in the JSON of a read, and returns it."""
-    if answer.get("lacks"):
-        warn_caller(f"the result lacks entries 1 to {answer['lacks']}, which are not held there")
-    for text in answer.get("warnings", ()):
-        warn_caller(text)
-    return answer
-
-
-def question_body(sql: str, args: tuple[object, ...], **options: object) -> dict[str, Any]:
-    given = {name: value for name, value in options.items() if value}
-    return {"sql": declare_times(sql, args), "args": [query_argument(a) for a in args], **given}
-
-
-def has_microseconds(value: object) -> bool:
-    if not isinstance(value, datetime.datetime) or value.utcoffset() is None:
-        return False
-    return value.astimezone(datetime.UTC).microsecond % 1000 != 0
-
-
-def declare_times(sql: str, args: tuple[object, ...]) -> str:
-    """An argument of type time has milliseconds. A finer one is sent as a text, and the prefix of
-    the statement declares its type."""
-    names = ["timestamptz" if has_microseconds(arg) else "" for arg in args]
-    if not any(names):
-        return sql
-    declared = f"SET STATEMENT parameters = '{','.join(names)}'"
-    own = re.match(r"(?is)(?:\s|--[^\n]*\n|/\*.*?\*/)*SET\s+STATEMENT\b", sql)
-    return f"{declared},{sql[own.end() :]}" if own else f"{declared} FOR {sql}"
-
-
-def problem_of(status: int, text: str) -> Problem:
-    kind = Unavailable if status in (408, 429) or status >= 500 else Problem
-    problem = kind(f"{status}: {text[:4096]}")
-    problem.status = status
-    with contextlib.suppress(ValueError, TypeError):  # a proxy does not answer in JSON
-        problem.details = dict(json.loads(text))
-    return problem
-
-
-def query_argument(value: object) -> object:
-    if isinstance(value, Decimal | Fraction):
-        return {"type": "amount", "value": amount_text(value)}
-    if isinstance(value, datetime.datetime):
-        if value.utcoffset() is None:
-            raise ValueError(f"{value} has no time zone")
-        if has_microseconds(value):
-            return value.astimezone(datetime.UTC).isoformat()
-        instant = value.astimezone(datetime.UTC).isoformat(timespec="milliseconds")
-        return {"type": "time", "value": instant.replace("+00:00", "Z")}
-    return value.isoformat() if isinstance(value, datetime.date) else value
-
-
-# --- rules ----------------------------------------------------------------------------------------
-# Compares the rules version of a ledger with what a call needs, and what this library knows.
-
-
-RULES_JOURNAL = 3
-RULES_ATOMIC = 4
-RULES_PAYMENTS = 5
-RULES_PARTIES = 6
-RULES_SHARES = 7
-RULES_CONTROLS = 8
-RULES_NEWEST = RULES_CONTROLS
-
-
-def rules_of(gateway: Gateway) -> int | None:
-    """Returns the rules version, or None if the gateway does not say."""
-    try:
-        rows = gateway.query("SELECT value FROM settings WHERE name = 'rules_version'")
-    except (Problem, *LOST):
-        return None
-    return int(rows[0][0]) if rows else None
-
-
-def refuse_newer_rules(gateway: Gateway, index: int) -> None:
-    """Raises Newer if later rules may explain an entry that this library cannot confirm."""
-    rules = rules_of(gateway)
-    if rules and rules > RULES_NEWEST:
-        raise too_new(f"entry {index} cannot be checked: rules version {rules}")
-
-
-def require_atomic(gateway: Gateway, what: str, least: int = RULES_ATOMIC) -> bool:
-    """Raises Problem if the ledger has rules before a version, which would log a syntax error.
-    Returns False if the gateway does not say: the write can go ahead, and is refused if need be."""
-    rules = rules_of(gateway)
-    if rules is None or rules >= least:
-        return rules is not None
-    raise coded_problem(422, "E-LANG", f"{what} needs rules version {least}: run juno upgrade")
 
 
 # --- writes ---------------------------------------------------------------------------------------
@@ -3735,10 +3759,9 @@ class Clauses:
             self.words[-1] += "," if lines else ""
             self.words.append(bare_word(p.side, "debit|credit", "debit or credit"))
             self.words.append(quote_name(p.account, "account"))
-            if p.amount == SWEEP_WORDS[p.side]:
-                amount = SWEEP_WORDS[p.side]
+            if p.amount in SWEEP_WORDS:
+                amount = str(p.amount)
                 self.words += [amount, currency_word(p.currency)]
-                self.require("all", RULES_SHARES)
             else:
                 amount = self.money(p.amount, p.currency)
             if amount.startswith("-"):
@@ -3747,6 +3770,8 @@ class Clauses:
         if not lines:
             raise ValueError("an entry has no postings")
         self.body["postings"] = lines
+        if any(word in SWEEP_WORDS for word in self.words):
+            self.require(*newest_clause(" ".join(self.words)))
 
     def flag(self, words: str, field: str, given: bool) -> None:
         if not isinstance(given, bool):
@@ -3878,8 +3903,7 @@ def entry_write(e: NewEntry) -> Write:
 
 
 def text_write(text: str) -> Write:
-    needs, pays_again = newest_word(text), not is_idempotent(text)
-    rules = RULES_SHARES if needs else RULES_ATOMIC
+    (needs, rules), pays_again = newest_clause(text), not is_idempotent(text)
     return Write(text, "POST", "/v1/commands", {"text": text}, needs, rules, pays_again)
 
 
@@ -5971,7 +5995,7 @@ class Ledger(Gateway, Commands[Outcome]):
         twice: another one provably has its number, or it has a reference."""
         warn_of_empty_group(text)
         with deadline_after(self._timeout):
-            self._require_rules(newest_word(text), RULES_SHARES)
+            self._require_rules(*newest_clause(text))
             return self._send(text, tries)
 
     def _send(self, text: str, tries: int | None = None) -> Outcome:
@@ -6032,7 +6056,7 @@ class Ledger(Gateway, Commands[Outcome]):
         with deadline_after(self._timeout):
             self._require_rules("a deal", RULES_PARTIES)
             text = deal_text(command)
-            self._require_rules(newest_word(text), RULES_SHARES)
+            self._require_rules(*newest_clause(text))
             return self._dealer.propose(text, cosigners, until)
 
     def read_deal(self, file: bytes) -> Deal:

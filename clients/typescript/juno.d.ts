@@ -11,10 +11,12 @@ export interface Posting<A extends Amount = Amount> {
 	currency: string;
 }
 /** Returns a posting that lowers the stored balance of an account. In a new entry, the amount "all"
- * takes what the account has available above its floor. */
+ * takes what the account has available above its floor, and "fill" as much of that as the entry
+ * still lacks. "rest" balances the entry. */
 export declare function debit(account: string, amount: Amount, currency: string): Posting;
-/** Returns a posting that raises the stored balance of an account. The amount "rest" balances an
- * entry that debits "all". */
+/** Returns a posting that raises the stored balance of an account. In a new entry, the amount "all"
+ * pays what the account owes, and "fill" as much of that as the entry has left. "rest" balances the
+ * entry. */
 export declare function credit(account: string, amount: Amount, currency: string): Posting;
 interface Keyed {
 	/** A call that repeats this key returns the first outcome. */

@@ -18,7 +18,7 @@ import (
 //
 // The heading reuses the fields of hopper.Op. Its Version is the place of the statement in the
 // command. Its Name and Value are the reference and the client of Applied.Refunded, if that is set.
-// For a Capture, its Name is Resolved.Stored. For a sweep, its Amount is Resolved.Swept.
+// For a Capture, its Name is Resolved.Stored. Its Amount is Resolved.Swept, if that is set.
 const OpStatement hopper.OpKind = "statement"
 
 // These operations can follow an OpStatement since juno.RulesParties. They record Resolved.Found
@@ -67,8 +67,8 @@ type Resolved struct {
 
 	// Dated is the date that a Reverse without one has taken from a postdated entry.
 	Dated journal.Date
-	// Swept is the amount of the debit "all" in a sweep, which is never zero. The postings follow
-	// from it and the text.
+	// Swept is the amount of the debit "all" in a sweep under juno.RulesShares, which is never
+	// zero. The postings follow from it and the text. Later rules record the postings instead.
 	Swept juno.Amount
 }
 
@@ -176,7 +176,7 @@ func distribute(all []Applied, effects string) error {
 	var current *Applied
 	for _, o := range did.Ops {
 		switch {
-		case o.Kind == OpStatement && o.Version < len(all) && all[o.Version].Entry.Sweeps():
+		case o.Kind == OpStatement && o.Version < len(all) && o.MovesMoney():
 			current = &all[o.Version]
 			if err := current.takeSwept(&o); err != nil {
 				return err
@@ -209,8 +209,8 @@ func distribute(all []Applied, effects string) error {
 		case current.Verb == journal.Capture:
 			current.takeCaptured(&o)
 		default:
-			// A Reverse, a Post with a program, or an Adjust with prorata: the operations give the
-			// postings.
+			// A Reverse, a sweep, a Post with a program, or an Adjust with prorata: the operations
+			// give the postings.
 			if current.Entry.Program != "" {
 				current.Ops = append(current.Ops, o)
 			}
@@ -222,9 +222,20 @@ func distribute(all []Applied, effects string) error {
 
 // takeSwept gives the postings of a sweep their amounts, from its heading.
 func (a *Applied) takeSwept(heading *hopper.Op) (err error) {
-	if a.Swept, err = heading.Amount.Amount(); err == nil {
-		a.Entry.Postings, _, err = journal.Swept(a.Entry.Postings, a.Swept)
+	postings := slices.Clone(a.Entry.Postings)
+	at := func(w journal.Word) int {
+		return slices.IndexFunc(postings, func(p journal.Posting) bool { return p.Computed == w })
 	}
+	if at(journal.All) < 0 || at(journal.Rest) < 0 {
+		return fmt.Errorf("%w: operation %s of no sweep", juno.ErrMalformed, heading)
+	}
+	all, rest := &postings[at(journal.All)], &postings[at(journal.Rest)]
+	if a.Swept, err = heading.Amount.Amount(); err != nil {
+		return err
+	}
+	all.Amount, all.Computed, rest.Computed = a.Swept, 0, 0
+	rest.Amount, err = journal.Lack(postings, rest)
+	a.Entry.Postings = postings
 	return err
 }
 

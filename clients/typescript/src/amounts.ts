@@ -3,8 +3,9 @@
 const AMOUNT = /^(-?\d+)(?:\.(\d+)|%(0*[1-9]\d*))?$/;
 const DIGITS_MAX = 1000; // far beyond the ledger's 512 bits
 
-/** What a sweep has in place of the amount of a debit and of a credit. */
-export const SWEEP_WORDS = { debit: "all", credit: "rest" } as const;
+/** Says whether an amount is one of the words that a sweep has in place of a number. */
+export const isSweepWord = (amount: unknown): amount is "all" | "fill" | "rest" =>
+  amount === "all" || amount === "fill" || amount === "rest";
 
 const gcd = (a: bigint, b: bigint): bigint => (b ? gcd(b, a % b) : a);
 

@@ -5,7 +5,7 @@
 // amount of a sweep, what a Capture inherits, a future date that a Reverse inherits, and the
 // entries after a program or a Do in a group.
 
-import { amountText, SWEEP_WORDS } from "./amounts.ts";
+import { amountText, isSweepWord } from "./amounts.ts";
 import type { Entry, JournalEntry, PendingEvent } from "./feed_lines.ts";
 import { canonical, type Fields } from "./json.ts";
 import { CALLER } from "./language.ts";
@@ -161,12 +161,16 @@ function postingsMatch({ verb, amount, postings }: Statement, told: Posting[]): 
   // The ledger sums and orders the postings of a part.
   if (verb !== "Post") return sameTotals(told, postings, "account", "side", "currency");
   const shortest = told.map((p) => ({ ...p, amount: amountText(p.amount) }));
-  const expected = postings.map((p, i) => (isComputed(p) ? { ...p, amount: shortest[i]?.amount } : p));
+  // The ledger leaves out a computed posting without an amount. A side has at most one.
+  const count = (p: Posting, all: Posting[]) =>
+    all.filter((q) => q.account === p.account && q.side === p.side && q.currency === p.currency).length;
+  const written = postings.filter((p) => !isComputed(p) || count(p, told) === count(p, postings));
+  const expected = written.map((p, i) => (isComputed(p) ? { ...p, amount: shortest[i]?.amount } : p));
   return canonical(shortest) === canonical(expected) && isBalanced(told);
 }
 
 /** Says whether a posting of a statement leaves its amount to the ledger. */
-export const isComputed = (p: Posting) => p.amount === SWEEP_WORDS[p.side];
+export const isComputed = (p: Posting) => isSweepWord(p.amount);
 
 /** Says whether no amount is negative, and the debits equal the credits in each currency. */
 export function isBalanced(postings: Posting[]): boolean {
@@ -225,7 +229,7 @@ function readClause(statement: Statement, word: string, next: () => string): voi
   if (word === "amount") statement.amount = { amount: next(), currency: next() };
   if (word === "debit" || word === "credit") {
     const [account, written, currency] = [unquote(next()), next(), next()];
-    const amount = written === SWEEP_WORDS[word] ? written : amountText(written);
+    const amount = isSweepWord(written) ? written : amountText(written);
     statement.postings.push({ account, side: word, amount, currency });
   }
 }

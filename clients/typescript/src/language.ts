@@ -1,5 +1,7 @@
 // The language that a command is signed with (docs/internals/VERIFIERS.md).
 
+import { RULES_CONTROLS, RULES_SHARES } from "./rules.ts";
+
 const MARK = "##CODE";
 const ADMIN_VERB =
   /^(Create(Account|Currency)|AdjustAccount|ObserveAccounts?|CommandInputQuery|EnableContracts)([ \t\r\n]|$)/;
@@ -92,12 +94,21 @@ function marksAreText(text: string, program: boolean): boolean {
   return !quoted && depth === 0;
 }
 
-/** Returns "all", "prorata" or "by" if a command has that word of rules version 7. It stops at a
+/** Returns the words of a command that need rules version 7 or 8, and that version. It stops at a
  * program, in which those words mean nothing special. */
-export function newestWord(text: string): string | undefined {
+export function newestClause(text: string): { needs: string; rules: number } | undefined {
   const [words = ""] = text.replace(/"(?:[^"\\]|\\.)*"/gs, '""').split("(", 1);
-  const found = /[ \t\r\n"](all|prorata|by)\b/.exec(words);
-  return found && languageOf(text) === 3 ? found[1] : undefined;
+  const found = /[ \t\r\n"](all|fill|rest|prorata|by)\b/.exec(words)?.[1];
+  if (!found || languageOf(text) !== 3) return undefined;
+  for (const statement of words.split(";")) {
+    // Version 7 has only one debit of all with one credit of rest, in the same currency.
+    const postings = statement.matchAll(/(debit|credit)\s*""\s*(all|fill|rest)\s+(\w+)/g);
+    const computed = Array.from(postings, (p) => p.slice(1).join(" ")).sort().join();
+    if (computed && !/^credit rest (\w+),debit all \1$/.test(computed)) {
+      return { needs: "this use of all, fill or rest", rules: RULES_CONTROLS };
+    }
+  }
+  return { needs: found === "rest" ? "all" : found, rules: RULES_SHARES };
 }
 
 /** The groups are the first word of a journal command, its quoted caller if it has one, and what

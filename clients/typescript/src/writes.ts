@@ -1,12 +1,12 @@
 // The typed writes, each as a request to a gateway and as the text of a journal command. Every
 // value in a text is either quoted or checked against a pattern, so none is read as syntax.
 
-import { amountText, SWEEP_WORDS } from "./amounts.ts";
+import { amountText, isSweepWord } from "./amounts.ts";
 import { hex, utf8 } from "./bytes.ts";
 import { durationText, untilText } from "./deadlines.ts";
 import type { AccountChange, AccountSettings, Amount, EntryOptions } from "./journal.ts";
 import type { Keyed, NewAccount, Posting, PostOptions } from "./journal.ts";
-import { isIdempotent, newestWord, languageOf } from "./language.ts";
+import { isIdempotent, newestClause, languageOf } from "./language.ts";
 import type { AdjustOptions, Amendment, CaptureOptions, Deadline, Part } from "./pending.ts";
 import type { EntryName, PendingOptions, RefundOptions, ReverseOptions } from "./pending.ts";
 import type { VoidOptions } from "./pending.ts";
@@ -228,15 +228,16 @@ class Clauses {
       if (i) this.words.push(`${this.words.pop()},`);
       this.words.push(bareWord(side, "debit|credit", "debit or credit"));
       this.words.push(quoteName(account, "account"));
-      if (amount === SWEEP_WORDS[side]) {
+      if (isSweepWord(amount)) {
         this.words.push(amount, bareWord(currency, CURRENCY, "a currency such as USD"));
-        this.require("all", RULES_SHARES);
         return { account, [side]: amount, currency };
       }
       const text = this.money(amount, currency);
       if (text[0] !== "-") return { account, [side]: text, currency };
       throw new RangeError(`${text}: a posting has no sign; swap debit and credit instead`);
     });
+    const clause = this.words.some(isSweepWord) && newestClause(this.words.join(" "));
+    if (clause) this.require(clause.needs, clause.rules);
   }
 
   word(word: string) {
@@ -331,8 +332,7 @@ export function command(text: string): Write {
 
 /** Returns the rules version that a command needs for its computed amounts, if it has any. */
 export function needsOf(text: string): Pick<Write, "needs" | "rules"> {
-  const needs = newestWord(text);
-  return needs ? { needs, rules: RULES_SHARES } : {};
+  return newestClause(text) ?? {};
 }
 
 export function reverse(reverses: EntryName, options: ReverseOptions): Write {

@@ -162,7 +162,7 @@ type Entry struct {
 	// Amount, or else Postings, is the part of another entry that a Reverse or a Capture posts, or
 	// what an Adjust leaves pending; optional.
 	Amount *Limit
-	// Prorata divides Amount among the postings of the other entry, in proportion to what is left.
+	// Prorata divides Amount among the postings of the other entry, in proportion (weights.go).
 	Prorata bool
 }
 
@@ -170,9 +170,9 @@ type Entry struct {
 type Posting struct {
 	Account string
 	Debit   bool
-	// Computed says that the text has All or Rest in place of the amount, which is zero here. The
+	// Computed is the word that the text has in place of the amount, which is then zero here. The
 	// postings of an executed statement have their amounts instead.
-	Computed bool
+	Computed Word
 	Amount   juno.Amount // never negative
 	Currency string
 }

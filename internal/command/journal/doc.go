@@ -8,10 +8,10 @@
 // of its keys with its value. In the description of an encoding, a number in parentheses is a size
 // in bytes.
 //
-// The content of a statement is its canonical text without ids and nonces, and with sorted postings
-// unless it is a Post that is neither pending nor a sweep. The content decides whether the reuse of
-// a reference is a retry, which is also called a replay. A sweep is a Post with the amounts "all"
-// and "rest" (computed.go). A part is an amount or a list of postings that selects some of another
+// The content of a statement is its canonical text without ids and nonces, and in some statements
+// with sorted postings (format.go). The content decides whether the reuse of a reference is a
+// retry, which is also called a replay. A sweep is a Post with one of the amounts "all", "fill" and
+// "rest" (computed.go). A part is an amount or a list of postings that selects some of another
 // entry.
 //
 // The stored name of an entry is the name under which the state keeps it:
@@ -51,8 +51,7 @@
 //	deadline   = "until" TEXT | "for" DIGITS ( "seconds" | "minutes" | "hours" | "days" )
 //	part       = "amount" amount [ "prorata" ] | postings
 //	postings   = posting { "," posting }
-//	posting    = ( "debit" | "credit" ) TEXT amount
-//	           | "debit" TEXT "all" CURRENCY | "credit" TEXT "rest" CURRENCY
+//	posting    = ( "debit" | "credit" ) TEXT ( amount | ( "all" | "fill" | "rest" ) CURRENCY )
 //	amount     = NUMBER CURRENCY
 //
 // The first word of a command, but not of a member, may be followed by [ "by" TEXT ] [ "plain" ]
@@ -71,5 +70,6 @@
 // "currencies", "blocked", "ahead" and the verbs Capture, Adjust, Void, Tag, Price and Assert.
 // Version 5 adds "force", "cleared", and to Reverse "of" and the id in place of the reference.
 // Version 6 adds "index", "if not exists", groups with only a ref and no members, and to Reverse
-// "force". Version 7 adds "prorata", "all" and "rest". Version 8 adds "min" and "max".
+// "force". Version 7 adds "prorata", a debit of "all" and a credit of "rest". Version 8 adds
+// "min", "max", "fill", and the other uses of "all" and "rest".
 package journal

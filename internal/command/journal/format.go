@@ -30,8 +30,7 @@ func (st *Statement) Append(b []byte) []byte { return st.appendText(b, true) }
 func (c *Command) AppendContent(b []byte) []byte { return c.appendText(b, false) }
 
 // AppendContent appends the content of a statement, which its reference identifies: its text
-// without id and nonce. The postings are sorted, except in a Post that is neither pending nor a
-// sweep.
+// without id and nonce. The postings may be sorted (see keepsOrder).
 func (st *Statement) AppendContent(b []byte) []byte { return st.appendText(b, false) }
 
 // appendText appends the canonical text of the command without its Authority. If nonces is false,
@@ -143,10 +142,7 @@ func (st *Statement) appendClauses(b []byte, nonces bool) []byte {
 	if e.Prorata {
 		b = append(b, " "+Prorata...)
 	}
-	// In the content, the postings are sorted, so that a retry may list them in another order. The
-	// exception is a Post that is neither pending nor a sweep. Its content keeps the order of its
-	// text, and the ledger compares a retry with its stored postings.
-	if postings := e.Postings; nonces || st.Verb == Post && e.Hold == nil && !e.Sweeps() {
+	if postings := e.Postings; nonces || st.keepsOrder() {
 		b = appendPostingsText(b, postings)
 	} else {
 		b = appendPostingsText(b, Sorted(postings))
@@ -158,6 +154,17 @@ func (st *Statement) appendClauses(b []byte, nonces bool) []byte {
 		b = append(b, " force"...)
 	}
 	return b
+}
+
+// keepsOrder reports whether the content has the postings in the order of the text. Otherwise they
+// are sorted, so that a retry may list them in another order.
+func (st *Statement) keepsOrder() bool {
+	// The order of a sweep decides its amounts and its value, except in a payout.
+	if st.Entry.Sweeps() {
+		return !isPayout(st.Entry.Postings)
+	}
+	// The ledger compares the retry of such a Post with its stored postings.
+	return st.Verb == Post && st.Entry.Hold == nil
 }
 
 // AppendReversed appends a blank and the words by which a Reverse names its entry.
@@ -177,9 +184,9 @@ func appendPostingsText(b []byte, postings []Posting) []byte {
 		if p.Debit {
 			side = " debit "
 		}
-		if p.Computed {
-			number = computedWord(p.Debit)
-		} else if i == 0 || postings[i-1].Computed || !p.Amount.Equal(postings[i-1].Amount) {
+		if p.Computed != 0 {
+			number = p.Computed.String()
+		} else if i == 0 || postings[i-1].Computed != 0 || !p.Amount.Equal(postings[i-1].Amount) {
 			number = p.Amount.String()
 		}
 		b = append(syntax.AppendQuoted(append(b, side...), p.Account), ' ')

@@ -279,7 +279,7 @@ const signedPosting = "a posting has no sign: swap debit and credit instead"
 
 // postings takes one or more postings, with commas between them.
 func (s *scanner) postings(e *Entry) {
-	// computed is the offset of the last posting that has all or rest, and 0 if there is none.
+	// computed is the offset of the last posting that has a Word, and 0 if there is none.
 	computed := 0
 	for more := true; more && s.err == nil; more = s.take(',') {
 		side := s.word()

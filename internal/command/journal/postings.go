@@ -11,15 +11,7 @@ func Sorted(all []Posting) []Posting { return slices.SortedFunc(slices.Values(al
 // Compare is the order of Sorted.
 func Compare(a, b Posting) int {
 	return cmp.Or(cmp.Compare(a.Account, b.Account), cmp.Compare(a.Currency, b.Currency),
-		a.Change().Cmp(b.Change()), cmp.Compare(a.word(), b.word()))
-}
-
-// word returns All or Rest for a computed posting, and "" for any other.
-func (p *Posting) word() string {
-	if !p.Computed {
-		return ""
-	}
-	return computedWord(p.Debit)
+		a.Change().Cmp(b.Change()), cmp.Compare(a.Computed, b.Computed))
 }
 
 // Side is the debit side or the credit side of an account in one currency.

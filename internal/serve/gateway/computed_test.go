@@ -53,9 +53,9 @@ func TestMistakesWithComputedAmountsAreNotSigned(t *testing.T) {
 			`{"account":"bob","credit":"` + credit + `","currency":"USD"}]}`
 	}
 	for _, c := range [][3]string{
-		{"/v1/journal", `{` + pair("all", "all"), "all is the amount of a debit"},
-		{"/v1/journal", `{` + pair("all", "1"), "one debit of all and one credit of rest"},
-		{"/v1/journal", `{` + pair("1", "rest"), "one debit of all and one credit of rest"},
+		{"/v1/journal", `{` + pair("all", "all"), "all needs a fill or a rest in USD"},
+		{"/v1/journal", `{` + pair("all", "1"), "all needs a fill or a rest in USD"},
+		{"/v1/journal", `{` + pair("fill", "rest"), "fill and rest are on both sides"},
 		{"/v1/journal/refunds", `{"entry":"s",` + pair("all", "rest"), "only a Post takes all"},
 		{"/v1/journal/refunds", `{"entry":"s","prorata":true,` + pair("1", "1"), "prorata needs"},
 		{"/v1/pending/captures", `{"entry":"s","prorata":true}`, "prorata needs the amount"},
@@ -117,7 +117,7 @@ func TestClientsFormatComputedAmountsAsGoDoes(t *testing.T) {
 
 		l.fails("Invalid", "capture", "s", named{"prorata": true})
 		l.fails("Invalid", "refund", "s", usd("1", named{"prorata": "yes"}))
-		l.fails("Invalid", "post", pay("alice", "bob", "all"))
+		l.fails("Invalid", "post", [][]any{{"debit", "alice", "most", "USD"}})
 		l.fails("Invalid", "call", "Post debit 'alice' ? USD, credit 'bob' rest USD", "all")
 	})
 }

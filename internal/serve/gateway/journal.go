@@ -25,7 +25,7 @@ type headerJSON struct {
 	conditionalJSON
 }
 
-// postingJSON has either a debit or a credit. In a sweep, they can be "all" and "rest".
+// postingJSON has either a debit or a credit. In a sweep, they can be "all", "fill" or "rest".
 type postingJSON struct {
 	Account  string  `json:"account"`
 	Debit    *string `json:"debit,omitempty"`
@@ -52,12 +52,13 @@ func (p *postingJSON) posting() (juno.Posting, error) {
 	if text == nil || p.Debit != nil && p.Credit != nil {
 		return juno.Posting{}, errors.New("want either debit or credit")
 	}
+	word := journal.WordOf(*text)
 	posting := juno.Posting{
 		Account: p.Account, Side: side, Currency: p.Currency,
-		All: *text == journal.All, Rest: *text == journal.Rest,
+		All: word == journal.All, Fill: word == journal.Fill, Rest: word == journal.Rest,
 	}
 	var err error
-	if !posting.All && !posting.Rest {
+	if word == 0 {
 		posting.Amount, err = juno.ParseAmount(*text)
 	}
 	return posting, err

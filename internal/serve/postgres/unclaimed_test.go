@@ -52,8 +52,10 @@ func TestSweptAmountsAreANotice(t *testing.T) {
 	wantAnswer(t, conn, fill, "CALL\n")
 	wantAnswer(t, conn, sweep, "CALL\n")
 	wantAnswer(t, conn, "BEGIN; "+fill+"; "+sweep+"; COMMIT", "BEGIN\nCALL\nCALL\nCOMMIT\n")
+	wantAnswer(t, conn, "BEGIN; "+fill+"; CALL Post debit 'till' fill USD, debit 'alice' rest "+
+		"USD, credit 'bob' 3 USD; COMMIT", "BEGIN\nCALL\nCALL\nCOMMIT\n")
 	const want = "NOTICE swept: all 2.00 USD, rest 1.50 USD"
-	if !slices.Equal(*notices, []string{want, want}) {
+	if !slices.Equal(*notices, []string{want, want, "NOTICE swept: fill 2.00 USD, rest 1.00 USD"}) {
 		t.Errorf("got %q", *notices)
 	}
 }

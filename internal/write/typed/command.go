@@ -48,11 +48,13 @@ func (b *builder) postings(given []juno.Posting) (all []journal.Posting) {
 			b.posting("postings["+strconv.Itoa(i)+"]", p)
 		}
 	}
-	// The ledger balances a sweep in the currency of its computed postings.
+	// The ledger balances a sweep in the currencies of its computed postings.
 	stated := all
-	if i := slices.IndexFunc(all, func(p journal.Posting) bool { return p.Computed }); i >= 0 {
-		stated = slices.DeleteFunc(slices.Clone(all),
-			func(p journal.Posting) bool { return p.Currency == all[i].Currency })
+	for _, computed := range all {
+		if computed.Computed != 0 {
+			stated = slices.DeleteFunc(slices.Clone(stated),
+				func(p journal.Posting) bool { return p.Currency == computed.Currency })
+		}
 	}
 	switch currency, excess, err := journal.Imbalance(stated); {
 	case err != nil:
@@ -179,17 +181,20 @@ func (b *builder) posting(field string, p juno.Posting) journal.Posting {
 	if p.Amount.Sign() < 0 {
 		b.fail(juno.CodeAmount, field, "a posting has no sign: swap debit and credit instead")
 	}
-	if p.All && p.Side != juno.Debit || p.Rest && p.Side != juno.Credit {
-		b.fail(juno.CodeSyntax, field, "all is the amount of a debit, and rest the amount of a "+
-			"credit")
-	}
-	if (p.All || p.Rest) && p.Amount.Sign() != 0 {
-		b.fail(juno.CodeAmount, field, "want an amount, or all or rest in its place, not both")
+	var word journal.Word
+	words := [...]bool{journal.All: p.All, journal.Fill: p.Fill, journal.Rest: p.Rest}
+	for w, given := range words {
+		if !given {
+			continue
+		}
+		if word != 0 || p.Amount.Sign() != 0 {
+			b.fail(juno.CodeAmount, field, "want only one of an amount, all, fill and rest")
+		}
+		word = journal.Word(w)
 	}
 	return journal.Posting{
 		Account: b.name(field+".account", p.Account), Debit: p.Side == juno.Debit,
-		Computed: p.All || p.Rest,
-		Amount:   p.Amount, Currency: b.currency(field+".currency", p.Currency),
+		Computed: word, Amount: p.Amount, Currency: b.currency(field+".currency", p.Currency),
 	}
 }
 

@@ -64,37 +64,40 @@ func (r *Rules) RequireFor(ctx context.Context, query Query, texts ...string) er
 	if err := r.requireForLimits(ctx, query, texts); err != nil {
 		return err
 	}
-	if r.version.Load() >= juno.RulesShares {
+	if r.version.Load() >= juno.RulesControls {
 		return nil
 	}
 	for _, text := range texts {
-		clause := computedClause(text)
-		if journal.AuthorityOf(text).Caller != "" {
-			clause = "by"
+		clause, needed := computedClause(text)
+		if needed <= juno.RulesShares && journal.AuthorityOf(text).Caller != "" {
+			clause, needed = "the word by", juno.RulesShares
 		}
-		if clause == "" {
+		if int64(needed) <= r.version.Load() {
 			continue
 		}
 		version, err := r.ask(ctx, query, 0)
-		if err != nil || version >= juno.RulesShares {
+		if err != nil {
 			return err
 		}
-		return &juno.RefusalError{Code: juno.CodeLanguage, Message: fmt.Sprintf(
-			"the ledger has rules version %d, and the word %s needs version %d: an administrator "+
-				"runs juno upgrade", version, clause, juno.RulesShares)}
+		if version < needed {
+			return &juno.RefusalError{Code: juno.CodeLanguage, Message: fmt.Sprintf(
+				"the ledger has rules version %d, and %s needs version %d: an administrator "+
+					"runs juno upgrade", version, clause, needed)}
+		}
 	}
 	return nil
 }
 
-// computedClause is journal.Command.ComputedClause for a text of any language. The search for two
-// words saves parsing most commands.
-func computedClause(text string) string {
-	if !strings.Contains(text, journal.Rest) && !strings.Contains(text, journal.Prorata) {
-		return ""
+// computedClause is journal.Command.ComputedClause for a text of any language. Every sweep has a
+// fill or a rest, and the search for those words saves parsing most commands.
+func computedClause(text string) (clause string, rules uint8) {
+	if !strings.Contains(text, journal.Fill.String()) &&
+		!strings.Contains(text, journal.Rest.String()) && !strings.Contains(text, journal.Prorata) {
+		return "", 0
 	}
 	c, invalid := journal.Parse(text)
 	if invalid != nil {
-		return ""
+		return "", 0
 	}
 	return c.ComputedClause()
 }

@@ -8,8 +8,8 @@ Amount = Decimal | Fraction | int | str  # never a float
 
 AMOUNT_PATTERN = re.compile(r"-?[0-9]+(\.[0-9]+|%0*[1-9][0-9]*)?")
 AMOUNT_DIGITS_MAX = 1000  # far beyond the ledger's 512 bits; bounds the work for 1E+999999999
-# What a sweep has in place of the amount of a debit and of a credit.
-SWEEP_WORDS = {"debit": "all", "credit": "rest"}
+# What a sweep has in place of an amount.
+SWEEP_WORDS = ("all", "fill", "rest")
 
 
 def amount_value(amount: Amount) -> Fraction:

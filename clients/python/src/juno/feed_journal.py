@@ -155,18 +155,30 @@ def postings_match(statement: Thing, told: list[dict[str, Any]]) -> bool:
         return True
     if statement.verb == "Post":
         shown = [p | {"amount": amount_text(p["amount"])} for p in told]
+        # The ledger leaves out a computed posting without an amount. A side has at most one.
+        written = [
+            p
+            for p in statement.postings
+            if not is_computed(p) or count_side(p, told) == count_side(p, statement.postings)
+        ]
         expected = [
             p | {"amount": line["amount"]} if is_computed(p) else p
-            for p, line in zip(statement.postings, shown, strict=False)
+            for p, line in zip(written, shown, strict=False)
         ]
-        return shown == expected and len(told) == len(statement.postings) and is_balanced(told)
+        return shown == expected and len(told) == len(written) and is_balanced(told)
     by = "account", "side", "currency"  # the ledger sums and orders the postings of a part
     return totals(told, *by) == totals(statement.postings, *by)
 
 
+def count_side(posting: dict[str, Any], postings: list[dict[str, Any]]) -> int:
+    """Counts the postings that have the account, the side and the currency of one."""
+    by = "account", "side", "currency"
+    return sum(all(p[name] == posting[name] for name in by) for p in postings)
+
+
 def is_computed(posting: dict[str, Any]) -> bool:
     """Says whether a posting of a statement leaves its amount to the ledger."""
-    return posting["amount"] in SWEEP_WORDS.values()
+    return posting["amount"] in SWEEP_WORDS
 
 
 def is_balanced(postings: list[dict[str, Any]]) -> bool:
@@ -233,5 +245,5 @@ def read_clause(statement: Thing, word: str, tokens: Iterator[str]) -> None:
     elif word in ("debit", "credit"):
         account, amount, currency = itertools.islice(tokens, 3)
         posting = {"account": unquote(account), "side": word, "currency": currency}
-        text = amount if amount in SWEEP_WORDS.values() else amount_text(amount)
+        text = amount if amount in SWEEP_WORDS else amount_text(amount)
         statement.postings.append(posting | {"amount": text})

@@ -6,15 +6,16 @@ from dataclasses import KW_ONLY, dataclass, field
 from decimal import Decimal
 from fractions import Fraction
 from types import EllipsisType
-from typing import Any, Literal, overload
+from typing import Any, Literal, cast, overload
 
-from .amounts import Amount, amount_text, parse_amount
+from .amounts import SWEEP_WORDS, Amount, amount_text, parse_amount
 
 Kind = Literal["asset", "liability", "equity", "income", "expense"]
 Status = Literal["open", "blocked", "frozen", "closed"]
 Floor = Literal["none", "0"] | Mapping[str, Amount]  # by currency
 Ceiling = Literal["none"] | Mapping[str, Amount]
 Currencies = Literal["any"] | Sequence[str]
+SweepWord = Literal["all", "fill", "rest"]
 # A reference, a payment id or an idempotency key. The default ... tells an absent one from None.
 Identifier = str | None | EllipsisType
 
@@ -31,42 +32,43 @@ class Posting:
 
 @dataclass(frozen=True)
 class SweepPosting:
-    """A line of a new entry whose amount the ledger computes. A debit of "all" takes what its
-    account has available above its floor, and a credit of "rest" balances the entry.
+    """A line of a new entry whose amount the ledger computes. "all" brings its account to zero: a
+    debit takes what is available, and a credit pays what is owed. "fill" does the same, but takes
+    no more than the entry still lacks, in the order of the postings. "rest" balances the entry.
 
     ledger.post([debit("seller", "all", "USD"), credit("bank", "rest", "USD")], reference="p-7")
     """
 
     account: str
     side: Literal["debit", "credit"]
-    amount: Literal["all", "rest"]
+    amount: SweepWord
     currency: str
 
 
-# The ignored overlap is that "all" and "rest" are also strings, and so have the type Amount.
+# The ignored overlap is that the words of a sweep are also strings, and so have the type Amount.
 @overload
 def debit(  # type: ignore[misc]
-    account: str, amount: Literal["all"], currency: str
+    account: str, amount: SweepWord, currency: str
 ) -> SweepPosting: ...
 @overload
 def debit(account: str, amount: Amount, currency: str) -> Posting: ...
 def debit(account: str, amount: Amount, currency: str) -> Posting | SweepPosting:
     """Returns a posting that lowers the stored balance of an account."""
-    if amount == "all":
-        return SweepPosting(account, "debit", "all", currency)
+    if amount in SWEEP_WORDS:
+        return SweepPosting(account, "debit", cast(SweepWord, amount), currency)
     return Posting(account, "debit", parse_amount(amount_text(amount)), currency)
 
 
 @overload
 def credit(  # type: ignore[misc]
-    account: str, amount: Literal["rest"], currency: str
+    account: str, amount: SweepWord, currency: str
 ) -> SweepPosting: ...
 @overload
 def credit(account: str, amount: Amount, currency: str) -> Posting: ...
 def credit(account: str, amount: Amount, currency: str) -> Posting | SweepPosting:
     """Returns a posting that raises the stored balance of an account."""
-    if amount == "rest":
-        return SweepPosting(account, "credit", "rest", currency)
+    if amount in SWEEP_WORDS:
+        return SweepPosting(account, "credit", cast(SweepWord, amount), currency)
     return Posting(account, "credit", parse_amount(amount_text(amount)), currency)
 
 

@@ -3,6 +3,8 @@
 import math
 import re
 
+from .rules import RULES_ATOMIC, RULES_CONTROLS, RULES_SHARES
+
 MARK = "##CODE"
 ADMIN_VERB = re.compile(
     r"(CreateAccount|CreateCurrency|AdjustAccount|ObserveAccounts?|CommandInputQuery"
@@ -32,7 +34,9 @@ CALLER = re.compile(
     rf"(?:[ \t\r\n]*within[ \t\r\n]*{STRING.pattern})*(.*)",
     re.DOTALL,
 )
-NEWEST_WORD = re.compile(r'(?<=[ \t\r\n"])(all|prorata|by)\b')
+NEWEST_WORD = re.compile(r'(?<=[ \t\r\n"])(all|fill|rest|prorata|by)\b')
+COMPUTED_POSTING = re.compile(r'(debit|credit)\s*""\s*(all|fill|rest)\s+(\w+)')
+PAYOUT = ("credit", "rest"), ("debit", "all")
 # A string, a comment, or the beginning of a Hoplite primitive, which is the group.
 PRIMITIVE = re.compile(r'"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)', re.DOTALL)
 # The beginning of a program, which is the group, or of a journal command.
@@ -124,11 +128,19 @@ def is_idempotent(text: str) -> bool:
     return bool(REFERENCE_FIRST.match(rest)) and language_of(text) == 3
 
 
-def newest_word(text: str) -> str:
-    """Returns "all", "prorata" or "by" if a command has that word of rules version 7, or "". It
+def newest_clause(text: str) -> tuple[str, int]:
+    """Returns the words of a command that need rules version 7 or 8, or "", and that version. It
     stops at a program, in which those words mean nothing special."""
-    found = NEWEST_WORD.search(STRING.sub('""', text).partition("(")[0])
-    return found[0] if found and language_of(text) == 3 else ""
+    words = STRING.sub('""', text).partition("(")[0]
+    found = NEWEST_WORD.search(words)
+    if not found or language_of(text) != 3:
+        return "", RULES_ATOMIC
+    for statement in words.split(";"):
+        # Version 7 has only one debit of all with one credit of rest, in the same currency.
+        computed = sorted(COMPUTED_POSTING.findall(statement))
+        if computed and computed != [(*use, computed[0][2]) for use in PAYOUT]:
+            return "this use of all, fill or rest", RULES_CONTROLS
+    return "all" if found[0] == "rest" else found[0], RULES_SHARES
 
 
 def marks_are_text(text: str, program: bool) -> bool:

@@ -13,7 +13,7 @@ from typing import Any, TypeVar, cast, get_args
 from .amounts import SWEEP_WORDS, Amount, amount_text
 from .deadlines import duration_text, until_text
 from .journal import Ceiling, Currencies, Floor, Identifier, Kind, NewEntry, Posting, SweepPosting
-from .language import is_idempotent, language_of, newest_word
+from .language import is_idempotent, language_of, newest_clause
 from .rules import RULES_ATOMIC, RULES_CONTROLS, RULES_PARTIES, RULES_PAYMENTS, RULES_SHARES
 
 CURRENCY_PATTERN = "[A-Z][A-Z0-9]{0,31}"
@@ -193,10 +193,9 @@ class Clauses:
             self.words[-1] += "," if lines else ""
             self.words.append(bare_word(p.side, "debit|credit", "debit or credit"))
             self.words.append(quote_name(p.account, "account"))
-            if p.amount == SWEEP_WORDS[p.side]:
-                amount = SWEEP_WORDS[p.side]
+            if p.amount in SWEEP_WORDS:
+                amount = str(p.amount)
                 self.words += [amount, currency_word(p.currency)]
-                self.require("all", RULES_SHARES)
             else:
                 amount = self.money(p.amount, p.currency)
             if amount.startswith("-"):
@@ -205,6 +204,8 @@ class Clauses:
         if not lines:
             raise ValueError("an entry has no postings")
         self.body["postings"] = lines
+        if any(word in SWEEP_WORDS for word in self.words):
+            self.require(*newest_clause(" ".join(self.words)))
 
     def flag(self, words: str, field: str, given: bool) -> None:
         if not isinstance(given, bool):
@@ -336,6 +337,5 @@ def entry_write(e: NewEntry) -> Write:
 
 
 def text_write(text: str) -> Write:
-    needs, pays_again = newest_word(text), not is_idempotent(text)
-    rules = RULES_SHARES if needs else RULES_ATOMIC
+    (needs, rules), pays_again = newest_clause(text), not is_idempotent(text)
     return Write(text, "POST", "/v1/commands", {"text": text}, needs, rules, pays_again)
