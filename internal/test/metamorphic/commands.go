@@ -69,6 +69,8 @@ var generators = []generator{
 	{"Adjust", 7, 8, false, (*draw).adjustProrata},
 	{"SetAccount", 8, 4, true, (*draw).boundTeam},
 	{"Post", 8, 12, true, (*draw).payTeam},
+	{"Post", 8, 10, false, (*draw).fill},
+	{"Group", 8, 3, false, (*draw).captureExchange},
 }
 
 // always returns a command that applies, and changes nothing in the model.

@@ -1,6 +1,9 @@
 package metamorphic
 
-import "fmt"
+import (
+	"fmt"
+	"slices"
+)
 
 // saleWithFee returns a debit and two credits of three accounts, which prorata can divide.
 func (d *draw) saleWithFee() []posting {
@@ -99,9 +102,44 @@ func (m *model) prorated(postings []posting, amount int) (shares []posting) {
 	return shares
 }
 
+// division is what the parts with prorata have made of an entry. The zero division has had none.
+type division struct {
+	weights []posting // what was left before the first part
+	taken   []posting // by the parts since then
+	// early says that the first part is from a script for rules before version 8. The ledger may
+	// have had either rules then, so the model cannot predict a second part.
+	early bool
+}
+
+// next returns the shares of an amount in an entry of which some postings are left. They bring what
+// the earlier parts have taken to the proportions of the weights.
+func (v *division) next(m *model, rules uint8, left []posting, amount int) []posting {
+	m.undecided = m.undecided || v.early
+	if v.weights == nil {
+		*v = division{weights: left, early: rules < 8}
+	}
+	shares, fits := m.prorated(v.weights, total(v.taken)+amount), true
+	if len(v.taken) > 0 {
+		_, shares, fits = take(shares, summed(v.taken))
+	}
+	// The model lacks the rules for a share that would be negative or beyond what is left, and for
+	// more than three shares on a side.
+	if fits && amount <= total(left) {
+		_, _, fits = take(left, shares)
+	} else if fits {
+		_, _, fits = take(shares, summed(left))
+	}
+	m.undecided = m.undecided || !fits || len(v.weights) > 4
+	return shares
+}
+
 // prorataClause draws an amount that is rarely more than the total of some postings.
 func (d *draw) prorataClause(postings []posting) (amount int, text string) {
 	amount = 1 + d.IntN(total(postings)*9/8)
+	// Small parts leave something for the next ones, whose rounding then depends on them.
+	if d.rules >= 8 && d.oneIn(2) {
+		amount = 1 + amount/8
+	}
 	return amount, " amount " + money(amount, postings[0].currency) + " prorata"
 }
 
@@ -116,12 +154,19 @@ func (d *draw) refundProrata() command {
 	name, header := d.header(of.hidden())
 	amount, clause := d.prorataClause(d.m.entries[of].left)
 	text := fmt.Sprintf("Reverse %q of %q %s%s", of.reference, of.client, header, clause)
+	rules := d.rules
 	return referenced(name, text, func(m *model) bool {
-		left := m.entries[of].left
-		if amount > total(left) {
+		e := m.entries[of]
+		if amount > total(e.left) {
 			return false
 		}
-		refund, ok := m.reverse(name.client, of, portion{postings: m.prorated(left, amount)})
+		var ok bool
+		if _, e.taken, ok = take(e.weights, summed(e.left)); !ok {
+			e.weights = nil
+		}
+		shares := e.next(m, rules, e.left, amount)
+		m.entries[of] = e
+		refund, ok := m.reverse(name.client, of, portion{postings: shares})
 		m.entries[name] = refund
 		return ok
 	})
@@ -131,7 +176,7 @@ func (d *draw) refundProrata() command {
 func (d *draw) onDivisibleHold(
 	verb, end string, apply func(m *model, of, as entryName, shares []posting) bool,
 ) command {
-	divisible := false
+	divisible, rules := false, d.rules
 	c := d.onHold(verb, func(of, as entryName) (string, func(*model) bool) {
 		postings := d.m.holds[of].postings
 		if divisible = isDivisible(postings); !divisible {
@@ -140,7 +185,15 @@ func (d *draw) onDivisibleHold(
 		amount, clause := d.prorataClause(postings)
 		return clause + end, func(m *model) bool {
 			h := m.holds[of]
-			return h.state == "pending" && apply(m, of, as, m.prorated(h.postings, amount))
+			if h.state != "pending" {
+				return false
+			}
+			shares := h.next(m, rules, h.postings, amount)
+			if verb == "Capture" {
+				h.taken = slices.Concat(h.taken, shares)
+			}
+			m.holds[of] = h
+			return apply(m, of, as, shares)
 		}
 	})
 	if !divisible {

@@ -83,11 +83,15 @@ func TestEveryCommandIsGenerated(t *testing.T) {
 	for v := state.Verb(0); v.String() != state.Verb(255).String(); v++ {
 		verbs = append(verbs, v.String())
 	}
-	applied, m := map[string]bool{}, newModel()
-	for _, st := range longScript() {
-		for i, applies := range st.predict(m) {
-			verb := firstWord.FindString(st.commands[i].text)
-			applied[verb] = applied[verb] || applies
+	// One script often lacks a command of the lowest weight, so a second is drawn.
+	v, applied := vocabulary{juno.RulesVersion(), juno.RulesVersion()}, map[string]bool{}
+	for _, s := range []script{longScript(), drawScript(rand.New(rand.NewPCG(2, 0)), v, 600)} {
+		m := newModel()
+		for _, st := range s {
+			for i, applies := range st.predict(m) {
+				verb := firstWord.FindString(st.commands[i].text)
+				applied[verb] = applied[verb] || applies
+			}
 		}
 	}
 	for _, verb := range verbs {
@@ -110,6 +114,7 @@ func TestEveryClauseOfAPaymentApplies(t *testing.T) {
 		`Post .* force`, `Capture .* amount .* force`, `Capture .*" force`, `Capture .* debit`,
 		`Reverse id`, `Reverse \S+ of`, `Reverse .* debit`, `Reverse .* prorata`,
 		`Capture .* prorata`, `Adjust .* prorata`, `" debit \S+ all`, `pending debit \S+ all`,
+		`credit \S+ fill`, `debit \S+ fill`, `pending .* fill`, `debit \S+ rest`, `EUR; Capture`,
 	} {
 		if !regexp.MustCompile(pattern).MatchString(applied) {
 			t.Errorf("no applied command matches %s", pattern)

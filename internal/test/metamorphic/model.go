@@ -59,6 +59,7 @@ type entry struct {
 	refunds     entryName // the entry that it reverses, if any
 	posted      []posting
 	lines       []posting // as they were written; nil if they are the rest of another entry
+	division
 }
 
 func newEntry(postings []posting) entry {
@@ -74,6 +75,7 @@ type hold struct {
 	captured      int
 	scheduled     bool
 	imminent      bool // its deadline passes before the next command
+	division
 }
 
 func newModel() *model {

@@ -63,6 +63,10 @@ func (p portion) lines() []posting {
 // reverse pays a part of an entry back, and returns the refund.
 func (m *model) reverse(client string, of entryName, given portion) (entry, bool) {
 	e := m.entries[of]
+	if given.listed {
+		e.division = division{}
+		m.entries[of] = e
+	}
 	part, _, ok := take(e.left, given.postings)
 	refund := entry{
 		left: swapped(part), whole: e.whole, many: e.many, refunds: of, posted: swapped(part),
@@ -101,6 +105,9 @@ func (m *model) noteCapture(of, as entryName, given portion, part, rest []postin
 	e.lines = given.lines()
 	if given.postings == nil {
 		e.lines = h.lines
+	}
+	if given.listed {
+		h.division = division{}
 	}
 	h.postings, h.lines, h.captured = rest, nil, h.captured+total(part)
 	m.holds[of], m.entries[as] = h, e
