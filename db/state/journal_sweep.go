@@ -15,7 +15,9 @@ import (
 // For example, if seller has 97 USD available, "debit seller all, credit fees 0.25, credit bank
 // rest" gets the amounts 97, 0.25 and 96.75, and the value "all 97.00 USD, rest 96.75 USD".
 func (j *journalRun) sweep(i int, st *effects.Applied) error {
-	s := sweeper{journalRun: j, postings: slices.Clone(st.Entry.Postings)}
+	s := sweeper{
+		journalRun: j, postings: slices.Clone(st.Entry.Postings), pending: st.Entry.Hold != nil,
+	}
 	if err := s.compute(); err != nil {
 		return err
 	}
@@ -31,7 +33,7 @@ func (j *journalRun) sweep(i int, st *effects.Applied) error {
 		st.Swept = s.postings[slices.IndexFunc(s.postings, isAll)].Amount
 		st.Entry.Postings = s.stated(false)
 	}
-	if st.Entry.Hold != nil {
+	if s.pending {
 		j.fx.reserved = append(j.fx.reserved, st.Entry.Postings...)
 	}
 	if err := j.answer(i, string(s.value)); err != nil {
@@ -45,6 +47,7 @@ type sweeper struct {
 	*journalRun
 	// postings keep their words. An amount that has not been computed yet is zero.
 	postings []journal.Posting
+	pending  bool
 	value    []byte
 	sum      sums
 }
@@ -120,7 +123,7 @@ func (s *sweeper) amountOf(p *journal.Posting) (amount juno.Amount, err error) {
 //
 // The posting leaves a floor above zero or a ceiling below zero, and the amounts of the other
 // postings on its side of the account. It never goes past zero, because an overdraft is not the
-// account's money.
+// account's money. It also stops at the min or the max of each tree that it belongs to.
 func (s *sweeper) reach(p *journal.Posting) (found, kept juno.Amount, err error) {
 	at, err := s.slot(p.Account, p.Currency)
 	if err != nil {
@@ -142,6 +145,12 @@ func (s *sweeper) reach(p *journal.Posting) (found, kept juno.Amount, err error)
 	for i := range s.postings {
 		if q := &s.postings[i]; q.Computed == 0 && q.Side() == p.Side() {
 			kept = s.sum.add(kept, q.Amount)
+		}
+	}
+	for t := balance.tree; t != nil; t = t.up {
+		most, limits := s.headroom(t, p)
+		if limits && s.sum.sub(found, most).Cmp(kept) > 0 {
+			kept = s.sum.sub(found, most)
 		}
 	}
 	return found, kept, nil
