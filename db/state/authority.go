@@ -33,10 +33,12 @@ func (r *run) confined() bool {
 // owns reports whether the sender may treat the entries of a client as its own.
 func (r *run) owns(client string) bool { return client == r.client && !r.confined() }
 
-// debitsOutside reports whether some postings debit an account outside the scope.
+// debitsOutside reports whether some postings debit an account outside the scope. A credit of all
+// or fill counts too, because its amount reveals the balance.
 func (r *run) debitsOutside(postings []journal.Posting) bool {
 	return slices.ContainsFunc(postings, func(p journal.Posting) bool {
-		return p.Debit && !r.scope.Covers(p.Account)
+		reads := p.Computed == journal.All || p.Computed == journal.Fill
+		return (p.Debit || reads) && !r.scope.Covers(p.Account)
 	})
 }
 
