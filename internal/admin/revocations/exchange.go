@@ -231,6 +231,7 @@ func (d *Directory) listOf(r record, file File) *archivefile.TokenList {
 	}
 	if !d.book {
 		list.Revoked = union(r.Revoked, bookroot.Difference(r.Had, list.Lines))
+		list.Named = union(r.Named)
 	}
 	return list
 }

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"slices"
+	"strings"
 
 	"juno/internal/admin/bookroot"
 	"juno/internal/archive/archivefile"
@@ -49,9 +50,19 @@ func (r *record) compare(list *archivefile.TokenList, isCopy bool) change {
 	return c
 }
 
+// revokeNamed revokes the directory's own lines of each name whose revocation is new to it. It
+// spares a line that the primary has too, because that token was issued after the revocation.
+func (r *record) revokeNamed(list *archivefile.TokenList) {
+	for _, word := range bookroot.Difference(list.Named, r.Named) {
+		name, _, _ := strings.Cut(word, ":")
+		r.Revoked = appendNew(r.Revoked, bookroot.Difference(r.Names[name], list.Lines))
+		r.Named = append(r.Named, word)
+	}
+}
+
 // digest identifies what a list says of tokens.
 func digest(l *archivefile.TokenList) string {
-	text, _ := json.Marshal([]any{union(l.Lines), union(l.Revoked), l.Complete, l.Closed})
+	text, _ := json.Marshal([]any{union(l.Lines), union(l.Revoked, l.Named), l.Complete, l.Closed})
 	return fmt.Sprintf("%x", sha256.Sum256(text))
 }
 
@@ -74,6 +85,7 @@ func (d *Directory) Merge(list *archivefile.TokenList, file []byte) (revoked []s
 			r.Revoked = bookroot.Difference(r.Revoked, c.added)
 		}
 		r.Revoked = appendNew(r.Revoked, c.revoked)
+		r.revokeNamed(list)
 	})
 	if d.book {
 		var has []string

@@ -16,6 +16,7 @@ package revocations
 
 import (
 	"bytes"
+	"crypto/rand"
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
@@ -56,6 +57,9 @@ type record struct {
 	// Names has the lines of Had, and those that RevokeName has read, by the hash of their token's
 	// name. It is a hash because the first word of an invalid line may be a secret.
 	Names map[string][]string `json:"names,omitempty"`
+	// Named has a word for each call of RevokeName, here or on another machine: the hash of the
+	// name, a colon, and a random text that tells two revocations of one name apart.
+	Named []string `json:"named,omitempty"`
 	// Inherited is the newest list that a source of this copy had seen. Only a later one can put
 	// a line back.
 	Inherited uint64 `json:"inherited,omitempty"`
@@ -136,12 +140,16 @@ func (r *record) revoke(lines []string) {
 }
 
 // RevokeName is Revoke for the lines that a name has in a token file, or has had before. It returns
-// those lines, which are none for a name that the directory has never seen.
+// those lines, which are none for a name that the directory has never seen. The file of another
+// machine may have other lines of that name, so the lists also tell it to revoke its own.
 func (d *Directory) RevokeName(tokens []byte, name string) (lines []string, _ error) {
 	err := d.update(func(r *record) {
 		r.noteNames(tokens)
 		if lines = r.Names[hashOfName(name)]; lines != nil {
 			r.revoke(lines)
+			if !d.book {
+				r.Named = append(r.Named, hashOfName(name)+":"+rand.Text())
+			}
 		}
 	})
 	return lines, err

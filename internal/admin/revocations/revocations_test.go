@@ -128,6 +128,36 @@ func TestRevocationOfUnknownOutcomeCanBeReversed(t *testing.T) {
 	})
 }
 
+func TestRevokedNameCoversTheLinesOfTheStandby(t *testing.T) {
+	east, west := newPair(t, OfLedger)
+	wantRefused := func(file, want string) {
+		t.Helper()
+		west.must(west.Note([]byte(file)))
+		_, err := west.Pull(t.Context(), west.archive)
+		west.must(err)
+		if _, got := west.Filter([]byte(file)); !slices.Equal(got, strings.Fields(want)) {
+			t.Errorf("the standby refuses %q of %q, want %q", got, file, want)
+		}
+	}
+	revoke := func(name, file string) {
+		_, err := east.RevokeName(fileOf("a b c"), name)
+		east.must(errors.Join(err, east.Push(t.Context(), east.archive,
+			func() (File, error) { return File{Tokens: []byte(file)}, nil })))
+	}
+	const edited, second, later = "a hash submit\n", "a other read\n", "a later read\n"
+	wantRefused(edited+second+"b own read\n", "")
+	revoke("a", string(fileOf("b c")))
+	wantRefused(edited+second+"b own read\n", "a a")
+	// A token that is issued afterwards works, until the name is revoked again.
+	east.wantRefused("b c d", "")
+	wantRefused(later, "")
+	wantRefused(later+"a last read\n", "")
+	revoke("a", "a last read\n")
+	wantRefused(later+"a last read\n", "a")
+	west.promote()
+	wantRefused(edited+second+later, "a a a")
+}
+
 func TestRevokedLineCannotBePutBack(t *testing.T) {
 	forBothKinds(t, func(east, west *machine) {
 		east.must(east.Revoke(bookroot.LineHashes(fileOf("b"))))

@@ -19,11 +19,13 @@ import (
 // a higher number, as in LEDGER/tokens-000000000003, and only the newest one counts.
 type TokenList struct {
 	Number uint64 `json:"-"`
-	// Lines has only the hashes of the lines, so it reveals neither a name nor a secret.
+	// Lines has only the hashes of the lines, so it reveals no secret.
 	Lines []string `json:"lines"`
 	// Complete says that every other line is revoked. Otherwise Revoked has the revoked lines.
 	Complete bool     `json:"complete,omitempty"`
 	Revoked  []string `json:"revoked,omitempty"`
+	// Named has a word for each revocation of a name; see package revocations.
+	Named []string `json:"named,omitempty"`
 	// Closed says that a book has no token file that it can use.
 	Closed bool `json:"closed,omitempty"`
 	// Encrypted has the file itself, if the book's root has a master key; see package bookarchive.
