@@ -39,7 +39,7 @@ func (s *bookSet) checkPrimary(ctx context.Context) error {
 		}
 	}
 	if err != nil {
-		return manage.Errorf(manage.Unavailable, "this gateway is the primary of no book: %v", err)
+		return manage.Errorf(manage.Unavailable, "this gateway cannot write to any book: %v", err)
 	}
 	return s.CheckRoot(ctx)
 }

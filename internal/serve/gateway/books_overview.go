@@ -50,8 +50,8 @@ func NewOverview(
 		}
 		reasons := []string{}
 		open := slices.DeleteFunc(books(), func(b *Gateway) bool { return b.ledger == nil })
-		isPrimary := func(b *Gateway) bool {
-			return !health.Of(b.ledger).Copy && !b.isReplacedBook(r.Context())
+		serves := func(b *Gateway) bool {
+			return !(want.writes && health.Of(b.ledger).Copy) && b.checkCurrent(r.Context()) == nil
 		}
 		if len(open) == 0 {
 			ctx, cancel := context.WithTimeout(r.Context(), reportWithin)
@@ -59,8 +59,8 @@ func NewOverview(
 			if err := managed.CheckRoot(ctx); err != nil {
 				reasons = append(reasons, err.Error())
 			}
-		} else if want.writes && !slices.ContainsFunc(open, isPrimary) {
-			reasons = append(reasons, "every open book is a copy, and accepts no writes")
+		} else if (want.writes || want.reads) && !slices.ContainsFunc(open, serves) {
+			reasons = append(reasons, "every open book is a copy, or cannot reach its archive")
 		}
 		return answerReadiness(w, reasons)
 	}
