@@ -158,7 +158,7 @@ payload=n;this.idempotencyKey=o}payload;idempotencyKey;static{a(this,"Unknown")}
 return r}a(ti,"problemOf");var Gn=a(t=>t instanceof L&&t.status===422&&"index"in t.details,"isLogged\
 Refusal");function Xt(t,e,n){return Object.assign(new L(`${t}: ${n}`),{status:t,details:{title:n,code:e}})}
 a(Xt,"codedProblem");function Oe(t){return t instanceof DOMException&&t.name==="TimeoutError"||t instanceof
-TypeError||t instanceof Q}a(Oe,"isLost");var Wn=3,ni=4,Bt=5,ct=6,Kn=7,ut=8,ri=ut,oi=Array.from({length:ri-Wn+1},(t,e)=>Wn+e);async function si(t){
+TypeError||t instanceof Q}a(Oe,"isLost");var Wn=3,ni=4,Bt=5,ut=6,Kn=7,et=8,ri=et,oi=Array.from({length:ri-Wn+1},(t,e)=>Wn+e);async function si(t){
 let e="SELECT value FROM settings WHERE name = 'rules_version'";try{let[n]=(await t.run(e,[])).rows;
 return n&&Number(n[0])}catch{return}}a(si,"rulesOf");async function ii(t,e){let n=await si(t);if(n&&
 n>ri)throw new Ge(`entry ${e} cannot be checked: rules version ${n}`)}a(ii,"refuseNewerRules");async function ai(t,e,n){
@@ -183,11 +183,12 @@ penAtEnd");function ci(t,e){let[n,r,o]=[0,!1,!1];for(let s=0;s<t.length;s++){let
 
 `;else if(r&&i==="\\")s++;else if(i==='"')r=!r;else{if(r)continue;if(i===";")o=e||n>0;else if(i==="(")
 n++;else if(i===")")n--;else if(i==="\\"||t.startsWith(dt,s))return!1}}return!r&&n===0}a(ci,"marksAr\
-eText");function Ro(t){let[e=""]=t.replace(/"(?:[^"\\]|\\.)*"/gs,'""').split("(",1),n=/[ \t\r\n"](all|fill|rest|prorata|by)\b/.
-exec(e)?.[1];if(!(!n||Se(t)!==3)){for(let r of e.split(";")){let o=r.matchAll(/(debit|credit)\s*""\s*(all|fill|rest)\s+(\w+)/g),
-s=Array.from(o,i=>i.slice(1).join(" ")).sort().join();if(s&&!/^credit rest (\w+),debit all \1$/.test(
-s))return{needs:"this use of all, fill or rest",rules:ut}}return{needs:n==="rest"?"all":n,rules:Kn}}}
-a(Ro,"newestClause");var ko=/^([ \t\r\n]*[A-Za-z]+\b)(?:[ \t\r\n]+by[ \t\r\n]*("(?:[^"\\]|\\.)*"))?(?:[ \t\r\n]*plain(?![^ \t\r\n",;({}]))?(?:[ \t\r\n]*within[ \t\r\n]*"(?:[^"\\]|\\.)*")*(.*)$/s,
+eText");function Ro(t){let[e=""]=t.replace(/"(?:[^"\\]|\\.)*"/gs,'""').split("(",1),n=/[ \t\r\n"](all|fill|rest|prorata|by|min|max)\b/.
+exec(e)?.[1];if(!(!n||Se(t)!==3)){if(/[ \t\r\n"](min|max)\b/.test(e))return{needs:"min or max",rules:et};
+for(let r of e.split(";")){let o=r.matchAll(/(debit|credit)\s*""\s*(all|fill|rest)\s+(\w+)/g),s=Array.
+from(o,i=>i.slice(1).join(" ")).sort().join();if(s&&!/^credit rest (\w+),debit all \1$/.test(s))return{
+needs:"this use of all, fill or rest",rules:et}}return{needs:n==="rest"?"all":n,rules:Kn}}}a(Ro,"new\
+estClause");var ko=/^([ \t\r\n]*[A-Za-z]+\b)(?:[ \t\r\n]+by[ \t\r\n]*("(?:[^"\\]|\\.)*"))?(?:[ \t\r\n]*plain(?![^ \t\r\n",;({}]))?(?:[ \t\r\n]*within[ \t\r\n]*"(?:[^"\\]|\\.)*")*(.*)$/s,
 su=/^[ \t\r\n]*(Group( +expect +"([^"\\]|\\.)*" +([0-9A-Z]+ +version +[0-9]+|(min|max)( +[0-9A-Z.%-]+){2}))* +\{ +)?(Post|Group|(Reverse( +id)?|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2}( +cleared)? +on +[0-9-]+( +cleared)?)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/,
 Nt=a(t=>su.test(t.replace(ko,"$1$3"))&&Se(t)===3,"isIdempotent");var We="[A-Z][A-Z0-9]{0,31}",Yn="asset|liability|equity|income|expense",Zn="open|blocked|frozen|clos\
 ed",iu={'"':'\\"',"\\":"\\\\","\n":"\\n"};function W(t){if(typeof t!="string")throw new TypeError(`w\
@@ -219,7 +220,7 @@ find(s=>s in n):void 0;return{...this.write("POST",e),paysAgain:r,unset:o}}requi
 0)&&([this.needs,this.rules]=[e,n])}laterFlag(e,n,r,o){this.flag(e,n,r),r&&this.require(e,o)}force(e,n=Bt){
 this.laterFlag("force","force",e,n)}index(e){if(typeof e!="number"||"payment_id"in this.body)throw new TypeError(
 "index is a number, and goes with the entry's reference");this.words.push("index",ce(String(e),"[1-9\
-]\\d{0,14}","a log index")),this.body.index=e,this.require("naming an entry by its index",ct)}reversal(e,n,r){
+]\\d{0,14}","a log index")),this.body.index=e,this.require("naming an entry by its index",ut)}reversal(e,n,r){
 let[o,s]=[typeof n=="object",r.of!==void 0];if(o&&s)throw new TypeError("a payment id names an entry\
  without of");(o||s)&&this.require("Reverse with of or a payment id",Bt),typeof n=="object"?(re(n,["\
 paymentId"]),this.name("id","payment_id",n.paymentId)):this.name("",e,n),this.amendment(r)}name(e,n,r){
@@ -253,18 +254,18 @@ erent currencies');let n=e.map(r=>ce(r,We,"a currency such as USD")).sort();this
 ies",n.join(", ")),this.body.currencies=n}settings({kind:e,min:n,max:r,floor:o,ceiling:s,currencies:i,
 tags:c}){this.choice("kind",e,Yn),this.limit("floor",o,"none|0"),this.limit("ceiling",s,"none");for(let[
 u,d]of Object.entries({min:n,max:r}))this.limit(u,d,"none"),u in this.body&&this.require("min or max",
-ut);this.currencies(i),this.tags(c)}},Jn=["id","reference","date","memo","tags"],fi=["kind","min","m\
+et);this.currencies(i),this.tags(c)}},Jn=["id","reference","date","memo","tags"],fi=["kind","min","m\
 ax","floor","ceiling","currencies","tags"],No=["of","reference","memo"],Vn=["amount","currency","pos\
 tings"],So=["until","duration"];function Qn(t,e){let n=new Ke("Post",e,[...Jn,"force","expect"]);return n.
 header(e),n.force(e.force),n.postings(t),n.payment("/v1/journal",e)}a(Qn,"post");function er(t){let e=!Nt(
 t);return{text:t,method:"POST",path:"/v1/commands",body:{text:t},paysAgain:e,...tr(t)}}a(er,"command");
 function tr(t){return Ro(t)??{}}a(tr,"needsOf");function hi(t,e){let n=new Ke("Reverse",e,[...Jn,"of",
-"index","force","expect"]);return n.reversal("reverses",t,e),n.force(e.force,ct),n.write("POST","/v1\
+"index","force","expect"]);return n.reversal("reverses",t,e),n.force(e.force,ut),n.write("POST","/v1\
 /journal/reversals")}a(hi,"reverse");function nr(t,e,n,r){let o=new Ke(t,n,r);return o.name("","entr\
 y",e),o.needs=t,o}a(nr,"about");function li(t,e){let n=[...Jn,...Vn,"prorata","of","index","force","\
 expect"],r=new Ke("Reverse",e,n);if(r.needs="reversing a part of an entry",r.reversal("entry",t,e),!r.
 part(e))throw new RangeError("a refund has an amount or postings; reverse takes back all");return r.
-force(e.force,ct),r.payment("/v1/journal/refunds",e)}a(li,"refund");function pi(t,e,n,r){let o=nr("T\
+force(e.force,ut),r.payment("/v1/journal/refunds",e)}a(li,"refund");function pi(t,e,n,r){let o=nr("T\
 ag",t,r,No);return o.name("","key",e),o.word(W(o.body.value=n)),o.amendment(r),o.write("POST","/v1/j\
 ournal/tags")}a(pi,"tag");function mi(t,e){if(e?.reference===void 0)throw new RangeError("a pending \
 entry needs a reference");let n=["reference","memo","tags",...So,"holder","scheduled","expect"],r=new Ke(
@@ -285,7 +286,7 @@ t"]);return n.amendment(e),n.write("POST","/v1/pending/voids")}a(wi,"voidEntry")
 "Open",e,[...fi,"owner","ifNotExists"]);n.name("","name",t),e.owner!==void 0&&n.name("owner","owner",
 e.owner);for(let r of["min","max","ceiling"])_e(e,r,"for an account without one");return _e(e,"curre\
 ncies","for an account that takes any"),n.settings(e),n.laterFlag("if not exists","if_not_exists",e.
-ifNotExists,ct),n.write("POST","/v1/accounts")}a(xi,"openAccount");function bi(t,e){let n=`SetAccoun\
+ifNotExists,ut),n.write("POST","/v1/accounts")}a(xi,"openAccount");function bi(t,e){let n=`SetAccoun\
 t ${$e(t,"name")}`,r=new Ke(n,e,[...fi,"status"]);if(r.choice("status",e.status,Zn),e.status==="bloc\
 ked"&&(r.needs="the status blocked"),r.settings(e),!Object.keys(r.body).length)throw new RangeError(
 "no setting to change");let o=r.write("PATCH",`/v1/accounts/${encodeURIComponent(t)}`);return t!=="."&&
@@ -343,7 +344,7 @@ let r=Array.from(n,(l,p)=>{try{return lu(l,`expect[${p}]`)}catch(m){throw m inst
 o ${W(o.join(`
 `))}`:"",i=r.map(l=>l.precondition).join("");i&&"id"in t.body&&(i=pu(String(t.body.id))+i,(t.rules??
 0)<Bt&&(t={...t,needs:"an id beside a version",rules:Bt}));let c=r.map(l=>l.treeBounds).join("");c&&
-(t={...t,needs:"min or max",rules:ut});let u=`Group${i}${c} { ${t.text}${s} }`,d=r.some(l=>"availabl\
+(t={...t,needs:"min or max",rules:et});let u=`Group${i}${c} { ${t.text}${s} }`,d=r.some(l=>"availabl\
 e_min"in l.json)?"available_min":void 0,f={...t.body,expect:r.map(l=>l.json)};return{...t,text:u,body:f,
 needs:t.needs??d}}a(He,"withConditions");var ht=class{static{a(this,"Commands")}post(e,n={}){return this.write(n,()=>He(Qn(e,n),n))}call(e,...n){
 let r=typeof e=="string"?{text:e}:e;return this.write(r,()=>(ft(r,["text"]),Ei(r.text,n)))}command(e,n={}){
@@ -523,13 +524,13 @@ Iu,Cu,Pu],b=2;b>-1;--b){var I=E>>(b<<1)+2&3;if(I==1){var $=new ee([0,0,t[o++]]);
 (e.t||X(0),v[b]=e.t[b])}var q=e.t=v,U=q[0],P=q[1],G=q[2],F=t[u-1];F||X(0);var C=(u<<3)-8+pt(F)-G.b,R=C>>
 3,A=0,B=(t[R]|t[R+1]<<8)>>(C&7)&(1<<G.b)-1;R=(C-=P.b)>>3;var H=(t[R]|t[R+1]<<8)>>(C&7)&(1<<P.b)-1;R=
 (C-=U.b)>>3;var D=(t[R]|t[R+1]<<8)>>(C&7)&(1<<U.b)-1;for(++O;--O;){var se=G.s[B],fe=G.n[B],le=U.s[D],
-ge=U.n[D],ye=P.s[H],qe=P.n[H];R=(C-=ye)>>3;var it=1<<ye,we=it+((t[R]|t[R+1]<<8|t[R+2]<<16|t[R+3]<<24)>>>
-(C&7)&it-1);R=(C-=Fo[le])>>3;var Xe=Mu[le]+((t[R]|t[R+1]<<8|t[R+2]<<16)>>(C&7)&(1<<Fo[le])-1);R=(C-=
-qo[se])>>3;var at=Uu[se]+((t[R]|t[R+1]<<8|t[R+2]<<16)>>(C&7)&(1<<qo[se])-1);if(R=(C-=fe)>>3,B=G.t[B]+
+ge=U.n[D],ye=P.s[H],qe=P.n[H];R=(C-=ye)>>3;var at=1<<ye,we=at+((t[R]|t[R+1]<<8|t[R+2]<<16|t[R+3]<<24)>>>
+(C&7)&at-1);R=(C-=Fo[le])>>3;var Xe=Mu[le]+((t[R]|t[R+1]<<8|t[R+2]<<16)>>(C&7)&(1<<Fo[le])-1);R=(C-=
+qo[se])>>3;var ct=Uu[se]+((t[R]|t[R+1]<<8|t[R+2]<<16)>>(C&7)&(1<<qo[se])-1);if(R=(C-=fe)>>3,B=G.t[B]+
 ((t[R]|t[R+1]<<8)>>(C&7)&(1<<fe)-1),R=(C-=ge)>>3,D=U.t[D]+((t[R]|t[R+1]<<8)>>(C&7)&(1<<ge)-1),R=(C-=
 qe)>>3,H=P.t[H]+((t[R]|t[R+1]<<8)>>(C&7)&(1<<qe)-1),we>3)e.o[2]=e.o[1],e.o[1]=e.o[0],e.o[0]=we-=3;else{
-var At=we-(at!=0);At?(we=At==3?e.o[0]-1:e.o[At],At>1&&(e.o[2]=e.o[1]),e.o[1]=e.o[0],e.o[0]=we):we=e.
-o[0]}for(var b=0;b<at;++b)g[A+b]=g[x+b];A+=at,x+=at;var Tt=A-we;if(Tt<0){var Rt=-Tt,Bc=e.e+Tt;Rt>Xe&&
+var At=we-(ct!=0);At?(we=At==3?e.o[0]-1:e.o[At],At>1&&(e.o[2]=e.o[1]),e.o[1]=e.o[0],e.o[0]=we):we=e.
+o[0]}for(var b=0;b<ct;++b)g[A+b]=g[x+b];A+=ct,x+=ct;var Tt=A-we;if(Tt<0){var Rt=-Tt,Bc=e.e+Tt;Rt>Xe&&
 (Rt=Xe);for(var b=0;b<Rt;++b)g[A+b]=e.w[Bc+b];A+=Rt,Xe-=Rt,Tt=0}for(var b=0;b<Xe;++b)g[A+b]=g[Tt+b];
 A+=Xe}if(A!=x)for(;x<g.length;)g[A++]=g[x++];else A=g.length;n?e.y+=A:g=Lo(g,0,A)}else if(n){if(e.y+=
 p,x)for(var b=0;b<p;++b)g[b]=g[x+b]}else x&&(g=Lo(g,x));return e.b=u,g}X(2)}},"rzb"),Mi=a(function(t,e){
@@ -544,14 +545,14 @@ l=0),!this.z&&s<(this.z=e[this.s.b]&2?4:3+(e[this.s.b]>>3|e[this.s.b+1]<<5|e[thi
 5),this.c.push(e),this.l=s;return}else this.z=0;for(;;){var i=ju(e,this.s);if(i)this.ondata(i,!1),Su(
 this.s.w,0,i.length),this.s.w.set(i,this.s.w.length-i.length);else{n&&X(5);var c=e.subarray(this.s.b);
 this.s.b=0,this.c.push(c),this.l+=c.length;return}if(this.s.l){var u=e.subarray(this.s.b);this.s=this.
-s.c*4,this.push(u,n);return}}}else n&&X(5)},t})();var kr={};Nc(kr,{CONFIG:()=>Ne,TYPES:()=>Te,chainHash:()=>ne,readAnswer:()=>ds,readBatchHead:()=>rt,
+s.c*4,this.push(u,n);return}}}else n&&X(5)},t})();var kr={};Nc(kr,{CONFIG:()=>Ne,TYPES:()=>Te,chainHash:()=>ne,readAnswer:()=>ds,readBatchHead:()=>ot,
 readCertificate:()=>Ve,readChange:()=>xn,readCommand:()=>de,readEntry:()=>De,readGenesis:()=>Pe,readHeader:()=>xt,
 readKeyChange:()=>bn,readMembership:()=>Ar,readModeChange:()=>us,readProof:()=>Tr,readResult:()=>Rr});var Ht=5n<<48n,un=a(t=>t>Ht&&t-Ht<253402300800000n,"isDealTag");function dn(t,e,n,r){return k(K(258,
 2),_(t),z(e),z(n),r)}a(dn,"cosignedBody");function hr(t,e,n=()=>{}){if(!Array.isArray(t))throw new TypeError(`"${e}" expected array, got type=${typeof t}`);
 for(let r=0;r<t.length;r++)n(t[r],`${e}[${r}]`);return t}a(hr,"aarray");var he=a((t,e,n)=>Ie(t,e,n),
-"abytes"),jt=Fe;function et(t,e="object"){if(t===null||typeof t!="object"||Array.isArray(t)||ArrayBuffer.isView(t)||
+"abytes"),jt=Fe;function tt(t,e="object"){if(t===null||typeof t!="object"||Array.isArray(t)||ArrayBuffer.isView(t)||
 Object.prototype.toString.call(t)!=="[object Object]")throw new TypeError(e==="object"?"expected val\
-id options object":`"${e}" expected object, got type=${typeof t}`);return t}a(et,"aobject");var Di=a(
+id options object":`"${e}" expected object, got type=${typeof t}`);return t}a(tt,"aobject");var Di=a(
 (t,e)=>Object.prototype.hasOwnProperty.call(t,e),"hasOwn");function Z(t,e){let n=t;if(Di(n,e))return t[e];
 if(e in n){for(let r=Object.getPrototypeOf(n);r!==null;r=Object.getPrototypeOf(r))if(Di(r,e)){if(r===
 Object.prototype)return;throw new TypeError(`param "${String(e)}" is invalid: expected own property`)}}}
@@ -560,18 +561,18 @@ a(Z,"_getOwnOption");function mt(t,e){if(typeof t!="function")throw new TypeErro
 catBytes"),Fi=a(t=>Je(t),"hexToBytes"),fn=Un,Wo=a(t=>Ks(t),"randomBytes"),fr=BigInt(0),Li=BigInt(1),
 Du=a(t=>t?`"${t}" `:"","atitle");function Ae(t,e=""){if(typeof t!="boolean")throw new TypeError(Du(e)+
 "expected boolean, got type="+typeof t);return t}a(Ae,"abool");function Lu(t){if(typeof t=="bigint"){
-if(!tt(t))throw new RangeError("positive bigint expected, got "+t)}else jt(t);return t}a(Lu,"abignum\
+if(!nt(t))throw new RangeError("positive bigint expected, got "+t)}else jt(t);return t}a(Lu,"abignum\
 ber");function hn(t,e=""){if(typeof t!="number"){let n=e&&`"${e}" `;throw new TypeError(n+"expected \
 number, got type="+typeof t)}if(!Number.isSafeInteger(t)){let n=e&&`"${e}" `;throw new RangeError(n+
 "expected safe integer, got "+t)}}a(hn,"asafenumber");function Gi(t){if(typeof t!="string")throw new TypeError("hex string expected, got "+typeof t);return t===
 ""?fr:BigInt("0x"+t)}a(Gi,"hexToNumber");function lr(t){return Gi(M(t))}a(lr,"bytesToNumberBE");function Dt(t){
-return Gi(M(nt(Ie(t)).reverse()))}a(Dt,"bytesToNumberLE");function Ko(t,e){if(Fe(e),e===0)throw new Error(
+return Gi(M(rt(Ie(t)).reverse()))}a(Dt,"bytesToNumberLE");function Ko(t,e){if(Fe(e),e===0)throw new Error(
 "zero output length is invalid");t=Lu(t);let n=e*2,r=t.toString(16);if(r.length>n)throw new RangeError(
 "number is too large");return Je(r.padStart(n,"0"))}a(Ko,"numberToBytesBE");function Wi(t,e){return Ko(
-t,e).reverse()}a(Wi,"numberToBytesLE");function nt(t){return Uint8Array.from(he(t))}a(nt,"copyBytes");function tt(t){return typeof t=="bigint"&&fr<=t}a(tt,"isPosBig");function zo(t,e,n){return tt(t)&&tt(
-e)&&tt(n)&&e<=t&&t<n}a(zo,"inRange");function Vo(t,e,n,r){if(!zo(e,n,r))throw new RangeError("expect\
+t,e).reverse()}a(Wi,"numberToBytesLE");function rt(t){return Uint8Array.from(he(t))}a(rt,"copyBytes");function nt(t){return typeof t=="bigint"&&fr<=t}a(nt,"isPosBig");function zo(t,e,n){return nt(t)&&nt(
+e)&&nt(n)&&e<=t&&t<n}a(zo,"inRange");function Vo(t,e,n,r){if(!zo(e,n,r))throw new RangeError("expect\
 ed valid "+t+": "+n+" <= n < "+r+", got "+e)}a(Vo,"aInRange");function Yo(t){if(t<fr)throw new Error(
-"expected non-negative bigint, got "+t);return t===fr?0:t.toString(2).length}a(Yo,"bitLen");var Ki=a(t=>(jt(t,"n"),(Li<<BigInt(t))-Li),"bitMask");function je(t,e={},n={},r="object"){et(t,r),et(e,"fields"),et(n,"optFields");function o(i,c,u){let d=r===
+"expected non-negative bigint, got "+t);return t===fr?0:t.toString(2).length}a(Yo,"bitLen");var Ki=a(t=>(jt(t,"n"),(Li<<BigInt(t))-Li),"bitMask");function je(t,e={},n={},r="object"){tt(t,r),tt(e,"fields"),tt(n,"optFields");function o(i,c,u){let d=r===
 "object"?`param "${String(i)}"`:`"${r}.${String(i)}"`,f;if(!u&&c==="function")f=t[i];else try{f=Z(t,
 i)}catch{throw new TypeError(`${d} is invalid: expected own property`)}if(u&&f===void 0)return;let l=typeof f;
 if(l!==c||f===null)throw new TypeError(`${d} is invalid: expected ${c}, got ${l}`)}a(o,"checkField");
@@ -608,7 +609,7 @@ throw new Error("Cannot find square root");let T=J<<BigInt(l-g-1),y=f.pow(p,T);l
 m,p),w=f.mul(w,y)}return w},"tonelliSlow")}a(ea,"tonelliShanks");function Yu(t){return Jo(t,"Fp.sqrt"),
 t%Zo===Yi?Qi:t%Xi===Zi?zu:t%Ji===Fu?Vu(t):ea(t)}a(Yu,"FpSqrt");var ta=a((t,e)=>(oe(t,e)&J)===J,"isNe\
 gativeLE"),Zu=["create","isValid","is0","neg","inv","sqrt","sqr","eql","add","sub","mul","pow","div",
-"addN","subN","mulN","sqrN"];function Lt(t){if(et(t,"field"),typeof t.ORDER!="bigint")throw new TypeError(
+"addN","subN","mulN","sqrN"];function Lt(t){if(tt(t,"field"),typeof t.ORDER!="bigint")throw new TypeError(
 'param "ORDER" is invalid: expected bigint, got '+typeof t.ORDER);hn(t.BYTES,"BYTES"),hn(t.BITS,"BIT\
 S");for(let e of Zu)mt(t[e],"field."+e);if(t.BYTES<1||t.BITS<1)throw new Error("invalid field: expec\
 ted BYTES/BITS > 0");if(t.ORDER<=J)throw new Error("invalid field: expected ORDER > 1, got "+t.ORDER);
@@ -644,8 +645,8 @@ alid field element: outside of range 0..ORDER");return u}invertBatch(e){return m
 return Ae(r,"condition"),r?n:e}};function gr(t,e={}){return Object.freeze(pr.prototype),new pr(t,e)}
 a(gr,"Field");var ts=BigInt(0),pn=BigInt(1),Ju=BigInt(4),Qo=16,na=128,Qu=5,ra=2**31;function mn(t){let e=t;if(typeof e!=
 "function")throw new TypeError('"Point" expected constructor, got type='+typeof t);mt(e.fromAffine,"\
-Point.fromAffine"),mt(e.fromBytes,"Point.fromBytes"),mt(e.fromHex,"Point.fromHex"),et(e.BASE,"Point.\
-BASE"),et(e.ZERO,"Point.ZERO"),Lt(e.Fp),Lt(e.Fn)}a(mn,"validatePointCons");function sa(t,e){mn(t),ia(
+Point.fromAffine"),mt(e.fromBytes,"Point.fromBytes"),mt(e.fromHex,"Point.fromHex"),tt(e.BASE,"Point.\
+BASE"),tt(e.ZERO,"Point.ZERO"),Lt(e.Fp),Lt(e.Fn)}a(mn,"validatePointCons");function sa(t,e){mn(t),ia(
 e,t);let n=mr(t.Fp,e.map(r=>r.Z));return e.map((r,o)=>t.fromAffine(r.toAffine(n[o])))}a(sa,"normaliz\
 eZ");function ed(t,e,n=1){if(jt(t,"windowSize"),t<n||t>e)throw new RangeError("invalid window size, \
 expected ["+n+".."+e+"], got W="+t)}a(ed,"validateW");function td(t,e){let n=t*(4*e+128);if(n>ra)throw new RangeError(
@@ -654,7 +655,7 @@ idateTableBytes");function nd(t,e){if(t!==void 0){mt(t,"randomBytes");try{let n=
 e)return}catch{return}return t}}a(nd,"probeRandomBytes");function ia(t,e){hr(t,"points"),t.forEach((n,r)=>{
 if(!(n instanceof e))throw new Error("invalid point at index "+r)})}a(ia,"validateMSMPoints");function rd(t,e,n){
 if(!Array.isArray(t))throw new Error("array of scalars expected");t.forEach((r,o)=>{if(!(n===void 0?
-e.isValid(r):tt(r)&&r<n))throw new Error("invalid scalar at index "+o)})}a(rd,"validateMSMScalars");
+e.isValid(r):nt(r)&&r<n))throw new Error("invalid scalar at index "+o)})}a(rd,"validateMSMScalars");
 var aa=new WeakMap;function es(t){return aa.get(t)||1}a(es,"getWindowSize");function od(t,e){let n=t.
 double(),r=[t];for(let o=1;o<e;o++)r.push(r[o-1].add(n));return r}a(od,"oddMultiples");function sd(t,e){
 let n=2**e,r=n/2,o=BigInt(n-1),s=[];for(;t>ts;){let i=0;t&pn&&(i=Number(t&o),i>=r&&(i-=n),t-=BigInt(
@@ -685,7 +686,7 @@ n>>BigInt(f*o)&i),p=c[0];for(let m=1;m<s;m++)p=m===l?c[m]:p;d=d.add(p)}return{p:
 return this.randomBytes===void 0?!1:n===pn?!0:e!==this.BASE?!1:(this.baseCanBeBlinded===void 0&&(this.
 baseCanBeBlinded=this.mulUnsafe(this.BASE,this.Point.Fn.ORDER).is0()),this.baseCanBeBlinded)}mulSecret(e,n,r,o){
 return this.shouldBlind(e,r)?this.mulCTBlinded(e,n,o):this.mulCT(e,n,o)}mulUnsafe(e,n,r){if(this.assertPoint(
-e),!tt(n))throw new Error("invalid scalar");let o=es(e);if(o===1||n>=this.Point.Fn.ORDER)return cd(this.
+e),!nt(n))throw new Error("invalid scalar");let o=es(e);if(o===1||n>=this.Point.Fn.ORDER)return cd(this.
 Point,[e],[n],!0);let s=this.getWnafPrecomputes(o,e,this.bits,r);return this.wnafCachedCT(s,n).p}setWindowSize(e,n){
 this.assertPoint(e),ed(n,this.bits);let r=Math.ceil((this.bits+na)/n)+1;td(r*2**(n-1),this.Point.Fp.
 BYTES),aa.set(e,n),this.wnafPrecomputes.delete(e)}hasWindowSize(e){return es(e)!==1}};function cd(t,e,n,r=!1){
@@ -696,7 +697,7 @@ t.ZERO,o,s)}a(cd,"mulAddUnsafe");function oa(t,e,n){if(e){if(e.ORDER!==t)throw n
 weierstrass"&&t!=="edwards")throw new Error('expected curve type "weierstrass" or "edwards"');if(r===
 void 0&&(r=t==="edwards"),!e||typeof e!="object")throw new Error(`expected valid ${t} CURVE object`);
 je(n);let o=t==="weierstrass"?"b":"d",s={};for(let u of["p","n","h","Gx","Gy","a",o]){let d=Z(e,u);d!==
-void 0&&(s[u]=d)}for(let u of["p","n","h"]){let d=s[u];if(!(tt(d)&&d!==ts))throw new Error(`CURVE.${u}\
+void 0&&(s[u]=d)}for(let u of["p","n","h"]){let d=s[u];if(!(nt(d)&&d!==ts))throw new Error(`CURVE.${u}\
  must be positive bigint`)}let i=oa(s.p,Z(n,"Fp"),r),c=oa(s.n,Z(n,"Fn"),r);for(let u of["Gx","Gy","a",
 o])if(!i.isValid(s[u]))throw new Error(`CURVE.${u} must be valid field element of CURVE.Fp`);return e=
 Object.freeze({...e,...s}),{CURVE:e,Fp:i,Fn:c}}a(ca,"createCurveFields");function ua(t,e){return a(function(r){
@@ -718,8 +719,8 @@ a(this,"Point")}static BASE=new x(i.Gx,i.Gy,o.ONE,o.mul(i.Gx,i.Gy));static ZERO=
 ONE,o.ZERO);static Fp=o;static Fn=s;X;Y;Z;T;constructor(E,v,b,I){this.X=w("x",E),this.Y=w("y",v),this.
 Z=w("z",b,!0),this.T=w("t",I),Object.freeze(this)}static CURVE(){return i}static fromAffine(E){if(E instanceof
 x)throw new Error("extended point not allowed");let{x:v,y:b}=E||{};return w("x",v),w("y",b),new x(v,
-b,o.ONE,o.mul(v,b))}static fromBytes(E,v=!1){let b=o.BYTES,{a:I,d:$}=i;E=nt(he(E,b,"point")),Ae(v,"z\
-ip215");let q=nt(E),U=E[b-1];q[b-1]=U&-129;let P=Dt(q),G=v?f:o.ORDER;Vo("point.y",P,wr,G);let F=o.sqr(
+b,o.ONE,o.mul(v,b))}static fromBytes(E,v=!1){let b=o.BYTES,{a:I,d:$}=i;E=rt(he(E,b,"point")),Ae(v,"z\
+ip215");let q=rt(E),U=E[b-1];q[b-1]=U&-129;let P=Dt(q),G=v?f:o.ORDER;Vo("point.y",P,wr,G);let F=o.sqr(
 P),C=o.sub(F,o.ONE),R=o.sub(o.mulN($,F),I),{isValid:A,value:B}=p(C,R);if(!A)throw new RangeError("ba\
 d point: invalid y coordinate");let H=l(B),D=(U&128)!==0;if(!v&&o.is0(B)&&D)throw new RangeError("ba\
 d point: x=0 and x_0=1");return D!==H&&(B=o.neg(B)),x.fromAffine({x:B,y:v?o.create(P):P})}static fromHex(E,v=!1){
@@ -762,16 +763,16 @@ scalar:fe}}a(O,"getPrivateScalar");function E(A){let{head:B,prefix:H,scalar:D}=O
 fe=se.toBytes();return{head:B,prefix:H,scalar:D,point:se,pointBytes:fe}}a(E,"getExtendedPublicKey");
 function v(A){return E(A).pointBytes}a(v,"getPublicKey");function b(A=Uint8Array.of(),...B){let H=Go(
 ...B);return y(r(T(H,he(A,void 0,"context"),!!s)))}a(b,"hashDomainToScalar");function I(A,B,H={}){je(
-H,{},{},"options"),A=nt(he(A,void 0,"message"));let D=Z(H,"context");D!==void 0&&(D=nt(he(D,void 0,"\
+H,{},{},"options"),A=rt(he(A,void 0,"message"));let D=Z(H,"context");D!==void 0&&(D=rt(he(D,void 0,"\
 context"))),s&&(A=s(A));let{prefix:se,scalar:fe,pointBytes:le}=E(B),ge=b(D,se,A),ye=i.multiply(ge).toBytes(),
-qe=b(D,ye,le,A),it=u.create(ge+qe*fe);if(!u.isValid(it))throw new Error("sign failed: invalid s");let we=Go(
-ye,u.toBytes(it));return he(we,P.signature,"result")}a(I,"sign");let $={zip215:Z(o,"zip215")};function q(A,B,H,D=$){
-je(D);let se=Z(D,"context"),fe=Z(D,"zip215"),le=fe===void 0?!!$.zip215:fe,ge=P.signature;A=nt(he(A,ge,
-"signature")),B=he(B,void 0,"message"),H=nt(he(H,P.publicKey,"publicKey")),le!==void 0&&Ae(le,"zip21\
+qe=b(D,ye,le,A),at=u.create(ge+qe*fe);if(!u.isValid(at))throw new Error("sign failed: invalid s");let we=Go(
+ye,u.toBytes(at));return he(we,P.signature,"result")}a(I,"sign");let $={zip215:Z(o,"zip215")};function q(A,B,H,D=$){
+je(D);let se=Z(D,"context"),fe=Z(D,"zip215"),le=fe===void 0?!!$.zip215:fe,ge=P.signature;A=rt(he(A,ge,
+"signature")),B=he(B,void 0,"message"),H=rt(he(H,P.publicKey,"publicKey")),le!==void 0&&Ae(le,"zip21\
 5"),T(Uint8Array.of(),se===void 0?Uint8Array.of():he(se,void 0,"context"),!!s),s&&(B=s(B));let ye=ge/
-2,qe=A.subarray(0,ye),it=Dt(A.subarray(ye,ge)),we,Xe,at;try{we=t.fromBytes(H,le),Xe=t.fromBytes(qe,le),
-at=i.multiplyUnsafe(it)}catch{return!1}if(!le&&we.isSmallOrder())return!1;let At=b(se,qe,H,B);return Xe.
-add(we.multiplyUnsafe(At)).subtract(at).clearCofactor().is0()}a(q,"verify");let U=c.BYTES,P={secretKey:U,
+2,qe=A.subarray(0,ye),at=Dt(A.subarray(ye,ge)),we,Xe,ct;try{we=t.fromBytes(H,le),Xe=t.fromBytes(qe,le),
+ct=i.multiplyUnsafe(at)}catch{return!1}if(!le&&we.isSmallOrder())return!1;let At=b(se,qe,H,B);return Xe.
+add(we.multiplyUnsafe(At)).subtract(ct).clearCofactor().is0()}a(q,"verify");let U=c.BYTES,P={secretKey:U,
 publicKey:U,signature:2*U,seed:U};function G(A){return A=A===void 0?l(P.seed):A,he(A,P.seed,"seed")}
 a(G,"randomSecretKey");function F(A){return fn(A)&&A.length===P.secretKey}a(F,"isValidSecretKey");function C(A,B){
 B!==void 0&&Ae(B,"zip215");try{return!!t.fromBytes(A,B===void 0?$.zip215:B)}catch{return!1}}a(C,"isV\
@@ -867,9 +868,9 @@ h(e!==2||u||d.length,"a long form without a reason"),h(qn(d)&&!d.includes(n),"co
  in order"),h(r,"request 0");let[f,l]=[t.since(0),t.since(s)],p=d.length>0&&un(o),m=p?dn(n,o,1n,l):f,
 w=e===1?new Uint8Array:t.bytes(64),g=d.map(()=>t.bytes(64)),x=k(f,...g);return{kind:te,...{form:e,key:n,
 request:r,expires:o,language:i,text:c,gas:u,cosigners:d},cosigned:m,cosignatures:g,body:x,signature:w,
-terms:l,deal:p}}a(de,"readCommand");function rt(t){let e=t.version(1,2)===2,[n,r,o]=[t.hex(8),t.uvarint(),
+terms:l,deal:p}}a(de,"readCommand");function ot(t){let e=t.version(1,2)===2,[n,r,o]=[t.hex(8),t.uvarint(),
 t.uvarint(e?110000n:4095n)];h(o&&r&&r+o<=me,"a batch without commands or numbers");let[s,i]=[t.hex(32),
-t.since(0)];return{kind:yt,atomic:e,key:n,first:r,count:o,root:s,body:i,signature:t.bytes(64)}}a(rt,
+t.since(0)];return{kind:yt,atomic:e,key:n,first:r,count:o,root:s,body:i,signature:t.bytes(64)}}a(ot,
 "readBatchHead");function bn(t){let e=t.version(1,2,3),[n,r,o]=[t.byte(1,3,e===1?2:4),t.hex(8),t.uvarint()],
 s=t.at,[i,c,u]=[t.name(),t.byte(1,2),t.hex(32)],d=k(N("juno1/request"),t.since(s),K(0,1)),f=t.hex(8);
 if(e===3){let y=t.uvarint();h(y<=32n,"too many account prefixes");for(let E=0n;E<y;E++)t.name();let O=t.
@@ -906,19 +907,19 @@ hat ends too early"),h(r.index>1n||o===e.begin.hash,"a first entry that follows 
 "an epoch whose end is not committed"),$r(t,i,s);let d=S(r.payload,xn);return fs(t,i,d),{members:d.next,
 begin:c,time:r.time}}a(En,"nextEpoch");function fs(t,e,n){let{next:r,approvals:o,possessed:s,body:i}=n;
 h(n.previous===e.hash,"a change of other members"),h(r.epoch===e.epoch+1,"an epoch that is not the n\
-ext one"),ot(t,e,vr,i,o);let c=[...r.keys.keys()].filter(u=>!e.keys.has(u));h(c.length===s.length,"n\
+ext one"),st(t,e,vr,i,o);let c=[...r.keys.keys()].filter(u=>!e.keys.has(u));h(c.length===s.length,"n\
 ot one proof of possession for each new key");for(let{id:u,signature:d}of s){let f=r.keys.get(u);h(f&&
 c.includes(u),"a proof of possession of a key that is not new"),xe(f),be(f,Er,t,i,d,"a proof of poss\
-ession")}}a(fs,"checkChange");function ot(t,e,n,r,o){let s=e.threshold>0&&o.length>=e.threshold;h(s,
+ession")}}a(fs,"checkChange");function st(t,e,n,r,o){let s=e.threshold>0&&o.length>=e.threshold;h(s,
 "a change that too few approved");for(let{id:i,signature:c}of o){let u=e.admins.get(i);h(u,`an appro\
-val by ${i}, who is no administrator`),be(u,n,t,r,c,"an approval")}}a(ot,"checkApprovals");function _r(t,e,n){
-let r=st(e,n.term,n.at),o=e[r.members.epoch+1];if(o?.recovery){if(M(n.bytes)===o.recovery.end)return{
+val by ${i}, who is no administrator`),be(u,n,t,r,c,"an approval")}}a(st,"checkApprovals");function _r(t,e,n){
+let r=it(e,n.term,n.at),o=e[r.members.epoch+1];if(o?.recovery){if(M(n.bytes)===o.recovery.end)return{
 members:r.members,voted:[]};h(n.term<=o.recovery.term,"a certificate of a later term than the ledger\
  was recovered from")}let s=$r(t,r.members,n),i=!o||n.first.type!==Ne||pe(n.at,o.begin);return h(i,"\
 an epoch with two ends"),h(n.first.time>=r.time,"an entry older than its epoch"),{members:r.members,
-voted:s}}a(_r,"checkFinal");function st(t,e,n){let r=ve(e),[o,s]=[t[r],t[r+1]];h(o,`epoch ${r}, whos\
+voted:s}}a(_r,"checkFinal");function it(t,e,n){let r=ve(e),[o,s]=[t[r],t[r+1]];h(o,`epoch ${r}, whos\
 e members are not proven`),h(n.index>o.begin.index,`an entry of epoch ${r} before it began`);let i=!s||
-n.index<s.begin.index||pe(n,s.begin);return h(i,`an entry of epoch ${r} after it ended`),o}a(st,"inF\
+n.index<s.begin.index||pe(n,s.begin);return h(i,`an entry of epoch ${r} after it ended`),o}a(it,"inF\
 orce");function Br(t,e,n,r){let[o,s]=[t,0];for(;n>1n;e/=2n,n=(n+1n)/2n){if((e^1n)>=n)continue;let i=r[s++];
 h(i!==void 0,"a path that is too short"),o=e%2n===0n?j("",o,i):j("",i,o)}return h(s===r.length,"a \
 path that is too long"),o}a(Br,"merkleRoot");function Wt(t){if(t!=="unpinned"){if(typeof t!="string"||!t)throw new TypeError('ledger: want the ha\
@@ -933,12 +934,12 @@ before:i,entry:c,certificate:{...u,before:u.before,first:u.first}};n.push(En(s.p
 d)),o.push(r(d))}n.push(Ed(n,s)),o.push(s.at.hash+s.end)}return e.forEach((s,i)=>{i>=o.length?n.push(
 En(t.ledger,n.at(-1),s)):h(r(s)===o[i],"an end of an epoch that is not the genesis's")}),n}a(vt,"pro\
 veEpochs");function Ed(t,e){let[{members:n,begin:r,time:o},s]=[t.at(-1),e.certificate],[i,c,u]=[r,BigInt(
-n.epoch)<<32n,o];if(s){let{before:w,first:g}=s;h(w&&g,"a certificate that does not stand alone"),st(
+n.epoch)<<32n,o];if(s){let{before:w,first:g}=s;h(w&&g,"a certificate that does not stand alone"),it(
 t,s.term,s.at),$r(e.predecessor,n,{...s,before:w,first:g}),i=g.type===Ne?{index:s.at.index-1n,hash:w}:
 s.at,[c,u]=[s.term,g.time>u?g.time:u]}h(pe(e.head,i),"a recovery after another entry than the certif\
 ied one"),h(e.term===c&&e.time>=u,"a recovery of another term, or before its head"),h(e.previous===n.
 hash,"a recovery of other members");let d=e.rewound?hs(n):n,f=k(_("0101"),z(me),ae(N(`superseded by \
-ledger ${e.at.hash}`)));e.sandbox||(ot(e.predecessor,d,vr,_("02"+e.at.hash),e.approvals),ot(e.predecessor,
+ledger ${e.at.hash}`)));e.sandbox||(st(e.predecessor,d,vr,_("02"+e.at.hash),e.approvals),st(e.predecessor,
 d,wn,f,e.halts));let l=i.index;if(s?.prepare){let w=s.votes.map(x=>x.committed.index).sort((x,T)=>x>
 T?-1:+(x<T)),g=w[n.faulty]>r.index?w[n.faulty]:r.index;g<l&&(l=g)}let p=[...n.names].filter(([w])=>e.
 approvals.some(g=>g.id===w)),m={...e,committed:l,names:p.map(([,w])=>w)};return{members:e.next,begin:e.
@@ -1012,15 +1013,15 @@ h(ne(this.tip.hash,e.index,e)===n.at.hash,"another entry than the recovery"),h(!
 , whose exports only juno verify checks"),[this.signing,this.members]=[n.at.hash,n.next],this.mode.nonce===
 me&&(this.mode={halted:!1,nonce:0n}),n.halted&&this.rules>=5&&(this.mode={halted:!0,nonce:this.mode.
 nonce||1n})}judge(e){let n=Te[e.type];if(n==="command")return this.command(e);if(h(!this.batch,"a ba\
-tch that is not complete"),n==="batch"){let r=S(e.payload,rt);h(!this.mode.halted,"a batch while the\
+tch that is not complete"),n==="batch"){let r=S(e.payload,ot);h(!this.mode.halted,"a batch while the\
  ledger is halted"),h(this.rules>=4||!r.atomic,"an atomic batch before rules version 4"),this.check(
 this.signer(r.key,e),r),this.batch={head:r,leaves:[]}}else if(n==="key")this.changeKey(e);else if(n===
 "config"){let r=S(e.payload,xn);fs(this.signing,this.members,r),this.members=r.next}else if(n==="mod\
 e"){let r=S(e.payload,us);if(r.protects!==void 0){h(this.upgraded,"client protection before rules ve\
-rsion 3"),h(r.nonce>this.protection.nonce,"a change of protection that was there before"),ot(this.signing,
+rsion 3"),h(r.nonce>this.protection.nonce,"a change of protection that was there before"),st(this.signing,
 this.members,wn,r.body,r.approvals),this.protection={on:r.protects,nonce:r.nonce};return}h(r.nonce>this.
 mode.nonce,"a halt or resume that was there before"),h(this.rules>=5||!r.holds,"held deadlines befor\
-e rules version 5");let s=r.upgrade||this.rules>=5&&!r.halted?hs(this.members):this.members;ot(this.
+e rules version 5");let s=r.upgrade||this.rules>=5&&!r.halted?hs(this.members):this.members;st(this.
 signing,s,wn,r.body,r.approvals),this.mode=r,this.upgraded||=r.upgrade,this.rules=Math.max(this.rules,
 r.rules)}else h(e.payload.length===(n==="noop"?0:32),`${n} with another payload`)}command(e){let n=S(
 e.payload,de);h(!this.mode.halted,"a command while the ledger is halted");let r=this.signer(n.key,e);
@@ -1043,7 +1044,7 @@ h(!this.keys.has(c),"a new key that is not new");let[u,d]=n.version===1?[this.si
 00".repeat(32),n.requested];be(n.fresh,Er,u,d,n.possessed,"a new key"),this.keys.set(c,{client:n.client,
 role:n.role,key:n.fresh}),n.action===2?o.push(c):this.lines.set(n.client,[c])}checkAuthority(e,n,r){
 let o=n.client===e.client;if(h(!(o&&e.action===4),"a key that its own client replaced"),e.approvals.
-length)ot(this.signing,this.members,e.kind,e.approved,e.approvals);else if(e.action===2)h(o&&n.role===
+length)st(this.signing,this.members,e.kind,e.approved,e.approvals);else if(e.action===2)h(o&&n.role===
 e.role,"a key that somebody else rotated");else if(!(o&&e.action===3)){h(n.role===gs,"a key that a c\
 lient changed for another");let s=e.action===3?r?.role===gs:r||e.role===gs;h(!(this.protection.on&&s),
 "a key change that administrators must approve")}}};function _d(t){for(;t.length>1;){let e=[];for(let n=0;n<
@@ -1235,7 +1236,7 @@ o.answer===t.answer,`${s} signed other rows or columns`),n.push(s)}let r=`${n.le
 adings");function Et(t,e,n=[],r=n.length,o,s){let i=Wt(e),c=uf(typeof t=="string"?N(t):t),{query:u,columns:d,
 rows:f,position:l}=c.words,[p,{index:m,hash:w}]=[c.genesis.ledger,c.at],g=Pr(c.genesis,o,i),x=vt(c.genesis,
 c.ends);h(m>=u.at,"a position before the entry that was asked for");let T=m>1n||l.previous_hash===c.
-genesis.origin;h(T,"a first entry that follows no genesis"),h(c.header.time>=st(x,c.header.term,c.at).
+genesis.origin;h(T,"a first entry that follows no genesis"),h(c.header.time>=it(x,c.header.term,c.at).
 time,"an entry older than its epoch");let[y,O]=[x.at(-1).members,Le(c.header.time)],E=df(c,y),v=Fr(c.
 seen,p,c.at,n.map(qr),r),b={ledger:p,epochs:x,index:m,term:c.header.term,chain:[w],committedIn:me},I=[
 `proven: that is the result at entry ${m} of ${O} in ledger ${p}`,`because that was signed in epoch ${y.
@@ -1254,12 +1255,12 @@ Vr(r)),i={status:e,code:n,value:r,message:o},c=BigInt(t.gas??0);return c&&(h(c>0
 s no number"),i={...i,gas:c,at:t.at||void 0,effects:t.effects},s=k(s,z(c),Vr(t.at??""),_(t.effects,32))),
 s=k(K(c?2:1,1),s,Vr(o)),{...S(s,Rr),status:e,words:i}}a(ff,"readClaimed");function Vr(t){return h(typeof t==
 "string","a field of the result that is not a string"),ae(N(t))}a(Vr,"text");function hf(t,e){switch(Te[t]){case"\
-command":return S(e,de);case"batch":return S(e,rt);case"key":return S(e,bn)}}a(hf,"readSigned");function lf(t){
+command":return S(e,de);case"batch":return S(e,ot);case"key":return S(e,bn)}}a(hf,"readSigned");function lf(t){
 let{batch:e,answers:n,links:r,certificate:o}=t,s=S(_(t.entry.bytes),De),i=a(c=>({before:Sn(c.previous_hash),
 entry:S(_(c.entry),De),certificate:S(_(c.certificate),Ve)}),"readEnd");return h(r.length<=131072&&t.
 epochs.length<=4096,"too many links or epochs"),{entry:s,before:Sn(t.entry.previous_hash),signed:hf(
 s.type,s.payload),signer:t.signer===void 0?void 0:Sn(t.signer),cosigners:(t.cosigners??[]).map(Sn),head:e&&
-S(_(e.head),rt),path:(e?.path??[]).map(Sn),result:t.result&&ff(t.result),answers:n.map(c=>S(_(c.bytes),
+S(_(e.head),ot),path:(e?.path??[]).map(Sn),result:t.result&&ff(t.result),answers:n.map(c=>S(_(c.bytes),
 ds)),links:r.map(c=>S(_(c),xt)),certificate:S(_(o.bytes),Ve),ends:t.epochs.map(i),genesis:S(_(t.genesis),
 Pe),seen:t.witnessed===void 0?void 0:Lr(t.witnessed)}}a(lf,"readParts");function Sn(t){return _(t,32),
 t}a(Sn,"hex32");var za=a(t=>t.length?t:void 0,"unlessEmpty");function pf(t,e){let{entry:n,certificate:r,
@@ -1283,9 +1284,9 @@ status!=="ok")throw new Yr(`${d}: it was refused with ${u.code}`,i);return i}a(m
 length,o,s){let i=Wt(e);if(zr(t))return Ka(Et(t,e,n,r,o,s));let c=Zr(typeof t=="string"?N(t):t),{entry:u,
 certificate:d,links:f}=c,l=c.genesis.ledger,p=Pr(c.genesis,o,i),m=vt(c.genesis,c.ends),{members:w,voted:g}=_r(
 On(c.genesis,d.term),m,d);h(u.index>1n||c.before===c.genesis.origin,"a first entry that follows no g\
-enesis");let x={index:u.index,hash:ne(c.before,u.index,u)};st(m,u.term,x);let T=[x.hash];if(pe(x,d.at))
+enesis");let x={index:u.index,hash:ne(c.before,u.index,u)};it(m,u.term,x);let T=[x.hash];if(pe(x,d.at))
 h(!f.length,"links that lead nowhere");else{let $=x;for(let U of f){let P=$.index+1n;$={index:P,hash:ne(
-$.hash,P,U)},st(m,U.term,$),T.push($.hash)}let q=$.index+1n===d.at.index&&$.hash===d.before;h(q,"a c\
+$.hash,P,U)},it(m,U.term,$),T.push($.hash)}let q=$.index+1n===d.at.index&&$.hash===d.before;h(q,"a c\
 hain that does not lead to the certificate"),vn([u,...f,d.first]),T.push(d.at.hash)}let y=`entry ${u.
 index} (${Te[u.type]}) of ${Le(u.time)}`,O=gf(c),{result:E,problem:v}=yf(c,x,m.at(-1).members),b={ledger:l,
 epochs:m,index:u.index,term:u.term,chain:T,committedIn:d.term},I=[`proven: ${y} is in ledger ${l}`,`\
@@ -1522,7 +1523,7 @@ let s=_(t.id),i=k(K(257,2),s),c=z(Xr()),u=r.map((p,m)=>k(i,z(n+BigInt(m)),c,K(Se
 z(n),z(u.length)),f=k(K(o,1),s,d,_(If(u))),l=new Uint8Array(o===Us?1:0);return Cf([l,f,wt(t,yt,e,f),
 ...u.map(ae)])}a(Hs,"signBatch");function Oc(t,e){let n=[],r=0;for(let o of t.slice(0,Math.min(e,Ms-
 1))){if(r>Pf||r&&/\b(Do|run)\s*"[^A-Za-z]/.test(o))break;n.push(o),r+=N(o).length}return n}a(Oc,"fir\
-stTexts");function Ac(t,e){let n=new Qe(t[0]?t:t.subarray(1));return rt(n),Array.from({length:e},()=>n.
+stTexts");function Ac(t,e){let n=new Qe(t[0]?t:t.subarray(1));return ot(n),Array.from({length:e},()=>n.
 sized(524288))}a(Ac,"firstCommands");var Tc=a(t=>Ac(t,1)[0],"firstCommand");async function Rc(t,e){return{
 ...await Sc(t,"/v1/batches",e),command:Ut(Tc(e))}}a(Rc,"submitBatchOnce");async function kc(t,e,n){let r="\
 /v1/batches/each",{outcomes:o}=await Sc(t,r,e);if(o.length!==n)throw new Q(`the gateway has ${o.length}\
@@ -1589,7 +1590,7 @@ numbers:s}=this,i=Ec(r,o??Jr()),c=i.length>=Ms,u=a(async()=>{let d=c?vc(s.next):
 length);c||(s.next=f);let l=await this.sendPayload(Hs(n,this.hash,d,i));return s.next<f&&(s.next=f),
 l},"attempt");return this.turns.take(c,this.gateway.limit,()=>this.renumbering(i[0],u))}get dealer(){
 return new no(this.gateway,this.genesis,this.key)}async propose(n,r){re(r,["cosigners","until"]);let o=this.
-started(),s=Ss(n);return await o.requireRules([{needs:"a deal",rules:ct},tr(s)]),o.dealer.propose(s,
+started(),s=Ss(n);return await o.requireRules([{needs:"a deal",rules:ut},tr(s)]),o.dealer.propose(s,
 r)}async readDeal(n){return this.started().dealer.read(n)}async cosign(n,r){return this.started().dealer.
 cosign(n,Ss(r))}async withdrawDeal(n){let r=this.started(),o=await Ot(r.sendText(await r.dealer.withdrawal(
 n,!1)));return await r.dealer.warnAfterWithdrawal(n),o}async cancelDeal(n){let r=this.started();return Ot(

@@ -98,8 +98,9 @@ function marksAreText(text: string, program: boolean): boolean {
  * program, in which those words mean nothing special. */
 export function newestClause(text: string): { needs: string; rules: number } | undefined {
   const [words = ""] = text.replace(/"(?:[^"\\]|\\.)*"/gs, '""').split("(", 1);
-  const found = /[ \t\r\n"](all|fill|rest|prorata|by)\b/.exec(words)?.[1];
+  const found = /[ \t\r\n"](all|fill|rest|prorata|by|min|max)\b/.exec(words)?.[1];
   if (!found || languageOf(text) !== 3) return undefined;
+  if (/[ \t\r\n"](min|max)\b/.test(words)) return { needs: "min or max", rules: RULES_CONTROLS };
   for (const statement of words.split(";")) {
     // Version 7 has only one debit of all with one credit of rest, in the same currency.
     const postings = statement.matchAll(/(debit|credit)\s*""\s*(all|fill|rest)\s+(\w+)/g);

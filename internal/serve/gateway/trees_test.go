@@ -99,6 +99,7 @@ func TestClientsUseTrees(t *testing.T) {
 		l, before := d.open(s, s, true), s.ledger.Head()
 		for _, c := range [][]any{
 			{"set_account", "alice", named{"max": "none"}},
+			{"command", settings},
 			{"post", pay("alice", "bob", "1"), expecting("min", "1", named{})},
 		} {
 			l.fails("Declined: E-LANG min or max needs rules version 8: run juno upgrade",
