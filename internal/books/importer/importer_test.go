@@ -39,9 +39,13 @@ type bench struct {
 
 func newBench(t testing.TB) *bench { return newBenchWithRules(t, juno.RulesVersion()) }
 
-func newBenchWithRules(t testing.TB, rules uint8) *bench {
+func newBenchWithRules(t testing.TB, rules uint8) *bench { return newBenchOf(t, rules, false) }
+
+// newBenchOf returns a bench. If it is open, any client may debit any account.
+func newBenchOf(t testing.TB, rules uint8, open bool) *bench {
 	path := filepath.Join(t.TempDir(), "books")
-	_, err := oldrules.Create(path, datadir.Options{Clients: []string{"bank", "ann"}}, rules)
+	options := datadir.Options{Clients: []string{"bank", "ann"}, Open: open}
+	_, err := oldrules.Create(path, options, rules)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"juno"
 	"juno/internal/test/testenv"
 )
 
@@ -145,6 +146,10 @@ func (u *remedyUser) prepare(setup [][2]string) {
 		switch text = monthFile(text, 0); {
 		case step[1] == "RESTORE":
 			u.bench = u.restored()
+		case step[1] == "OPEN":
+			u.bench = newBenchOf(u.t, juno.RulesVersion(), true)
+		case step[1] == "OPERATOR":
+			u.addOperator("eve")
 		case step[0] == "do":
 			u.do(step[1])
 		case strings.HasPrefix(options, "plan "):

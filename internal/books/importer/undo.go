@@ -125,21 +125,18 @@ func (u *undoing) planReversals() (err error) {
 		}
 		for _, m := range moves[moveStem(u.entries[i].usedAt)] {
 			r := u.books.runAt(m.index, m.actor)
-			switch {
-			case m.reversedBy != 0 || r == nil:
-			case m.actor != u.books.client:
-				return fmt.Errorf("import %s has recategorized its rows: undo that first, with "+
-					"--as %s", r.id, signerOf(m.actor))
-			default:
-				u.entries = append(u.entries, m)
+			if m.reversedBy != 0 || r == nil {
+				continue
 			}
+			if err := u.refuseForeignMove(m, r); err != nil {
+				return err
+			}
+			u.entries = append(u.entries, m)
 		}
 	}
 	slices.SortFunc(u.entries, func(p, q *entry) int { return q.compare(p.usedAt) })
 	for _, s := range u.entries {
-		st := journal.Statement{Verb: journal.Reverse, Entry: journal.Entry{
-			Reverses: s.reference, Date: u.books.openDate(s.date), Memo: "Undo import " + u.run.id,
-		}}
+		st := u.reversalOf(s)
 		u.closed = u.closed || st.Entry.Date != s.date
 		u.texts = append(u.texts, st.String())
 	}
@@ -149,6 +146,33 @@ func (u *undoing) planReversals() (err error) {
 	}
 	suspense, err := u.books.loadCorrections(bookfile.DefaultCounterAccount)
 	u.Notes = append(u.Notes, correctionWarnings(suspense, u.entries)...)
+	return err
+}
+
+// reversalOf returns the command that reverses an entry. It names another signer's entry by its log
+// index, because a scope can hide the signer.
+func (u *undoing) reversalOf(s *entry) *journal.Statement {
+	st := &journal.Statement{Verb: journal.Reverse, Entry: journal.Entry{
+		Reverses: s.reference, Date: u.books.openDate(s.date), Memo: "Undo import " + u.run.id,
+	}}
+	if s.actor != u.books.client {
+		st.Entry.OfIndex = juno.Index(s.index)
+	}
+	return st
+}
+
+// refuseForeignMove refuses an undo if another signer's import r has moved a row's money into an
+// account that the client may not debit. Any other move is reversed with its row, because its own
+// signer may not be able to: anybody can credit suspense, but only its owner can debit it.
+func (u *undoing) refuseForeignMove(move *entry, r *run) error {
+	if move.actor == u.books.client {
+		return nil
+	}
+	code, _, err := u.books.try(u.reversalOf(move).String())
+	if code == juno.CodeAuth {
+		return fmt.Errorf("import %s has recategorized its rows: undo that first, with --as %s",
+			r.id, signerOf(move.actor))
+	}
 	return err
 }
 

@@ -219,6 +219,30 @@ func TestMovesAreUndoneNewestFirst(t *testing.T) {
 	b.wantBooks("bank -20 suspense 20")
 }
 
+func (b *bench) addOperator(name string) {
+	bank, err := b.Client("bank")
+	if err == nil {
+		_, err = bank.Register(b.t.Context(), name, juno.RoleOperator)
+	}
+	if err != nil {
+		b.t.Fatal(err)
+	}
+}
+
+// Eve may credit suspense but not debit it, so she could not undo her move.
+func TestAnUndoReversesTheMovesOfAnotherSigner(t *testing.T) {
+	b, file := newShop(t), "Date,ID,Text,Amount\n2025-03-02,T,Shop,-20\n"
+	b.addOperator("eve")
+	b.do(`Open "evecosts" owner "eve" floor none`)
+	b.want(file, ofBank, "1 added")
+	rows := b.last
+	b.want(file, ofBank+"; recategorize; match shop -> evecosts; as eve", "1 moved")
+	b.undo(rows, "2 reversed")
+	b.wantBooks("")
+	b.want(file, ofBank, "1 added")
+	b.wantBooks("bank -20 suspense 20")
+}
+
 func TestARowThatWasMovedByHandIsNotMovedAgain(t *testing.T) {
 	const byHand = `Post ref "%s" date 2025-03-09 debit "suspense" 20 USD, credit "sales" 20 USD`
 	b, file := newShop(t), march("02,Ann,20;03,Bob,20")
