@@ -113,8 +113,8 @@ func (f *File) Openings() (all []Opening) {
 		if f.owed {
 			o.Amount = o.Amount.Neg()
 		}
-		if f.Rows() == 0 && c.through != 0 {
-			o.From = c.firstDay
+		if f.Rows() == 0 && (c.through != 0 || c.stated != nil) {
+			o.From, o.Through = c.firstDay, cmp.Or(c.through, c.firstDay)
 		}
 		if c.stated != nil {
 			o.stated = *c.stated

@@ -168,6 +168,13 @@ func (f *File) partOf(row int) (*File, int) {
 	return p.File, row - p.base
 }
 
+// InOneFile reports whether two cells come from the same one of several files.
+func (f *File) InOneFile(a, b Cell) bool {
+	p, _ := f.partOf(a.row)
+	q, _ := f.partOf(b.row)
+	return p == q
+}
+
 // local returns the part that has an entry, and a copy of the entry whose DateCell is relative to
 // that part. For a file without parts it returns f and e.
 func (f *File) local(e *Entry) (*File, *Entry) {

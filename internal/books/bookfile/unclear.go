@@ -93,11 +93,14 @@ func (f *File) unclearRemedy() (remedy string, answers []string, _ error) {
 			"otherwise %s", first.opening.line, action, remedy)
 	}
 	pattern, err := f.patternFor(f.unclearRows...)
+	checkable := slices.ContainsFunc(f.unclearRows, func(d unclearRow) bool { return d.checkable })
+	if pattern == "" && err == nil {
+		pattern, err = f.patternOfOpenings()
+		checkable = true
+	}
 	answer, action := ruleAnswer("skip", pattern), ", or else "+addRule("skip", pattern)
 	switch {
-	case pattern != "" && slices.ContainsFunc(f.unclearRows, func(d unclearRow) bool {
-		return d.checkable
-	}):
+	case pattern != "" && checkable:
 		answer, action = "balance-label "+pattern, ", or else "+addRule("balance-label", pattern)
 	case pattern != "" && f.unclearRows[0].opening != nil:
 		action = ", or, if it is a total and no balance, " + addRule("skip", pattern)
@@ -110,31 +113,51 @@ func (f *File) unclearRemedy() (remedy string, answers []string, _ error) {
 	return remedy + action, append(answers, answer, "balance-rows post"), err
 }
 
-// MayCarryBalances reports whether the first or the last row of the file may be a balance under an
-// unknown label, as far as the format and the options say.
+// patternOfOpenings returns the pattern of f.unclearRows if they all have the text of the oldest
+// row, as the opening balances of consecutive months do. Otherwise it returns "".
+func (f *File) patternOfOpenings() (string, error) {
+	if len(f.order) == 0 || !f.MayCarryBalances() {
+		return "", nil
+	}
+	var r row
+	if err := f.rows.read(int(f.order[0]), &r); err != nil {
+		return "", err
+	}
+	oldest := f.unclearRowOf(&r, "")
+	pattern, err := f.patternFor(append([]unclearRow{oldest}, f.unclearRows...)...)
+	if pattern != patternOf(oldest.text) {
+		return "", err
+	}
+	return pattern, err
+}
+
+// MayCarryBalances reports whether a row of the file may be a balance under an unknown label, as
+// far as the format and the options say.
 func (f *File) MayCarryBalances() bool {
 	return f.Account() != "" && f.source == nil && !f.options.sumsAreMoney
 }
 
-// CarriedBalance returns the refusal of a file whose oldest row, its newest, or both are balances
-// by what the books show. before is what the user must do before the rule for such rows applies.
-func (f *File) CarriedBalance(oldest, newest bool, cause, before string) error {
-	if f.parts != nil {
-		f = f.parts[0].File
-	}
+// CarriedBalance returns the refusal of a file whose rows with the given cells may be balances.
+// It names the first. before is what the user must do before the rule for such rows applies.
+func (f *File) CarriedBalance(cells []Cell, cause, before string) error {
 	var rows []unclearRow
 	var r row
-	for i, chosen := range []bool{oldest, newest} {
-		if !chosen || len(f.order) == 0 {
-			continue
-		}
-		if err := f.rows.read(int(f.order[i*(len(f.order)-1)]), &r); err != nil {
+	named, _ := f.partOf(cells[0].row)
+	for _, at := range cells {
+		part, index := f.partOf(at.row)
+		if err := part.rows.read(index, &r); err != nil {
 			return err
 		}
-		rows = append(rows, f.unclearRowOf(&r, ""))
+		// A row of another file contributes only its text to the pattern.
+		d := part.unclearRowOf(&r, "")
+		if part != named {
+			d.at.row = noRow
+		}
+		rows = append(rows, d)
 	}
+	f = named
 	pattern, err := f.patternFor(rows...)
-	if err != nil || len(rows) == 0 {
+	if err != nil {
 		return err
 	}
 	action := "remove such rows from the files"

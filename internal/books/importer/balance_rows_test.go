@@ -218,8 +218,7 @@ func TestAnOpeningRowThatWasPostedTwiceCanBeUndone(t *testing.T) {
 
 func TestAFirstRowThatEqualsTheBalanceByChanceIsMoney(t *testing.T) {
 	for _, c := range [][2]string{
-		{"2025-MM-01,Savings,500", "500 1000"},
-		{"2025-MM-01,Savings,99.95", "99.95 199.9"},
+		{"2025-MM-01,Savings,99.95{~¶2025-04-15,Savings,99.95}", "99.95 299.85"},
 		{"2025-MM-01,{Ann,20¶2025-03-09,Bob,30~Cid,50}", "50 100"},
 		{"2025-MM-02,Sale,70.25¶2025-MM-09,Payout,-70.25", "0 0"},
 		{"2025-MM-02,Sale,{70~80}¶2025-MM-09,Payout,-{70~80}", "0 0"},

@@ -60,10 +60,12 @@ func (p *Plan) readings() string {
 }
 
 // replacesReading reports whether --new-reading gives other readings than the account's last import
-// has stored.
+// has stored. So does a file without transactions, because it can have raised a question, and
+// nothing else would store the answer.
 func (c *checker) replacesReading() bool {
+	replaces := c.options.newReading || c.file.Rows() == 0
 	for _, r := range slices.Backward(c.books.runs) {
-		if c.options.newReading && r.account == c.account && !r.undone {
+		if replaces && r.account == c.account && !r.undone {
 			return !strings.HasSuffix(r.recorded, c.readings())
 		}
 	}

@@ -1,0 +1,100 @@
+package importer
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+// monthsFromMarch returns the rows of consecutive months, which are written as for march.
+func monthsFromMarch(months ...string) (all []string) {
+	for i, rows := range months {
+		date := fmt.Sprintf("2025-%02d-", 3+i)
+		all = append(all, date+strings.ReplaceAll(rows, ";", "\n"+date)+"\n")
+	}
+	return all
+}
+
+// waysToImport returns series of imports that all have the same months.
+func waysToImport(months []string) map[string][]string {
+	const head = "Date,Text,Amount\n"
+	var apart []string
+	var archive string
+	for i, rows := range months {
+		apart = append(apart, head+rows)
+		archive += fmt.Sprintf("-- %d.csv\n%s", i, head+rows)
+	}
+	whole := head + strings.Join(months, "")
+	return map[string][]string{
+		"apart": apart, "several files": {archive}, "one file": {whole},
+		"first and rest": {apart[0], head + strings.Join(months[1:], "")},
+		"first and all":  {apart[0], whole},
+	}
+}
+
+func TestCarriedBalancesAreAskedAboutOnce(t *testing.T) {
+	const (
+		rule  = `balance-label \^[^"]*`
+		post  = "balance-rows post"
+		busy  = "01,Devir,1000;13,Rent,-400;19,Sale,250"
+		quiet = "01,Devir,850"
+		next  = "01,Devir,850;14,Tea,-5"
+		last  = "01,Devir,845;15,Bus,-2"
+	)
+	for _, c := range []struct {
+		name, answer, balance string
+		months                []string
+	}{
+		{"two months", rule, "845", []string{busy, next}},
+		{"three months", rule, "843", []string{busy, next, last}},
+		{"quiet first month", rule, "843", []string{quiet, next, last}},
+		{"quiet middle month", rule, "845", []string{busy, quiet, next}},
+		{"two quiet months", rule, "843", []string{busy, quiet, quiet, next, last}},
+		{"quiet last month", rule, "845", []string{busy, next, "01,Devir,845"}},
+		{"from the 15th", rule, "845", []string{
+			"15,Devir,900;20,Rent,-50", "15,Devir,850;20,Tea,-5",
+		}},
+		{"savings", post, "1500", []string{"01,Save,500", "01,Save,500", "01,Save,500"}},
+		{"monthly fee", "", "-10", []string{"01,Fee,-5", "01,Fee,-5"}},
+		{"weekly savings", "", "150", []string{"29,Save,50", "05,Save,50;12,Save,50"}},
+		{"sales", "", "97", []string{"02,Sale,20;09,Sale,30", "02,Sale,50;03,Fee,-3"}},
+		{"payouts", "", "0", []string{"02,Sale,7.25;09,Out,-7.25", "02,Sale,7.25;09,Out,-7.25"}},
+	} {
+		for way, files := range waysToImport(monthsFromMarch(c.months...)) {
+			t.Run(c.name+"/"+way, func(t *testing.T) {
+				b, answer := newShop(t), c.answer
+				for _, text := range files {
+					said := b.run(text, ofBank)
+					if answer != "" && strings.Contains(said, post) {
+						printed := regexp.MustCompile(answer).FindString(said)
+						said, answer = b.run(text, ofBank+"; "+printed), ""
+					}
+					if !strings.Contains(said, " added, ") {
+						t.Fatalf("%s\n%s", said, text)
+					}
+				}
+				b.want(files[len(files)-1], ofBank, "0 added")
+				b.wantCells("SELECT ifnull(sum(net_debit), 0) FROM balances('2199-01-01') "+
+					"WHERE account = 'assets:bank'", c.balance)
+			})
+		}
+	}
+}
+
+func TestClosingBalancesOfMonthsThatAreImportedTogether(t *testing.T) {
+	ways := waysToImport(monthsFromMarch("01,Devir,,1000;13,Rent,400,;19,Sale,,250;28,Son,850,",
+		"01,Devir,,850;13,Rent,400,;19,Sale,,250;28,Son,700,"))
+	for _, way := range []string{"several files", "one file"} {
+		b, text := newShop(t), strings.ReplaceAll(ways[way][0], "Amount", "Debit,Credit")
+		b.want(text, ofBank, `"balance-label ^Devir$|^Son$"`)
+		b.want(text, ofBank+"; balance-label ^Devir$|^Son$", "5 added")
+		b.wantOn("31", "850")
+	}
+}
+
+func TestEqualFaresOfTwoDaysAreNoBalances(t *testing.T) {
+	b := newShop(t)
+	b.want(march("09,Metro,-3"), ofBank, "1 added")
+	b.want(march("10,Metro,-3"), ofBank, "1 added")
+}
