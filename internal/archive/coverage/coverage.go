@@ -4,8 +4,8 @@
 // listing of the archive against the dropped entries, which is called a survey. It stores the
 // [Answer] in the node's directory, so that status and metrics need no listing. The answer
 // remembers which entries the archive has had, which tells a loss from an archive that was begun
-// with a snapshot. A round is one run of the archiver. A restart is an archiver's new beginning in
-// an archive that it has found empty. An operator can accept a loss or a restart.
+// with a snapshot. A round is one run of the archiver. Up to release 0.10.0, an archiver could
+// begin an emptied archive again, which is a restart. An operator can accept a loss or a restart.
 //
 // The setting log_kept (datadir.LogKept) says what the log drops. With KeepAll it drops nothing.
 // With KeepUncertified it drops the entries before a certified snapshot, whether or not they are
@@ -109,8 +109,8 @@ type Tracker struct {
 	// is a bucket.
 	Archive string
 	LogKept datadir.LogKept
-	// RefusesRestart keeps an archiver from beginning an emptied archive again.
-	RefusesRestart bool
+	// GivenUp says that an operator has given up the files of an archive that is now empty.
+	GivenUp bool
 	// Stores reports whether this process may write the file.
 	Stores func() bool
 	// Start, unless nil, returns the position before the log's first entry. Ask lists the timeline

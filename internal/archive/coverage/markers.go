@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"juno"
 	"juno/datadir"
@@ -24,7 +23,7 @@ const (
 	acceptedMarker  = "/loss-accepted-"
 )
 
-// ErrEmptied is the error of a round under Tracker.RefusesRestart whose archive has no files.
+// ErrEmptied is the error of a round whose archive has had files, and has none now.
 var ErrEmptied = errors.New("the archive has none of the files that were archived before")
 
 // restarts returns the names of the markers of restarts.
@@ -63,7 +62,7 @@ func (t *Tracker) mark(
 
 // SurveyAndMark is Survey for an archiver, before it adds a file. It records a loss in the archive.
 // An archive that is empty although it has had files may be the mount point of the real one. That
-// is an error under Tracker.RefusesRestart, and is otherwise recorded as a restart.
+// is an error, unless Tracker.GivenUp is set.
 func (t *Tracker) SurveyAndMark(
 	ctx context.Context, at objects.Store, l *archivefile.Listing, dropped juno.Index,
 ) error {
@@ -73,7 +72,7 @@ func (t *Tracker) SurveyAndMark(
 	// address has been edited since. The files of a recovered ledger may all be its predecessor's.
 	reliedOn := t.LogKept == datadir.KeepUnarchived && len(t.Dir.Genesis.Recoveries) == 0 &&
 		statecopy.IsNeeded(t.FS, t.Dir.Path)
-	if len(l.Parts) == 0 && t.RefusesRestart && (mayHaveHadFiles || reliedOn) {
+	if len(l.Parts) == 0 && !t.GivenUp && (mayHaveHadFiles || reliedOn) {
 		return fmt.Errorf("%s: %w. Nothing is archived. Mount it, or correct the address. Only if "+
 			"the files are gone for good: %s", juno.Clean(last.Archive), ErrEmptied,
 			t.AcceptCommand())
@@ -84,19 +83,14 @@ func (t *Tracker) SurveyAndMark(
 		}
 		return t.mark(ctx, at, l, lostMarker, t.Last().Lost())
 	}
-	err := t.change(func(a *Answer) {
+	return t.change(func(a *Answer) {
 		// If the log does not depend on the archive, the old archive's contents need not be
 		// remembered.
 		if t.LogKept != datadir.KeepUnarchived {
 			*a = Answer{Archive: a.Archive, Reached: a.Reached}
 		}
-		a.Restarted, a.Unavailable, a.forgotten = true, nil, false
+		a.Unavailable, a.forgotten = nil, false
 	})
-	if err != nil {
-		return err
-	}
-	name := fmt.Sprint(t.Dir.Genesis.ID(), restartedMarker, time.Now().UnixMilli())
-	return archivefile.Mark(ctx, at, name, name)
 }
 
 // Accept records that an operator accepts the archive as it is now, with its losses and restarts.

@@ -175,10 +175,8 @@ func (a *Archiver) Round(ctx context.Context) error {
 	updated := err == nil
 	err = errors.Join(a.conclude(ctx, regular, err), uncertified, unlisted)
 	// The record of a round feeds the monitoring. A one-off copy to another destination must not
-	// refresh it, or it would hide a dead archiver. If the node drops entries, neither must a round
-	// that has begun again in an empty location, which may be the archive's mount point.
-	restarted := regular && a.to.drops() && a.tracker.Last().Restarted
-	if err == nil && updated && !restarted && (regular || a.repeats) {
+	// refresh it, or it would hide a dead archiver.
+	if err == nil && updated && (regular || a.repeats) {
 		a.record(last)
 	}
 	return err

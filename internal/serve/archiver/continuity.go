@@ -19,7 +19,7 @@ import (
 //
 // This check is called continuity. It applies to the archive that a directory's settings name, from
 // the first time that a service (a gateway or a node) archives that directory. Before that, a
-// round refuses only an archive that is empty; see coverage.Tracker.RefusesRestart.
+// round refuses only an archive that is empty; see coverage.ErrEmptied.
 
 // needsContinuity reports whether the destination must have the files of the earlier rounds. The
 // tracker's Reached is the last entry of the previous such round, or 0 if there was none.

@@ -25,10 +25,7 @@ func (a *Archiver) checkRegular() bool {
 	if objection == "" && a.tracker == nil {
 		a.tracker = &coverage.Tracker{
 			FS: vfs.OS{}, Dir: a.to.dir, Archive: a.to.address, LogKept: a.to.settings.LogKept,
-			Stores: func() bool { return true },
-			// A service has the stricter check of continuity.go.
-			RefusesRestart: !a.accept && !a.inService &&
-				(a.to.drops() || a.to.settings.Archive != ""),
+			Stores: func() bool { return true }, GivenUp: a.accept,
 		}
 		a.o.Track(a.tracker)
 	}
@@ -88,8 +85,9 @@ func (a *Archiver) conclude(ctx context.Context, regular bool, err error) error 
 	if !regular {
 		return err
 	}
+	a.noteEmptied(err)
 	warning := a.tracker.Warning()
-	if warning != "" && warning != a.warning {
+	if warning != "" && warning != a.warning && !errors.Is(err, coverage.ErrEmptied) {
 		a.output.Warn(warning)
 	}
 	a.warning = warning
@@ -97,6 +95,18 @@ func (a *Archiver) conclude(ctx context.Context, regular bool, err error) error 
 		return errors.Join(err, errors.New(loss))
 	}
 	return err
+}
+
+// noteEmptied records whether a round with the result err has found its archive empty. That is for
+// juno status, which does not ask an archive that no setting names.
+func (a *Archiver) noteEmptied(err error) {
+	// An archiver needs no write access to the directory.
+	had := a.tracker.Last().Had
+	if errors.Is(err, coverage.ErrEmptied) && a.to.settings.Archive == "" && len(had) > 0 {
+		_ = a.tracker.NoteLacking(had[len(had)-1].Last)
+	} else if err == nil {
+		_ = a.tracker.NoteLacking(0)
+	}
 }
 
 // readBack reads the archived entries back, and fails if the archive does not return all that were
