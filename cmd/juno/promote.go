@@ -6,12 +6,16 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
 	"time"
 
 	"juno"
 	"juno/datadir"
 	"juno/internal/admin/bookroot"
 	"juno/internal/admin/cosign"
+	"juno/internal/archive/archivefile"
 	"juno/internal/archive/tail"
 	"juno/internal/cli"
 	"juno/internal/directory/copymark"
@@ -49,8 +53,9 @@ primary that was closed cleanly and then moved to another disk needs no flag.
 or a list of tokens that DIR cannot take, the command refuses. DIR continues an archive that is only
 a backup, and leaves any other for good: give its next gateway a new, empty --archive.
 
-The rounds of a directory that was promoted, copied or moved refuse every other archive that its
-original has written. To continue one, name it with --archive. DIR may be running for that.
+A directory that was copied or moved archives no entries of its own until it is promoted. After a
+promotion, its rounds refuse every other archive that its original has written. To continue one,
+name it with --archive. DIR may be running for that.
 
 Lost entries may have voided a scheduled payment. So --accept-loss holds deadlines if any entry is
 pending. Send the lost commands again, and then end the hold with juno resume. A halt or the
@@ -78,7 +83,7 @@ type promotion struct {
 	party                             *cosign.Party
 	path                              string
 	acceptLoss, acceptKeys, hold, yes bool
-	// addedArchive is the value of --archive if the directory had no setting archive, or else "".
+	// addedArchive is the value of --archive if it has become the setting archive, or else "".
 	addedArchive string
 }
 
@@ -110,16 +115,17 @@ func setupPromote(set *flag.FlagSet) cli.Action {
 		if done, err := p.continueArchive(ctx, *address); done {
 			return err
 		}
-		added, err := p.useArchive(ctx, *address)
+		undo, err := keepSettings(p.path)
 		if err != nil {
 			return err
-		} else if added {
-			p.addedArchive = *address
+		}
+		if err := p.useArchive(ctx, *address); err != nil {
+			return err
 		}
 		defer func() {
 			// A directory that has followed the tail, or may have claimed it, needs the setting.
-			if err != nil && added && !takeover.IsBound(vfs.OS{}, p.path) {
-				err = errors.Join(err, p.party.Dir.SetArchive(""))
+			if err != nil && p.addedArchive != "" && !takeover.IsBound(vfs.OS{}, p.path) {
+				err = errors.Join(err, undo())
 			}
 		}()
 		if err := p.checkVersions(ctx); err != nil {
@@ -181,25 +187,43 @@ func (p *promotion) continueArchive(ctx context.Context, address string) (done b
 	return done, err
 }
 
-// useArchive stores the address of --archive as the directory's setting archive, and reports
-// whether it had none. It does nothing if the address is empty, and fails if the setting names
-// another archive.
-func (p *promotion) useArchive(ctx context.Context, address string) (added bool, _ error) {
+// keepSettings returns a function that puts back the present juno.conf of a directory.
+func keepSettings(dir string) (undo func() error, _ error) {
+	path := filepath.Join(dir, "juno.conf")
+	text, err := os.ReadFile(path)
+	if errors.Is(err, fs.ErrNotExist) {
+		return func() error { return os.Remove(path) }, nil
+	}
+	return func() error { return vfs.WriteFile(vfs.OS{}, path, text) }, err
+}
+
+// useArchive stores the address of --archive as the directory's setting archive. It does nothing if
+// the address is empty. It fails if the setting names another archive, unless that is lost; see
+// takeover.Guard.Replacement.
+func (p *promotion) useArchive(ctx context.Context, address string) error {
 	if address == "" {
-		return false, nil
+		return nil
 	}
 	dir := p.party.Dir
 	configured, err := archiver.CheckSetting(dir, address)
+	if _, overridden := os.LookupEnv("JUNO_ARCHIVE"); err != nil && p.acceptLoss && !overridden {
+		withGuard(p.c, p.path, func(guard *takeover.Guard) {
+			if archivefile.Same(guard.Replacement(ctx), address) {
+				err = nil
+			}
+		})
+	}
 	if err != nil {
-		return false, err
+		return err
+	} else if configured {
+		return archiver.WriteSetting(dir, address)
 	}
-	if !configured {
-		// A mistyped address must not become the setting, which would contradict the right one.
-		if _, err := salvage.Open(ctx, address, dir.Genesis.ID(), warnTo(p.c)); err != nil {
-			return false, fmt.Errorf("--archive: %w. Check the address. %s", err, tail.OutageAdvice)
-		}
+	// A mistyped address must not become the setting, which would contradict the right one.
+	if _, err := salvage.Open(ctx, address, dir.Genesis.ID(), warnTo(p.c)); err != nil {
+		return fmt.Errorf("--archive: %w. Check the address. %s", err, tail.OutageAdvice)
 	}
-	return !configured, archiver.WriteSetting(dir, address)
+	p.addedArchive = address
+	return dir.SetArchive(archivefile.Absolute(address))
 }
 
 // run promotes the directory itself, or asks the gateway that has it open. It waits while another

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -55,7 +56,8 @@ func (p *promotion) promoteHere(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if address := ledger.Internal().Guard().Archive; plan.intent != 0 && address != "" {
+	address := cmp.Or(ledger.Internal().Guard().Archive, plan.continues)
+	if plan.intent != 0 && address != "" {
 		if err := p.round(ctx, ledger, address); err != nil {
 			warnTo(p.c)(fmt.Sprintf("the archive lacks the promotion until a round: %v", err))
 		}
@@ -81,18 +83,19 @@ type startPlan struct {
 	overdue overdue
 	// change is the signed mode change that holds the deadlines, or nil.
 	change *juno.ModeChange
+	// continues is the archive of a moved primary that has no setting archive, or "".
+	continues string
 }
 
 // isPrimary compares the directory with its archive, and reports whether it is a primary without a
 // tail, for which there is nothing to do. So a promotion of many books can be repeated.
 func (p *promotion) isPrimary(ctx context.Context, guard *takeover.Guard) bool {
 	found := guard.Check(ctx)
-	if p.hold || takeover.IsBound(vfs.OS{}, p.path) || guard.Decide() != nil {
+	if p.hold || takeover.IsBound(vfs.OS{}, p.path) || guard.Decide() != nil ||
+		copymark.IsDuplicate(vfs.OS{}, p.path) {
 		return false
-	} else if guard.Archive == "" {
-		return true
 	}
-	return !copymark.IsDuplicate(vfs.OS{}, p.path) && found.Continues() && guard.IsOnlyBackup(ctx)
+	return guard.Archive == "" || found.Continues() && guard.IsOnlyBackup(ctx)
 }
 
 // takeRole claims the tail of the archive, or else takes over without one. Whatever an operator
@@ -145,6 +148,9 @@ func (p *promotion) takeRole(ctx context.Context, l *node.Ledger) (plan startPla
 		return plan, err
 	}
 	plan.intent = takeover.Promote
+	if !loses && guard.CompareEnd(ctx, guard.Source()).HasFiles() {
+		plan.continues = guard.Source()
+	}
 	return plan, p.leaveArchive(ctx, l, loses)
 }
 
@@ -154,7 +160,9 @@ func isWhole(ctx context.Context, guard *takeover.Guard) bool {
 	if !guard.IsMoved() || takeover.IsBound(guard.FS, guard.Dir) {
 		return false
 	} else if guard.Archive == "" {
-		return guard.Last().Problem() == "" && len(guard.Warnings()) == 0
+		c := guard.Compare(ctx, guard.Source())
+		hasAll := guard.Source() == "" || c.Continues() || c.Answered() && !c.HasFiles()
+		return hasAll && !c.HasTail() && guard.Last().Problem() == "" && len(guard.Warnings()) == 0
 	}
 	return (guard.Scrub(ctx).Continues() || guard.AwaitsFirstRound()) && guard.IsOnlyBackup(ctx)
 }
@@ -339,6 +347,12 @@ func (p *promotion) approveHold(members *juno.EpochConfig) (*juno.ModeChange, er
 // round archives the first entry of a directory that has stayed with its backup archive. Other
 // directories that read that archive then refuse to start.
 func (p *promotion) round(ctx context.Context, ledger *node.Ledger, address string) error {
+	guard := ledger.Internal().Guard()
+	if guard.Archive == "" && guard.IsExcludedFrom(ctx, address) {
+		if err := guard.Continue(ctx, address); err != nil {
+			return err
+		}
+	}
 	store, err := objects.Open(address, vfs.OS{})
 	if err != nil {
 		return err

@@ -190,6 +190,11 @@ func (l *Ledger) unavailable(err error) error {
 	leave := "go on under a new identity: " +
 		takeover.EndAt(l.dir.Path, "", l.log.wal().LastIndex())
 	remedy := ". " + tail.OutageRemedy(l.dir.Path)
+	if errors.Is(err, tail.ErrLost) && !errors.Is(err, tail.ErrOverwritten) {
+		if foreign := l.guard.ExplainForeign(); foreign != nil {
+			err = foreign
+		}
+	}
 	switch {
 	case errors.Is(err, tail.ErrTaken), errors.Is(err, juno.ErrNewer):
 		remedy = ""

@@ -36,8 +36,9 @@ func (r *run) chooseArchive(ctx context.Context, l *node.Ledger) error {
 		return nil
 	}
 	if named, why := r.possibleOriginal(ctx, guard, source, last); named != "" {
-		r.Warn(fmt.Sprintf("%s is taken for a mirror, because the settings name the archive %s, "+
-			"which is %s. If the primary commits in %[1]s, set archive = %[4]s in %[5]s",
+		r.Warn(fmt.Sprintf("%s may be only a mirror, so the restored ledger keeps the archive %s "+
+			"of its settings, which is %s. If the primary commits in %[1]s, set archive = %[4]s "+
+			"in %[5]s",
 			salvage.NameOf(source), salvage.NameOf(named), why,
 			salvage.NameOf(archivefile.Absolute(source)), filepath.Join(r.path, "juno.conf")))
 		return nil

@@ -24,8 +24,9 @@ type Known struct {
 	// because a relative path in the "archive" setting may lead elsewhere from the copy's
 	// directory.
 	Original string `json:"original,omitempty"`
-	// Source is an archive from which a copy was restored, if that is not its own. A promotion
-	// gives up no entry that it lists.
+	// Source is an archive that no setting names: the one from which a copy was restored, or else
+	// the one of the newest round. Copies inherit it, and a promotion gives up no entry that it
+	// lists.
 	Source string `json:"source,omitempty"`
 	// Archive is the location that the other fields are about.
 	Archive string `json:"archive,omitempty"`

@@ -38,6 +38,10 @@ func (g *Guard) Demote() error {
 
 // RefuseReplaced returns the refusal of a directory whose start has demoted it.
 func (g *Guard) RefuseReplaced() error {
+	if err := g.ExplainForeign(); err != nil {
+		return &refusal{replaced: true, reason: fmt.Sprintf("%v. Restore a new standby from the "+
+			"archive", err)}
+	}
 	return &refusal{replaced: true, reason: fmt.Sprintf("another copy has taken over, so %s is a "+
 		"standby now. To make it the primary again: juno promote %[1]s", g.Dir)}
 }

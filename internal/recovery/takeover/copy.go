@@ -60,8 +60,10 @@ func (g *Guard) MarkUnclosed(logPath string) error {
 		return nil
 	case copymark.IsDisplaced(g.FS, g.Dir):
 		return copymark.Set(g.FS, g.Dir)
+	case copymark.HasOtherFiles(g.FS, g.Dir):
+		return copymark.MarkUnclosed(g.FS, g.Dir)
 	}
-	return copymark.MarkUnclosed(g.FS, g.Dir)
+	return nil // the duplicate's own node has crashed
 }
 
 // TakeoverCommand returns the command that makes a copy of a single-node ledger the primary. source
@@ -70,6 +72,9 @@ func (g *Guard) MarkUnclosed(logPath string) error {
 func (g *Guard) TakeoverCommand(
 	ctx context.Context, source string, quote func(string) string,
 ) string {
+	if archive := g.Replacement(ctx); archive != "" {
+		return "juno promote " + quote(g.Dir) + " --archive " + quote(archive) + " --accept-loss"
+	}
 	address := cmp.Or(g.address(), source)
 	return g.takeover(address, g.compare(ctx, address, quick), quote)
 }
@@ -81,7 +86,7 @@ func (g *Guard) takeover(address string, c *Comparison, quote func(string) strin
 	hasNone := address == "" && !IsBound(g.FS, g.Dir)
 	if g.Archive == "" && !hasNone {
 		command += " --archive " + quote(cmp.Or(redact.Location(address), "ARCHIVE"))
-	} else if source := g.Source(); hasNone && source != "" {
+	} else if source := g.Source(); hasNone && source != "" && !g.IsMoved() {
 		command += " --archive " + quote(source)
 	}
 	// An archive that is empty or out of reach may have a tail, in which a primary still commits.

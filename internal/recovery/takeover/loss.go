@@ -29,7 +29,7 @@ type Attempt struct {
 }
 
 // CheckSources returns an error unless the directory has every entry of its archive, of the archive
-// from which it was restored, and of the directory from which it took its keys. A source that
+// that NoteSource has recorded, and of the directory from which it took its keys. A source that
 // cannot be reached counts as lost.
 func (g *Guard) CheckSources(ctx context.Context, a Attempt) error {
 	address := g.address()
@@ -46,8 +46,11 @@ func (g *Guard) CheckSources(ctx context.Context, a Attempt) error {
 			return err
 		}
 	}
-	if source := g.Source(); source != "" && !archivefile.Same(source, location(address)) {
-		if err := g.checkArchive(ctx, g.search(ctx, source, exhaustive), Attempt{}); err != nil {
+	if source := g.known().Source; source != "" && !archivefile.Same(source, location(address)) {
+		// An operator settles a fork by naming the archive of the right history in the settings.
+		s := g.search(ctx, source, exhaustive)
+		settled := s.Fork > 0 && g.Archive != ""
+		if err := g.checkArchive(ctx, s, Attempt{}); err != nil && !settled {
 			return err
 		}
 	}

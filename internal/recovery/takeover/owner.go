@@ -20,12 +20,26 @@ import (
 // restore, and would fence that primary. This file has the rule that prevents it:
 //
 // A directory adds to an archive only if that is empty, or names the directory's newest writer. A
-// round stores that name in an empty archive, and only a promotion stores it in any other.
+// round stores that name in an empty archive, and only a promotion stores it in any other. A
+// duplicate, whose node has started without a promotion, adds to no archive at all.
+
+// CheckPromoted fails for a duplicate that may have entries of its own.
+func (g *Guard) CheckPromoted() error {
+	if !copymark.HasRunUnpromoted(g.FS, g.Dir) {
+		return nil
+	}
+	return fmt.Errorf("%s was copied or moved, and may be a test, so it adds to no archive. For a "+
+		"test, use juno restore --sandbox. Only if it replaces its original, stop both, and "+
+		"run: %s", g.Dir, g.takeover(g.address(), g.Last(), func(s string) string { return s }))
+}
 
 // checkOwner fails if an archive, whose winner is t, belongs to another directory.
 func (g *Guard) checkOwner(
 	ctx context.Context, at objects.Store, address string, t *archivefile.Timeline,
 ) error {
+	if err := g.CheckPromoted(); err != nil {
+		return g.Explain(ctx, address, err)
+	}
 	if t.HasTail() && !copymark.IsSet(g.FS, g.Dir) {
 		if err := g.checkNoPrimary(ctx, at); err != nil {
 			return err
@@ -89,6 +103,21 @@ func (g *Guard) unnamedWriter(
 	w := writers[len(writers)-1]
 	l, err := archivefile.List(ctx, at, g.Ledger, archivefile.OnlyMarkers)
 	return w, err == nil && !slices.Contains(l.Markers, w.ObjectName(g.Ledger)), err
+}
+
+// ExplainForeign returns a tail.ErrForked if the directory has taken over without its archive, and
+// otherwise nil. Its log is then longer than the tail, although the archive has lost nothing.
+func (g *Guard) ExplainForeign() error {
+	c, writers := g.Last(), lineage.Read(g.FS, g.Dir)
+	if len(writers) == 0 || !c.HasFiles() || WasPrimary(g.FS, g.Dir) {
+		return nil
+	}
+	w := writers[len(writers)-1]
+	if w.First <= c.Proven || slices.Contains(c.writers, w) {
+		return nil
+	}
+	return fmt.Errorf("%w: %s has taken over at entry %d without the archive %s, which belongs to "+
+		"another directory", tail.ErrForked, g.Dir, w.First, c.archive)
 }
 
 // IsExcludedFrom reports whether a primary has every entry of an archive, and its rounds refuse

@@ -24,7 +24,7 @@ func (w *world) copyOf(n *instance) (path string, marked bool) {
 		w.juno("backup", n.path, path)
 	case "cp":
 		w.whileStopped(n, func() { must(w.execute("cp", "-Rp", n.path, path)) })
-		// Only a single node with an archive can tell that cp has made the directory.
+		// Only a single node with the setting archive can tell that cp has made the directory.
 		return path, !w.isCluster() && n.retention == "archived"
 	case "state":
 		whole := n.retention == "archived"
@@ -103,10 +103,10 @@ func restoreCopy(w *world, n *instance) {
 	w.whileStopped(n, func() {
 		check(os.RemoveAll(n.path))
 		n.path, w.home = path, path
-		if !marked {
-			return
+		// An unmarked copy accepts writes, but only its promotion lets it archive them.
+		if marked {
+			w.wantRefusingCopy(path)
 		}
-		w.wantRefusingCopy(path)
 		// The subcommand would pass deadlines by the machine's clock, ahead of the model.
 		o := node.Options{Clock: w.now, SegmentBytes: segmentBytes}
 		check(must(node.OpenFor(takeover.Promote, path, o)).Close())

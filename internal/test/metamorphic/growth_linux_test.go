@@ -16,6 +16,7 @@ import (
 	"juno/datadir"
 	"juno/internal/bench/audit"
 	"juno/internal/bench/stats"
+	"juno/internal/directory/copymark"
 	"juno/internal/node"
 	"juno/internal/sys/launch"
 	"juno/internal/sys/ports"
@@ -105,6 +106,8 @@ func (u use) measure(t *testing.T, b agedBooks) (used work) {
 	failed := inWorld(t.Context(), reference(testenv.Juno(t), juno.RulesVersion()), func(w *world) {
 		w.home = w.newPath("books")
 		must(w.execute("cp", "-Rp", b.today, w.home))
+		// The copy stands for the books themselves, which need no promotion.
+		check(os.RemoveAll(w.home + "/" + copymark.StartedName))
 		hook := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
 		defer hook.Close()
 		day := time.Now().UTC().Add(-2 * audit.Day).Format(time.DateOnly)

@@ -116,18 +116,23 @@ func (l *life) archiveDuplicate() {
 	l.configure(n.path, "")
 	l.check(os.Remove(filepath.Join(n.path, copymark.IdentityName)))
 	l.check(l.start(n))
+	l.archive()
 	l.stop(n)
 	test, moved := l.copyFiles(n.path), l.copyFiles(n.path)
 	l.configure(test, oneOf(l.Rand, "", l.settings))
 	l.writeStray(test)
-	l.run("archive", test, "--to", l.vault).exits(1).says("without the archive")
+	l.run("archive", test, "--to", oneOf(l.Rand, l.vault, l.newPath("vault"))).exits(1).
+		says("adds to no archive")
 
 	l.nodes[0], l.copies = &instance{path: moved}, nil
 	l.check(l.start(l.nodes[0]))
 	l.pay()
 	l.settle()
-	l.apply(l.run("archive", moved, "--to", l.vault).exits(1).remedyWith("juno promote"), "")
-	l.whileStopped(l.nodes[0], func() { l.configure(moved, l.settings) })
+	remedy := l.run("archive", moved, "--to", l.vault).exits(1).remedyWith("juno promote")
+	l.whileStopped(l.nodes[0], func() {
+		l.apply(remedy, "")
+		l.configure(moved, l.settings)
+	})
 	l.rehearse()
 	l.run("archive", test, "--to", l.vault).exits(1).says("forked")
 }

@@ -27,6 +27,7 @@ type replica struct {
 func (l *life) clone(from string) string {
 	to := l.copyFiles(from)
 	l.check(os.RemoveAll(filepath.Join(to, copymark.IdentityName)))
+	l.check(os.RemoveAll(filepath.Join(to, copymark.StartedName)))
 	return to
 }
 
