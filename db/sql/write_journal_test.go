@@ -39,7 +39,7 @@ func TestInsertBecomesJournalCommand(t *testing.T) {
 		{account + "NULL, NULL, NULL, 5, NULL)", "error needs the column currency"},
 		{account + "NULL, NULL, 1, NULL, 'USD floor none')", "error capital letters"},
 		{account + "'asset floor none', NULL, NULL, NULL, NULL)", "error want one of asset"},
-		{"INSERT INTO accounts (name, currency) VALUES ('a', 'USD')", "error without floor"},
+		{"INSERT INTO accounts (name, currency) VALUES ('a', 'USD')", "error without min, max"},
 		{`CALL /* x */ Open "a" -- it's` + "\n;", `Open "a"`},
 		{`CALL Open "a"; Open "b"`, "error syntax error near"},
 	} {

@@ -52,7 +52,12 @@ func TestGuardRefusesAllButDeclaredMethods(t *testing.T) {
 				}
 				args := []reflect.Value{reflect.ValueOf(scope.With(t.Context(), limit))}
 				for in := 1; in < method.Type().NumIn(); in++ {
-					args = append(args, reflect.Zero(method.Type().In(in)))
+					arg := reflect.Zero(method.Type().In(in))
+					// A text can carry the limits of the token, so a signer must see one without.
+					if arg.Type() == reflect.TypeFor[[]string]() {
+						arg = reflect.ValueOf([]string{c.Text})
+					}
+					args = append(args, arg)
 				}
 				if name == "Carry" {
 					args[1] = reflect.ValueOf(c.Payload())
