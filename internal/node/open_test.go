@@ -10,6 +10,7 @@ import (
 
 	"juno/datadir"
 	"juno/db"
+	"juno/internal/directory/copymark"
 	"juno/internal/test/testenv"
 	"juno/wal"
 )
@@ -101,7 +102,10 @@ func TestAFailedOpenChangesNothing(t *testing.T) {
 		for _, from := range []string{path, killed} {
 			t.Run(name+" "+filepath.Base(from), func(t *testing.T) {
 				dir := filepath.Join(t.TempDir(), "books")
-				if err := errors.Join(copySparse(from, dir), c.edit(dir)); err != nil {
+				// Without the identity of its original, the copy stands for that directory itself.
+				err := errors.Join(copySparse(from, dir), c.edit(dir),
+					os.Remove(filepath.Join(dir, copymark.StartedName)))
+				if err != nil {
 					t.Fatal(err)
 				}
 				before := contentsOf(t, dir)

@@ -14,7 +14,7 @@ import (
 var laterEntries = map[string]func(*keyLog){
 	"batch head": func(l *keyLog) { l.add(juno.EntryBatchHead, []byte{3}) },
 	"command":    func(l *keyLog) { l.add(juno.EntryCommand, []byte{2}) },
-	"key change": func(l *keyLog) { l.add(juno.EntryKeyOp, []byte{3}) },
+	"key change": func(l *keyLog) { l.add(juno.EntryKeyOp, []byte{4}) },
 	"upgrade": func(l *keyLog) {
 		m := juno.ModeChange{Rules: juno.RulesVersion() + 1, Nonce: 1}
 		l.approveFirst(true, m.Approve)

@@ -229,8 +229,10 @@ func TestASeedDeterminesItsScript(t *testing.T) {
 }
 
 func TestMinimize(t *testing.T) {
-	s := longScript()[:40]
-	culprit := s[slices.IndexFunc(s, func(st step) bool { return st.event != nil })]
+	s := longScript()
+	first := slices.IndexFunc(s, func(st step) bool { return st.event != nil })
+	culprit := s[first]
+	s = s[max(0, first-20):][:40]
 	run := func(s script) *failure {
 		if slices.ContainsFunc(s, func(st step) bool { return st.seed == culprit.seed }) {
 			return &failure{property: noDamage}
