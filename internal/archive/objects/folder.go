@@ -206,8 +206,13 @@ func (f linkFolder) CreateOnce(_ context.Context, name string, data []byte) erro
 
 // Read implements Folder. The creator of the file may not have synced its name yet.
 func (f linkFolder) Read(ctx context.Context, name string, bytesMax int64) ([]byte, error) {
+	// A file is missing only if its folder exists before the read, as well as after it. Otherwise
+	// a volume that is mounted in between would seem to lack the claim of another primary.
+	missing := f.explain(fs.ErrNotExist)
 	data, err := f.prefixFolder.Read(ctx, name, bytesMax)
-	if err != nil {
+	if errors.Is(err, fs.ErrNotExist) && errors.Is(missing, ErrNoFolder) {
+		return nil, missing
+	} else if err != nil {
 		return nil, f.explain(err)
 	}
 	if err := f.dir.fsys.SyncDir(f.path()); err != nil && !isReadOnlyMedium(err) {
