@@ -11,6 +11,7 @@ import (
 	"github.com/johannesboyne/gofakes3"
 	"github.com/johannesboyne/gofakes3/backend/s3mem"
 
+	"juno/internal/archive/tail"
 	"juno/internal/test/testenv"
 )
 
@@ -38,6 +39,8 @@ func TestStatusDuringAnOutage(t *testing.T) {
 			s.serve("gateway", "east", "--archive", "s3://vault/b").mustPay(t, "before")
 			s.run("status", "east")
 			down.Store(true)
+			// The first status has renewed the lease, during which the primary asks no archive.
+			<-time.After(tail.LeaseFor)
 			began := time.Now()
 			s.fails(3, "runs in east cannot commit", "status", "east")
 			// The status waits five seconds. The rest is for a busy machine.
