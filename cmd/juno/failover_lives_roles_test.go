@@ -14,17 +14,18 @@ import (
 
 // This file has what the lives of failover_lives_test.go check of reads, tokens and failed starts.
 
-// lifeToken is the token of the callers, which is never revoked.
-const lifeToken = "app"
+// token returns the token of the callers, which is never revoked. Each life has its own, because
+// the gateway of another life can get the port of one that was killed.
+func (l *pairLife) token() string { return fmt.Sprintf("app-%s-%t", l.prefix, l.minio != nil) }
 
-func leakedToken(n int) string { return fmt.Sprint("leaked", n) }
+func (l *pairLife) leakedToken(n int) string { return fmt.Sprint(l.token(), "-leaked", n) }
 
 // tokenFile returns the token file of a machine. A new one has every token, even the revoked ones.
 func (l *pairLife) tokenFile(m *lifeMachine) string {
-	file, names := m.name+".tokens", []string{lifeToken}
+	file, names := m.name+".tokens", []string{l.token()}
 	if _, err := os.Stat(l.path(file)); err != nil {
 		for n := range lifeEvents {
-			names = append(names, leakedToken(n))
+			names = append(names, l.leakedToken(n))
 		}
 		l.writeTokens(file, names...)
 	}
@@ -38,7 +39,7 @@ func (l *pairLife) read(gateway string) {
 	l.mu.Lock()
 	paid := len(l.paid)
 	l.mu.Unlock()
-	body := ask(lifeToken, gateway+"/v1/accounts/shop", "")
+	body := ask(l.token(), gateway+"/v1/accounts/shop", "")
 	head := shownHead.FindStringSubmatch(body)
 	if head == nil {
 		return
@@ -68,7 +69,7 @@ func (l *pairLife) tryRevoked(gateway string) {
 // revoke revokes a token while the other machine cannot hear of it. That machine may be a primary
 // that has just been replaced.
 func (l *pairLife) revoke() {
-	token, replaces := leakedToken(len(l.revoked)), l.IntN(2) == 0
+	token, replaces := l.leakedToken(len(l.revoked)), l.IntN(2) == 0
 	absent := l.standby
 	if replaces {
 		absent = l.primary

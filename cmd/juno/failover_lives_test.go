@@ -306,7 +306,7 @@ var (
 )
 
 func (l *pairLife) pay(gateway, reference string) (acknowledged bool) {
-	body := ask(lifeToken, gateway+"/v1/journal", paymentBody(reference))
+	body := ask(l.token(), gateway+"/v1/journal", paymentBody(reference))
 	entry := paidAt.FindStringSubmatch(body)
 	if entry != nil {
 		l.note(l.paid, reference, entry[1])
