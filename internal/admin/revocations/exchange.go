@@ -156,6 +156,10 @@ func (d *Directory) Note(tokens []byte) error {
 		r.Had = union(r.Had, lines)
 		r.Deleted = bookroot.Difference(r.Had, lines)
 		r.noteNames(tokens)
+		if len(lines) > 0 {
+			r.revokeLinesOf(r.Deferred, r.Spared)
+			r.Deferred, r.Spared = nil, nil
+		}
 	})
 }
 

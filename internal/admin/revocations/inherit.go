@@ -27,20 +27,23 @@ func Inherit(path string, sources ...string) error {
 
 // InheritList is Inherit for the list of an archive, which need not be the copy's own.
 func InheritList(path string, list *archivefile.TokenList) error {
-	return OfLedger(path).inherit(record{Number: list.Number, Revoked: list.Revoked})
+	return OfLedger(path).inherit(record{
+		Number: list.Number, Revoked: list.Revoked, Named: list.Named, Spared: list.Lines,
+	})
 }
 
 // inherit adds the revocations of another record. The directory keeps its own Number, because its
 // archive may be another one.
 func (d *Directory) inherit(from record) error {
 	number, all := max(from.Number, from.Inherited), appendNew(from.Revoked, from.Deleted)
-	if len(all) == 0 {
+	if len(all)+len(from.Named) == 0 {
 		return nil
 	}
 	// archived are the lines that the source's list lacks. Only those can have been put back.
 	archived := bookroot.Difference(all, from.Lines)
 	unarchived := bookroot.Difference(all, archived)
 	return d.update(func(r *record) {
+		r.revokeNamed(from.Named, union(from.Had, from.Lines, from.Spared))
 		revoked := archived
 		if r.Number > number {
 			revoked = bookroot.Difference(archived, r.Lines)

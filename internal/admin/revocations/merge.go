@@ -51,12 +51,21 @@ func (r *record) compare(list *archivefile.TokenList, isCopy bool) change {
 }
 
 // revokeNamed revokes the directory's own lines of each name whose revocation is new to it. It
-// spares a line that the primary has too, because that token was issued after the revocation.
-func (r *record) revokeNamed(list *archivefile.TokenList) {
-	for _, word := range bookroot.Difference(list.Named, r.Named) {
+// spares the lines that the primary has too, because they were issued after the revocation.
+func (r *record) revokeNamed(named, spared []string) {
+	named = bookroot.Difference(named, r.Named)
+	r.Named = append(r.Named, named...)
+	r.revokeLinesOf(named, spared)
+	if len(r.Had) == 0 && len(named)+len(r.Deferred) > 0 {
+		r.Deferred, r.Spared = union(r.Deferred, named), union(r.Spared, spared)
+	}
+}
+
+// revokeLinesOf revokes the lines of the names in some words of Named, except the spared lines.
+func (r *record) revokeLinesOf(named, spared []string) {
+	for _, word := range named {
 		name, _, _ := strings.Cut(word, ":")
-		r.Revoked = appendNew(r.Revoked, bookroot.Difference(r.Names[name], list.Lines))
-		r.Named = append(r.Named, word)
+		r.Revoked = appendNew(r.Revoked, bookroot.Difference(r.Names[name], spared))
 	}
 }
 
@@ -85,7 +94,7 @@ func (d *Directory) Merge(list *archivefile.TokenList, file []byte) (revoked []s
 			r.Revoked = bookroot.Difference(r.Revoked, c.added)
 		}
 		r.Revoked = appendNew(r.Revoked, c.revoked)
-		r.revokeNamed(list)
+		r.revokeNamed(list.Named, list.Lines)
 	})
 	if d.book {
 		var has []string

@@ -60,6 +60,10 @@ type record struct {
 	// Named has a word for each call of RevokeName, here or on another machine: the hash of the
 	// name, a colon, and a random text that tells two revocations of one name apart.
 	Named []string `json:"named,omitempty"`
+	// Deferred has the words of Named that a restored copy has learned before it had a token file.
+	// They apply to its first file, except to the lines in Spared, which their source admitted.
+	Deferred []string `json:"deferred,omitempty"`
+	Spared   []string `json:"spared,omitempty"`
 	// Inherited is the newest list that a source of this copy had seen. Only a later one can put
 	// a line back.
 	Inherited uint64 `json:"inherited,omitempty"`

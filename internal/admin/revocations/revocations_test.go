@@ -158,6 +158,41 @@ func TestRevokedNameCoversTheLinesOfTheStandby(t *testing.T) {
 	wantRefused(edited+second+later, "a a a")
 }
 
+// A restored copy learns of a revocation before its first gateway shows it a token file.
+func TestRevokedNameCoversTheLinesOfARestoredCopy(t *testing.T) {
+	const own, reissued, later = "a own read\n", "a reissued read\n", "a later read\n"
+	for source, learn := range map[string]func(east *machine, path string) error{
+		"directory": func(east *machine, path string) error { return Inherit(path, east.path) },
+		"backup": func(east *machine, path string) error {
+			backup := t.TempDir()
+			return errors.Join(Inherit(backup, east.path), Inherit(path, backup))
+		},
+		"other archive": func(east *machine, path string) error {
+			list, err := east.newest(t.Context(), east.archive)
+			return errors.Join(err, InheritList(path, list))
+		},
+		"own archive": func(east *machine, path string) error {
+			_, err := OfLedger(path).Pull(t.Context(), east.archive)
+			return err
+		},
+	} {
+		east, _ := newPair(t, OfLedger)
+		_, err := east.RevokeName(fileOf("a b c"), "a")
+		file := File{Tokens: append(fileOf("b c"), reissued...)}
+		east.must(errors.Join(err, east.Note(file.Tokens),
+			east.Push(t.Context(), east.archive, func() (File, error) { return file, nil })))
+		restored := OfLedger(t.TempDir())
+		east.must(learn(east, restored.path))
+		east.must(restored.Note([]byte(own + reissued + "b own read\n")))
+		east.must(restored.Note([]byte(own + reissued + later)))
+		for line, want := range map[string]int{own: 1, reissued: 0, later: 0, "b own read\n": 0} {
+			if _, got := restored.Filter([]byte(line)); len(got) != want {
+				t.Errorf("from a %s: the copy refuses %q of %q", source, got, line)
+			}
+		}
+	}
+}
+
 func TestRevokedLineCannotBePutBack(t *testing.T) {
 	forBothKinds(t, func(east, west *machine) {
 		east.must(east.Revoke(bookroot.LineHashes(fileOf("b"))))
