@@ -50,8 +50,11 @@ func NewOverview(
 		}
 		reasons := []string{}
 		open := slices.DeleteFunc(books(), func(b *Gateway) bool { return b.ledger == nil })
+		// The books share one store. If two of them hang, asking the others would only take longer.
+		all, cancel := context.WithTimeout(r.Context(), 2*reportWithin)
+		defer cancel()
 		serves := func(b *Gateway) bool {
-			return !(want.writes && health.Of(b.ledger).Copy) && b.checkCurrent(r.Context()) == nil
+			return !(want.writes && health.Of(b.ledger).Copy) && b.checkCurrent(all) == nil
 		}
 		if len(open) == 0 {
 			ctx, cancel := context.WithTimeout(r.Context(), reportWithin)
