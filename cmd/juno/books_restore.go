@@ -149,11 +149,11 @@ func printBooksTakeover(ctx context.Context, c cli.Console, root string, sources
 				}
 				return shellWord(path)
 			}
-			commands[guard.TakeoverCommand(ctx, archive, quote)] = true
+			commands[takeoverAdvice(ctx, guard, archive, quote)] = true
 		})
 	}
 	for _, command := range slices.Sorted(maps.Keys(commands)) {
-		fmt.Fprintln(c.Out, "the restored books are copies, and accept no writes until:", command)
+		fmt.Fprintln(c.Out, "the restored books are copies, and accept no writes"+command)
 	}
 }
 

@@ -65,6 +65,7 @@ func (s site) outlastOutage(archive string, begin func() (end func())) {
 	late := serve("late") // It has never read the tail.
 	for _, line := range []string{
 		"promote east", "promote west", "promote idle", "promote late", "promote backup",
+		"promote idle --accept-loss", "promote backup --accept-loss",
 		"promote early --archive ARCHIVE", "promote --books copies",
 		"status east", "status west", "status idle", "status late", "status --books tenants",
 		"status --books copies", "shell idle -c Open\tx", "shell west -c Open\tx",

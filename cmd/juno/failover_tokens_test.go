@@ -190,6 +190,7 @@ func TestTokenThatThePrimaryHasRevokedStaysRevoked(t *testing.T) {
 	s.wantRevoked(north, "leaked")
 	s.must(north.Stop())
 	s.must(os.RemoveAll(s.path("vault")))
+	s.run("archive", "north", "--to", "vault", "--detach")
 	s.run("promote", "north", "--accept-loss")
 	north = s.serve("gateway", "north", "--tokens", "north.tokens")
 	s.wantRevoked(north, "leaked")
@@ -271,6 +272,7 @@ func TestCopiesInheritRevocations(t *testing.T) {
 	s.must(os.Remove(s.path("continued/juno.conf"))) // it names the lost archive
 	copies := []string{"restored", "keyed", "updated", "archived", "beside", "backup"}
 	for _, dir := range copies {
+		s.run("archive", dir, "--to", "vault", "--detach")
 		out, err := s.command("promote", dir, "--accept-loss").CombinedOutput()
 		if err != nil || !strings.Contains(string(out), "revocations of tokens since") {
 			t.Errorf("the promotion of %s: %v\n%s", dir, err, out)

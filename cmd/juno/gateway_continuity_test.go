@@ -46,6 +46,10 @@ func TestTailDoesNotBeginInAReplacedArchive(t *testing.T) {
 			s.must(os.Rename(s.path("vault"), s.path("share")))
 			replace(s)
 			s.fails(3, "lacks entry", "status", "east")
+			if name != "older" {
+				s.fails(1, "Try again", "archive", "east", "--to", "vault", "--accept-loss")
+				s.run("archive", "east", "--to", "vault", "--detach")
+			}
 			remedy := s.fails(1, `archive east --to \S+ --accept-loss`, "gateway", "east",
 				"--listen", "127.0.0.1:0", "--archive", "vault")
 			s.run(strings.Fields(remedy)...)

@@ -67,6 +67,7 @@ func TestOperatorEvents(t *testing.T) {
 		"move test-copy keys-ahead":        operator.Embedded,
 		"damaged-promotion kept-fork":      operator.Embedded,
 		"duplicate old-key source-ahead":   operator.Embedded,
+		"alternation promote alternation":  operator.Embedded,
 		"move keys-ahead":                  operator.OneNode,
 		"services served-copy":             operator.OneNode,
 		"lost-rotation failover":           operator.OneNode,

@@ -50,8 +50,10 @@ accepts that. It stops no other machine, so do that first, and stop the gateway 
 primary that was closed cleanly and then moved to another disk needs no flag.
 
 --accept-loss gives up nothing that the command can see. If the archive has entries, another history
-or a list of tokens that DIR cannot take, the command refuses. DIR continues an archive that is only
-a backup, and leaves any other for good: give its next gateway a new, empty --archive.
+or a list of tokens that DIR cannot take, the command refuses. It also refuses while an archive of
+DIR cannot be read. If that one is lost for good, first run juno archive DIR --to ARCHIVE --detach.
+DIR continues an archive that is only a backup, and leaves any other for good: give its next gateway
+a new, empty --archive.
 
 A directory that was copied or moved archives no entries of its own until it is promoted. After a
 promotion, its rounds refuse every other archive that its original has written. To continue one,

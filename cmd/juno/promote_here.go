@@ -91,8 +91,8 @@ type startPlan struct {
 // tail, for which there is nothing to do. So a promotion of many books can be repeated.
 func (p *promotion) isPrimary(ctx context.Context, guard *takeover.Guard) bool {
 	found := guard.Check(ctx)
-	if p.hold || takeover.IsBound(vfs.OS{}, p.path) || guard.Decide() != nil ||
-		copymark.IsDuplicate(vfs.OS{}, p.path) {
+	if p.hold || takeover.IsBound(vfs.OS{}, p.path) || backend.IsCopy(p.path) ||
+		guard.Decide() != nil || copymark.IsDuplicate(vfs.OS{}, p.path) {
 		return false
 	}
 	return guard.Archive == "" || found.Continues() && guard.IsOnlyBackup(ctx)
@@ -115,14 +115,16 @@ func (p *promotion) takeRole(ctx context.Context, l *node.Ledger) (plan startPla
 	}
 	standby, refusal := p.claim(ctx, l)
 	// loses says that the directory may lack entries which the old primary has acknowledged.
-	loses := refusal != nil && !isWhole(ctx, guard)
+	loses := refusal != nil && !guard.IsWhole(ctx)
 	// --accept-loss must not make a directory leave a working archive for the sake of a key.
 	lasting := errors.Is(refusal, inventory.ErrUnusable) || ctx.Err() != nil
-	if refusal != nil && lasting || loses && !p.acceptLoss {
+	if refusal != nil && lasting {
 		return plan, refusal
+	} else if loses && !p.acceptLoss {
+		return plan, withoutOffer(ctx, guard, refusal)
 	}
 	if loses {
-		if err = guard.CheckKeysLog(end); err == nil {
+		if err = cmp.Or(guard.CheckOthers(ctx), guard.CheckKeysLog(end)); err == nil {
 			err = p.takeWhatIsLeft(ctx, l, standby, hadFiles)
 		}
 		if err != nil {
@@ -154,17 +156,14 @@ func (p *promotion) takeRole(ctx context.Context, l *node.Ledger) (plan startPla
 	return plan, p.leaveArchive(ctx, l, loses)
 }
 
-// isWhole reports whether a directory that cannot claim a tail is a moved primary, and has every
-// entry of its archive.
-func isWhole(ctx context.Context, guard *takeover.Guard) bool {
-	if !guard.IsMoved() || takeover.IsBound(guard.FS, guard.Dir) {
-		return false
-	} else if guard.Archive == "" {
-		c := guard.Compare(ctx, guard.Source())
-		hasAll := guard.Source() == "" || c.Continues() || c.Answered() && !c.HasFiles()
-		return hasAll && !c.HasTail() && guard.Last().Problem() == "" && len(guard.Warnings()) == 0
+// withoutOffer replaces a refusal that asks for --accept-loss, while a source is out of reach.
+func withoutOffer(ctx context.Context, guard *takeover.Guard, refusal error) error {
+	if guard.Archive == "" || guard.Last().HasFiles() && guard.IsOnlyBackup(ctx) {
+		if err := guard.CheckReadable(ctx); err != nil {
+			return fmt.Errorf("nothing was promoted: %w", err)
+		}
 	}
-	return (guard.Scrub(ctx).Continues() || guard.AwaitsFirstRound()) && guard.IsOnlyBackup(ctx)
+	return refusal
 }
 
 // takeWhatIsLeft gives a directory that cannot claim a tail the entries, the halt and the
@@ -197,14 +196,8 @@ func (p *promotion) takeWhatIsLeft(
 // claim makes the directory the primary of its archive's tail. The standby is nil without an
 // archive.
 func (p *promotion) claim(ctx context.Context, l *node.Ledger) (*node.Standby, error) {
-	if guard := l.Internal().Guard(); guard.Archive == "" && guard.Source() != "" {
-		return nil, p.refuseWithoutTail(errors.New("there is no setting archive"), guard.Source())
-	} else if guard.Archive == "" {
-		return nil, fmt.Errorf("%s has no setting archive, so it may lack the last entries, and "+
-			"cannot stop the old primary. If the ledger has an archive, add --archive ARCHIVE. "+
-			"A promotion replaces that primary, so to rehearse, restore with --sandbox. "+
-			"Otherwise stop it for good, and run: juno promote %s --accept-loss",
-			p.path, shellWord(p.path))
+	if guard := l.Internal().Guard(); guard.Archive == "" {
+		return nil, p.refuseWithoutSetting(ctx, guard)
 	}
 	standby, err := l.Internal().Standby()
 	if err != nil {
@@ -220,16 +213,31 @@ func (p *promotion) claim(ctx context.Context, l *node.Ledger) (*node.Standby, e
 	return standby, err
 }
 
+// refuseWithoutSetting names the command that promotes a directory without the setting archive.
+func (p *promotion) refuseWithoutSetting(ctx context.Context, guard *takeover.Guard) error {
+	command, err := guard.TakeoverCommand(ctx, "", shellWord)
+	if err != nil {
+		return fmt.Errorf("nothing was promoted: %w", err)
+	}
+	hint := ""
+	if !guard.HasSources() {
+		hint = "If the ledger has an archive, add --archive ARCHIVE. "
+	}
+	return fmt.Errorf("%s has no setting archive, so it may lack the last entries, and cannot "+
+		"stop the old primary. %sA promotion replaces that primary, so to rehearse, restore with "+
+		"--sandbox. Otherwise stop it for good, and run: %s", p.path, hint, command)
+}
+
 // refuseWithoutTail asks for --accept-loss, because the directory cannot claim a tail. archive is
 // empty unless the remedy must name it, in order to take its entries and to continue it.
 func (p *promotion) refuseWithoutTail(cause error, archive string) error {
-	command := "juno promote " + shellWord(p.path) + " --accept-loss"
+	command := "juno promote " + shellWord(p.path)
 	if archive != "" {
 		command += " --archive " + shellWord(salvage.NameOf(archive))
 	}
 	return fmt.Errorf("%w, so %s may lack acknowledged entries, and cannot stop the old primary. "+
 		"A promotion replaces that primary, so to rehearse, restore with --sandbox. Otherwise "+
-		"stop it yourself, and run: %s", cause, p.path, command)
+		"stop it yourself, and run: %s --accept-loss", cause, p.path, command)
 }
 
 // inheritHalt is for a directory that is about to leave its archive, where its start would have
@@ -239,7 +247,7 @@ func (p *promotion) inheritHalt(ctx context.Context, l *node.Ledger, hadFiles bo
 	if l.Membership().AdminThreshold == 0 {
 		return nil
 	}
-	// A source that cannot be read is part of the loss that the operator has accepted.
+	// An archive that cannot be read was given up.
 	g, keys := l.Directory().Genesis, tail.ReadState(vfs.OS{}, p.path).Keys
 	var marks salvage.Marks
 	if keys != "" {

@@ -38,7 +38,7 @@ func (p *promotion) preview(ctx context.Context, l *node.Ledger) (end juno.Pos, 
 	}
 	// A claim would follow a tail to its last object before it finds that the tail has ended.
 	if !p.acceptLoss && found.HasTail() && guard.IsOnlyBackup(ctx) {
-		return end, p.refuseWithoutTail(tail.ErrEnded, p.addedArchive)
+		return end, withoutOffer(ctx, guard, p.refuseWithoutTail(tail.ErrEnded, p.addedArchive))
 	}
 	return end, p.checkKeysAhead(l, valid)
 }

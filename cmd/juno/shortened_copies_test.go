@@ -160,7 +160,9 @@ func TestShortenedLogWithoutItsArchive(t *testing.T) {
 	s.run("verify", "books", "--earlier=false")
 
 	s.must(os.RemoveAll(s.path("books/state")))
-	s.follows(s.fails(3, "absent or empty.*", "status", "books"), "lost for good: ")
+	s.fails(3, "absent or empty.*Try again", "status", "books")
+	s.run("archive", "books", "--to", "vault", "--detach")
+	s.follows(s.fails(3, "absent or empty.*", "status", "books"), "gone for good: ")
 	s.run("shell", "books", "-c", `Open "after"`)
 	s.run("status", "books")
 }
@@ -175,6 +177,7 @@ func TestPrimaryWithoutItsStateAndItsArchive(t *testing.T) {
 	if strings.Contains(said, "--detach") {
 		t.Errorf("a remedy needs the lost tail: %s", said)
 	}
+	s.run("archive", "books", "--to", "vault", "--detach")
 	s.run("promote", "books", "--accept-loss")
 	s.run("shell", "books", "-c", `Open "after"`)
 	s.run("status", "books")
@@ -196,12 +199,16 @@ func TestCertifiedLogWithoutItsStateAndItsArchive(t *testing.T) {
 			want := s.run("shell", "books", "-c", balances)
 			s.must(errors.Join(os.RemoveAll(s.path("vault")), os.RemoveAll(s.path("books/state"))))
 
+			const outage = "earlier history.*vault cannot be read.*Try again"
+			s.fails(3, outage, "status", "books")
+			s.fails(3, outage, "scrub", "books", "--accept-loss")
+			s.run("archive", "books", "--to", "vault", "--detach")
 			s.fails(3, "run: juno scrub books --accept-loss", "status", "books")
 			said := s.fails(3, "absent or empty.*", "scrub", "books", "--accept-loss")
 			if name == "tail" {
 				s.run("promote", "books", "--accept-loss")
 			} else {
-				s.follows(said, "lost for good: ")
+				s.follows(said, "gone for good: ")
 			}
 			for _, check := range []string{"status", "scrub", "verify"} {
 				s.run(check, "books")

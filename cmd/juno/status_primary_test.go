@@ -63,12 +63,14 @@ func TestRunningPrimaryLosesItsFolder(t *testing.T) {
 	}
 	s.fails(1, "stop its gateway before --accept-loss", "promote", "east", "--accept-loss")
 	s.must(os.Rename(s.path("vault"), s.path("share")))
-	const manual = "lost for good, see docs/operate/FAILOVER.md"
+	const manual = "lost for good, see docs/operate/RECOVERY.md"
 	s.fails(1, manual, "archive", "east", "--to", "vault", "--accept-loss")
 	s.fails(3, manual, "status", "east")
 	remedy := []string{"promote", "east", "--accept-loss"}
 	s.fails(1, "stop its gateway before --accept-loss", remedy...)
 	east.Kill()
+	s.fails(1, manual, remedy...)
+	s.run("archive", "east", "--to", "vault", "--detach")
 	s.run(remedy...)
 	s.serve("gateway", "east", "--archive", "vault2").mustPay(t, "after")
 	s.run("status", "east")

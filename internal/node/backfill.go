@@ -14,6 +14,7 @@ import (
 	"juno/db"
 	"juno/db/executor"
 	"juno/internal/archive/coverage"
+	"juno/internal/archive/tail"
 	"juno/internal/archive/tier"
 	"juno/internal/directory/interim"
 	sqlquery "juno/internal/query"
@@ -353,9 +354,12 @@ func (b *backfill) damage() string {
 func (b *backfill) withGivingUp(problem error) string {
 	// A primary can run that command only if its archive still has the tail. The remedy for an
 	// emptied archive is in the report of the coverage. A restored ledger needs no archive.
+	c := b.guard.Last()
 	if b.lacksHistory() || errors.Is(problem, errNoSpace) ||
-		takeover.IsBound(b.fsys, b.dir.Path) && !b.guard.Last().HasFiles() {
+		takeover.IsBound(b.fsys, b.dir.Path) && !c.HasFiles() {
 		return problem.Error()
+	} else if c.Err != nil && !c.Answered() || b.coverage.MayBeUnmounted() {
+		return fmt.Sprintf("%v. %s", problem, tail.OutageAdvice)
 	}
 	return fmt.Sprintf("%v. If no copy of some entries is left, give them up with %s", problem,
 		b.coverage.AcceptCommand())

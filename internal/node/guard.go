@@ -22,9 +22,9 @@ func (l *Ledger) newGuard(lookup func(string) (string, bool)) *takeover.Guard {
 		FS: l.fsys, Dir: l.dir.Path, Ledger: l.cluster, Archive: l.settings.Archive,
 		Genesis: l.dir.Genesis, Committed: l.committedRange, Alone: l.isOnlyVoter, Reach: l.reach,
 		CheckVoter: l.checkVoter, NodeKey: l.dir.NodePublic, OpenLog: openLogAt,
-		RelativeArchive: l.dir.RelativeArchive(lookup),
-		Locked:          func() bool { return l.lock != nil },
-		Pos:             func(index juno.Index) (juno.Pos, error) { return l.log.wal().Pos(index) },
+		RelativeArchive: l.dir.RelativeArchive(lookup), LogPath: l.dir.LogPath(),
+		Locked: func() bool { return l.lock != nil },
+		Pos:    func(index juno.Index) (juno.Pos, error) { return l.log.wal().Pos(index) },
 		Members: func() (*verify.Memberships, error) {
 			return l.dir.Memberships(l.cluster)
 		},

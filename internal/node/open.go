@@ -208,7 +208,7 @@ func (l *Ledger) startAll(o Options) (err error) {
 	if err := takeover.KeepBackup(l.fsys, l.dir.Path); err != nil {
 		return err
 	}
-	if err := l.guard.MarkUnclosed(l.dir.LogPath()); err != nil {
+	if err := l.guard.MarkUnclosed(); err != nil {
 		return err
 	}
 	// The backup of a cluster's voter has forgotten its later votes, and must not vote again.

@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/db"
+	"juno/internal/archive/outage"
 	"juno/internal/archive/statecopy"
 )
 
@@ -41,8 +42,11 @@ func (l *Ledger) noteStateNeeded() {
 
 // needsState reports whether replacing the state would lose history, unless an archive has it.
 func (l *Ledger) needsState() bool {
-	return l.reader == nil && !l.acceptsLoss && l.Dropped() > 0 &&
-		statecopy.IsNeeded(l.fsys, l.dir.Path)
+	if l.reader != nil || l.Dropped() == 0 || !statecopy.IsNeeded(l.fsys, l.dir.Path) {
+		return false
+	}
+	// The consent does not cover an archive that may only be out of reach.
+	return !l.acceptsLoss || outage.CheckAll(l.derived.ctx, l.dir, l.settings.Archive) != nil
 }
 
 // openNeededState opens the stored state, and never begins a new one. If the state is unusable, it

@@ -146,8 +146,8 @@ func (l *Ledger) yieldToTail(ctx context.Context) error {
 func (l *Ledger) newMember() (*tail.Member, objects.Store, error) {
 	if l.settings.Archive == "" {
 		return nil, nil, fmt.Errorf("%w: %s commits its entries in an archive, and the setting "+
-			"archive is missing: put it back. Only if the archive is lost: juno promote %[2]s "+
-			"--accept-loss", ErrReadOnly, l.dir.Path)
+			"archive is missing: put it back. For an archive that is lost for good, see "+
+			"docs/operate/RECOVERY.md#a-lost-archive", ErrReadOnly, l.dir.Path)
 	}
 	store, err := objects.Open(l.settings.Archive, vfs.OS{})
 	if err != nil {

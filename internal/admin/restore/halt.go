@@ -4,8 +4,8 @@ import "fmt"
 
 // outageAdvice ends a refusal whose cause may be an outage of an archive. It does not name
 // --accept-loss, because waiting loses nothing.
-const outageAdvice = "Is it mounted and reachable? For an archive that is lost for good, see " +
-	"juno restore --help"
+const outageAdvice = "Is it mounted and reachable? Try again when it is. For an archive that is " +
+	"lost for good, see juno restore --help"
 
 // refuseUnreadHalt fails the restore of a new copy whose archive cannot show a halt. An existing
 // copy keeps its new entries, so its update fails only at the end.

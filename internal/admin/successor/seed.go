@@ -12,6 +12,7 @@ import (
 	"juno/internal/admin/revocations"
 	"juno/internal/archive/archivefile"
 	"juno/internal/archive/coverage"
+	"juno/internal/archive/outage"
 	"juno/internal/node"
 	"juno/internal/recovery/logswap"
 	"juno/internal/recovery/salvage"
@@ -53,12 +54,16 @@ func Seed(ctx context.Context, dir *datadir.Directory, from *Source, acceptLoss 
 	if err != nil {
 		return fmt.Errorf("%s: %w", from.Source, err)
 	}
-	if lacking, cause := findLacking(ctx, dir, info.State); cause != nil && acceptLoss {
+	if lacking, cause := findLacking(ctx, dir, info.State); cause != nil {
+		refusal := fmt.Sprintf("%s would lack %s, because the sources begin with a snapshot",
+			dir.Path, lacking)
+		if err := checkArchives(ctx, dir, from); err != nil {
+			return fmt.Errorf("%s, and %w", refusal, err)
+		} else if !acceptLoss {
+			return fmt.Errorf("%s, and %w. Add an archive or a backup that has them as a further "+
+				"source, or add --accept-loss to go without them", refusal, cause)
+		}
 		from.warn(fmt.Sprintf("%s lacks %s: %v", dir.Path, lacking, cause))
-	} else if cause != nil {
-		return fmt.Errorf("%s would lack %s, because the sources begin with a snapshot, and %w. "+
-			"Add an archive or a backup that has them as a further source, or add --accept-loss "+
-			"to go without them", dir.Path, lacking, cause)
 	}
 	if err := revocations.Inherit(dir.Path, from.directories()...); err != nil {
 		return err
@@ -68,6 +73,15 @@ func Seed(ctx context.Context, dir *datadir.Directory, from *Source, acceptLoss 
 		return err
 	}
 	return install(made, dir)
+}
+
+// checkArchives fails if an archive of the new node or of its source is out of reach.
+func checkArchives(ctx context.Context, dir *datadir.Directory, from *Source) error {
+	settings, _ := dir.Settings(os.LookupEnv) // findLacking reports bad ones
+	if err := outage.Check(ctx, dir, settings.Archive); err != nil || from.history.Dir == nil {
+		return err
+	}
+	return outage.CheckAll(ctx, from.history.Dir, from.Archive)
 }
 
 // findLacking returns the entries up to last that a node cannot read in its archive, and why.

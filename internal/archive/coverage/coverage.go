@@ -211,7 +211,7 @@ func (t *Tracker) NoteLacking(index juno.Index) error {
 func (t *Tracker) Loss() string {
 	a := t.Last()
 	if len(a.Unavailable) > 0 {
-		remedy := "Mount it. Only if it is lost for good: " + t.AcceptCommand()
+		remedy := t.EmptiedRemedy()
 		if t.commitsInArchive() {
 			remedy = tail.OutageRemedy(t.Dir.Path)
 		}
@@ -236,8 +236,8 @@ func (t *Tracker) Warning() string {
 		if t.LogKept == datadir.KeepUnarchived {
 			effect = ", so the node drops no entry"
 		}
-		return fmt.Sprintf("the archive %s was found empty and begun again%s. Is it mounted? If "+
-			"the old one is gone for good: %s", juno.Clean(a.Archive), effect, t.AcceptCommand())
+		return fmt.Sprintf("the archive %s was found empty and begun again%s. %s",
+			juno.Clean(a.Archive), effect, tail.OutageAdvice)
 	}
 	if a.Lacking > 0 {
 		return fmt.Sprintf("the last round was refused, because the archive %s lacked entry %d, "+

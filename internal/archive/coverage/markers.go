@@ -11,7 +11,9 @@ import (
 	"juno/datadir"
 	"juno/internal/archive/archivefile"
 	"juno/internal/archive/objects"
+	"juno/internal/archive/outage"
 	"juno/internal/archive/statecopy"
+	"juno/internal/archive/tail"
 )
 
 // An archiver leaves markers in the archive, for the readers that do not have its directory. They
@@ -73,9 +75,7 @@ func (t *Tracker) SurveyAndMark(
 	reliedOn := t.LogKept == datadir.KeepUnarchived && len(t.Dir.Genesis.Recoveries) == 0 &&
 		statecopy.IsNeeded(t.FS, t.Dir.Path)
 	if len(l.Parts) == 0 && !t.GivenUp && (mayHaveHadFiles || reliedOn) {
-		return fmt.Errorf("%s: %w. Nothing is archived. Mount it, or correct the address. Only if "+
-			"the files are gone for good: %s", juno.Clean(last.Archive), ErrEmptied,
-			t.AcceptCommand())
+		return t.Emptied()
 	}
 	if len(l.Parts) > 0 || !mayHaveHadFiles {
 		if err := t.Survey(ctx, at, l, dropped); err != nil {
@@ -91,6 +91,30 @@ func (t *Tracker) SurveyAndMark(
 		}
 		a.Unavailable, a.forgotten = nil, false
 	})
+}
+
+// Emptied returns an ErrEmptied with the archive's name and the remedy.
+func (t *Tracker) Emptied() error {
+	return fmt.Errorf("%s: %w. Nothing is archived. %s", juno.Clean(t.Last().Archive), ErrEmptied,
+		t.EmptiedRemedy())
+}
+
+// EmptiedRemedy says what to do about an archive that has shown none of its files. It offers no
+// command while the archive may only be unmounted.
+func (t *Tracker) EmptiedRemedy() string {
+	if t.MayBeUnmounted() {
+		return tail.OutageAdvice
+	}
+	return "Correct the address, or put the files back. Only if they are gone for good: " +
+		t.AcceptCommand()
+}
+
+// MayBeUnmounted reports whether the archive is a folder without a trace of the ledger, and has not
+// been given up.
+func (t *Tracker) MayBeUnmounted() bool {
+	address := t.Last().Archive
+	return outage.Explain(address, t.Dir.Genesis, nil) != nil &&
+		!outage.IsGivenUp(t.FS, t.Dir.Path, address)
 }
 
 // Accept records that an operator accepts the archive as it is now, with its losses and restarts.

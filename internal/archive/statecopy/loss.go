@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/archive/archivefile"
+	"juno/internal/archive/outage"
 )
 
 // ErrHistoryLost means that a state is missing or unusable, and had history that neither the log
@@ -24,6 +25,10 @@ func CheckLoss(
 ) error {
 	if isArchived(ctx, s, dir.Genesis.ID(), dropped) {
 		return nil
+	}
+	if err := outage.CheckAll(ctx, dir, s.Archive); err != nil {
+		return fmt.Errorf("%w; %w, because the log has dropped entries 1 to %d, and %w", cause,
+			ErrHistoryLost, dropped, err)
 	}
 	return fmt.Errorf("%w; %w, because the log has dropped entries 1 to %d. Replace that folder "+
 		"by state/ of a recent backup, or let the setting archive name a reachable archive with "+

@@ -58,8 +58,8 @@ const OverwrittenRemedy = "Stop every gateway of this ledger, and see " +
 
 // OutageAdvice ends every refusal whose cause may be an outage of the archive. It offers no
 // command, because any command that helps without the archive may lose entries.
-const OutageAdvice = "Is it mounted and reachable? For an archive that is lost for good, see " +
-	"docs/operate/FAILOVER.md"
+const OutageAdvice = "Is it mounted and reachable? Try again when it is. For an archive that is " +
+	"lost for good, see docs/operate/RECOVERY.md#a-lost-archive"
 
 // OutageRemedy is the remedy for an ErrUnavailable in the archive of a directory.
 func OutageRemedy(dir string) string {

@@ -1,6 +1,8 @@
 package lineage
 
 import (
+	"bytes"
+	"encoding/json"
 	"path/filepath"
 	"strings"
 
@@ -28,6 +30,11 @@ type Known struct {
 	// the one of the newest round. Copies inherit it, and a promotion gives up no entry that it
 	// lists.
 	Source string `json:"source,omitempty"`
+	// Archives are the destinations of earlier rounds that the "archive" setting does not name,
+	// with the newest last. Copies inherit them, and keep them after a takeover.
+	Archives []string `json:"archives,omitempty"`
+	// Lost are the archives that an operator has given up; see package outage.
+	Lost []string `json:"lost,omitempty"`
 	// Archive is the location that the other fields are about.
 	Archive string `json:"archive,omitempty"`
 	// Setting is the text of the "archive" setting, if that is a relative path. Such a setting
@@ -55,6 +62,16 @@ type Known struct {
 	Proven juno.Index `json:"proven,omitempty"`
 }
 
+// Others returns the archives that no setting names, beginning with Source, which may be empty.
+func (k Known) Others() []string { return append([]string{k.Source}, k.Archives...) }
+
+// Equal reports whether two values would be stored alike.
+func (k Known) Equal(other Known) bool {
+	own, _ := json.Marshal(k) // a Known can always be encoded
+	theirs, _ := json.Marshal(other)
+	return bytes.Equal(own, theirs)
+}
+
 // ForgetFence clears the fields that fence the directory.
 func (k *Known) ForgetFence() { k.Fence, k.Writers, k.Fork, k.Proven = "", "", 0, 0 }
 
@@ -64,7 +81,7 @@ func (k Known) BindsWithoutSetting() bool { return k.Unconfigured && k.Proven > 
 // ReadKnown returns what a directory remembers. The error is a damaged file, which may have held a
 // fence. A caller must not replace such a file while that fence could be lost.
 func ReadKnown(fsys vfs.FS, dir string) (Known, error) {
-	const bytesMax = 64 << 10
+	const bytesMax = 1 << 20
 	return controlfile.ReadJSON[Known](fsys, filepath.Join(dir, KnownName), bytesMax)
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"juno/internal/archive/archivefile"
 	"juno/internal/archive/objects"
+	"juno/internal/archive/outage"
 	"juno/internal/archive/tail"
 	"juno/internal/directory/copymark"
 	"juno/internal/directory/lineage"
@@ -50,8 +51,8 @@ func (g *Guard) RefuseReplaced() error {
 // early entries of a shortened log can be read there.
 func (g *Guard) Forget() error {
 	k, _ := lineage.ReadKnown(g.FS, g.Dir) // a damaged file is replaced
-	return errors.Join(lineage.Known{Original: k.Original}.Write(g.FS, g.Dir),
-		g.rememberTimeline(&archivefile.Timeline{}))
+	k = lineage.Known{Original: k.Original, Archives: k.Archives, Lost: k.Lost}
+	return errors.Join(k.Write(g.FS, g.Dir), g.rememberTimeline(&archivefile.Timeline{}))
 }
 
 // CheckTail looks at the newest object of a bound directory's tail, and verifies no signature. It
@@ -84,7 +85,7 @@ func (g *Guard) CheckTail(ctx context.Context) error {
 	switch {
 	case errors.Is(err, tail.ErrNone), err == nil && !last.Ends() && last.End().Index < tip:
 		return fmt.Errorf("%w: %s lacks what %s has committed there, so writes are refused. %s",
-			tail.ErrLost, location(g.Archive), g.Dir, tail.LostRemedy(g.Dir))
+			tail.ErrLost, outage.Location(g.Archive), g.Dir, tail.LostRemedy(g.Dir))
 	case err != nil || copymark.IsSet(g.FS, g.Dir):
 		return err
 	// The state is read twice, because a primary that starts meanwhile begins a new session.

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/archive/outage"
 	"juno/internal/directory/lineage"
 	"juno/internal/sys/vfs"
 )
@@ -28,7 +29,7 @@ func TestARunningWriterObeysAStoredTakeover(t *testing.T) {
 			t.Fatal(err)
 		}
 		stored := lineage.Known{
-			Archive: location(g.Archive), Writers: lineage.Draw(3, true).String(), Proven: 3,
+			Archive: outage.Location(g.Archive), Writers: lineage.Draw(3, true).String(), Proven: 3,
 		}
 		if err := stored.Write(g.FS, g.Dir); err != nil {
 			t.Fatal(err)

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
 	"slices"
 
 	"juno"
@@ -28,29 +27,41 @@ type Attempt struct {
 	Gap     juno.Index
 }
 
-// CheckSources returns an error unless the directory has every entry of its archive, of the archive
-// that NoteSource has recorded, and of the directory from which it took its keys. A source that
-// cannot be reached counts as lost.
-func (g *Guard) CheckSources(ctx context.Context, a Attempt) error {
-	address := g.address()
-	if k := g.known(); address == "" && g.otherArchive(k) != "" {
-		address = k.Original
+// CheckOthers makes the checks of CheckSources that catching up cannot change, so that a promotion
+// which they refuse has appended nothing.
+func (g *Guard) CheckOthers(ctx context.Context) error {
+	if err := g.CheckReadable(ctx); err != nil {
+		return err
 	}
-	// An attempt that has succeeded has listed the whole archive already.
-	d := quick
-	if a.Failure != nil || g.Archive == "" {
-		d = exhaustive
-	}
-	if address != "" {
-		if err := g.checkArchive(ctx, g.search(ctx, address, d), a); err != nil {
-			return err
+	for _, address := range g.sources("") {
+		if g.isOwn(address) {
+			continue
+		}
+		if s := g.search(ctx, address, quick); s.Claimed > g.Last().Claimed && s.Fork == 0 {
+			if err := g.checkArchive(ctx, s, Attempt{}); err != nil {
+				return err
+			}
 		}
 	}
-	if source := g.known().Source; source != "" && !archivefile.Same(source, location(address)) {
+	return nil
+}
+
+// CheckSources returns an error unless the directory has every entry of its sources, and of the
+// directory from which it took its keys. A source that cannot be read must have been given up.
+func (g *Guard) CheckSources(ctx context.Context, a Attempt) error {
+	for _, address := range g.sources("") {
+		d, attempt := exhaustive, Attempt{}
+		if g.isOwn(address) {
+			attempt = a
+		}
+		// An attempt that has succeeded has listed the whole archive already.
+		if g.isConfigured(address) && a.Failure == nil {
+			d = quick
+		}
+		s := g.search(ctx, address, d)
 		// An operator settles a fork by naming the archive of the right history in the settings.
-		s := g.search(ctx, source, exhaustive)
-		settled := s.Fork > 0 && g.Archive != ""
-		if err := g.checkArchive(ctx, s, Attempt{}); err != nil && !settled {
+		settled := s.Fork > 0 && g.Archive != "" && !s.configured
+		if err := g.checkArchive(ctx, s, attempt); err != nil && !settled {
 			return err
 		}
 	}
@@ -66,7 +77,7 @@ func (g *Guard) checkArchive(ctx context.Context, s *search, a Attempt) error {
 	if s.listed {
 		foreign = s.firstForeign()
 		unread = s.addTail(ctx)
-	} else if a.HadFiles || s.files || errors.Is(s.Err, fs.ErrPermission) {
+	} else if a.HadFiles || s.files {
 		unread = s.Err
 	}
 	switch {
@@ -93,7 +104,7 @@ func (g *Guard) checkArchive(ctx context.Context, s *search, a Attempt) error {
 			"repeat the command. To go on without them, under a new identity: %s", s.archive, s.Tip,
 			unread, EndAt(g.Dir, "", s.Tip))
 	}
-	return nil
+	return g.checkReadable(s.Comparison)
 }
 
 // firstForeign returns the entry from which the archive's files have another history although they

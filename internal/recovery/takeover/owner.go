@@ -29,8 +29,8 @@ func (g *Guard) CheckPromoted() error {
 		return nil
 	}
 	return fmt.Errorf("%s was copied or moved, and may be a test, so it adds to no archive. For a "+
-		"test, use juno restore --sandbox. Only if it replaces its original, stop both, and "+
-		"run: %s", g.Dir, g.takeover(g.address(), g.Last(), func(s string) string { return s }))
+		"test, use juno restore --sandbox. Only if it replaces its original, %s", g.Dir,
+		g.advise("stop both, and "))
 }
 
 // checkOwner fails if an archive, whose winner is t, belongs to another directory.

@@ -140,12 +140,17 @@ func (a *Archiver) Round(ctx context.Context) error {
 	expected := a.expectedEntry()
 	if err := a.checkContinuity(ctx, expected); err != nil {
 		return err
+	} else if err := a.checkEmptied(ctx, regular); err != nil {
+		return err
 	}
 	// This error fails the round, but only after it has archived as much as it can.
 	uncertified := a.certifyTail(ctx)
 	last, err := a.update(ctx)
 	if a.accept && regular && permitsAccepting(err) {
 		last, err = a.acceptLoss(ctx)
+	}
+	if last > 0 && err == nil {
+		a.guard.NoteArchive(a.to.address)
 	}
 	if err == nil {
 		err = a.confirmContinuity(ctx, expected, last)

@@ -9,7 +9,7 @@ import (
 	"juno/datadir"
 	"juno/internal/archive/archivefile"
 	"juno/internal/archive/coverage"
-	"juno/internal/archive/objects"
+	"juno/internal/archive/outage"
 	"juno/internal/archive/statecopy"
 	"juno/internal/recovery/salvage"
 	"juno/internal/sys/vfs"
@@ -17,10 +17,9 @@ import (
 
 // CheckBeginning refuses to begin an archive that would lack history which a directory has. The
 // first round would begin it with a snapshot, because the log has dropped the earlier entries.
-func CheckBeginning(
-	ctx context.Context, dir *datadir.Directory, address string, store objects.Store,
-) error {
-	if !statecopy.IsNeeded(vfs.OS{}, dir.Path) {
+func CheckBeginning(ctx context.Context, dir *datadir.Directory, address string) error {
+	// A round reports an archive that has lost its files, and may only be unmounted.
+	if !statecopy.IsNeeded(vfs.OS{}, dir.Path) || hasWritten(dir, address) {
 		return nil
 	}
 	settings, err := dir.Settings(os.LookupEnv)
@@ -35,9 +34,7 @@ func CheckBeginning(
 		return nil
 	}
 	// One file shows that the archive was begun. A round reports a store that fails.
-	l, err := archivefile.ListWhile(ctx, store, dir.Genesis.ID(), 0,
-		func(*archivefile.Listing, archivefile.Part) bool { return false })
-	if err != nil || l.Cut {
+	if has, err := outage.HasFiles(ctx, address, dir.Genesis); has || err != nil {
 		return nil
 	}
 	remedy := "juno backup keeps their history"
@@ -57,5 +54,5 @@ func (f *Flags) checkBeginning(ctx context.Context, dir *datadir.Directory) erro
 	if tracker := (coverage.Tracker{FS: vfs.OS{}, Dir: dir}); tracker.Last().Reached > 0 {
 		return nil
 	}
-	return CheckBeginning(ctx, dir, f.address, f.store)
+	return CheckBeginning(ctx, dir, f.address)
 }

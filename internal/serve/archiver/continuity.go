@@ -4,12 +4,18 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"juno"
+	"juno/datadir"
 	"juno/internal/archive/archivefile"
+	"juno/internal/archive/coverage"
+	"juno/internal/archive/outage"
 	"juno/internal/archive/tail"
+	"juno/internal/directory/lineage"
 	"juno/internal/node"
 	"juno/internal/serve/backend"
+	"juno/internal/sys/vfs"
 )
 
 // A standby reads the archive from another machine, and a switch-over relies on the exit code of
@@ -20,6 +26,28 @@ import (
 // This check is called continuity. It applies to the archive that a directory's settings name, from
 // the first time that a service (a gateway or a node) archives that directory. Before that, a
 // round refuses only an archive that is empty; see coverage.ErrEmptied.
+
+// hasWritten reports whether a directory or its original has sent a round to an archive, and has
+// not given that archive up.
+func hasWritten(dir *datadir.Directory, address string) bool {
+	k, _ := lineage.ReadKnown(vfs.OS{}, dir.Path) // a damaged file names no archive
+	tracker := coverage.Tracker{FS: vfs.OS{}, Dir: dir, Archive: address}
+	return (len(tracker.Last().Had) > 0 || slices.ContainsFunc(k.Archives, outage.Is(address))) &&
+		!slices.ContainsFunc(k.Lost, outage.Is(address))
+}
+
+// checkEmptied refuses a destination that has lost all its files. The tracker does that for the
+// archive of its answer, but a directory can have any number of others.
+func (a *Archiver) checkEmptied(ctx context.Context, regular bool) error {
+	if regular && len(a.tracker.Last().Had) > 0 || a.accept || !hasWritten(a.to.dir, a.to.address) {
+		return nil
+	}
+	if has, err := outage.HasFiles(ctx, a.to.address, a.to.dir.Genesis); has || err != nil {
+		return err
+	}
+	return fmt.Errorf("%s: %w. Nothing is archived. %s", a.store, coverage.ErrEmptied,
+		tail.OutageAdvice)
+}
 
 // needsContinuity reports whether the destination must have the files of the earlier rounds. The
 // tracker's Reached is the last entry of the previous such round, or 0 if there was none.
@@ -67,6 +95,9 @@ func (a *Archiver) hasEntry(ctx context.Context, index juno.Index) (bool, error)
 func (a *Archiver) explainLacking(ctx context.Context, expected juno.Index) error {
 	if err := a.guard.CheckTail(ctx); errors.Is(err, tail.ErrLost) {
 		return err
+	} else if a.tracker.MayBeUnmounted() {
+		return fmt.Errorf("%s lacks entry %d, which was archived before. Nothing is archived. %s",
+			a.store, expected, tail.OutageAdvice)
 	}
 	return fmt.Errorf("%s lacks entry %d, which was archived before, so it may not be the archive "+
 		"that a standby reads. Nothing is archived. First mount the folder or correct the "+

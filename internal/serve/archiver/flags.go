@@ -149,7 +149,7 @@ func (f *Flags) Prepare(ctx context.Context, path string) (*Flags, error) {
 	}
 	configured, err := CheckSetting(dir, f.address)
 	if err == nil {
-		err = cmp.Or(RefuseRetired(dir), f.refuseCopy(dir))
+		err = cmp.Or(RefuseRetired(dir), f.refuseCopy(ctx, dir))
 	}
 	if err == nil && !backend.IsCopy(dir.Path) {
 		err = f.checkBeginning(ctx, dir)
@@ -212,7 +212,7 @@ func (f *Flags) refuseUnfit(ctx context.Context, dir *datadir.Directory) error {
 
 // refuseCopy fails for the copy of a single node, unless it is meant to be a standby. A test
 // machine that is started with production's flags could otherwise take over from production.
-func (f *Flags) refuseCopy(dir *datadir.Directory) error {
+func (f *Flags) refuseCopy(ctx context.Context, dir *datadir.Directory) error {
 	_, errKey := dir.NodePublic()
 	switch copied := backend.IsCopy(dir.Path); {
 	case f.standby && isClusterNode(dir):
@@ -227,9 +227,13 @@ func (f *Flags) refuseCopy(dir *datadir.Directory) error {
 	case f.standby, f.offersStandby && takeover.WasPrimary(vfs.OS{}, dir.Path):
 		return nil
 	}
+	// Without a tail, the command depends on what the directory and its archives have.
+	remedy := "run the command that juno status prints"
+	if last, err := tail.In(f.store, dir.Genesis.ID()).Last(ctx); err == nil && !last.Ends() {
+		remedy = "run: juno promote " + dir.Path + " --archive " + salvage.NameOf(f.address)
+	}
 	return fmt.Errorf("%s is a copy. To follow the primary, run juno gateway with --standby. To "+
-		"replace the primary, run: juno promote %[1]s --archive %s. For a test, use juno restore "+
-		"--sandbox", dir.Path, salvage.NameOf(f.address))
+		"replace the primary, %s. For a test, use juno restore --sandbox", dir.Path, remedy)
 }
 
 // isClusterNode reports whether a directory belongs to a node beside other voters. Such a node

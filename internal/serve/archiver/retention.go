@@ -10,6 +10,7 @@ import (
 	"juno/datadir"
 	"juno/internal/archive"
 	"juno/internal/archive/coverage"
+	"juno/internal/archive/outage"
 	"juno/internal/recovery/takeover"
 	"juno/internal/sys/vfs"
 )
@@ -32,12 +33,18 @@ func (a *Archiver) checkRegular() bool {
 	return objection == ""
 }
 
-// checkAccepting refuses Options.AcceptLoss for a directory that commits in its archive. A round
-// cannot bring back a lost tail, so it would end the warnings while writes stay refused.
+// checkAccepting refuses Options.AcceptLoss in an outage, and for a directory that commits in its
+// archive. A round cannot bring back a lost tail, so it would end the warnings while writes stay
+// refused.
 func (a *Archiver) checkAccepting(ctx context.Context) error {
 	path := a.to.dir.Path
-	if !a.accept || !takeover.IsBound(vfs.OS{}, path) {
+	if !a.accept {
 		return nil
+	} else if !takeover.IsBound(vfs.OS{}, path) {
+		if !hasWritten(a.to.dir, a.to.address) {
+			return nil
+		}
+		return outage.Check(ctx, a.to.dir, a.to.address)
 	}
 	refusal := fmt.Sprintf("nothing was given up, because %s commits its entries in its archive",
 		path)

@@ -108,7 +108,7 @@ func (l *Local) copyFacts() []juno.Fact {
 		return nil
 	}
 	// Clients can read the status, so the line has no path.
-	text := l.Internal().Guard().DescribeCopyBriefly()
+	text := l.Internal().Guard().DescribeCopy()
 	if _, err := dir.NodePublic(); err != nil {
 		text = "a backup, passive: it has no node key"
 	} else if takeover.CheckVoter(vfs.OS{}, dir.Path, l.Membership(), l.NodeID()) != nil {

@@ -249,6 +249,8 @@ func (l *life) unmount() {
 		r.exits(1).says(isEmpty)
 		status.says("has no file of|absent or empty")
 	}
+	r.lacks("accept-loss")
+	status.lacks("accept-loss")
 	l.wantNoDrop(n, end)
 	if written := glob(l.vault, "*/*"); len(written) > 0 {
 		l.Fatalf("the mount point has %v", written)
@@ -270,7 +272,9 @@ func (l *life) giveUp() {
 		c.configure(clone.path, "log_kept = archived\narchive = "+c.vault)
 		c.check(c.start(clone))
 		refusal := c.run("archive", clone.path, "--to", c.vault).exits(1)
-		c.follow(refusal.says(lacksEntry+"|"+isEmpty), acceptPattern)
+		refusal.says(lacksEntry + "|" + isEmpty).lacks("accept-loss")
+		c.must("archive", clone.path, "--to", c.vault, "--detach")
+		c.follow(c.run("archive", clone.path, "--to", c.vault).exits(1), acceptPattern)
 		c.must("archive", clone.path, "--to", c.vault).says("entries 1 to .* in neither")
 		c.age()
 		files := c.files("*")

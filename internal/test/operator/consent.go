@@ -91,12 +91,70 @@ func (l *life) promoteBehindKeys() {
 	l.wantOnlyPrimary(old.path)
 }
 
+// giveUpArchive tells a copy that an absent archive is lost. Until then, nothing may offer a loss,
+// or accept one.
+func (l *life) giveUpArchive(path, archive string) {
+	l.Helper()
+	l.run("status", path).says(filepath.Base(archive)).lacks("accept-loss|juno promote")
+	l.run("promote", path).exits(1).says(filepath.Base(archive)).lacks("accept-loss")
+	l.run("promote", path, "--accept-loss").exits(1).says(filepath.Base(archive) + ".* Try again")
+	l.must("archive", path, "--to", archive, "--detach")
+}
+
+// advice returns the command that makes a copy the primary, as its status prints it.
+func (l *life) advice(path string) remedy {
+	l.Helper()
+	const pattern = `no writes until juno .*`
+	text := l.run("status", path).says(pattern).find(pattern)
+	return remedy(strings.NewReplacer("no writes until ", "", "DIR", path).Replace(text))
+}
+
+// alternate lets the rounds of a primary without the setting archive go to two archives in turn.
+// Its backup must not take over without the entries of either.
+func (l *life) alternate() {
+	n, both := l.nodes[0], []string{l.vault, l.newPath("vault")}
+	l.archive()
+	whole := l.newPath("whole") // the log may be shortened
+	l.must("restore", l.vault, whole)
+	l.must("archive", whole, "--to", both[1])
+	l.whileStopped(n, func() { l.configure(n.path, "") })
+	round := func() {
+		l.pay()
+		l.settle()
+		l.must("archive", n.path, "--to", both[0])
+		slices.Reverse(both)
+	}
+	round()
+	round()
+	backup := l.behindCopy(0)
+	for range l.IntN(3) {
+		round()
+	}
+	l.stop(n)
+	absent, share := oneOf(l.Rand, both...), l.newPath("share")
+	l.check(os.Rename(absent, share))
+	l.run("archive", n.path, "--to", absent).exits(1).says(isEmpty).lacks("accept-loss")
+	l.run("promote", backup, "--accept-loss").exits(1).says(filepath.Base(absent) + " cannot be")
+	l.check(os.Rename(share, absent))
+
+	l.apply(l.run("promote", backup).exits(1).remedyWith("juno promote"), "")
+	if r := l.run("archive", backup, "--to", l.vault); r.code != 0 {
+		l.apply(r.remedyWith("juno promote"), "")
+	}
+	l.configure(backup, l.settings)
+	l.copies = nil
+	l.continueIn(backup)
+}
+
 // archiveTestCopy lets a tester promote a backup away from the archive, and then gives it the jobs
 // of production.
 func (l *life) archiveTestCopy() {
 	l.archive()
 	test := l.behindCopy(0)
-	l.whileUnmounted(func() { l.must("promote", test, "--accept-loss") })
+	l.whileUnmounted(func() {
+		l.giveUpArchive(test, l.vault)
+		l.apply(l.advice(test), "")
+	})
 	l.writeStray(test)
 	if l.maybe() {
 		l.pay()

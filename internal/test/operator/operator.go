@@ -93,6 +93,7 @@ var events = []event{
 	{"old-key", Embedded, (*life).promoteWithOldKey},
 	{"source-ahead", single, (*life).promoteBehindSource},
 	{"kept-fork", Embedded, (*life).keepForked},
+	{"alternation", Embedded, (*life).alternate},
 	{"lost-first-file", 0, (*life).loseFirstFile},
 	{"every-told", 0, (*life).tellByAll},
 	{"told-running", 0, (*life).tellRunning},

@@ -7,6 +7,8 @@ import (
 
 	"juno"
 	"juno/internal/cli"
+	"juno/internal/directory/copymark"
+	"juno/internal/sys/vfs"
 )
 
 // promote makes a copy the ledger with juno promote. The archive is only a backup, so the payments
@@ -20,6 +22,11 @@ func (l *life) promote(c replica) {
 	holds := l.topology == Embedded && l.maybe()
 	if holds {
 		args = append(args, "--hold-deadlines")
+	}
+	// The status of a replaced primary has no row copy.
+	if copymark.IsSet(vfs.OS{}, c.path) && !holds && l.maybe() {
+		l.continueIn(l.apply(l.advice(c.path), ""))
+		return
 	}
 	r := l.run(args...)
 	if r.code != 0 || !c.moved {
