@@ -123,6 +123,7 @@ func (l *memLog) Certificate(index juno.Index) (*juno.QuorumCertificate, bool) {
 	return nil, false
 }
 
+func (*memLog) KeptHalt() *juno.ModeChange              { return nil }
 func (*memLog) KeepHalt(*juno.ModeChange)               {}
 func (*memLog) Gaps() []loss.Gap                        { return nil }
 func (*memLog) Offer(loss.Patch) ([]juno.NodeID, error) { return nil, nil }

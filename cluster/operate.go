@@ -118,26 +118,6 @@ func (n *Node) stepSigned(m consensus.Message) error {
 	return n.call(func() error { return n.stepCore(checked) })
 }
 
-// stepCore passes a message to the core. If the message is a halt that the core obeys, other than
-// the permanent one, it also gives the signed order to the log to keep. It verifies the order
-// itself first, because the core does not check who has signed a halt that it already obeys.
-func (n *Node) stepCore(m consensus.Checked) error {
-	err := n.core.Step(m)
-	h, isHalt := m.Message().(*consensus.Halt)
-	obeyed := isHalt && (err == nil || errors.Is(err, consensus.ErrObeyed))
-	if !obeyed {
-		return err
-	}
-	// A halt that arrives as a message is not a log entry, so its signed order is kept separately,
-	// for the archive. The permanent halt (juno.FinalNonce) is left out: the core stores that order
-	// in its own hard state. Verify gets 0 as the previous nonce, because the core has already
-	// compared the nonces.
-	if h.Change.Nonce != juno.FinalNonce && h.Change.Verify(n.config, n.cfg.Cluster, 0) == nil {
-		n.cfg.Log.KeepHalt(h.Change)
-	}
-	return err
-}
-
 // restartCore replaces the core by a new one that starts from the contents of the log. This is
 // needed when the node gains or loses the right to vote, because it now has, or lacks, the key that
 // the membership names. The new core keeps all promises of the old one, since they are in the log.

@@ -34,9 +34,11 @@ type Log interface {
 	Certified(index juno.Index) error
 	// Stored returns the contents of the log as of the newest write, for starting a new core.
 	Stored() (*consensus.Stored, error)
-	// KeepHalt stores the order to halt, which is not a log entry. The node's loop calls it with
-	// the verified order in force, perhaps repeatedly.
+	// KeepHalt stores the order to halt, which is not a log entry yet. The node's loop calls it
+	// with the verified order in force, perhaps repeatedly.
 	KeepHalt(order *juno.ModeChange)
+	// KeptHalt returns the newest stored order to halt, or nil. The node verifies it.
+	KeptHalt() *juno.ModeChange
 	// ReadArchive lets a node that has fallen behind catch up without replacing its state by a
 	// snapshot. It passes runs of the archived entries after a position to adopt, each with the
 	// commit certificate of its last entry, until adopt fails. adopt owns and verifies them. Any

@@ -25,6 +25,9 @@ type Config struct {
 	// may not reach it yet. While the node's log ends in an earlier epoch which is inherited, or of
 	// which the node is no member, it also fetches from the members of this one.
 	Known *juno.EpochConfig
+	// HaltOrder, if not nil, is the newest signed halt that the host has kept and verified. The
+	// core takes it if that halt is still in force (H1).
+	HaltOrder *juno.ModeChange
 	// RepairOnly is for a node that cannot start because its log is damaged (X3). The core writes
 	// and promises nothing: it repairs the log, and answers sync requests. It needs no Validator
 	// and no Pool.

@@ -142,6 +142,9 @@ func New(cfg Config, st *Stored, ports Ports, now juno.Millis) (*Core, error) {
 	if err := c.restore(st, ports.Log); err != nil {
 		return nil, fmt.Errorf("start %s: %w", cfg.ID, err)
 	}
+	if cfg.HaltOrder != nil {
+		c.adoptOrder(&Halt{Change: cfg.HaltOrder})
+	}
 	// A core that only repairs does not begin the protocol. It needs only its peers and the gaps.
 	if cfg.RepairOnly {
 		c.resetPeers()

@@ -69,6 +69,7 @@ var ErrObeyed = errors.New("it is in force already")
 // stepHalt applies a halt that is newer than every mode change before, and relays it once.
 func (c *Core) stepHalt(h *Halt) error {
 	if h.Change.Nonce == c.hard.ModeNonce && c.hard.Halted {
+		c.adoptOrder(h)
 		return fmt.Errorf("halt %d: %w", h.Change.Nonce, ErrObeyed)
 	}
 	// The permanent halt overrides even a resume that has the same number (D1).
@@ -90,6 +91,24 @@ func (c *Core) stepHalt(h *Halt) error {
 		c.sendAfter(c.epoch.peers, h, false)
 	}
 	return nil
+}
+
+// adoptOrder keeps the signed order of the halt in force, if the core lacks it. It does after a
+// restart, and when it has learned of the halt from reports.
+func (c *Core) adoptOrder(h *Halt) {
+	inForce := c.hard.Halted && h.Change.Nonce == c.hard.ModeNonce && !c.superseded()
+	if inForce && c.lastHalt == nil && c.checkAdmins(h.Change.Approvals) == nil {
+		c.lastHalt = h
+	}
+}
+
+// HaltOrder returns the signed order of the halt in force, or nil if there is none or the core
+// lacks it. The host proposes it as a mode entry, so that the log records the halt (H1).
+func (c *Core) HaltOrder() *juno.ModeChange {
+	if c.lastHalt == nil {
+		return nil
+	}
+	return c.lastHalt.Change
 }
 
 // obeyHalt halts the node. nonce is the number of the halt. A leader with uncommitted commands also

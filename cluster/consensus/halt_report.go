@@ -65,7 +65,8 @@ func decodeHaltReport(d *juno.Decoder) Message {
 
 // reportHalt sends peers a halt report if this voter is halted. A voter that has not reported the
 // same halt is also sent the signed order, if this node has it, because the order needs no f+1
-// reports.
+// reports. So is the leader, which may know the halt only from reports, and needs the order for the
+// log.
 func (c *Core) reportHalt(to ...juno.NodeID) {
 	if !c.hard.Halted || !c.epoch.votes() || len(to) == 0 {
 		return
@@ -73,7 +74,8 @@ func (c *Core) reportHalt(to ...juno.NodeID) {
 	c.send(to, &haltReport{node: c.id, epoch: c.epoch.config.Epoch, nonce: c.hard.ModeNonce})
 	unaware := slices.DeleteFunc(slices.Clone(to), func(id juno.NodeID) bool {
 		voter := c.epoch.voter(id)
-		return voter < 0 || c.reportedHalts[voter] >= c.hard.ModeNonce
+		leads := id == c.epoch.config.Leader(c.hard.Term)
+		return voter < 0 || c.reportedHalts[voter] >= c.hard.ModeNonce && !leads
 	})
 	if c.lastHalt != nil && len(unaware) > 0 {
 		// The order waits for the disk, as in stepHalt. false says that this node is no recipient.

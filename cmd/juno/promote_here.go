@@ -261,7 +261,7 @@ func (p *promotion) inheritHalt(ctx context.Context, l *node.Ledger, hadFiles bo
 		warnTo(p.c)(fmt.Sprintf("%v. If it was, run juno freeze again", err))
 	}
 	if s := marks.Halt(ctx, l.Membership()); s.Halted {
-		return halt.Note(vfs.OS{}, p.path, s.Number, nil)
+		return halt.Note(vfs.OS{}, p.path, s)
 	}
 	return nil
 }

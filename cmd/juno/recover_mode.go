@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 
@@ -35,6 +36,9 @@ func recoveryModeFlags(set *flag.FlagSet) *recoveryMode {
 	return m
 }
 
+var errLoggedHalt = errors.New("the halt is an entry of the log, which the new ledger inherits: " +
+	"omit --resume, and run juno resume once the new ledger has started")
+
 // choose decides from the flags and all sources in which mode the recovered ledger begins, and
 // stores that in best.Mode. It prints and returns the entries that are overdue in best.
 func (m *recoveryMode) choose(
@@ -48,7 +52,12 @@ func (m *recoveryMode) choose(
 	// refusal is set if deadlines are to be held, but the ledger's rules cannot hold them. It is
 	// kept apart from err, which is only a warning below.
 	var refusal error
+	// logged says that the log has a halt in force, which the successor inherits.
+	var logged bool
 	err = best.Inspect(ctx, m.spare, func(l *node.Ledger) (err error) {
+		if logged, err = hasLoggedHalt(l); err != nil {
+			return err
+		}
 		if mode.HoldDeadlines {
 			refusal = restore.CheckHold(ctx, l)
 		}
@@ -56,8 +65,7 @@ func (m *recoveryMode) choose(
 		return err
 	})
 	// The recovery asks for a halt if the newest halt or resume that the sources have noted is a
-	// halt, unless --resume is given. A halt in the log needs no flag, because the successor
-	// inherits it with the entries.
+	// halt, unless --resume is given.
 	newest := successor.HaltOf(all)
 	mode.Halted = newest.Halted && !m.resume
 	if warning := newest.Warning(); warning != "" {
@@ -69,6 +77,8 @@ func (m *recoveryMode) choose(
 	switch {
 	case refusal != nil:
 		return o, refusal
+	case logged && m.resume:
+		return o, errLoggedHalt
 	// This is only a warning, because the other sources may supply the damaged parts.
 	case err != nil:
 		fmt.Fprintf(c.Err, "warning: the state of %s cannot be read, so overdue pending entries "+
@@ -85,7 +95,9 @@ func (m *recoveryMode) choose(
 			"although a lost command may have voided or captured them, because a hold needs rules "+
 			"version %d. To accept that, add --release-deadlines", juno.RulesHold)
 	}
-	if cause := successor.UnknownHalt(best, all); cause != nil && !mode.Halted && !m.resume {
+	if logged && !mode.Halted {
+		fmt.Fprintln(c.Err, "note: the ledger is frozen, and so is the new one, until juno resume")
+	} else if cause := successor.UnknownHalt(best, all); cause != nil && !mode.Halted && !m.resume {
 		m.haltUnknown = true
 		warnTo(c)(fmt.Sprintf("the ledger may be frozen, and would accept commands again: %v. If "+
 			"it is, run juno freeze as soon as it starts", cause))
@@ -94,6 +106,16 @@ func (m *recoveryMode) choose(
 	o.warnOfContracts(c.Err, mode.HoldDeadlines)
 	best.Mode = mode
 	return o, nil
+}
+
+// hasLoggedHalt reports whether a ledger's entries end with a halt that a successor inherits.
+func hasLoggedHalt(l *node.Ledger) (bool, error) {
+	prefix, err := l.Internal().Prefix()
+	if err != nil {
+		return false, err
+	}
+	halted, number := prefix.Halted()
+	return halted && number != juno.FinalNonce, nil
 }
 
 // review refuses the plan in a file if its mode contradicts this administrator's flags or sources:

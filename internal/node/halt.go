@@ -40,7 +40,11 @@ func (l *Ledger) inheritHalt(prefix *state.Prefix) error {
 // the archiver copies it to the archive. A failure is only a warning: the hard state still has the
 // halt, and the archiver then records it without the signatures.
 func (l *clusterLog) KeepHalt(order *juno.ModeChange) {
-	if err := halt.Note(l.options.FS, l.dir.Path, order.Nonce, order.Payload()); err != nil {
-		l.warn(fmt.Sprintf("keep the order of the halt for the archive: %v", err))
+	s := halt.State{Number: order.Nonce, Halted: true, Order: string(order.Payload())}
+	if err := halt.Note(l.options.FS, l.dir.Path, s); err != nil {
+		l.warn(fmt.Sprintf("keep the order of the halt for the log and the archive: %v", err))
 	}
 }
+
+// KeptHalt implements cluster.Log.
+func (l *clusterLog) KeptHalt() *juno.ModeChange { return halt.Order(l.options.FS, l.dir.Path) }

@@ -148,7 +148,7 @@ func (s *Standby) noteHalt(ctx context.Context) {
 	if warning := newest.Warning(); warning != "" {
 		l.warn(warning)
 	}
-	if err := halt.Note(l.fsys, l.dir.Path, newest.Number, nil); err != nil {
+	if err := halt.Note(l.fsys, l.dir.Path, newest); err != nil {
 		l.warn(fmt.Sprintf("record the halt of the ledger: %v", err))
 	}
 }

@@ -65,7 +65,7 @@ func (a Archive) claims(prefix string) (all []State) {
 		kind, rest, _ := strings.Cut(strings.TrimPrefix(name, a.Ledger.String()+"/"+prefix), "-")
 		digits, _, _ := strings.Cut(rest, "-")
 		number, err := strconv.ParseUint(digits, 10, 64)
-		s := State{number, kind == "halt", name}
+		s := State{Number: number, Halted: kind == "halt", Unsigned: name}
 		if err == nil && number != juno.FinalNonce && strings.HasPrefix(name, a.nameOf(prefix, s)) {
 			all = append(all, s)
 		}
@@ -89,11 +89,12 @@ func (a Archive) read(ctx context.Context, name string) ([]byte, error) {
 }
 
 // Signed returns the newest order that the administrators of the membership by have signed, if it
-// is newer than the known state. Otherwise, and with an error, it returns the known state. It reads
-// at most ordersReadMax objects.
+// is newer than the known state, or is the order that a known halt lacks. Otherwise, and with an
+// error, it returns the known state. It reads at most ordersReadMax objects.
 func (a Archive) Signed(ctx context.Context, known State, by *juno.EpochConfig) (State, error) {
 	for i, claim := range a.claims(orderPrefix) {
-		if claim.Number <= known.Number || i == ordersReadMax {
+		lacked := claim.Number == known.Number && claim.Halted && known.Halted && known.Order == ""
+		if claim.Number <= known.Number && !lacked || i == ordersReadMax {
 			break
 		}
 		b, err := a.read(ctx, claim.Unsigned)
@@ -102,10 +103,15 @@ func (a Archive) Signed(ctx context.Context, known State, by *juno.EpochConfig) 
 		}
 		// A ModeChange with ProtectClients is neither a halt nor a resume.
 		m, err := juno.ParseModeChange(b)
-		if err == nil && m.Nonce == claim.Number && m.ProtectClients == nil &&
-			m.Verify(by, a.Ledger, known.Number) == nil {
-			return State{Number: m.Nonce, Halted: m.Halted}, nil
+		if err != nil || m.Nonce != claim.Number || m.ProtectClients != nil ||
+			m.Verify(by, a.Ledger, 0) != nil {
+			continue
 		}
+		signed := State{Number: m.Nonce, Halted: m.Halted}
+		if m.Halted {
+			signed.Order = string(b)
+		}
+		return known.Or(signed), nil
 	}
 	return known, nil
 }

@@ -1,8 +1,8 @@
 // Package halt carries a halt from a ledger to its copies. A halted ledger accepts no commands
 // until its administrators resume it.
 //
-// A halt can take effect without consensus, so it need not be an entry of the log. A node has it in
-// its hard state and in a file beside its log (note.go), a restored copy in its mark (package
+// A halt can take effect without consensus, and is usually logged only with its resume. A node has
+// it in its hard state and in a file beside its log (note.go), a restored copy in its mark (package
 // copymark), and an archive in an order, which is an object with the administrators' signatures.
 // Every halt and resume has a higher number than the ones before it, so the newest [State] of all
 // sources decides.
@@ -30,6 +30,9 @@ type State struct {
 	Halted bool
 	// Unsigned names the object of an archive that claims the halt without a valid signature.
 	Unsigned string
+	// Order has the bytes of the halt's signed juno.ModeChange, or is empty if the source lacks
+	// them. A copy takes them along, so that its log records the halt when it is resumed.
+	Order string
 }
 
 // Or returns other if it is newer, and otherwise s. The permanent halt of a superseded ledger,
@@ -39,14 +42,18 @@ func (s State) Or(other State) State {
 	if other.Number > s.Number && other.Number != juno.FinalNonce {
 		return other
 	}
+	if other.Number == s.Number && s.Halted && s.Order == "" {
+		s.Order = other.Order
+	}
 	return s
 }
 
 // InDirectory returns the newest halt or resume that a ledger's directory knows of: in its open
 // log, in the mark of a copy, or in its note of a halt (note.go).
 func InDirectory(fsys vfs.FS, dir string, log *wal.Log) State {
-	number := max(copymark.Read(fsys, dir).Halt, readNote(fsys, dir).Number)
-	return inLog(log).Or(State{Number: number, Halted: true})
+	noted := readNote(fsys, dir)
+	return inLog(log).Or(State{Number: copymark.Read(fsys, dir).Halt, Halted: true}).
+		Or(State{Number: noted.Number, Halted: true, Order: string(noted.Order)})
 }
 
 // inLog returns the halt or resume in the log's newest hard state.

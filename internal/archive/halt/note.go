@@ -34,22 +34,22 @@ func loadNote(fsys vfs.FS, dir string) (note, error) {
 	return controlfile.ReadJSON[note](fsys, filepath.Join(dir, copymark.HaltName), 2*orderBytesMax)
 }
 
-// Note durably records the halt with the given number in a directory. order is the signed
-// juno.ModeChange, or nil. Nothing is written if the directory has a newer halt. If it has the same
-// halt, Note only adds a signed order that was missing.
-func Note(fsys vfs.FS, dir string, number uint64, order []byte) error {
+// Note durably records a halt in a directory. Nothing is written if the directory has a newer halt.
+// If it has the same halt, Note only adds a signed order that was missing.
+func Note(fsys vfs.FS, dir string, s State) error {
 	old := readNote(fsys, dir)
-	if number < old.Number || number == old.Number && (old.Order != nil || order == nil) {
+	if s.Number < old.Number || s.Number == old.Number && (old.Order != nil || s.Order == "") {
 		return nil
 	}
-	return controlfile.WriteJSON(fsys, filepath.Join(dir, copymark.HaltName), note{number, order})
+	path := filepath.Join(dir, copymark.HaltName)
+	return controlfile.WriteJSON(fsys, path, note{s.Number, []byte(s.Order)})
 }
 
-// Order returns the signed order of a halt, if a directory has it, and otherwise nil. The number of
-// a halt is the Nonce of its order.
-func Order(fsys vfs.FS, dir string, number uint64) *juno.ModeChange {
+// Order returns the signed order of a directory's newest halt, or nil if the directory lacks it.
+// The halt may have ended. Its number is the Nonce of the order.
+func Order(fsys vfs.FS, dir string) *juno.ModeChange {
 	m, err := juno.ParseModeChange(readNote(fsys, dir).Order)
-	if err != nil || m.Nonce != number {
+	if err != nil {
 		return nil
 	}
 	return m

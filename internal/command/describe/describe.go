@@ -57,7 +57,7 @@ func Entry(e *juno.Entry, c Context) string {
 		}
 	case juno.EntryMode:
 		if change, err := juno.ParseModeChange(e.Payload); err == nil {
-			return c.mode(change)
+			return c.mode(change, e.Time)
 		}
 	}
 	return fmt.Sprintf("an entry of the kind %s, whose %d bytes this release cannot read", e.Type,
@@ -117,8 +117,23 @@ func (c Context) keyOp(op *juno.KeyOp) string {
 	return c.request(op.Key, op.Request) + ": " + what + c.approved(op.Approvals())
 }
 
-func (c Context) mode(change *juno.ModeChange) string {
+// A halt is logged later than it takes effect, usually with its resume. Its only signed time is its
+// number, which juno freeze takes from the clock unless the administrators choose one. A number is
+// shown as a time if it lies between the year 2020 and a day after the entry.
+const (
+	datedFrom   juno.Millis = 1_577_836_800_000
+	datedWithin juno.Millis = 24 * 60 * 60 * 1000
+)
+
+// mode describes a change of the mode that was logged at a time.
+func (c Context) mode(change *juno.ModeChange, logged juno.Millis) string {
 	text := Mode(change)
+	dated := juno.Millis(change.Nonce)
+	if change.Halted && dated >= datedFrom && dated <= logged+datedWithin {
+		text += ", by an order dated " + dated.String()
+	} else if change.Halted {
+		text += fmt.Sprintf(", by order number %d", change.Nonce)
+	}
 	if change.Reason != "" {
 		text += fmt.Sprintf(", for the reason %q", change.Reason)
 	}

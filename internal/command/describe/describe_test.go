@@ -11,6 +11,9 @@ import (
 
 func key(seed byte) juno.PrivateKey { return juno.NewPrivateKey([juno.SeedBytes]byte{seed}) }
 
+// loggedAt is the time of every entry, one second after the year 2026 has begun.
+const loggedAt = 1_767_225_601_000
+
 // sample is an entry, with the facts that its description must have.
 type sample struct {
 	kind    juno.EntryType
@@ -43,7 +46,7 @@ func TestEveryKindOfEntry(t *testing.T) {
 	described := map[juno.EntryType]bool{}
 	for _, s := range samples {
 		c.Ended, described[s.kind] = s.ended, true
-		got := describe.Entry(&juno.Entry{Type: s.kind, Payload: s.payload}, c)
+		got := describe.Entry(&juno.Entry{Type: s.kind, Time: loggedAt, Payload: s.payload}, c)
 		for _, want := range s.want {
 			if !strings.Contains(got, want) {
 				t.Errorf("%s: %q lacks %q", s.kind, got, want)
@@ -125,6 +128,10 @@ func signedSamples(t *testing.T) (describe.Context, []sample) {
 			[]string{recovered.Predecessor.String(), "entry 40", "halted", "node2", "ann"},
 		},
 		approve(juno.EntryMode, &juno.ModeChange{Halted: true, Reason: "stolen"}, "halt", "stolen"),
+		approve(juno.EntryMode, &juno.ModeChange{Halted: true, Nonce: 7}, "order number 7"),
+		approve(juno.EntryMode, &juno.ModeChange{Halted: true, Nonce: loggedAt - 1000},
+			"dated 2026-01-01T00:00:00"),
+		approve(juno.EntryMode, &juno.ModeChange{Halted: true, Nonce: 2 * loggedAt}, "number"),
 		approve(juno.EntryMode, &juno.ModeChange{Reason: "key replaced"}, "resume", "key replaced"),
 		approve(juno.EntryMode, &juno.ModeChange{HoldDeadlines: true}, "hold the deadlines"),
 		approve(juno.EntryMode, &juno.ModeChange{Rules: 7}, "rules version 7"),

@@ -192,10 +192,16 @@ func stayAway(w *world, n *instance) {
 }
 
 func freeze(w *world, n *instance) {
-	w.juno("freeze", w.home, "--reason", "a drill")
-	restart(w, n)
+	reason := fmt.Sprint("a drill after entry ", w.catchUp())
+	if w.rand.IntN(2) == 0 {
+		w.juno("freeze", w.home, "--reason", reason)
+		restart(w, n)
+	} else {
+		w.whileStopped(n, func() { w.juno("freeze", w.home, "--reason", reason) })
+	}
 	w.awaitHalted(true)
 	w.resume()
+	w.wantHaltLogged(reason)
 }
 
 // replace gives a voter a new key and an empty directory.

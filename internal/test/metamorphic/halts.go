@@ -51,6 +51,15 @@ func (w *world) resume() {
 	w.awaitHalted(false)
 }
 
+// wantHaltLogged requires exactly one entry of a halt with a reason.
+func (w *world) wantHaltLogged(reason string) {
+	query := fmt.Sprintf(`SELECT description FROM log WHERE kind = 'mode' AND description LIKE `+
+		`'halt writes, by an order dated %%"%s"; approved by administrator %%'`, reason)
+	if rows := w.ask(query); len(rows) != 1 {
+		haltLogged.failf("the halts for the reason %q are %q, want one", reason, rows)
+	}
+}
+
 // haltDuringPayments halts while a node that is cut off holds payments, and resumes before that
 // node returns.
 func (w *world) haltDuringPayments() {
@@ -64,22 +73,23 @@ func (w *world) haltDuringPayments() {
 	w.setCutOff(n, true)
 	throughNode.begin(own, toldPaid, toldNotPaid, toldUnknown)
 	p.begin(payers, toldPaid, toldNotPaid, toldUnknown)
-	w.juno("freeze", w.home)
+	w.juno("freeze", w.home, "--reason", "a node is cut off")
 	p.wait()
 	w.resume()
 	w.setCutOff(n, false)
 	throughNode.wait() // a leader answers for the entries in its log only now
 	w.awaitHalted(false)
-	w.catchUp()
+	w.wantHaltLogged("a node is cut off")
 
 	// This order does not reach that node, which therefore accepts every payment.
 	w.setCutOff(n, true)
 	other := w.nodes[(slices.Index(w.nodes, n)+1)%len(w.nodes)]
-	check(other.Halt(w.signHalt()))
+	check(other.Halt(w.signHalt("a node misses it")))
 	w.awaitHalted(true)
 	p.pay(payers, toldNotPaid, toldUnknown)
 	w.resume()
 	w.setCutOff(n, false)
+	w.wantHaltLogged("a node misses it")
 	p.check(w)
 	throughNode.check(w)
 }
@@ -121,9 +131,9 @@ func (w *world) nodePorts(n *instance) (_ *serve.Server, stop func()) {
 	}
 }
 
-func (w *world) signHalt() *juno.ModeChange {
+func (w *world) signHalt(reason string) *juno.ModeChange {
 	home := must(datadir.Open(w.home))
-	order := &juno.ModeChange{Halted: true, Nonce: uint64(w.now())}
+	order := &juno.ModeChange{Halted: true, Nonce: uint64(w.now()), Reason: reason}
 	admin := w.running()[0].Membership().Admins[0].Name
 	order.Approve(must(home.AdminKey(admin)), home.Genesis.ID())
 	return order
@@ -132,7 +142,7 @@ func (w *world) signHalt() *juno.ModeChange {
 // replaceWhileHalted leaves no node that has received the order, and no key that has signed it.
 func (w *world) replaceWhileHalted() {
 	p := payments{sent: 1000} // after the references that are used
-	order, away := w.signHalt(), w.rand.IntN(len(w.nodes))
+	order, away := w.signHalt("all is replaced"), w.rand.IntN(len(w.nodes))
 	w.whileStopped(w.nodes[away], func() { // it returns with the disk of before the halt
 		check(w.running()[0].Halt(order))
 		w.awaitHalted(true)
@@ -143,6 +153,7 @@ func (w *world) replaceWhileHalted() {
 		w.juno("admin", "remove", w.home, "admin")
 	})
 	w.awaitHalted(true)
+	w.wantHaltLogged(order.Reason)
 	for _, i := range w.rand.Perm(len(w.nodes)) {
 		check(w.disconnect())
 		replace(w, w.nodes[i])
@@ -150,9 +161,10 @@ func (w *world) replaceWhileHalted() {
 		w.awaitHalted(true)
 		p.pay(map[string]payer{"shell": w.shellPayer(w.target())}, toldNotPaid, toldUnknown)
 	}
-	order = w.signHalt()
+	order = w.signHalt("once more")
 	check(w.nodes[0].Halt(order))
 	w.resume()
+	w.wantHaltLogged(order.Reason)
 	for _, n := range w.nodes {
 		_ = n.Halt(order) // an engine may refuse it only later
 	}

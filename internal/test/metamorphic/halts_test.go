@@ -43,7 +43,7 @@ func (w *world) copyWhileHalted() {
 		return path
 	}
 	older, standby := made("older", "backup", w.home), made("standby", "backup", w.home)
-	order := w.signHalt()
+	order := w.signHalt("copies are made")
 	check(n.Halt(order))
 	restart(w, n) // the log goes on during a halt
 	halted := made("backup", "backup", w.home)
@@ -81,6 +81,9 @@ func (w *world) copyWhileHalted() {
 			w.wantHalted(path, want, order)
 			w.juno("resume", path)
 			w.wantHalted(path, false, order)
+			if log := w.juno("log", path); strings.Count(string(log), order.Reason) != 1 {
+				haltLogged.failf("%s has the log\n%s", filepath.Base(path), log)
+			}
 		}
 		w.wantHalted(made("continued", "recover", "continue", rewound), want, order)
 		w.wantHalted(made("sandbox", "restore", w.home, "--sandbox"), false, order)
