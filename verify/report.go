@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/command/describe"
 	"juno/internal/command/journal"
 )
 
@@ -16,8 +17,8 @@ func (r *Report) String() string {
 	if !r.Verified() {
 		line("NOT verified: %s", r.Problem())
 	}
-	line("proven: entry %d (%s) of %s is committed in ledger %s", r.Pos.Index, r.Type, r.Time,
-		r.Cluster)
+	line("proven: entry %d (%s) of %s is committed in ledger %s", r.Pos.Index,
+		describe.Kind(r.Type), r.Time, r.Cluster)
 	line("proven: its chain hash is %s, and with it everything before it", r.Pos.Hash)
 	if len(r.Attested) == 0 {
 		line("because the chain leads to the recovery at index %d, which the ledger's id covers; "+
@@ -28,8 +29,8 @@ func (r *Report) String() string {
 	}
 	if r.description != "" {
 		line("proven: it records: %s", juno.Clean(r.description))
-	} else if r.Command == nil && r.Result != nil {
-		line("not claimed: which pending entries it has ended; a query receipt of its " +
+	} else if r.Type == juno.EntryNoop && (r.Result == nil || r.Result.Value == "") {
+		line("not claimed: which pending entries it has ended, if any; a query receipt of its " +
 			"description in the table log proves that")
 	}
 	r.describeSigner(line)

@@ -357,6 +357,39 @@ def sized(data: bytes) -> bytes:
     return uvarint(len(data)) + data
 
 
+# --- entry_kinds ----------------------------------------------------------------------------------
+# The words for a receipt's entry that is no command.
+#
+# Only juno verify describes such an entry in full. Its signed description is in the table log.
+
+
+KIND_WORDS = {
+    "term-start": "start of a leader's term",
+    "command": "command",
+    "batch": "head of a batch",
+    "config": "change of the members",
+    "key": "change of a key",
+    "mode": "halt, resume or setting",
+    "noop": "passing of time",
+}
+
+
+def kind_words(kind: str | None) -> str:
+    """Returns the words of juno verify for a type of entry."""
+    return KIND_WORDS[str(kind)]
+
+
+def not_described(kind: str | None, has_value: bool) -> list[str]:
+    """Returns the sentence that says what the other sentences leave out, if anything."""
+    proof = "a query receipt of its description in the table log"
+    if kind in ("config", "key", "mode"):
+        shown = f"juno verify prints both, and so does {proof}"
+        return [f"not shown: what it changes, and who approved that; {shown}"]
+    if kind == "noop" and not has_value:
+        return [f"not claimed: which pending entries it has ended, if any; {proof} proves that"]
+    return []
+
+
 # --- amounts --------------------------------------------------------------------------------------
 # Exact amounts of money, and their text.
 
@@ -3337,7 +3370,7 @@ def verify(
         want(not r.links, "links that lead nowhere")
 
     m = epoch.members
-    what = f"entry {e.index} ({TYPES[e.type]}) of {time_text(e.time)}"
+    what = f"entry {e.index} ({kind_words(TYPES[e.type])}) of {time_text(e.time)}"
     said = [
         f"proven: {what} is in ledger {ledger.hex()}",
         f"proven: its chain hash is {here[1].hex()}, and with it everything before it",
@@ -3347,6 +3380,7 @@ def verify(
         else f"because the chain leads to the recovery at index {c.at[0]}, which the ledger's id "
         "covers; no voter attests that entry",
     ]
+    said += not_described(TYPES[e.type], bool(r.result and r.result.value))
     said += check_signer(r)
     result, problem = check_result(r, here, epochs[-1].members)
     said += result

@@ -102,7 +102,8 @@ func writeReceipt(c cli.Console, file string, text []byte) (err error) {
 	case r.Result != nil && r.Result.Status != juno.StatusOK:
 		fmt.Fprintf(c.Err, "note: the receipt proves that the command was refused with %s\n",
 			r.Result.Code)
-	case r.Result != nil && cost.IsStep(r.Entry.Type):
+	// Only a result from before juno.RulesControls lacks the names of those entries.
+	case r.Result != nil && r.Result.Value == "" && cost.IsStep(r.Entry.Type):
 		fmt.Fprintf(c.Err, "note: the receipt does not name the pending entries that the entry "+
 			"has ended. To prove them, give --query 'SELECT description FROM log WHERE "+
 			"log_index = %d'\n", r.Entry.Index)

@@ -50,9 +50,13 @@ func (r *run) takeDue() (juno.Result, error) {
 	}
 	r.progress.quiet = r.entry.Index + 1
 	r.fx.Ops = appendJournalOps(r.fx.Ops, &r.fx.movements, r.fx.statements)
-	return r.outcome(&hopper.Outcome{
+	result := r.outcome(&hopper.Outcome{
 		Value: hopper.Unit{}, Ops: effects.RecordDue(r.fx.statements),
-	}), nil
+	})
+	if result.Status == juno.StatusOK && r.progress.follows(juno.RulesControls) {
+		result.Value = dueValue(r.fx.statements)
+	}
+	return result, nil
 }
 
 // deadline is an element of the queue: its position, and the name of its pending entry.

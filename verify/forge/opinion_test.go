@@ -20,6 +20,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/command/describe"
 	"juno/verify"
 )
 
@@ -122,11 +123,13 @@ func difference(out *outcome, said spoken) string {
 		return ""
 	}
 	r := out.report
+	changes := r.Type == juno.EntryConfig || r.Type == juno.EntryKeyOp || r.Type == juno.EntryMode
 	for start, want := range map[string]bool{ // order: every one is looked for
-		fmt.Sprintf("proven: entry %d (%s) of %s is in ledger %s", r.Pos.Index, r.Type, r.Time,
-			r.Cluster): true,
+		fmt.Sprintf("proven: entry %d (%s) of %s is in ledger %s", r.Pos.Index,
+			describe.Kind(r.Type), r.Time, r.Cluster): true,
 		"proven: its chain hash is " + r.Pos.Hash.String(): true,
 		"proven: its result is ":                           r.ResultProven(),
+		"not shown: what it changes":                       changes,
 		"claimed only":                                     false,
 		"not claimed: what came of it; ":                   r.Command != nil && !out.stated,
 		"not proven: that this is the ledger":              !r.Pinned,

@@ -4,6 +4,7 @@
 import { fixed, Refused, same, sized, U64, unhex, utf8, uvarint } from "./bytes.ts";
 import { refuseNewerFormat } from "./bytes.ts";
 import { hash, join, visible, want, whole, type Hex, type Position } from "./bytes.ts";
+import { kindWords, notDescribed } from "./entry_kinds.ts";
 import { cutCaller } from "./feed_journal.ts";
 import * as formats from "./formats.ts";
 import { chainHash, TYPES, type Membership } from "./formats.ts";
@@ -239,7 +240,7 @@ export function verifyAnyResult(
     chain.push(c.at.hash);
   }
 
-  const what = `entry ${e.index} (${TYPES[e.type]}) of ${timeText(e.time)}`;
+  const what = `entry ${e.index} (${kindWords(TYPES[e.type])}) of ${timeText(e.time)}`;
   const signer = checkSigner(r);
   const { result, problem } = checkResult(r, here, epochs.at(-1)!.members);
   const place = { ledger: its, epochs, index: e.index, term: e.term, chain, committedIn: c.term };
@@ -251,6 +252,7 @@ export function verifyAnyResult(
         `entry ${c.at.index} is final: ${voted.map((node) => `node${node}`).join(", ")}`
       : `because the chain leads to the recovery at index ${c.at.index}, which the ledger's id ` +
         "covers; no voter attests that entry",
+    ...notDescribed(TYPES[e.type], !!r.result?.value),
     ...signer,
     ...result,
     ...checkSeen(r.seen, its, here, witnesses.map(readWitness), least),

@@ -28,6 +28,26 @@ type Context struct {
 	Ended []Ended
 }
 
+// Kind names the type of an entry in words. The verifiers in Python and TypeScript have the same
+// list.
+func Kind(t juno.EntryType) string {
+	switch t {
+	case juno.EntryTermStart:
+		return "start of a leader's term"
+	case juno.EntryBatchHead:
+		return "head of a batch"
+	case juno.EntryConfig:
+		return "change of the members"
+	case juno.EntryKeyOp:
+		return "change of a key"
+	case juno.EntryMode:
+		return "halt, resume or setting"
+	case juno.EntryNoop:
+		return "passing of time"
+	}
+	return t.String()
+}
+
 // Entry returns the description of an entry. A command's text is in it as it was signed, so the
 // caller must escape it for display.
 func Entry(e *juno.Entry, c Context) string {

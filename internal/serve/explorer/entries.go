@@ -124,8 +124,7 @@ type entryPage struct {
 	Changes     Table
 	Signatures  Table
 	Receipt     string
-	// Proof has the query receipt of Description, if the entry has ended pending entries. The
-	// receipt of such an entry does not name them.
+	// Proof has the query receipt of Description, which the page Verify can show in full.
 	Proof *exportLinks
 }
 
@@ -243,9 +242,7 @@ func (e *entryPage) describe(v *visit) error {
 		return unlessRefused(err) // the nodes' release may lack that column
 	}
 	e.Description = juno.Clean(row[0].Text)
-	if e.Settled != nil {
-		e.Proof, err = v.export("entry-"+indexText(e.Index), q)
-	}
+	e.Proof, err = v.export("entry-"+indexText(e.Index), q)
 	return err
 }
 

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from types import SimpleNamespace as Thing
 
 from .encoding import Position, sha256
+from .entry_kinds import kind_words, not_described
 from .errors import NotApplied, UnprovenResult, want
 from .feed_journal import cut_caller
 from .formats import TYPES, chain_hash, time_text
@@ -77,7 +78,7 @@ def verify(
         want(not r.links, "links that lead nowhere")
 
     m = epoch.members
-    what = f"entry {e.index} ({TYPES[e.type]}) of {time_text(e.time)}"
+    what = f"entry {e.index} ({kind_words(TYPES[e.type])}) of {time_text(e.time)}"
     said = [
         f"proven: {what} is in ledger {ledger.hex()}",
         f"proven: its chain hash is {here[1].hex()}, and with it everything before it",
@@ -87,6 +88,7 @@ def verify(
         else f"because the chain leads to the recovery at index {c.at[0]}, which the ledger's id "
         "covers; no voter attests that entry",
     ]
+    said += not_described(TYPES[e.type], bool(r.result and r.result.value))
     said += check_signer(r)
     result, problem = check_result(r, here, epochs[-1].members)
     said += result
