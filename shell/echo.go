@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
 )
@@ -12,7 +13,8 @@ import (
 // echo is the writer to which the line editor prints. After printing the whole line, the editor
 // moves the cursor back with one backspace for each character. That is wrong if a character takes
 // two columns, and if the terminal moves to the line above for a backspace at the left edge, as
-// tmux does. echo replaces the backspaces by an exact movement.
+// tmux does. echo replaces the backspaces by an exact movement. The editor also knows of no line
+// ends inside its line, so echo corrects how it erases a line that has some.
 type echo struct {
 	w     io.Writer
 	width func() int
@@ -24,7 +26,12 @@ type echo struct {
 	// prompt.
 	behind      bool
 	end, cursor int
+	// broken is true if the line on the screen has line ends inside it.
+	broken bool
 }
+
+// erasing begins the write with which the editor erases its line.
+const erasing = "\x1b[J\x1b[2K"
 
 // tabColumns is the number of columns that the line editor prints for a tab.
 const tabColumns = 4
@@ -45,18 +52,34 @@ func (e *echo) setPrompt(prompt string) {
 func (e *echo) painted(line []rune, pos int) {
 	e.mutex.Lock()
 	defer e.mutex.Unlock()
-	if e.behind = pos < len(line); e.behind {
-		e.cursor = e.prompt + lineWidth(line[:pos])
-		e.end = e.cursor + lineWidth(line[pos:])
+	// A line that was entered ends with a line end, and stays on the screen.
+	e.broken = slices.Contains(line, markNewline) && line[len(line)-1] != '\n'
+	if e.behind = pos < len(line); e.behind || e.broken {
+		e.cursor, e.end = e.advance(line[:pos]), e.advance(line)
 	}
 }
 
-func lineWidth(line []rune) int {
-	n := 0
+// measure returns the row on which a line would end, from 0, and whether a row that is full has
+// ended it.
+func (e *echo) measure(line []rune) (row int, full bool) {
+	e.mutex.Lock()
+	defer e.mutex.Unlock()
+	end, width := e.advance(line), e.width()
+	return end / width, end%width == 0 && len(line) > 0 && line[len(line)-1] != markNewline
+}
+
+// advance returns the position after a line, in columns from the beginning of the prompt. A line
+// end takes the rest of its row.
+func (e *echo) advance(line []rune) int {
+	n, begin, width := e.prompt, 0, e.width()
 	for _, r := range line {
-		if r == '\t' {
+		switch r {
+		case '\t':
 			n += tabColumns
-		} else {
+		case markNewline:
+			n = (max(n, begin+1) + width - 1) / width * width
+			begin = n
+		default:
 			n += runeWidth(r)
 		}
 	}
@@ -68,7 +91,10 @@ func (e *echo) Write(b []byte) (int, error) {
 	e.mutex.Lock()
 	defer e.mutex.Unlock()
 	out := b
-	if e.behind && bytes.IndexByte(b, '\b') >= 0 {
+	if e.broken && bytes.HasPrefix(b, []byte(erasing)) {
+		e.broken = false
+		out = []byte(strings.Repeat("\x1b[A", e.cursor/e.width()) + "\r\x1b[J")
+	} else if e.behind && bytes.IndexByte(b, '\b') >= 0 {
 		e.behind = false
 		out = append(backwards.ReplaceAll(b, nil), e.back()...)
 	}

@@ -23,6 +23,8 @@ func TestEcho(t *testing.T) {
 		},
 		{"to the left edge", strings.Repeat("x", 40), 18, strings.Repeat("\b", 22), "\x1b[1A\r"},
 		{"end at the edge", strings.Repeat("x", 18), 17, " \b\b", " \x1b[1A\r\x1b[19C"},
+		{"line end", "abc\ue00ad\ue00a\ue00ae", 1, "\b", "\x1b[3A\r\x1b[3C"},
+		{"full row", strings.Repeat("x", 18) + "\ue00ay", 0, "\b", "\x1b[1A\r\x1b[2C"},
 		{"tab", "\tb", 1, "\b", "\r\x1b[6C"},
 	} {
 		var b bytes.Buffer

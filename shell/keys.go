@@ -14,11 +14,13 @@ import (
 // the line again.
 const (
 	// markNewline is a line end inside the edited line, from a paste, from Alt-Enter or from the
-	// history. The painter shows it as ↵; it becomes a line feed when the line is entered.
+	// history. It becomes a line feed when the line is entered.
 	markNewline = '\ue00a'
 	markPaste   = '\ue00b' // a paste is waiting in keys.pastes
 	markDelete  = '\ue00c' // the Delete key: readline would take it for Ctrl-D and quit
 	markClear   = '\ue00d' // Ctrl-L
+	markUp      = '\ue00e' // Up, where it moves to the line above and not through the history
+	markDown    = '\ue00f' // Down, likewise
 )
 
 // Bytes and sequences that a terminal sends. keysPlain has the control characters that are passed

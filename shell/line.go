@@ -48,6 +48,8 @@ type lineEditor struct {
 	mutex sync.Mutex
 	state *readline.State // the terminal's state before raw mode; nil outside it
 	out   *echo
+	// above and below say that the screen shows more of the input on that side of the cursor.
+	above, below bool
 }
 
 // Bracketed paste (xterm's mode 2004): the terminal says where a paste begins and ends.
@@ -79,6 +81,7 @@ func newLineEditor(
 		AutoComplete:           silent{},
 		Listener:               e,
 		Painter:                e,
+		FuncFilterInputRune:    e.markArrows,
 		FuncGetWidth:           width,
 		FuncIsTerminal:         func() bool { return true },
 		FuncMakeRaw:            e.enterRaw,
@@ -202,6 +205,11 @@ func (e *lineEditor) OnChange(line []rune, pos int, key rune) ([]rune, int, bool
 		if marked {
 			return splice(line, pos-1, min(pos+1, len(line)), nil)
 		}
+	case markUp, markDown:
+		if marked {
+			line, pos, _ = splice(line, pos-1, pos, nil)
+			return line, nextLine(line, pos, key == markUp), true
+		}
 	case markClear:
 		if marked {
 			_, _ = e.instance.Stdout().Write([]byte(clearScreen))
@@ -233,22 +241,6 @@ func (e *lineEditor) tab(line []rune, pos int) ([]rune, int, bool) {
 		return nil, 0, false
 	}
 	return splice(line, pos-len(word), pos, []rune(oneLine(string(by))))
-}
-
-// Paint shows line ends inside the line as ↵.
-func (e *lineEditor) Paint(line []rune, pos int) []rune {
-	e.out.painted(line, pos)
-	out := make([]rune, len(line))
-	for i, r := range line {
-		switch {
-		case r == markNewline:
-			r = '↵'
-		case r >= markPaste && r <= markClear:
-			r = ' ' // OnChange removes the mark at once
-		}
-		out[i] = r
-	}
-	return out
 }
 
 // silent is an AutoCompleter without candidates. Readline's own menu can divide by zero if a

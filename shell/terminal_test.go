@@ -203,10 +203,20 @@ func TestTerminal(t *testing.T) {
 	})
 	t.Run("paste waits for Enter", func(t *testing.T) {
 		c.typed("\x1b[200~SELECT 5,\n\t'\x1b[31m\x03x';\rSELECT 6;\n\x1b[201~")
-		c.await("SELECT 5,↵")
+		c.await("SELECT 5,\r\n")
 		c.typed("\r")
 		c.await("SELECT 5,␊␉'[31mx'")
 		c.await("SELECT 6\r\n(1 row")
+		c.await(prompt0)
+	})
+	t.Run("a statement of several lines is recalled and edited as such", func(t *testing.T) {
+		c.typed("SELECT 1,\r22,\r3;\r")
+		c.await("(1 row")
+		c.await(prompt0)
+		c.typed("\x1b[A")
+		c.await("SELECT 1,\r\n22,\r\n3;")
+		c.typed("\x1b[A7\x1b[A\x1b[B\x1b[B\x7f\x7f4;\r")
+		c.await("SELECT 1,␊227,␊4")
 		c.await(prompt0)
 	})
 	t.Run("long paste", func(t *testing.T) {
