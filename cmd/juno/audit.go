@@ -65,16 +65,18 @@ func setupAudit(set *flag.FlagSet) cli.Action {
 		if err := a.checkFlags(); err != nil {
 			return err
 		}
-		if err := a.readEarlier(ctx, c); err != nil {
+		unsigned := a.far == "" && lacksNodeKey(from)
+		err = a.choosePeriod(c, func(progress handover.Progress) (*handover.Report, error) {
+			return handover.Verify(ctx, a.after, juno.ClusterID{}, progress)
+		})
+		// An earlier folder without receipts can be checked only once the ledger is open.
+		if unsigned && (err == nil || errors.Is(err, handover.ErrUnsigned)) {
+			compare := err != nil
+			return from.withReader(ctx, c, func(ledger *node.Ledger) error {
+				return a.writeUnsigned(ctx, c, ledger, compare)
+			})
+		} else if err != nil {
 			return err
-		}
-		if a.options.Period, err = handover.ParsePeriod(a.from, a.to); err != nil {
-			return cli.Usagef("%v", err)
-		}
-		a.options.Zone = a.zone
-		if a.far == "" && lacksNodeKey(from) {
-			return from.withReader(ctx, c,
-				func(ledger *node.Ledger) error { return a.writeUnsigned(ctx, c, ledger) })
 		}
 		return from.withProver(ctx, c, a.far != "", *as,
 			func(ledger prover) error { return a.writeSigned(ctx, c, ledger) })
@@ -97,28 +99,34 @@ func (a *auditCall) checkFlags() error {
 	return refuseEmpty(a.set, "after")
 }
 
-// readEarlier verifies the package that --after names, and takes the defaults from it.
-func (a *auditCall) readEarlier(ctx context.Context, c cli.Console) error {
-	if a.after == "" {
-		return nil
+// choosePeriod sets the period and its options, from the flags and from the package that --after
+// names. check checks that package.
+func (a *auditCall) choosePeriod(
+	c cli.Console, check func(handover.Progress) (*handover.Report, error),
+) (err error) {
+	if a.after != "" {
+		if !handover.Is(a.after) {
+			return cli.Usagef("--after %s: want a folder that juno audit wrote", a.after)
+		}
+		progress := fileProgress{c: c, verb: "verifying"}
+		defer progress.stop()
+		earlier, err := check(progress.report)
+		if err != nil {
+			return fmt.Errorf("--after %w", err)
+		}
+		a.options.After, a.from = earlier, cmp.Or(a.from, earlier.NextDay().String())
+		given := cli.GivenFlags(a.set)
+		if !given["timezone"] {
+			a.zone = earlier.Zone
+		}
+		if !given["currency"] {
+			a.options.Currency = earlier.Currency
+		}
 	}
-	if !handover.Is(a.after) {
-		return cli.Usagef("--after %s: want a folder that juno audit wrote", a.after)
+	if a.options.Period, err = handover.ParsePeriod(a.from, a.to); err != nil {
+		return cli.Usagef("%v", err)
 	}
-	progress := fileProgress{c: c, verb: "verifying"}
-	defer progress.stop()
-	earlier, err := handover.Verify(ctx, a.after, juno.ClusterID{}, progress.report)
-	if err != nil {
-		return fmt.Errorf("--after %w", err)
-	}
-	a.options.After, a.from = earlier, cmp.Or(a.from, earlier.NextDay().String())
-	given := cli.GivenFlags(a.set)
-	if !given["timezone"] {
-		a.zone = earlier.Zone
-	}
-	if !given["currency"] {
-		a.options.Currency = earlier.Currency
-	}
+	a.options.Zone = a.zone
 	return nil
 }
 
@@ -145,9 +153,21 @@ func (a *auditCall) writeSigned(ctx context.Context, c cli.Console, ledger hando
 	return printCheck(c.Out, r.Proof.Cluster, a.out)
 }
 
-func (a *auditCall) writeUnsigned(ctx context.Context, c cli.Console, ledger *node.Ledger) error {
+// writeUnsigned writes a folder without receipts. compare says that the folder of --after has none
+// either, and has yet to be compared with the ledger.
+func (a *auditCall) writeUnsigned(
+	ctx context.Context, c cli.Console, ledger *node.Ledger, compare bool,
+) error {
 	a.options.At = cmp.Or(a.options.At, ledger.Head().Index)
 	id := ledger.Directory().Genesis.ID()
+	if compare {
+		err := a.choosePeriod(c, func(progress handover.Progress) (*handover.Report, error) {
+			return handover.CompareUnsigned(ctx, ledger, id, a.after, progress)
+		})
+		if err != nil {
+			return err
+		}
+	}
 	_, err := a.write(c, func() (*handover.Report, error) {
 		return handover.WriteUnsigned(ctx, ledger, id, a.out, a.options)
 	})

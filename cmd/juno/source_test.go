@@ -179,7 +179,8 @@ func TestSourceSaysWhatItLacks(t *testing.T) {
 		{"state.juno", "log", "--whole", 0},
 		{"state.juno", "audit --from 2026-01-01 --to 2099-12-31 -o OUT", "--whole", 1},
 		{"books.juno", "audit --from 2026-01-01 --to 2026-12-31 -o OUT", "no receipts", 0},
-		{"books.juno", "audit --after year --to 2027-12-31 -o OUT", "no receipts", 1},
+		{"books", "audit --after year --to 2027-12-31 -o OUT", "no receipts", 1},
+		{"books.juno", "status", "only for reading", 0},
 		{"year", "verify --unpinned", "no receipts", 3},
 		{"books.juno", "receipt r7", "but not its result", 0},
 		{"books.juno", "receipt --query VALUES(1)", "no key of a voter", 1},
@@ -191,6 +192,37 @@ func TestSourceSaysWhatItLacks(t *testing.T) {
 			t.Errorf("juno %s on %s: exit code %d, want %d and %q: %s", c.call, c.source, code,
 				c.code, c.want, stderr)
 		}
+	}
+}
+
+// TestAuditContinuesAFolderWithoutReceipts wants the files of a signed chain, with an entry that
+// was backdated between its two packages.
+func TestAuditContinuesAFolderWithoutReceipts(t *testing.T) {
+	testenv.Slow(t)
+	s := newSourceSite(t)
+	s.run("audit", "books", "--from", "2026-01-01", "--to", "2026-06-30", "-o", "signed")
+	s.run("audit", "books.juno", "--from", "2026-01-01", "--to", "2026-06-30", "-o", "half")
+	s.run("shell", "books", "-c",
+		`Post ref "late" date 2026-03-01 debit "cash" 7 USD, credit "sales" 7 USD`)
+	s.run("snapshot", "export", "books", "later.juno", "--whole")
+	next := func(source, after string) (map[string]string, string, int) {
+		files, stderr, code := s.try(source,
+			[]string{"audit", "--after", after, "--to", "2026-12-31", "-o", "OUT"})
+		return s.withoutSignatures("audit", files), stderr, code
+	}
+	want, _, _ := next("books", "signed")
+	if !strings.Contains(want["OUT/backdated_entries.csv"], "late") {
+		t.Fatalf("the signed package lacks the backdated entry: %q", want)
+	}
+	for _, after := range []string{"half", "signed"} {
+		if got, stderr, code := next("later.juno", after); code != 0 || !maps.Equal(got, want) {
+			t.Errorf("after %s: exit code %d: %s\n%q\nwant\n%q", after, code, stderr, got, want)
+		}
+	}
+	s.must(os.WriteFile(s.path("half/closing_balances.csv"), []byte("account\n"), 0o666))
+	if got, stderr, code := next("later.juno", "half"); code == 0 || len(got) > 1 ||
+		!strings.Contains(stderr, "closing_balances.csv") {
+		t.Errorf("after a changed folder: exit code %d, %d files: %s", code, len(got), stderr)
 	}
 }
 

@@ -3,9 +3,11 @@ package handover
 import (
 	"context"
 	"errors"
+	"fmt"
 
 	"juno"
 	"juno/internal/access/scope"
+	"juno/internal/query/nearby"
 	"juno/internal/query/reading"
 	"juno/verify"
 )
@@ -13,8 +15,8 @@ import (
 // The holder of an export has no node's key, and so cannot sign receipts. WriteUnsigned gives that
 // reader the same CSV files, from the same queries and with the same checks of their sums.
 
-// errUnsigned means that a folder is from WriteUnsigned, and so cannot be verified.
-var errUnsigned = errors.New("its files were written without a node's key, so no receipts prove " +
+// ErrUnsigned means that a folder is from WriteUnsigned, so that only CompareUnsigned can check it.
+var ErrUnsigned = errors.New("its files were written without a node's key, so no receipts prove " +
 	"them; to check them, write them again from an export, and compare the folders")
 
 // WriteUnsigned is like Write for a ledger that cannot sign. The folder has no receipts, and its
@@ -25,8 +27,50 @@ func WriteUnsigned(
 	if o.At == 0 {
 		return nil, reading.ErrEmpty
 	}
-	o.unsigned = &unsigned{ledger: ledger, id: id, heads: map[juno.Index]juno.Head{}}
+	o.unsigned = newUnsigned(ledger, id)
 	return Write(ctx, o.unsigned, path, o)
+}
+
+// CompareUnsigned is like Verify for a folder from WriteUnsigned. It makes the files again from a
+// ledger, at the folder's position, and requires the same bytes. Options.After takes its report.
+func CompareUnsigned(
+	ctx context.Context, ledger Queried, id juno.ClusterID, path string, progress Progress,
+) (*Report, error) {
+	all, release, err := openPackages(path)
+	if err != nil {
+		return nil, &PackageError{path, err}
+	}
+	defer release()
+	c := all[len(all)-1]
+	claim, err := c.claim()
+	if err != nil {
+		return nil, &PackageError{c.path, err}
+	}
+	u := newUnsigned(ledger, id)
+	w := &writer{
+		receipts: nearby.NewPrefetcher(ctx, u.QueryReceipt), at: c.unsignedAt.Index,
+		rows: pageRows, unsigned: true,
+	}
+	b := newBuilder(ctx, rewriter{c, w}, claim, progress)
+	b.prove = u.accept
+	report, err := b.build()
+	if err != nil {
+		return nil, &PackageError{c.path, fmt.Errorf("this ledger does not give its files at "+
+			"entry %d: %w", w.at, err)}
+	}
+	return report, nil
+}
+
+// rewriter implements folder: it gets rows as a writer does, and compares files as a checker does.
+type rewriter struct {
+	*checker
+	rows *writer
+}
+
+func (r rewriter) receipt(
+	ctx context.Context, name string, q *question,
+) (*juno.QueryReceipt, error) {
+	return r.rows.receipt(ctx, name, q)
 }
 
 // unsigned answers queries with receipts that have rows, but no proof. It is not safe for
@@ -37,6 +81,10 @@ type unsigned struct {
 	// heads has the position and the time of each entry at which a query was read. A signed receipt
 	// has them in its proof.
 	heads map[juno.Index]juno.Head
+}
+
+func newUnsigned(ledger Queried, id juno.ClusterID) *unsigned {
+	return &unsigned{ledger: ledger, id: id, heads: map[juno.Index]juno.Head{}}
 }
 
 // QueryReceipt implements Ledger.

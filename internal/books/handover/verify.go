@@ -44,6 +44,9 @@ func (c *checker) verify(ctx context.Context, checks Checks) (*Report, error) {
 	if err != nil {
 		return nil, err
 	}
+	if claim.unsigned {
+		return nil, c.wrong(ErrUnsigned)
+	}
 	claim.Path, claim.ignored = c.path, c.ignored
 	b := newBuilder(ctx, c, claim, checks.Progress)
 	b.pinned, b.against, b.report.compared = checks.Pinned, checks.Against, checks.Against != nil
@@ -61,6 +64,8 @@ type checker struct {
 	path    string
 	unread  map[string]opener // by name, the files that the build has not used yet
 	ignored []string          // the names of files that a file manager added
+	// unsignedAt is the position of a folder without receipts, once claim has read it.
+	unsignedAt juno.Pos
 }
 
 func (*checker) wrong(err error) error { return fmt.Errorf("%w: %w", ErrInvalid, err) }
@@ -94,8 +99,6 @@ func (c *checker) claim() (p Report, _ error) {
 	newest := formatName(Version)
 	switch err = cmp.Or(newer.Format(m.Format, newest), err); {
 	case err != nil:
-	case m.Unsigned:
-		return p, c.wrong(errUnsigned)
 	case m.Format == formatName(1):
 		p.Version = 1
 	case m.Format == newest || m.Format == formatName(callerlessVersion):
@@ -106,6 +109,10 @@ func (c *checker) claim() (p Report, _ error) {
 		p.After, err = parsePosition(m.After)
 	default:
 		err = fmt.Errorf("format %.40q, this program knows %q", m.Format, newest)
+	}
+	// Without receipts, only the manifest has the position.
+	if p.unsigned = m.Unsigned; err == nil && p.unsigned {
+		c.unsignedAt, err = parsePosition(m.Position)
 	}
 	if err == nil {
 		p.Period, err = ParsePeriod(m.From, m.To)

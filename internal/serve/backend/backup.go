@@ -110,7 +110,7 @@ func (l *Local) copyFacts() []juno.Fact {
 	// Clients can read the status, so the line has no path.
 	text := l.Internal().Guard().DescribeCopy()
 	if _, err := dir.NodePublic(); err != nil {
-		text = "a backup, passive: it has no node key"
+		text = "only for reading: it has no node key"
 	} else if takeover.CheckVoter(vfs.OS{}, dir.Path, l.Membership(), l.NodeID()) != nil {
 		text = "a backup of a cluster's voter, passive: it never votes"
 	}
