@@ -21,6 +21,7 @@ const (
 	needOwner                      // the key that may spend from an account
 	needFloor                      // the floor of an account
 	needEntry                      // the actor and the time of a change
+	needCaller                     // the caller of a row's command
 )
 
 // needing marks a column as needing the parts n, so that a source may leave it out.

@@ -271,7 +271,8 @@ func transfersTable() *tableInfo {
 			DateFrom: s.entries.DateFrom, DateTo: s.entries.DateTo, Account: s.account,
 		})
 	})
-	return withTags(t, func(r *row) (juno.Index, uint32) { return r.LogIndex, r.Entry })
+	t = withTags(t, func(r *row) (juno.Index, uint32) { return r.LogIndex, r.Entry })
+	return withCaller(t, func(r *row) juno.Index { return r.LogIndex })
 }
 
 func postingsTable() *tableInfo {

@@ -1,12 +1,15 @@
 package sql
 
-import "juno/db/internal/books"
+import (
+	"juno"
+	"juno/db/internal/books"
+)
 
 // fieldChangesTable defines account_changes, the history of the settings of accounts. The history
 // of their balances is accounts_history.
 func fieldChangesTable() *tableInfo {
 	type row = books.FieldChange
-	return table(tableInfo{
+	t := table(tableInfo{
 		name: "account_changes", doc: "every change of an account's settings, one row per field",
 		key: "log_index, step, field, as_of", order: []string{"log_index", "step"},
 		backward: true,
@@ -36,4 +39,5 @@ func fieldChangesTable() *tableInfo {
 		}
 		return b.FieldChanges(s.Range, s.account)
 	})
+	return withCaller(t, func(r *row) juno.Index { return r.LogIndex })
 }

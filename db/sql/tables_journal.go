@@ -95,7 +95,7 @@ const tagsDoc = "its tags as a JSON object; NULL: it has none"
 
 func journalTable() *tableInfo {
 	type row = books.Entry
-	return table(tableInfo{
+	t := table(tableInfo{
 		name: "journal", doc: "journal entries, one row each; postings has their lines",
 		key: "log_index, entry, as_of", order: []string{"log_index", "entry"}, backward: true,
 		unique: [][]string{{"log_index", "entry"}}, costly: "reversed_by", indexesTags: true,
@@ -161,6 +161,7 @@ func journalTable() *tableInfo {
 		s.entries.NoRefunded = s.omits(needDetails)
 		return openJournal(v, s)
 	})
+	return withCaller(t, func(r *row) juno.Index { return r.LogIndex })
 }
 
 // tagRow is one tag of a journal entry.

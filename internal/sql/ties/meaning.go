@@ -26,14 +26,15 @@ import (
 // hidden arguments of reports are among them.
 var addedColumns = map[string]string{
 	"accounts":  "pending_debits pending_credits available currencies min max",
-	"transfers": "payment_id tags",
+	"transfers": "payment_id tags caller",
 	"postings":  "tags",
 	"commands":  "cosigners",
 	"log":       "description",
 	"trial":     "moves",
 	"callers":   "plain within",
 	"journal": "captures_reference captures_actor refunded original_tags refunded_currency " +
-		"reverses_actor reverses_entry forced",
+		"reverses_actor reverses_entry forced caller",
+	"account_changes":  "caller",
 	"journal_tags":     "tagged_by tagged_index tagged_at",
 	"entry_references": "date postings",
 	"imports":          "statements",
