@@ -6,8 +6,11 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"slices"
+	"strings"
 
 	"juno"
+	"juno/datadir"
 	"juno/internal/node"
 	"juno/internal/recovery/takeover"
 )
@@ -33,9 +36,29 @@ func (w *world) copyOf(n *instance) (path string, marked bool) {
 			fmt.Sprint("--with-snapshot=", whole))
 		w.juno(append([]string{"snapshot", "import", path + ".juno", path}, w.keysOf(n)...)...)
 	default:
-		w.juno(w.restoreCommand(n, path)...)
+		args := w.restoreCommand(n, path)
+		w.juno(args...)
+		// The copy has exactly what its source has, unless another source has added to it.
+		if source := args[1]; source != n.path && !slices.Contains(args, "--from") {
+			w.checkSource(source, path)
+		}
 	}
 	return path, true
+}
+
+// checkSource reads a backup, an export or an archive, and wants the output of its restored copy.
+func (w *world) checkSource(source, restored string) {
+	args := oneOf(w.rand,
+		[]string{"log"},
+		[]string{"export", "--query", balancesQuery, "-"},
+		[]string{"shell", "-c", "SELECT *, caller FROM journal ORDER BY log_index, entry"},
+		[]string{"shell", "-c", "SELECT log_index, hash, description FROM log ORDER BY log_index"})
+	ledger := must(datadir.Open(restored)).Genesis.ID().String()
+	read := func(path string) observation {
+		out := w.juno(slices.Concat(args[:1], []string{path, "--ledger", ledger}, args[1:])...)
+		return observation{fmt.Sprint(args): strings.Split(string(out), "\n")}
+	}
+	sameSources.compare("the restored copy", read(restored), source, read(source))
 }
 
 // keysOf returns the flags that make a copy of an embedded ledger writable.

@@ -33,7 +33,7 @@ const (
 	onlyGiven    property = "a token has only the authority that it was given, and the log shows it"
 	haltLasts    property = "only juno resume ends a halt"
 	haltLogged   property = "the log records each halt that has ended, with its reason and signers"
-	sameSources  property = "an export and an archive are read like their directory"
+	sameSources  property = "a backup, an export and an archive are read like their restored copy"
 	oneReader    property = "whatever verifies also restores, to the same entry and checkpoints"
 	samePlans    property = "a query gives the rows of the reference executor"
 	sameNames    property = "qualifying a name changes no result"
