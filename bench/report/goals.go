@@ -87,6 +87,14 @@ var goals = []goal{
 	onAgedBooks("The same, for one more day of a dataset", "dataset"),
 	onAgedBooks("The same, for last month's audit package", "package"),
 	onAgedBooks("The same, for one receipt", "receipt"),
+	{
+		"CPU time of a query on an export over a restore and that query", "sources",
+		"juno/export", "juno/restored", atMost, noSlower, nil,
+	},
+	{
+		"CPU time of `juno diff --why` over an import, over `juno verify`", "sources",
+		"juno/why", "juno/verify", atMost, 3, nil,
+	},
 	overComet("Commands/s of four nodes over CometBFT's, 512 in flight", 512),
 	overComet("The same, 2,000 in flight", 2000),
 	{

@@ -25,6 +25,7 @@ var parts = []part{
 	{Name: "restore", Minutes: 3, measure: restore},
 	{Name: "release", Minutes: 2, measure: release},
 	{Name: "history", Minutes: 5, measure: history},
+	{Name: "sources", Minutes: 6, measure: results(ofBooks("Sources -baseline=BASELINE -out OUT"))},
 	{Name: "comet", Minutes: 4, measure: comet},
 	{Name: "growth", Minutes: 15, measure: results(ofScale("growth"))},
 	{Name: "holds", Minutes: 1, measure: holds},
