@@ -73,6 +73,7 @@ var importOptions = [][2]string{
 	{"directions", "the `meanings` of the values of a direction column: VALUE=in,VALUE=out,…"},
 	{"balance-rows", "the `action` for unconfirmed rows like a balance or a total: post or skip"},
 	{"balance-label", "take the rows with a cell that matches this `pattern` for balances"},
+	{"payment-label", "post the rows whose text matches this `pattern`, even if they equal a balance"},
 	{"skip", "leave out the rows with a cell that matches this `pattern`"},
 	{"skip-undated", "leave out the rows without a date that match this `pattern`"},
 	{"post-status", "post the rows with this `status`"},

@@ -10,7 +10,7 @@ const Unknown = "?"
 
 // RepeatableOptions are the options of answers whose values add up. The others replace their value.
 var RepeatableOptions = []string{
-	"balance-label", "skip", "skip-undated", "post-status", "skip-status",
+	"balance-label", "payment-label", "skip", "skip-undated", "post-status", "skip-status",
 }
 
 // Ask makes a fault of a file an open question. See [Error.Answers] for answers, of which it leaves

@@ -115,6 +115,7 @@ func (f *File) settleLabels() error {
 		days[i] = f.date(&r)
 	}
 	order = f.inOrderOfBalances(order, days)
+	f.putOpeningFirst(order, days)
 	// first is the starting state of the first currency that occurs. Other currencies begin without
 	// a known balance.
 	first, err := f.openingWithoutAmount()
@@ -122,6 +123,7 @@ func (f *File) settleLabels() error {
 		return err
 	}
 	balances := map[string]*running{}
+	var eve running // the balance before the current day
 	for n, i := range order {
 		if err := f.rows.read(int(i), &r); err != nil {
 			return err
@@ -137,7 +139,16 @@ func (f *File) settleLabels() error {
 		// A balance is expected at the end of the file or of a day, and just before an opening
 		// balance. A row that is named like an opening balance counts as such a place too.
 		last := n == len(order)-1
-		if l, ok := f.labels[r.index]; ok {
+		if n == 0 || days[order[n-1]] != days[i] {
+			eve = *b
+		}
+		switch l, ok := f.labels[r.index]; {
+		// The opening balance of a later statement can follow other rows of its day.
+		case l.kind == openingRow && eve.known && len(balances) == 1 && !balance.present &&
+			!b.moved.Equal(eve.moved) && m.gross.Equal(plus(eve.base, eve.moved)):
+			f.kinds[r.index], isBalance = textRow, true
+			f.note("line %d is not posted: it is the balance before its day", r.line)
+		case ok:
 			atBreak := last || l.kind == openingRow || days[order[n+1]] != days[i] ||
 				f.labels[int(order[n+1])].kind == openingRow
 			isBalance = f.settleLabel(&r, &m, balance, b, atBreak, last)
@@ -182,6 +193,24 @@ func (f *File) inOrderOfBalances(order []int32, days []Date) []int32 {
 		}
 	}
 	return order
+}
+
+// putOpeningFirst moves an opening balance before the other rows of the file's first day, among
+// which a bank may have sorted it. A row that a rule names can also be the balance at the end of
+// that day, so it moves only if the next day has no such row.
+func (f *File) putOpeningFirst(order []int32, days []Date) {
+	isOpening := func(i int32) bool { return f.labels[int(i)].kind == openingRow }
+	at := slices.IndexFunc(order, isOpening)
+	if at <= 0 || days[order[at]] != days[order[0]] || f.has(roleBalance) {
+		return
+	}
+	next := slices.IndexFunc(order, func(i int32) bool { return days[i] != days[order[0]] })
+	isNextBalance := func(i int32) bool { return days[i] == days[order[next]] && isOpening(i) }
+	if !f.labels[int(order[at])].daily || next > 0 && !slices.ContainsFunc(order, isNextBalance) {
+		opening := order[at]
+		copy(order[1:], order[:at])
+		order[0] = opening
+	}
 }
 
 // openingWithoutAmount returns the opening balance that the file states outside its rows of data,

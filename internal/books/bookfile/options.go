@@ -37,7 +37,8 @@ type Options struct {
 	minus, unmarked, balanceRows, payments string
 
 	// sumsAreMoney is the part of --balance-rows post that later files inherit: a row without the
-	// label of a balance or a total is a transaction, whatever sum it equals.
+	// label of a balance or a total is a transaction, whatever sum it equals. Only the
+	// question about a carried balance is still asked, because its answer is for one label.
 	sumsAreMoney bool
 
 	balance   *juno.Amount // the statement's balance at the end of the day balanceOn
@@ -47,6 +48,7 @@ type Options struct {
 	skipVirtual, roundCosts bool
 	skips, undatedSkips     rowPatterns
 	balanceLabels           rowPatterns
+	paymentLabels           rowPatterns
 
 	currency    string
 	unit        Unit
@@ -145,6 +147,12 @@ func (o *Options) setBalances(name, value string) (err error) {
 	switch name {
 	case "balance-label":
 		err = o.balanceLabels.add(value)
+	case "payment-label":
+		// This rule drops no row, so it may also match the empty text, or every text.
+		var pattern *regexp.Regexp
+		if pattern, err = compilePattern(value); err == nil {
+			o.paymentLabels = append(o.paymentLabels, pattern)
+		}
 	case "balance-rows":
 		o.balanceRows, err = oneOf(value, "post", "skip")
 		o.sumsAreMoney = value == "post"
@@ -280,8 +288,8 @@ func refuseComment(name, value string) error {
 	if name == "match" || name == "when" || name == "subaccount" {
 		_, value, _ = strings.Cut(value, "->")
 	}
-	if slices.Contains([]string{"columns", "skip", "skip-undated", "balance-label"}, name) ||
-		!lateComment.MatchString(value) {
+	free := []string{"columns", "skip", "skip-undated", "balance-label", "payment-label"}
+	if slices.Contains(free, name) || !lateComment.MatchString(value) {
 		return nil
 	}
 	return errors.New("a comment needs a line of its own, and a name with # needs quotation marks")

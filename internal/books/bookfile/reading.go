@@ -86,6 +86,9 @@ func (o *Options) lines() (all []string) {
 	for _, pattern := range o.balanceLabels {
 		add("balance-label", strings.TrimPrefix(pattern.String(), patternFlags))
 	}
+	for _, pattern := range o.paymentLabels {
+		add("payment-label", strings.TrimPrefix(pattern.String(), patternFlags))
+	}
 	for _, pattern := range o.undatedSkips {
 		add("skip-undated", strings.TrimPrefix(pattern.String(), patternFlags))
 	}
@@ -196,6 +199,7 @@ func (r *recall) merge() (o Options, ok bool) {
 	}
 	o.directions, o.statuses = united(s.directions, o.directions), united(s.statuses, o.statuses)
 	o.balanceLabels = slices.Concat(s.balanceLabels, o.balanceLabels)
+	o.paymentLabels = slices.Concat(s.paymentLabels, o.paymentLabels)
 	o.undatedSkips = slices.Concat(s.undatedSkips, o.undatedSkips)
 	o.sumsAreMoney = o.sumsAreMoney || s.sumsAreMoney && o.balanceRows == ""
 	return o, true

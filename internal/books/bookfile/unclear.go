@@ -134,12 +134,35 @@ func (f *File) patternOfOpenings() (string, error) {
 // MayCarryBalances reports whether a row of the file may be a balance under an unknown label, as
 // far as the format and the options say.
 func (f *File) MayCarryBalances() bool {
-	return f.Account() != "" && f.source == nil && !f.options.sumsAreMoney
+	return f.Account() != "" && f.source == nil && f.options.balanceRows != "post"
+}
+
+// IsPayment reports whether a rule payment-label says that the rows with a memo are transactions.
+func (f *File) IsPayment(memo string) bool {
+	label, _, _ := strings.Cut(memo, textSeparator)
+	return slices.ContainsFunc(f.options.paymentLabels, func(p *regexp.Regexp) bool {
+		return p.MatchString(label)
+	}) || slices.ContainsFunc(f.parts, func(p *part) bool { return p.IsPayment(memo) })
+}
+
+var letterRun = regexp.MustCompile(`\pL{3,}`)
+
+// paymentPattern returns the pattern of a rule payment-label for a memo. Such a rule drops no row,
+// so the pattern can also fit any word in the place of a month.
+func paymentPattern(memo string) string {
+	label, _, _ := strings.Cut(memo, textSeparator)
+	return letterRun.ReplaceAllStringFunc(patternOf(label), func(word string) string {
+		if months[fold(word)] != 0 {
+			return `\pL+`
+		}
+		return word
+	})
 }
 
 // CarriedBalance returns the refusal of a file whose rows with the given cells may be balances.
-// It names the first. before is what the user must do before the rule for such rows applies.
-func (f *File) CarriedBalance(cells []Cell, cause, before string) error {
+// It names the first. before is what the user must do before the rule for such rows applies. memo
+// stands for the rows if they are transactions.
+func (f *File) CarriedBalance(cells []Cell, memo, cause, before string) error {
 	var rows []unclearRow
 	var r row
 	named, _ := f.partOf(cells[0].row)
@@ -164,12 +187,12 @@ func (f *File) CarriedBalance(cells []Cell, cause, before string) error {
 	if pattern != "" {
 		action = addRule("balance-label", pattern)
 	}
-	err = f.Errorf(rows[0].at, "%s; if so, %s%s; if all rows are transactions, give "+
-		"--balance-rows post", cause, before, action)
+	err = f.Errorf(rows[0].at, "%s; if so, %s%s; if it is a transaction, %s", cause, before,
+		action, addRule("payment-label", paymentPattern(memo)))
 	if before != "" {
 		return err // no option can undo an import
 	}
-	return Ask(err, ruleAnswer("balance-label", pattern), "balance-rows post")
+	return Ask(err, ruleAnswer("balance-label", pattern), "payment-label "+paymentPattern(memo))
 }
 
 // patternFor returns a pattern that matches the texts of some rows. It returns "" if a row has no

@@ -225,7 +225,10 @@ func TestAFirstRowThatEqualsTheBalanceByChanceIsMoney(t *testing.T) {
 	} {
 		b := newShop(t)
 		for month, want := range strings.Fields(c[1]) {
-			b.want(monthFile("Date,Text,Amount¶"+c[0], month), ofBank, " added, ")
+			text := monthFile("Date,Text,Amount¶"+c[0], month)
+			_, answer, _ := strings.Cut(b.run(text, ofBank), `transaction, add the line "`)
+			answer, _, _ = strings.Cut(answer, `"`)
+			b.want(text, ofBank+"; "+answer, " added, ")
 			b.wantCells("SELECT ifnull(sum(net_debit), 0) FROM balances('2199-01-01') "+
 				"WHERE account = 'assets:bank'", want)
 		}

@@ -36,7 +36,7 @@ func waysToImport(months []string) map[string][]string {
 func TestCarriedBalancesAreAskedAboutOnce(t *testing.T) {
 	const (
 		rule  = `balance-label \^[^"]*`
-		post  = "balance-rows post"
+		post  = `payment-label \^[^"]*`
 		busy  = "01,Devir,1000;13,Rent,-400;19,Sale,250"
 		quiet = "01,Devir,850"
 		next  = "01,Devir,850;14,Tea,-5"
@@ -55,18 +55,36 @@ func TestCarriedBalancesAreAskedAboutOnce(t *testing.T) {
 		{"from the 15th", rule, "845", []string{
 			"15,Devir,900;20,Rent,-50", "15,Devir,850;20,Tea,-5",
 		}},
+		{"overdraft that stands still", rule, "-55", []string{
+			"01,Devir,-50", "01,Devir,-50;14,Tea,-5",
+		}},
+		{"whole amount under a new label", rule, "845", []string{
+			"03,Sale,900;13,Rent,-50", next,
+		}},
+		{"repeated amount under a new label", rule, "7.25", []string{
+			"03,Sale,9.25", "01,Devir,9.25;15,Bus,-2",
+		}},
+		{"after another row of its day", rule, "840", []string{
+			busy, "01,Bus,-5;01,Devir,850;14,Tea,-5",
+		}},
+		{"deposits that name their months", post, "500", []string{
+			"01,Rent March,500", "01,Rent April,500;09,Out,-500", "01,Rent May,500;09,Out,-500",
+		}},
+		{"deposits without a text", post, "500", []string{
+			"01,,500", "01,,500;09,Out,-500", "01,,500;09,Out,-500",
+		}},
 		{"savings", post, "1500", []string{"01,Save,500", "01,Save,500", "01,Save,500"}},
-		{"monthly fee", "", "-10", []string{"01,Fee,-5", "01,Fee,-5"}},
-		{"weekly savings", "", "150", []string{"29,Save,50", "05,Save,50;12,Save,50"}},
-		{"sales", "", "97", []string{"02,Sale,20;09,Sale,30", "02,Sale,50;03,Fee,-3"}},
-		{"payouts", "", "0", []string{"02,Sale,7.25;09,Out,-7.25", "02,Sale,7.25;09,Out,-7.25"}},
+		{"monthly fee", post, "-10", []string{"01,Fee,-5", "01,Fee,-5"}},
+		{"weekly savings", post, "150", []string{"29,Save,50", "05,Save,50;12,Save,50"}},
+		{"sales", post, "97", []string{"02,Sale,20;09,Sale,30", "02,Sale,50;03,Fee,-3"}},
+		{"payouts", post, "0", []string{"02,Sale,7.25;09,Out,-7.25", "02,Sale,7.25;09,Out,-7.25"}},
 	} {
 		for way, files := range waysToImport(monthsFromMarch(c.months...)) {
 			t.Run(c.name+"/"+way, func(t *testing.T) {
 				b, answer := newShop(t), c.answer
 				for _, text := range files {
 					said := b.run(text, ofBank)
-					if answer != "" && strings.Contains(said, post) {
+					if answer != "" && !strings.Contains(said, " added, ") {
 						printed := regexp.MustCompile(answer).FindString(said)
 						said, answer = b.run(text, ofBank+"; "+printed), ""
 					}
@@ -93,8 +111,19 @@ func TestClosingBalancesOfMonthsThatAreImportedTogether(t *testing.T) {
 	}
 }
 
-func TestEqualFaresOfTwoDaysAreNoBalances(t *testing.T) {
+func TestAnAnswerAboutAPaymentCoversOnlyItsLabel(t *testing.T) {
+	b := newShop(t)
+	months := waysToImport(monthsFromMarch("01,Save,500", "01,Save,500", "01,Devir,1000"))["apart"]
+	b.want(months[0], ofBank+"; balance-rows post", "1 added")
+	b.want(months[1], ofBank, `"payment-label ^Save$"`)
+	b.want(months[1], ofBank+"; payment-label ^Save$", "1 added")
+	b.want(months[2], ofBank, `"balance-label ^Devir$"`)
+}
+
+func TestEqualFaresOfANewAccountAreAskedAboutOnce(t *testing.T) {
 	b := newShop(t)
 	b.want(march("09,Metro,-3"), ofBank, "1 added")
-	b.want(march("10,Metro,-3"), ofBank, "1 added")
+	b.want(march("10,Metro,-3"), ofBank, `"payment-label ^Metro$"`)
+	b.want(march("10,Metro,-3"), ofBank+"; payment-label ^Metro$", "1 added")
+	b.want(march("11,Metro,-6"), ofBank, "1 added")
 }
