@@ -15,10 +15,11 @@ import (
 
 // checkThirdParty adds a note if the client is a third party to the statement's account, so that
 // the ledger will ignore the statement and the links of this import. It refuses an import that has
-// both links, which would have no effect, and rows to post.
+// both links, which would have no effect, and rows to post. It also refuses moves: an undo of their
+// rows must ignore them, or else anybody could block it with a move that nobody else may reverse.
 func (c *checker) checkThirdParty() error {
 	for _, g := range c.registerList {
-		if !g.exists || g.missing+len(g.matches) == 0 && !c.restates {
+		if !g.exists || g.missing+len(g.matches)+len(c.moves) == 0 && !c.restates {
 			continue
 		}
 		code, _, err := c.books.try(assertProbe(g.account))
@@ -30,6 +31,9 @@ func (c *checker) checkThirdParty() error {
 		}
 		why := fmt.Sprintf("%s may not debit %s: import the statement as its owner or an operator",
 			c.client, g.account)
+		if len(c.moves) > 0 {
+			return fmt.Errorf("%s rows would be recategorized, but %s", code, why)
+		}
 		if len(g.matches) > 0 && c.Known < c.Entries {
 			return fmt.Errorf("%s rows match entries of the books, but %s", code, why)
 		}

@@ -243,6 +243,19 @@ func TestAnUndoReversesTheMovesOfAnotherSigner(t *testing.T) {
 	b.wantBooks("bank -20 suspense 20")
 }
 
+// The undo of the rows would leave such a move standing.
+func TestAThirdPartyCannotRecategorize(t *testing.T) {
+	b, file := newShop(t), "Date,ID,Text,Amount\n2025-03-02,T,Shop,-20\n"
+	b.do(`Open "anncosts" owner "ann" floor none`)
+	b.want(file, ofBank, "1 added")
+	rows := b.last
+	const moving = ofBank + "; recategorize; match shop -> anncosts"
+	b.want(file, moving+"; as ann", "E-AUTH rows would be recategorized, but ann may not debit")
+	b.wantBooks("bank -20 suspense 20")
+	b.undo(rows, "1 reversed")
+	b.wantBooks("")
+}
+
 func TestARowThatWasMovedByHandIsNotMovedAgain(t *testing.T) {
 	const byHand = `Post ref "%s" date 2025-03-09 debit "suspense" 20 USD, credit "sales" 20 USD`
 	b, file := newShop(t), march("02,Ann,20;03,Bob,20")
