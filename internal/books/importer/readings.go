@@ -3,6 +3,7 @@ package importer
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -18,7 +19,7 @@ import (
 // them, and the table imports of released nodes shows no further one.
 const readingMark = " READING "
 
-// readingsBytesMax bounds that JSON. Longer readings are not stored.
+// readingsBytesMax bounds that JSON.
 const readingsBytesMax = 8 << 10
 
 // The table hides the account of a record whose signer may not speak for it, so the client's own
@@ -52,11 +53,22 @@ func Readings(
 // readings returns the end of a selection that stores the readings of the file, or "".
 func (p *Plan) readings() string {
 	all := p.file.Readings()
-	text, err := json.Marshal(all)
-	if err != nil || len(all) == 0 || len(text) > readingsBytesMax {
+	if len(all) == 0 {
 		return ""
 	}
+	text, _ := json.Marshal(all) // texts and numbers always have a JSON form
 	return readingMark + string(text)
+}
+
+// checkReadings refuses readings that do not fit the record. The next file would otherwise be read
+// without them, perhaps with the opposite signs.
+func (c *checker) checkReadings() error {
+	if size := len(c.readings()) - len(readingMark); size > readingsBytesMax {
+		return fmt.Errorf("the options to store with the import have %d bytes, and at most %d fit: "+
+			"shorten the patterns of the rules, or import files of different layouts separately",
+			size, readingsBytesMax)
+	}
+	return nil
 }
 
 // replacesReading reports whether --new-reading gives other readings than the account's last import

@@ -264,3 +264,27 @@ func TestOnlyWhoSpeaksForAnAccountStoresItsReading(t *testing.T) {
 	b.want(cardMarch, ofCardAlone, "2 added")
 	b.wantCells(cardSum, "-24.19")
 }
+
+func TestReadingSizeBoundary(t *testing.T) {
+	const february = "Date,Text,Amount\n18/02/2025,Software,24.19\n19/02/2025,Fuel,48\n"
+	// A blank takes three bytes in the record's command, which is the most that any byte does.
+	flags := func(blanks int) string {
+		return ofCardAlone + "; currency USD; negate; balance-label x" +
+			strings.Repeat(" ", blanks) + "x"
+	}
+	stored := func(b *bench) string {
+		_, text, _ := strings.Cut(b.cells("SELECT selection FROM imports"), readingMark)
+		return text
+	}
+	small, b := newShop(t), newShop(t)
+	small.verbatim, b.verbatim = true, true
+	small.want(february, flags(0), "2 added")
+	spare := readingsBytesMax - len(stored(small))
+	b.want(february, flags(spare+1), "have 8193 bytes, and at most 8192 fit")
+	b.want(february, flags(spare), "2 added")
+	if got := len(stored(b)); got != readingsBytesMax {
+		t.Errorf("the stored reading has %d bytes, want %d", got, readingsBytesMax)
+	}
+	b.want(cardMarch, ofCardAlone, "2 added")
+	b.wantCells(cardSum, "-24.19")
+}
