@@ -29,6 +29,11 @@ type Reading struct {
 	Roles map[string]string `json:"roles,omitempty"`
 	// Direction is the number of the column whose values have shown it to be the direction, or 0.
 	Direction int `json:"direction,omitempty"`
+	// DateOrder is the whole reading of a file without an account, such as a journal. It is only
+	// compared, and never applied, because two sources can have the same header. Proven says that
+	// the file's dates do not allow day and month to be exchanged.
+	DateOrder string `json:"date_order,omitempty"`
+	Proven    bool   `json:"proven,omitempty"`
 	// Import is the id of the import that has stored the reading, and Undo the command that undoes
 	// that import.
 	Import, Undo string `json:"-"`
@@ -312,7 +317,7 @@ func (f *File) withInherited(err error) error {
 		"without them)", err, id, flags)
 }
 
-// Readings returns the readings that an import of a statement stores, one for each layout.
+// Readings returns the readings that an import of the file stores, one for each layout.
 func (f *File) Readings() (all []Reading) {
 	for _, p := range slices.Backward(f.parts) {
 		for _, r := range p.Readings() {
@@ -321,8 +326,12 @@ func (f *File) Readings() (all []Reading) {
 			}
 		}
 	}
-	if f.parts != nil || f.Account() == "" {
+	switch d := &f.dates; {
+	case f.parts != nil, f.Account() == "" && d.differ == [orders]*int{}:
 		return all
+	case f.Account() == "":
+		proven := d.firstBad[dmy] != nil || d.firstBad[mdy] != nil
+		return []Reading{{Layout: f.layout, DateOrder: orderNames[d.order], Proven: proven}}
 	}
 	o, r := f.initial, Reading{Layout: f.layout, Roles: f.roles}
 	f.learn(&o)

@@ -33,21 +33,58 @@ func Readings(
 	ctx context.Context, ledger Ledger, client, account, place string,
 ) (all []bookfile.Reading, err error) {
 	err = (&books{ctx: ctx, ledger: ledger}).each(readingsSQL, func(row []juno.Value) error {
-		var stored []bookfile.Reading
-		_, text, _ := strings.Cut(row[1].Text, readingMark)
-		if json.Unmarshal([]byte(text), &stored) != nil {
-			return nil // an earlier release has stored no reading
-		}
-		for _, r := range stored {
+		for _, r := range readingsIn(row[1].Text) {
 			r.Import, r.Undo = row[0].Text, undoLine(place, row[0].Text, row[2].Text, client)
 			isLater := func(o bookfile.Reading) bool { return o.Layout == r.Layout }
-			if r.Layout != "" && !slices.ContainsFunc(all, isLater) {
+			if r.Layout != "" && r.DateOrder == "" && !slices.ContainsFunc(all, isLater) {
 				all = append(all, r)
 			}
 		}
 		return nil
 	}, account, client)
 	return all, err
+}
+
+// readingsIn returns the readings in the selection of a record. An earlier release has stored none.
+func readingsIn(selection string) (all []bookfile.Reading) {
+	_, text, _ := strings.Cut(selection, readingMark)
+	if json.Unmarshal([]byte(text), &all) != nil {
+		return nil
+	}
+	return all
+}
+
+// refuseOtherDateOrder refuses the new rows of a journal or a payment list if the client's last
+// import of its layout had another order of dates, unless each file proves its own. Otherwise one
+// of the two may have day and month exchanged, and the rows that they share would be posted twice.
+func (c *checker) refuseOtherDateOrder() error {
+	if c.options.newReading || !slices.Contains(c.known, false) {
+		return nil
+	}
+	for _, own := range c.file.Readings() {
+		if own.DateOrder == "" {
+			continue
+		}
+		r, old := c.books.lastReading(own.Layout)
+		if r != nil && old.DateOrder != own.DateOrder && !(old.Proven && own.Proven) {
+			return fmt.Errorf("the dates have the order %s, but import %s read this layout with %s: "+
+				"correct --date-order; or, if that import was wrong, undo it with %s; or, if the "+
+				"files differ, give --new-reading", own.DateOrder, r.id, old.DateOrder, c.undoLine(r))
+		}
+	}
+	return nil
+}
+
+// lastReading returns the client's last standing import of a layout, or nil, and its reading.
+func (b *books) lastReading(layout string) (*run, bookfile.Reading) {
+	for _, r := range slices.Backward(b.runs) {
+		for _, stored := range readingsIn(r.recorded) {
+			if stored.Layout == layout && r.signer == b.client && !r.undone {
+				return r, stored
+			}
+		}
+	}
+	return nil, bookfile.Reading{}
 }
 
 // readings returns the end of a selection that stores the readings of the file, or "".

@@ -288,3 +288,31 @@ func TestReadingSizeBoundary(t *testing.T) {
 	b.want(cardMarch, ofCardAlone, "2 added")
 	b.wantCells(cardSum, "-24.19")
 }
+
+func TestFilesOfSeveralAccountsKeepTheirOrderOfDates(t *testing.T) {
+	for head, entry := range map[string]string{
+		"Entry,Date,Account,Amount\n": "N,DAY,assets:bank,N\nN,DAY,sales,-N\n",
+		"Date,From,To,Amount\n":       "DAY,assets:bank,assets:savings,N\n",
+	} {
+		file := func(days ...string) string {
+			text := head
+			for _, day := range days {
+				text += strings.NewReplacer("DAY", day+"/2025", "N", day[3:]).Replace(entry)
+			}
+			return text
+		}
+		const dmy, mdy = "payments books; date-order dmy", "payments books; date-order mdy"
+		b := newShop(t)
+		b.want(file("03/04"), dmy, "1 added")
+		wrong := b.last
+		b.want(file("03/05"), "payments books", "the dates are ambiguous")
+		b.want(file("03/04", "03/05"), mdy, "the order mdy, but import "+wrong)
+		b.want(file("03/04", "03/25"), "payments books", "read this layout with dmy…--undo "+wrong)
+		b.undo(wrong, "1 reversed")
+		b.want(file("03/04", "03/25"), "payments books", "2 added")
+		b.want(file("04/06"), dmy, "read this layout with mdy")
+		b.want(file("27/06"), "payments books", "1 added")
+		b.want(file("07/08"), mdy+"; new-reading", "1 added")
+		b.wantCells("SELECT max(date) FROM journal", "2025-07-08")
+	}
+}
