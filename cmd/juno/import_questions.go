@@ -53,17 +53,15 @@ func (i *importCall) canReread() bool {
 	})
 }
 
-// accept adds an answer to the flags. It reports false if they have it already.
-func (i *importCall) accept(answer string) bool {
-	name, value, _ := strings.Cut(answer, " ")
-	if slices.Contains(i.given, [2]string{name, value}) {
-		return false
+// accept adds the lines of an answer to the flags.
+func (i *importCall) accept(answer string) {
+	for line := range strings.SplitSeq(answer, "\n") {
+		name, value, _ := strings.Cut(line, " ")
+		i.given = slices.DeleteFunc(i.given, func(f [2]string) bool {
+			return f[0] == name && (f[1] == value || !slices.Contains(bookfile.RepeatableOptions, name))
+		})
+		i.given = append(i.given, [2]string{name, value})
 	}
-	if !slices.Contains(bookfile.RepeatableOptions, name) {
-		i.given = slices.DeleteFunc(i.given, func(f [2]string) bool { return f[0] == name })
-	}
-	i.given = append(i.given, [2]string{name, value})
-	return true
 }
 
 // rehearse checks the import with the current flags, and writes nothing. It returns a preview if
@@ -119,11 +117,14 @@ func (i *importCall) listQuestions(
 ) error {
 	var b strings.Builder
 	preview, err := "", refusal
+	var answers []string
 	for n := 0; n < questionsMax && questionIn(err) != nil; n++ {
 		q := questionIn(err)
-		if !i.accept(q.Answers[0]) {
+		if slices.Contains(answers, q.Answers[0]) {
 			break
 		}
+		answers = append(answers, q.Answers[0])
+		i.accept(q.Answers[0])
 		if n == 1 {
 			b.WriteString("\nFurther questions:")
 		}

@@ -3,6 +3,8 @@ package bookfile
 import (
 	"errors"
 	"slices"
+	"strconv"
+	"strings"
 )
 
 // Unknown is the value in an answer that nothing in the file suggests, as for a missing currency.
@@ -45,8 +47,24 @@ func (f *File) roleAnswer(i int, to role) string {
 
 // signAnswers returns the answers that reverse every sign, and that confirm them.
 func (f *File) signAnswers() []string {
+	reverse, confirm := "negate true", "unmarked in"
 	if f.options.negate {
-		return []string{"negate false", "unmarked in"}
+		reverse, confirm = "negate false", "negate true\nunmarked in"
 	}
-	return []string{"negate true", "unmarked in"}
+	if f.recall != nil {
+		// The reversal contradicts the stored reading, so it needs a new one.
+		o := f.initial
+		o.negation, o.unmarked = strconv.FormatBool(!o.negate), ""
+		reverse = "new-reading true\n" + strings.Join(o.lines(), "\n")
+	}
+	return []string{reverse, confirm}
+}
+
+// signsRemedy returns signAnswers as advice.
+func (f *File) signsRemedy() string {
+	confirm := "--unmarked in if the signs are right"
+	if f.options.negate {
+		confirm = "--negate --unmarked in if the signs are right once --negate has reversed them"
+	}
+	return f.reversal() + " if every sign is reversed, or give " + confirm
 }

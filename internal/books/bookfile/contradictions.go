@@ -53,6 +53,9 @@ func (f *File) findContradictions() error {
 
 // reversal returns the advice for reversing every sign of the file.
 func (f *File) reversal() string {
+	if f.recall != nil {
+		return "give " + Flags(f.signAnswers()[0])
+	}
 	if f.options.negate {
 		return "leave out --negate (--negate=false overrides the rules)"
 	}
@@ -147,9 +150,7 @@ func (f *File) compareColumn(column int, marks map[string]side) error {
 	case err != nil || contrary == 0:
 	case mostly && !f.signsGiven:
 		f.recordAmbiguity(Ask(f.Errorf(first,
-			"the mark contradicts the sign, by which the money %s: %s if every sign is reversed, "+
-				"or give --unmarked in if the signs are right",
-			way, f.reversal()),
+			"the mark contradicts the sign, by which the money %s: %s", way, f.signsRemedy()),
 			f.signAnswers()...))
 	case mostly || !confirmed:
 		f.note("%v", f.Errorf(first, "the money %s by its sign, against this mark; such rows: %d",
@@ -273,9 +274,7 @@ func (f *File) compareRepayments() error {
 		return err
 	}
 	ambiguity := Ask(f.Errorf(*repayment,
-		"the text says that money came in, and by its sign it goes out: %s if every sign is "+
-			"reversed, or give --unmarked in if the signs are right",
-		f.reversal()),
+		"the text says that money came in, and by its sign it goes out: %s", f.signsRemedy()),
 		f.signAnswers()...)
 	// Without further evidence, the finding matters only if the ledger has the account as a
 	// liability.

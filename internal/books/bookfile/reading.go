@@ -108,10 +108,10 @@ var plainWord = regexp.MustCompile(`^[\w%+=:,./-]+$`)
 // Flags spells lines of a rules file as the flags of a command line, quoted for a shell.
 func Flags(lines ...string) string {
 	var words []string
-	for _, line := range lines {
-		name, value, _ := strings.Cut(line, " ")
+	for line := range strings.Lines(strings.Join(lines, "\n")) {
+		name, value, _ := strings.Cut(strings.TrimSuffix(line, "\n"), " ")
 		switch {
-		case value == "", name == "negate" && value == "true":
+		case value == "", (name == "negate" || name == "new-reading") && value == "true":
 			words = append(words, "--"+name)
 		case value == "true" || value == "false":
 			words = append(words, "--"+name+"="+value)
@@ -266,6 +266,10 @@ func (f *File) contradiction() error {
 		if old := cmp.Or(stored[i], singleOptions[i][1], value); value != "" && value != old {
 			flag, earlier = Flags(name+" "+value), Flags(name+" "+old)
 		}
+	}
+	// Alone, --unmarked in says that the signs are right as they are written.
+	if g := &r.given; g.unmarked == "in" && g.negation == "" && r.stored.negate {
+		flag, earlier = "--unmarked in", "--negate"
 	}
 	for _, value := range slices.Sorted(maps.Keys(r.given.directions)) {
 		if old := r.stored.directions[value]; old != noSide && old != r.given.directions[value] {

@@ -46,8 +46,8 @@ func (f *File) inferUnmarked() {
 	case c.impliedSide() == debitSide:
 		f.UnmarkedOut = true
 	// No debit has a suffix, so the unmarked amounts come in. The caller compares that with earlier
-	// downloads.
-	case c.sides[debitSide] == 0 && c.positive > 0:
+	// downloads, unless --negate=false has answered the question.
+	case c.sides[debitSide] == 0 && c.positive > 0 && f.options.negation == "":
 		answer := "unmarked out"
 		if c.negative > 0 {
 			answer = "negate true"

@@ -316,3 +316,16 @@ func TestFilesOfSeveralAccountsKeepTheirOrderOfDates(t *testing.T) {
 		b.wantCells("SELECT max(date) FROM journal", "2025-07-08")
 	}
 }
+
+func TestABankThatReversesItsSignsGetsANewReading(t *testing.T) {
+	const reversed = "Date,Text,Amount\n08/03/2025,Software,-24.19\n" +
+		"09/03/2025,Payment received,72.19\n"
+	b := newCard(t)
+	b.want(reversed, ofCardAlone, "give --new-reading --date-order dmy --decimal . --currency USD "+
+		"--negate=false if every sign is reversed, or give --negate --unmarked in if")
+	b.want(reversed, ofCardAlone+"; unmarked in", "--unmarked in contradicts…with --negate:")
+	b.want(reversed, ofCardAlone+"; new-reading; date-order dmy; decimal .; currency USD; "+
+		"negate false", "2 added")
+	b.want("Date,Text,Amount\n08/04/2025,Tea,-1\n09/04/2025,Bus,3\n", ofCardAlone, "2 added")
+	b.wantCells(cardSum, "-22.19")
+}
