@@ -73,7 +73,7 @@ var importOptions = [][2]string{
 	{"directions", "the `meanings` of the values of a direction column: VALUE=in,VALUE=out,…"},
 	{"balance-rows", "the `action` for unconfirmed rows like a balance or a total: post or skip"},
 	{"balance-label", "take the rows with a cell that matches this `pattern` for balances"},
-	{"payment-label", "post the rows whose text matches this `pattern`, even if they equal a balance"},
+	{"payment-label", "post rows whose text matches this `pattern`, even if they equal a balance"},
 	{"skip", "leave out the rows with a cell that matches this `pattern`"},
 	{"skip-undated", "leave out the rows without a date that match this `pattern`"},
 	{"post-status", "post the rows with this `status`"},
@@ -109,6 +109,8 @@ type importCall struct {
 	// given has the name and the value of each importer option on the command line.
 	given [][2]string
 	files []string
+	// readings are the stored readings of the account, newest first, once a file has been read.
+	readings []bookfile.Reading
 }
 
 // keep returns the function that validates the value of a flag, and records it in i.given.
@@ -257,14 +259,13 @@ func (i *importCall) begin(
 		}
 		return scales, err
 	})
-	var readings []bookfile.Reading
 	read := false
 	o.File.Readings = func(account string) (_ []bookfile.Reading, err error) {
 		if err = open(); err == nil && !read {
-			readings, err = importer.Readings(ctx, s.ledger, s.client, account, o.Place)
+			i.readings, err = importer.Readings(ctx, s.ledger, s.client, account, o.Place)
 		}
 		read = true
-		return readings, err
+		return i.readings, err
 	}
 	phase := startPhase(c, "reading "+name)
 	if name == "-" {
@@ -349,11 +350,12 @@ func (i *importCall) run(ctx context.Context, c cli.Console, path, name string) 
 			fmt.Fprintf(c.Out, "%-11s %s\n", fact[0]+":", fact[1])
 		}
 	}
-	if err != nil {
-		return fmt.Errorf("%s: %w; nothing was written", name, err)
-	}
+	// A stored option can also be the cause of a refusal.
 	if flags, id := file.Inherited(); flags != "" {
 		fmt.Fprintf(c.Err, "read with %s, as import %s has stored\n", printable(flags), id)
+	}
+	if err != nil {
+		return fmt.Errorf("%s: %w; nothing was written", name, err)
 	}
 	printTurnovers(c.Err, file, plan)
 	printPlan(c.Out, file, plan, o.DryRun)

@@ -2,11 +2,13 @@ package main
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -29,6 +31,9 @@ const (
 
 // standInCurrency stands for an unknown currency in a rehearsal. Every ledger has it.
 const standInCurrency = "XXX"
+
+// tenths matches an amount of that currency with one decimal place, and a blank of its padding.
+var tenths = regexp.MustCompile(` ?( -?\d+\.\d) ` + standInCurrency)
 
 func (i *importCall) lacksCurrency() bool {
 	return slices.Contains(i.given, [2]string{"currency", bookfile.Unknown})
@@ -53,12 +58,35 @@ func (i *importCall) canReread() bool {
 	})
 }
 
+// recall puts first, among the answers to a question, the one that the account's last reading has.
+// That reading is of another layout, or it would have answered. recall returns a sentence that says
+// so, or "".
+func (i *importCall) recall(q *bookfile.Error) string {
+	if len(i.readings) == 0 {
+		return ""
+	}
+	last := i.readings[0]
+	for _, line := range last.Options {
+		name, _, _ := strings.Cut(line, " ")
+		at := slices.IndexFunc(q.Answers, func(answer string) bool {
+			return answer == line || answer == name+" "+bookfile.Unknown
+		})
+		if at >= 0 && !slices.Contains(i.given, [2]string{"new-reading", "true"}) {
+			q.Answers = slices.Insert(slices.Delete(q.Answers, at, at+1), 0, line)
+			return fmt.Sprintf("Import %s read another layout of the account, with %s.\n",
+				last.Import, printable(bookfile.Flags(last.Options...)))
+		}
+	}
+	return ""
+}
+
 // accept adds the lines of an answer to the flags.
 func (i *importCall) accept(answer string) {
 	for line := range strings.SplitSeq(answer, "\n") {
 		name, value, _ := strings.Cut(line, " ")
+		adds := slices.Contains(bookfile.RepeatableOptions, name)
 		i.given = slices.DeleteFunc(i.given, func(f [2]string) bool {
-			return f[0] == name && (f[1] == value || !slices.Contains(bookfile.RepeatableOptions, name))
+			return f[0] == name && (f[1] == value || !adds)
 		})
 		i.given = append(i.given, [2]string{name, value})
 	}
@@ -95,6 +123,9 @@ func (i *importCall) rehearse(
 	}
 	printTurnovers(&b, s.file, plan)
 	for _, text := range plan.Balances {
+		if i.lacksCurrency() { // the books have nothing in the stand-in, so they always agree
+			text, _, _ = strings.Cut(text, ", and the books")
+		}
 		fmt.Fprintf(&b, "balance: %s\n", text)
 	}
 	if ignored := s.file.Ignored(); ignored != "" {
@@ -105,6 +136,7 @@ func (i *importCall) rehearse(
 	}
 	preview := "  " + strings.ReplaceAll(strings.TrimSuffix(b.String(), "\n"), "\n", "\n  ") + "\n"
 	if i.lacksCurrency() {
+		preview = tenths.ReplaceAllString(preview, "${1}0")
 		preview = strings.ReplaceAll(preview, " "+standInCurrency, "")
 	}
 	return preview, nil
@@ -118,8 +150,10 @@ func (i *importCall) listQuestions(
 	var b strings.Builder
 	preview, err := "", refusal
 	var answers []string
+	recalled := ""
 	for n := 0; n < questionsMax && questionIn(err) != nil; n++ {
 		q := questionIn(err)
+		recalled = cmp.Or(i.recall(q), recalled)
 		if slices.Contains(answers, q.Answers[0]) {
 			break
 		}
@@ -141,6 +175,7 @@ func (i *importCall) listQuestions(
 	} else {
 		fmt.Fprintf(&b, "\nWith the answers below, the file reads:\n%s", preview)
 	}
+	b.WriteString(recalled)
 	b.WriteString("Check these answers, correct any that is wrong, and run:\n  " + i.command(path))
 	return fmt.Errorf("%w%s", refusal, b.String())
 }
@@ -171,6 +206,7 @@ func (i *importCall) ask(
 ) (err error) {
 	in, preview := bufio.NewReader(c.In), ""
 	for err = refusal; questionIn(err) != nil; {
+		fmt.Fprint(c.Err, i.recall(questionIn(err)))
 		answer := choose(in, c.Err, questionIn(err))
 		if answer == "" {
 			return refusal

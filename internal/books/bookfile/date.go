@@ -3,6 +3,7 @@ package bookfile
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -313,7 +314,6 @@ func (c *dateColumn) candidates(option string) (left []int) {
 			best = o
 		}
 	}
-	span := func(o int) time.Duration { return c.high[o].Time().Sub(c.low[o].Time()) }
 	for o := range orders {
 		fits := c.firstBad[o] == nil
 		// If days are misread as two-digit years, a few weeks spread over decades. So an order is
@@ -321,7 +321,7 @@ func (c *dateColumn) candidates(option string) (left []int) {
 		// the other end spans less than a quarter of that.
 		for other := range orders {
 			if fits && c.shortYears && (o == ymd) != (other == ymd) && c.firstBad[other] == nil &&
-				span(o) > 360*24*time.Hour && span(o)/4 > span(other) {
+				c.span(o) > 360*24*time.Hour && c.span(o)/4 > c.span(other) {
 				fits = false
 			}
 		}
@@ -334,6 +334,9 @@ func (c *dateColumn) candidates(option string) (left []int) {
 	}
 	return left
 }
+
+// span returns the time from the earliest to the latest day in an order.
+func (c *dateColumn) span(o int) time.Duration { return c.high[o].Time().Sub(c.low[o].Time()) }
 
 // decideDates chooses the order of the date column. It fails if a cell is no valid day in that
 // order, or if another possible order reads some cell as a different day.
@@ -363,11 +366,18 @@ func (f *File) decideDates() error {
 				return err
 			}
 			d, _ := lexDate(r.raw(column))
+			// With day and month exchanged, a month spreads over a year.
+			answers := []string{
+				"date-order " + orderNames[c.order], "date-order " + orderNames[other],
+			}
+			if c.span(other) < c.span(c.order) {
+				slices.Reverse(answers)
+			}
 			return Ask(f.fault(&r, column,
 				"the dates are ambiguous: this is %s with %s, and %s with %s",
 				d.readings[c.order], f.options.spell("date-order", orderNames[c.order]),
 				d.readings[other], f.options.spell("date-order", orderNames[other])),
-				"date-order "+orderNames[c.order], "date-order "+orderNames[other])
+				answers...)
 		}
 	}
 	return nil

@@ -29,13 +29,15 @@ type Reading struct {
 	Roles map[string]string `json:"roles,omitempty"`
 	// Direction is the number of the column whose values have shown it to be the direction, or 0.
 	Direction int `json:"direction,omitempty"`
-	// DateOrder is the whole reading of a file without an account, such as a journal. It is only
-	// compared, and never applied, because two sources can have the same header. Proven says that
-	// the file's dates do not allow day and month to be exchanged.
+	// DateOrder is the order of the file's dates, if another order would change one. It is only
+	// compared, and never applied. Proven says that the dates or their form allow no other order.
 	DateOrder string `json:"date_order,omitempty"`
 	Proven    bool   `json:"proven,omitempty"`
-	// Import is the id of the import that has stored the reading, and Undo the command that undoes
-	// that import.
+	// NoAccount marks the reading of a file such as a journal. It has no options, because two
+	// sources can have the same header.
+	NoAccount bool `json:"no_account,omitempty"`
+	// Import is the id of the import that has stored the reading, and Undo says how to undo the
+	// imports that were read in this way.
 	Import, Undo string `json:"-"`
 }
 
@@ -330,14 +332,18 @@ func (f *File) Readings() (all []Reading) {
 			}
 		}
 	}
-	switch d := &f.dates; {
-	case f.parts != nil, f.Account() == "" && d.differ == [orders]*int{}:
-		return all
-	case f.Account() == "":
-		proven := d.firstBad[dmy] != nil || d.firstBad[mdy] != nil
-		return []Reading{{Layout: f.layout, DateOrder: orderNames[d.order], Proven: proven}}
+	o, r := f.initial, Reading{Layout: f.layout, NoAccount: f.Account() == ""}
+	if d := &f.dates; d.differ != [orders]*int{} {
+		r.DateOrder = orderNames[d.order]
+		r.Proven = d.firstBad[dmy] != nil || d.firstBad[mdy] != nil || d.usual[d.order]
 	}
-	o, r := f.initial, Reading{Layout: f.layout, Roles: f.roles}
+	switch {
+	case f.parts != nil, r.NoAccount && r.DateOrder == "":
+		return all
+	case r.NoAccount:
+		return []Reading{r}
+	}
+	r.Roles = f.roles
 	f.learn(&o)
 	if f.recall != nil {
 		r.Direction, r.Roles = f.recall.Direction, united(f.roles, f.recall.Roles)

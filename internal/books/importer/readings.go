@@ -32,12 +32,21 @@ const readingsSQL = "SELECT id, selection, signer FROM imports WHERE undone_by I
 func Readings(
 	ctx context.Context, ledger Ledger, client, account, place string,
 ) (all []bookfile.Reading, err error) {
+	replaced := map[string]bool{} // the layouts whose older imports had another reading
 	err = (&books{ctx: ctx, ledger: ledger}).each(readingsSQL, func(row []juno.Value) error {
 		for _, r := range readingsIn(row[1].Text) {
 			r.Import, r.Undo = row[0].Text, undoLine(place, row[0].Text, row[2].Text, client)
 			isLater := func(o bookfile.Reading) bool { return o.Layout == r.Layout }
-			if r.Layout != "" && r.DateOrder == "" && !slices.ContainsFunc(all, isLater) {
+			at := slices.IndexFunc(all, isLater)
+			isDropped := func(line string) bool { return !slices.Contains(all[at].Options, line) }
+			switch {
+			case r.Layout == "" || r.NoAccount:
+			case at < 0:
 				all = append(all, r)
+			case replaced[r.Layout] || slices.ContainsFunc(r.Options, isDropped):
+				replaced[r.Layout] = true
+			default:
+				all[at].Undo += ", then " + r.Import
 			}
 		}
 		return nil
@@ -54,9 +63,10 @@ func readingsIn(selection string) (all []bookfile.Reading) {
 	return all
 }
 
-// refuseOtherDateOrder refuses the new rows of a journal or a payment list if the client's last
-// import of its layout had another order of dates, unless each file proves its own. Otherwise one
-// of the two may have day and month exchanged, and the rows that they share would be posted twice.
+// refuseOtherDateOrder refuses the new rows of a file whose order of dates differs from an earlier
+// import's, unless each file proves its own. One of the two may have day and month exchanged, and
+// the rows that they share would be posted twice. This concerns the files that inherit no order:
+// journals, payment lists, and the first statement of another layout.
 func (c *checker) refuseOtherDateOrder() error {
 	if c.options.newReading || !slices.Contains(c.known, false) {
 		return nil
@@ -65,26 +75,32 @@ func (c *checker) refuseOtherDateOrder() error {
 		if own.DateOrder == "" {
 			continue
 		}
-		r, old := c.books.lastReading(own.Layout)
+		r, old := c.earlierDates(own)
 		if r != nil && old.DateOrder != own.DateOrder && !(old.Proven && own.Proven) {
-			return fmt.Errorf("the dates have the order %s, but import %s read this layout with %s: "+
+			return fmt.Errorf("the dates have the order %s, but import %s read its file with %s: "+
 				"correct --date-order; or, if that import was wrong, undo it with %s; or, if the "+
-				"files differ, give --new-reading", own.DateOrder, r.id, old.DateOrder, c.undoLine(r))
+				"files differ, give --new-reading", own.DateOrder, r.id, old.DateOrder,
+				c.undoLine(r))
 		}
 	}
 	return nil
 }
 
-// lastReading returns the client's last standing import of a layout, or nil, and its reading.
-func (b *books) lastReading(layout string) (*run, bookfile.Reading) {
-	for _, r := range slices.Backward(b.runs) {
-		for _, stored := range readingsIn(r.recorded) {
-			if stored.Layout == layout && r.signer == b.client && !r.undone {
-				return r, stored
+// earlierDates returns the client's last standing import with an order of dates for a layout, and
+// its reading. Without one, it returns the last such import to the statement's account, or nil.
+func (c *checker) earlierDates(own bookfile.Reading) (last *run, reading bookfile.Reading) {
+	for _, r := range slices.Backward(c.books.runs) {
+		for _, old := range readingsIn(r.recorded) {
+			switch {
+			case r.signer != c.client || r.undone || old.DateOrder == "":
+			case old.Layout == own.Layout:
+				return r, old
+			case last == nil && !own.NoAccount && r.account == c.account:
+				last, reading = r, old
 			}
 		}
 	}
-	return nil, bookfile.Reading{}
+	return last, reading
 }
 
 // readings returns the end of a selection that stores the readings of the file, or "".
@@ -101,8 +117,8 @@ func (p *Plan) readings() string {
 // without them, perhaps with the opposite signs.
 func (c *checker) checkReadings() error {
 	if size := len(c.readings()) - len(readingMark); size > readingsBytesMax {
-		return fmt.Errorf("the options to store with the import have %d bytes, and at most %d fit: "+
-			"shorten the patterns of the rules, or import files of different layouts separately",
+		return fmt.Errorf("the options to store with the import have %d bytes, and at most %d "+
+			"fit: shorten the patterns of the rules, or import files of other layouts separately",
 			size, readingsBytesMax)
 	}
 	return nil

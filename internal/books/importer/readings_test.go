@@ -307,10 +307,10 @@ func TestFilesOfSeveralAccountsKeepTheirOrderOfDates(t *testing.T) {
 		wrong := b.last
 		b.want(file("03/05"), "payments books", "the dates are ambiguous")
 		b.want(file("03/04", "03/05"), mdy, "the order mdy, but import "+wrong)
-		b.want(file("03/04", "03/25"), "payments books", "read this layout with dmy…--undo "+wrong)
+		b.want(file("03/04", "03/25"), "payments books", "read its file with dmy…--undo "+wrong)
 		b.undo(wrong, "1 reversed")
 		b.want(file("03/04", "03/25"), "payments books", "2 added")
-		b.want(file("04/06"), dmy, "read this layout with mdy")
+		b.want(file("04/06"), dmy, "read its file with mdy")
 		b.want(file("27/06"), "payments books", "1 added")
 		b.want(file("07/08"), mdy+"; new-reading", "1 added")
 		b.wantCells("SELECT max(date) FROM journal", "2025-07-08")
@@ -328,4 +328,15 @@ func TestABankThatReversesItsSignsGetsANewReading(t *testing.T) {
 		"negate false", "2 added")
 	b.want("Date,Text,Amount\n08/04/2025,Tea,-1\n09/04/2025,Bus,3\n", ofCardAlone, "2 added")
 	b.wantCells(cardSum, "-22.19")
+}
+
+func TestAnotherLayoutKeepsTheOrderOfDates(t *testing.T) {
+	const wider = "Date,Text,Amount,Group\n08/03/2025,Software,24.19,x\n"
+	b := newCard(t)
+	first := b.last
+	b.want(cardMarch, ofCardAlone, "2 added")
+	b.want(cardMarch, ofCardAlone+"; date-order mdy", "--undo "+b.last+", then "+first+";")
+	const flags = ofCardAlone + "; currency USD; negate; date-order "
+	b.want(wider, flags+"mdy", "the order mdy, but import "+b.last+" read its file with dmy")
+	b.want(wider, flags+"dmy", "0 added, 1 known")
 }
