@@ -12,11 +12,11 @@ import (
 func TestEntrySizeBoundary(t *testing.T) {
 	testenv.Slow(t)
 	b := newBench(t)
+	b.paymentsOnly = true
 	b.do("CreateCurrency USD 2", `Open "suspense" floor none`, `Open "plain"`)
 	run := func(controls, letters int) string {
 		memo := strings.Repeat("\x1b", controls) + strings.Repeat("x", letters)
-		return b.run("date,amount,memo\n2025-03-02,-1,"+memo+"\n",
-			"account plain; match none; payment-label .*")
+		return b.run("date,amount,memo\n2025-03-02,-1,"+memo+"\n", "account plain; match none")
 	}
 	tooLong := func(got string) bool { return strings.Contains(got, "bytes as a command") }
 	controls := sort.Search(20_000, func(n int) bool { return tooLong(run(n, 1)) }) - 1

@@ -228,8 +228,9 @@ func Check(
 	if !o.DryRun {
 		c.spool = new(commandSpool)
 	}
-	err = inTurn(c.checkReadings, c.refuseOtherDateOrder, c.refuseCarriedBalance, c.refuseSuspects,
-		func() error { return c.checkEntries(progress) }, c.checkRefunds, c.compareBalances,
+	err = inTurn(c.checkReadings, c.refuseOtherDateOrder, c.refuseSuspects,
+		c.refuseCarriedBalance, func() error { return c.checkEntries(progress) },
+		c.checkRefunds, c.compareBalances,
 		c.planWithdrawals, c.planStatements, c.planLinks, c.planMoves, c.planItemized,
 		c.recheckRepeated, c.planOtherOpenings, c.planAccounts, c.planTurn, c.checkAssignments,
 		c.planPrices, c.checkThirdParty)

@@ -29,6 +29,8 @@ type bench struct {
 	resumes bool
 	// verbatim says that no currency is implied, and that run also returns the file's notes.
 	verbatim bool
+	// paymentsOnly says that no row is a carried balance, for tests whose few rows look like one.
+	paymentsOnly bool
 	// folder, if not empty, gets the files of an import, which are otherwise packed.
 	folder string
 	// decisions, if not empty, is the edited plan that imports apply.
@@ -187,6 +189,7 @@ func rows(amounts ...string) string {
 
 func TestCheckRefusesAndWritesNothing(t *testing.T) {
 	b := newBench(t)
+	b.paymentsOnly = true
 	b.want(rows("1"), "account a", "line 2, column 2…E-CURRENCY…--create")
 	b.want(rows("1"), "account a; create; as ann", "line 2…USD cannot be created: E-AUTH")
 	b.want(rows("1", "0.001"), "account a; create", `line 3, column 2…"0.001": E-SCALE`)
@@ -330,6 +333,9 @@ func (b *bench) read(text, options string) (*bookfile.File, Options) {
 func (b *bench) open(text, options string) (*bookfile.File, Options, error) {
 	b.t.Helper()
 	o := Options{As: "bank", Name: b.name}
+	if b.paymentsOnly {
+		options = "payment-label .*; " + options
+	}
 	if !b.verbatim {
 		options = "currency USD; " + options
 	}

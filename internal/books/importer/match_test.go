@@ -247,6 +247,7 @@ func TestMatching(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := newShop(t)
+			b.paymentsOnly = true
 			for _, s := range c.steps {
 				if s[2] == "" {
 					b.do(s[0])
@@ -298,6 +299,7 @@ func TestTwoStatementsAtOnce(t *testing.T) {
 		{"02,Ann,5", "match all", "02,Ann,5", "match all", "0 added", "bank 5 sales -5"},
 	} {
 		b := newShop(t)
+		b.paymentsOnly = true
 		b.do(booked(`ref "p"`, "03-01", 5))
 		b.send = func(texts []string, submit func([]string) []juno.Outcome) []juno.Outcome {
 			b.send = nil
@@ -360,6 +362,7 @@ func TestACheckNumberNamesItsEntry(t *testing.T) {
 
 func TestARowOfAnotherFormatWithAnotherDateIsReported(t *testing.T) {
 	b := newShop(t)
+	b.paymentsOnly = true
 	b.want(march("02,Shop,-45"), ofBank, "1 added")
 	b.want("Date,ID,Memo,Amount\n2025-03-03,T7,Shop,-45\n", ofBank, "may be entry")
 	b.want("2025-03-01 Shop\n  sales  45.00 USD\n  assets:bank\n", "", "may be entry")

@@ -243,6 +243,7 @@ func TestAnAnswerForOneFileSwitchesNoCheckOff(t *testing.T) {
 
 func TestAStoredEncodingIsNotAppliedToUTF8(t *testing.T) {
 	b := newShop(t)
+	b.paymentsOnly = true
 	b.want(march("02,Caf\xe9,-1"), ofBank+"; encoding latin1", "1 added")
 	b.want(march("03,Thé,-2"), ofBank, "1 added")
 	b.want(march("04,P\xe2t\xe9,-3"), ofBank, "1 added")

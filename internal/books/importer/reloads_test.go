@@ -46,6 +46,7 @@ func TestEqualFaresAreNoExchangedDatesAndNoCorrections(t *testing.T) {
 func TestEqualRowsWithOtherIDsAreOtherPayments(t *testing.T) {
 	const header = "ID,Date,Memo,Amount\n"
 	b := newShop(t)
+	b.paymentsOnly = true
 	b.want(header+"T7,2025-03-02,Fare,-2\n", ofBank, "1 added")
 	b.want(header+"T8,2025-03-02,Fare,-2\n", ofBank, "1 added")
 	b.want(header+"X1,2025-03-02,CARD TRAM,-2\n", ofBank, "line 2 may be entry")

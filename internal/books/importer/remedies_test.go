@@ -159,6 +159,7 @@ func TestARedatedRowIsNotBookedTwice(t *testing.T) {
 		old, moved := march(files[0]), march(files[1])
 		for flag, want := range map[string]string{"all": "0 added", "none": "1 added"} {
 			b := newShop(t)
+			b.paymentsOnly = true
 			b.want(old, ofBank, " added")
 			b.want(moved, ofBank, `may be entry…"Shop"…--match all if…--match none if`)
 			b.want(moved, ofBank+"; match "+flag, want)
@@ -174,6 +175,7 @@ func TestARedatedRowIsNotBookedTwice(t *testing.T) {
 		{"02,Pay,100;10,Metro,-3", "10,Metro,-3;11,Metro,-3"},
 	} {
 		b := newShop(t)
+		b.paymentsOnly = true
 		b.want(march(files[0]), ofBank, "2 added")
 		b.want(march(files[1]), ofBank, " added")
 	}

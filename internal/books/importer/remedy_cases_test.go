@@ -123,6 +123,11 @@ func (c remedyCase) follow(t *testing.T, line string) (all []followed) {
 				}
 				all, message = append(all, followed{message, remedy}), u.load()
 			}
+			if month > 0 && u.option("payment-label") == "" {
+				if _, asked := u.apply(`"payment-label [^"]*"`, message); asked {
+					message = u.load()
+				}
+			}
 			if !strings.Contains(message, " added, ") {
 				t.Fatalf("month %d with %q: %s\n%s", month+1, u.options, message, u.text)
 			}

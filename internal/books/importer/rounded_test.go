@@ -101,6 +101,7 @@ func TestIDsThatLookRounded(t *testing.T) {
 	whole := payment{10, 2, 5, "a"}
 	for _, first := range []string{statementOf(t, whole), csvOf(whole)} {
 		b := newBench(t)
+		b.paymentsOnly = true
 		b.want(first, options, "1 added")
 		b.want(statementOf(t, payment{11, 2, 5, "a"}, payment{12, 2, 5, "a"}), options,
 			"2 added, 0 known")
@@ -170,6 +171,7 @@ func TestRowsThatWereMisread(t *testing.T) {
 		{"10,,ann,gas", "10,,ann,rent", "line 2 may be entry"},
 	} {
 		b := newBench(t)
+		b.paymentsOnly = true
 		b.want(head+c[0], options, "1 added")
 		b.want(workbookOf(t, head+c[1]), options, c[2])
 		if c[2] == refused {
@@ -179,6 +181,7 @@ func TestRowsThatWereMisread(t *testing.T) {
 	}
 	const entry = "date,account,amount,memo\n2025-03-01,rent,5,%s\n2025-03-01,bank,-5,\n"
 	b := newBench(t)
+	b.paymentsOnly = true
 	b.want(fmt.Sprintf(entry, ""), "create true", "1 added")
 	b.want(workbookOf(t, fmt.Sprintf(entry, "March")), "create true", refused)
 }
@@ -240,6 +243,7 @@ func TestRowsThatWereRounded(t *testing.T) {
 		},
 	} {
 		b := newBench(t)
+		b.paymentsOnly = true
 		b.want(c.head+c.first+"\n", c.options, "added")
 		b.want(c.head+c.next+"\n", c.options+"; match none", c.want)
 		b.want(c.head+c.first+"\n", c.options, "0 added")
@@ -249,6 +253,7 @@ func TestRowsThatWereRounded(t *testing.T) {
 func TestNegativeIDsThatWereRounded(t *testing.T) {
 	const options, head = "account bank; create true; match none", "date,amount,id\n2025-03-01,10,"
 	b := newBench(t)
+	b.paymentsOnly = true
 	b.want(head+"-2234567890123460000\n", options, "1 added")
 	b.want(head+"-2234567890123456789\n", options, "1 added")
 	b.postUntagged(head + "-1234567890123460000\n")

@@ -132,6 +132,7 @@ func TestVerdictsArePinned(t *testing.T) {
 	for _, s := range situations {
 		t.Run(s.name, func(t *testing.T) {
 			b, last := newShop(t), s.steps[len(s.steps)-1]
+			b.paymentsOnly = true
 			for _, step := range s.steps[:len(s.steps)-1] {
 				if step[1] == "" {
 					b.do(step[0])
@@ -141,6 +142,7 @@ func TestVerdictsArePinned(t *testing.T) {
 			}
 			got += "\n" + s.name + "\n"
 			for i, ledger := range []*bench{b, b.restored()} {
+				ledger.paymentsOnly = true
 				var cells []string
 				for _, option := range []string{"", "match all", "match none"} {
 					summary, _ := ledger.planned(last[0], last[1]+"; "+option)
