@@ -78,13 +78,17 @@ func IsGivenUp(fsys vfs.FS, dir, address string) bool {
 
 // GiveUp records that an archive is lost for good, until a round or a comparison finds files there
 // again. It reports false, and records nothing, if the directory has never heard of the archive.
-func GiveUp(ctx context.Context, dir *datadir.Directory, address string) (known bool, _ error) {
+// tracked is the archive of the directory's coverage, or empty. The rounds of a copy, and those of
+// earlier releases, have recorded their archive only there.
+func GiveUp(
+	ctx context.Context, dir *datadir.Directory, address, tracked string,
+) (known bool, _ error) {
 	k, damage := lineage.ReadKnown(vfs.OS{}, dir.Path)
 	settings, err := dir.Settings(os.LookupEnv)
 	if err = errors.Join(damage, err); err != nil {
 		return false, err
 	}
-	all := append(k.Others(), settings.Archive, k.Archive, k.Original)
+	all := append(k.Others(), settings.Archive, k.Archive, k.Original, tracked)
 	if !slices.ContainsFunc(append(all, k.Lost...), Is(address)) {
 		return false, nil
 	}
