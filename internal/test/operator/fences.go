@@ -111,16 +111,16 @@ func (l *life) forkStaleBackup() {
 // primary must go on, even after a resume of its own.
 func (l *life) drill() {
 	path, n := l.makeCopy().path, l.nodes[0]
-	try := func() {
+	try := func(refusal string) {
 		l.wantFenced(path)
-		l.run("resume", path).exits(1).says(refusedCopy)
+		l.run("resume", path).exits(1).says(refusal)
 	}
-	try()
-	l.whileUnmounted(try)
+	try(refusedCopy)
+	l.whileUnmounted(func() { try(copyInOutage) })
 	l.whileStopped(n, func() { l.must("resume", n.path) })
 	l.pay()
 	l.archive()
-	try()
+	try(refusedCopy)
 	l.must("status", n.path)
 }
 

@@ -201,7 +201,7 @@ func (l *life) everyFailingWrite() {
 	backup := l.behindCopy(1)
 	for n := 1; ; n++ {
 		r, calls := l.runFailing(n, failsOnce, "shell", backup, "--as=bank", "-c", `Open "next"`)
-		r.exits(1).says(refusedCopy)
+		r.exits(1).says(refusedCopy + "|" + copyInOutage)
 		if len(calls) < n {
 			return
 		}
@@ -224,6 +224,9 @@ func (l *life) failingScrub() {
 
 // refusedCopy is in the refusal of a write to a copy that has an archive.
 const refusedCopy = `is a copy.* juno promote `
+
+// copyInOutage takes its place while the archive cannot be read.
+const copyInOutage = `is a copy.* cannot be read.* Try again`
 
 // firstWrite makes a payment unless the ledger has it, which only the archive shows. A copy must
 // refuse that, and so must a primary whose volume was rolled back.
