@@ -2,7 +2,6 @@ package juno
 
 import (
 	"bytes"
-	"encoding/binary"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -14,6 +13,9 @@ import (
 	"unicode"
 	"unicode/utf16"
 	"unicode/utf8"
+
+	textunicode "golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
 // Applications store receipts in databases and pass them through JSON libraries, so a receipt is
@@ -89,28 +91,14 @@ func syntaxError(text []byte) error {
 }
 
 // toUTF8 removes a byte order mark, and converts the UTF-16 that one announces: Windows PowerShell
-// writes redirected output that way.
+// writes redirected output that way. Damaged UTF-16 becomes U+FFFD, which a signed text can have
+// too. So it is left to the parser and the signatures to refuse a text that has changed.
 func toUTF8(text []byte) ([]byte, error) {
-	var order binary.ByteOrder
-	switch {
-	case bytes.HasPrefix(text, []byte{0xff, 0xfe}):
-		order = binary.LittleEndian
-	case bytes.HasPrefix(text, []byte{0xfe, 0xff}):
-		order = binary.BigEndian
-	case utf8.Valid(text):
-		return bytes.TrimPrefix(text, []byte("\ufeff")), nil
-	default:
+	text, _, err := transform.Bytes(textunicode.BOMOverride(transform.Nop), text)
+	if err != nil || !utf8.Valid(text) {
 		return nil, errors.New("invalid UTF-8")
 	}
-	units := make([]uint16, len(text)/2-1)
-	for i := range units {
-		units[i] = order.Uint16(text[2+2*i:])
-	}
-	runes := utf16.Decode(units)
-	if len(text)%2 != 0 || !slices.Equal(utf16.Encode(runes), units) {
-		return nil, errors.New("invalid UTF-16")
-	}
-	return []byte(string(runes)), nil
+	return text, nil
 }
 
 // countFields returns how many fields and elements of lists a JSON text has, by its commas outside

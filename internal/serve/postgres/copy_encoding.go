@@ -22,7 +22,7 @@ type copyEncoding struct {
 	names string // PostgreSQL's name, then its aliases
 	table encoding.Encoding
 	// euc is true for an EUC encoding whose table belongs to a larger code page. Only ASCII, and
-	// pairs of bytes that are both at least 0xA1, are then valid.
+	// pairs of bytes that are both at least 0xA1, are then written.
 	euc bool
 }
 
@@ -116,59 +116,39 @@ func encodingOf(o *dialect.CopyOptions) (copyEncoding, error) {
 // UTF-16 is refused even with a mark: psql drops the rest of a line after a zero byte, so only
 // fragments of such a file arrive.
 //
-// Before the result grows, reserve is called with the memory that the conversion takes.
+// reserve is called with the memory that the conversion takes.
 func (e copyEncoding) decode(data []byte, reserve func(bytes int) error) ([]byte, error) {
-	data, marked := bytes.CutPrefix(data, []byte("\ufeff"))
 	switch {
 	case bytes.HasPrefix(data, []byte("\xff\xfe")), bytes.HasPrefix(data, []byte("\xfe\xff")):
 		return nil, fail("22021", "the data is UTF-16: save it as UTF-8").advise(nothingWritten)
 	case bytes.IndexByte(data, 0) >= 0:
 		return nil, fail("22021", "%v", textfile.ErrZeroBytes).advise(nothingWritten)
-	case marked && e.table != nil:
-		return nil, fail("22021", "the data begins with the byte order mark of UTF-8, but "+
-			"ENCODING is %s", e.name()).advise(nothingWritten)
 	}
-	if e.table == nil && utf8.Valid(data) {
-		return data, nil
+	// A byte of another encoding can become three in UTF-8.
+	size := len(data)
+	if e.table != nil {
+		size *= 3
 	}
-	// No encoding here uses CR or LF within a character.
-	text := make([]byte, 0, len(data))
-	for line := 1; len(data) > 0; line++ {
-		end := bytes.IndexAny(data, "\r\n") + 1
-		if end == 0 {
-			end = len(data)
-		} else if bytes.HasPrefix(data[end-1:], []byte("\r\n")) {
-			end++
-		}
-		// A byte can become three in UTF-8, and the line is first converted in another buffer.
-		if most := 3 * end; e.table != nil && len(text)+most > cap(text) {
-			if err := reserve(copyCopies * (len(text) + 2*most)); err != nil {
-				return nil, err
-			}
-		}
-		part, ok := e.decodeLine(data[:end])
-		if !ok {
-			return nil, fail("22021", "line %d: invalid byte sequence for encoding %q", line,
-				e.name()).advise(nothingWritten + " Name the file's encoding, as in " +
-				"ENCODING 'WIN1252', or save it as UTF-8.")
-		}
-		text, data = append(text, part...), data[end:]
+	if err := reserve(size); err != nil {
+		return nil, err
 	}
-	return text, nil
+	text := make([]byte, size)
+	decoder := textfile.NewDecoder(e.table)
+	n, _, err := decoder.Transform(text, data, true)
+	// Decoded text is valid, so this checks in place the UTF-8 that has passed unchanged.
+	n, _, invalid := encoding.UTF8Validator.Transform(text, text[:n], true)
+	if err != nil || invalid != nil {
+		return nil, fail("22021", "line %d: invalid byte sequence for encoding %q",
+			lineAfter(text[:n]), e.name()).advise(nothingWritten + " Name the file's encoding, " +
+			"as in ENCODING 'WIN1252', or save it as UTF-8.")
+	}
+	return text[:n], nil
 }
 
-func (e copyEncoding) decodeLine(line []byte) (text []byte, ok bool) {
-	if e.table == nil {
-		return line, utf8.Valid(line)
-	}
-	text, err := e.table.NewDecoder().Bytes(line)
-	if err == nil && bytes.Contains(text, []byte("\ufffd")) {
-		// A decoder substitutes U+FFFD for invalid bytes, but GB18030 can also encode that
-		// character. Encoding the text again tells the two cases apart.
-		back, ok := e.encode(text)
-		return text, ok && bytes.Equal(back, line)
-	}
-	return text, err == nil && e.allows(line)
+// lineAfter returns the number of the line in which a text ends. Lines end with LF, CRLF or CR.
+func lineAfter(text []byte) int {
+	count := func(end string) int { return bytes.Count(text, []byte(end)) }
+	return 1 + count("\n") + count("\r") - count("\r\n")
 }
 
 // encode converts from UTF-8. It fails for a character that the encoding lacks.
