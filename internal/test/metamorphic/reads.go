@@ -133,6 +133,7 @@ func (w *world) arguments(r read, dir, written string) (all []string) {
 			balance := decimal(sum)
 			all = append(all, w.writeStatement(
 				"date,description,amount,balance\n2025-12-31,interest,0.01,"+balance+"\n")...)
+			all = append(all, "--currency", "USD")
 		default:
 			all = append(all, arg)
 		}

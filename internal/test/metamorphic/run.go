@@ -218,10 +218,11 @@ func (w *world) expect(f *front, client string, statements []string, applies boo
 func (w *world) writeStatement(text string) []string {
 	path := filepath.Join(w.temp, "statement.csv")
 	check(os.WriteFile(path, []byte(text), 0o600))
-	return []string{path, "--account", checking, "--currency", "USD", "--as", operator}
+	return []string{path, "--account", checking, "--as", operator}
 }
 
-// importStatement imports a download that overlaps all earlier ones.
+// importStatement imports a download that overlaps all earlier ones. Its signs are reversed, and
+// only the first import is told so, or its currency. The others use the stored reading.
 func (w *world) importStatement(st step) {
 	if first := st.statement[0]; st.byHand {
 		w.bookByHand("row of "+first.date, first)
@@ -230,9 +231,12 @@ func (w *world) importStatement(st step) {
 	text, balance := "date,description,amount\n", 0
 	for _, row := range w.model.imported {
 		balance += row.amount
-		text += fmt.Sprintf("%s,row of %[1]s,%s\n", row.date, decimal(row.amount))
+		text += fmt.Sprintf("%s,row of %[1]s,%s\n", row.date, decimal(-row.amount))
 	}
 	args := append([]string{"import", w.target()}, w.writeStatement(text)...)
+	if len(w.model.imported) == len(st.statement) {
+		args = append(args, "--currency", "USD", "--negate")
+	}
 	if st.byHand {
 		plan := w.newPath("plan")
 		w.juno(append(args, "--plan", plan)...)
