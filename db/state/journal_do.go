@@ -30,7 +30,7 @@ func (j *journalRun) do(i int, st *effects.Applied) error {
 	if isProgram {
 		language, memo, text := j.source(&c)
 		st.Entry.Memo = memo
-		if err := j.checkStoredConditions(text); err != nil {
+		if err := j.checkStoredConditions(language, text); err != nil {
 			return err
 		}
 		return j.runProgram(i, st, language, text)

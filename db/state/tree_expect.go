@@ -2,6 +2,7 @@ package state
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"juno"
@@ -63,65 +64,88 @@ func (j *journalRun) checkExpectedBound(e *journal.Expectation) error {
 	return j.refuseBeyond(hopper.CodeRequire, &over)
 }
 
-// checkStoredConditions refuses the conditions balance_min, balance_max and available_min where the
-// sender probably means min or max. The libraries write them as a program with one form for each,
-// whose text is fixed (docs/internals/FORMATS.md):
+// storedCondition is a form of a program that compares a stored amount with a number, as in
 //
-//	(require (<= (balance "till" "USD") 100) "expect[0].balance_max: till would have …")
-//
-// The ledger makes this check, and not the libraries, so that the retry of an applied write is
-// still replayed. Any other program passes.
-func (j *journalRun) checkStoredConditions(program string) error {
-	if !j.progress.follows(juno.RulesControls) || !strings.HasPrefix(program, "(require (") {
+//	(require (<= (balance "till" "USD") 100) MESSAGE)
+type storedCondition struct {
+	// amount is "balance" or "available", and bound is journal.Min or journal.Max.
+	amount, bound string
+	account       string
+	positive      bool // the number is above zero
+}
+
+// checkStoredConditions refuses a Do that consists only of storedConditions, if the sender probably
+// means min or max by one of them. The gateway and the libraries write the conditions balance_min,
+// balance_max and available_min as such a Do. The ledger makes this check, and not they, so that
+// the retry of an applied write is still replayed.
+func (j *journalRun) checkStoredConditions(language juno.Language, program string) error {
+	// The search for the word saves reading most programs twice.
+	if !j.progress.follows(juno.RulesControls) || language != juno.LanguageHopper ||
+		!strings.Contains(program, "require") {
 		return nil
 	}
-	forms, _ := hopper.Read(hopper.CommandSource, program)
-	for _, f := range forms {
-		field, account, amount, ok := storedCondition(f)
-		if !ok || !j.scope.Covers(account) {
+	for _, c := range storedConditions(program) {
+		if !j.scope.Covers(c.account) {
 			continue
 		}
-		a, err := j.account(account)
+		a, err := j.account(c.account)
 		if a == nil || err != nil {
 			return err // the program refuses a missing account
 		}
-		// The last three letters of the field are min or max.
-		meant := field[len(field)-len(journal.Min):]
-		if a.kind().DebitsRaise() && amount.Sign() > 0 {
-			return refuse(juno.CodeRange, "%s compares credits less debits, and the %s %s shows "+
-				"debits less credits: use the condition %s", field, a.kind(), account, meant)
+		if a.kind().DebitsRaise() && c.positive {
+			return refuse(juno.CodeRange, "%s_%s compares credits less debits, and the %s %s "+
+				"shows debits less credits: use the condition %[2]s", c.amount, c.bound, a.kind(),
+				c.account)
 		}
-		if meant != journal.Max {
+		if c.bound != journal.Max {
 			continue
 		}
-		if below, err := j.members(account, 1); err != nil {
+		if below, err := j.members(c.account, 1); err != nil {
 			return err
 		} else if len(below) > 0 {
-			return refuse(juno.CodeRange, "%s would not count the accounts below %s, such as %s: "+
-				"use the condition max", field, account, below[0].name)
+			return refuse(juno.CodeRange, "%s_max would not count the accounts below %s, such as "+
+				"%s: use the condition max", c.amount, c.account, below[0].name)
 		}
 	}
 	return nil
 }
 
-// storedCondition returns the parts of a form of checkStoredConditions. field is such as
-// "expect[0].balance_max".
-func storedCondition(f *hopper.Form) (field, account string, amount juno.Amount, ok bool) {
-	if len(f.List) != 3 || len(f.List[1].List) != 3 || len(f.List[1].List[1].List) != 3 {
-		return "", "", amount, false
+// storedConditions returns the forms of a program, or nil unless each is a storedCondition.
+func storedConditions(program string) (all []storedCondition) {
+	calls := func(f *hopper.Form, names ...string) bool {
+		return len(f.List) == 3 && slices.Contains(names, f.List[0].Name)
 	}
-	test := f.List[1].List
-	message, _ := f.List[2].Value.(hopper.Text)
-	name, _ := test[1].List[1].Value.(hopper.Text)
-	field, _, _ = strings.Cut(string(message), ": ")
+	forms, _ := hopper.Read(hopper.CommandSource, program) // the interpreter reports an error
+	for _, f := range forms {
+		if !calls(f, "require") || !calls(f.List[1], ">=", "<=") ||
+			!calls(f.List[1].List[1], "balance", "available") {
+			return nil
+		}
+		test, read := f.List[1].List, f.List[1].List[1].List
+		account, named := read[1].Value.(hopper.Text)
+		number, literal := literalAmount(test[2])
+		if !named || !literal {
+			return nil
+		}
+		c := storedCondition{read[0].Name, journal.Min, string(account), number.Sign() > 0}
+		if test[0].Name == "<=" {
+			c.bound = journal.Max
+		}
+		all = append(all, c)
+	}
+	return all
+}
+
+// literalAmount returns the amount that a form states, if it is a number.
+func literalAmount(f *hopper.Form) (amount juno.Amount, ok bool) {
 	var err error
-	switch number := test[2].Value.(type) {
+	switch number := f.Value.(type) {
 	case hopper.Int:
 		amount, err = juno.ParseAmount(number.String())
 	case hopper.Rat:
 		amount, err = number.Amount()
+	default:
+		return amount, false
 	}
-	ok = err == nil && strings.HasPrefix(field, "expect[") &&
-		(strings.HasSuffix(field, "_min") || strings.HasSuffix(field, "_max"))
-	return field, string(name), amount, ok
+	return amount, err == nil
 }
