@@ -15,10 +15,15 @@ import (
 // All tokens of a gateway share one client. A command whose scope is narrower than its client's is
 // called confined. The client's earlier entries may come from other tokens, so such a command has
 // no right to an entry, and no knowledge of it, merely because the same client has signed it.
+//
+// A command with either clause is called delegated. The client owns the accounts of all its tokens,
+// so ownership must not give such a command a say in the books. The ledger refuses whatever would
+// have that effect. So a report, an import or an auditor who trusts a client's entries need not
+// know which token has sent them.
 
 // restrict applies the limits of a command to the run.
 func (r *run) restrict(a *journal.Authority) {
-	r.plain = r.plain || a.Plain
+	r.plain, r.delegated = r.plain || a.Plain, r.delegated || a.Delegated()
 	if a.Within.Limited() {
 		r.scope = r.scope.Intersect(a.Within)
 	}
@@ -61,16 +66,50 @@ func (j *journalRun) checkConfinedReplay(first *journal.Reference) error {
 		"command debits an account outside the sender's scope", j.lead, first.Index)
 }
 
-// checkConfinedNames refuses a confined command that writes the record of an import. Such a record
-// makes claims about any account in the name of the client.
-func (j *journalRun) checkConfinedNames() error {
-	isRecord := func(st journal.Statement) bool {
-		return strings.HasPrefix(st.Entry.Reference, journal.ImportPrefix)
+// checkDelegated refuses an action, such as "assert a balance", if the command is delegated.
+func (r *run) checkDelegated(deed string) error {
+	if !r.delegated {
+		return nil
 	}
-	if j.confined() && (strings.HasPrefix(j.parsed.Reference, journal.ImportPrefix) ||
-		slices.ContainsFunc(j.parsed.Statements, isRecord)) {
-		return refuse(juno.CodeAuth, "a command that is limited to fewer accounts than its "+
-			"client cannot use a reference that begins with %s", journal.ImportPrefix)
+	r.lacksOperator = true // so that explainPlain names the role
+	return refuse(juno.CodeAuth, "a command with plain or within cannot %s", deed)
+}
+
+// checkDelegatedName refuses a delegated command that uses the reference of an import. The records
+// of an import make claims about accounts, and the next import skips a row whose reference is used.
+func (r *run) checkDelegatedName(reference string) error {
+	if !r.delegated || !strings.HasPrefix(reference, journal.ImportNamespace) {
+		return nil
+	}
+	return r.checkDelegated("use a reference that begins with " + journal.ImportNamespace)
+}
+
+// checkDelegatedStatement refuses a statement that a delegated command must not have.
+func (r *run) checkDelegatedStatement(st *journal.Statement) error {
+	switch s := &st.Account; {
+	case !r.delegated:
+		return nil
+	// It would replace an earlier assertion of that day, which may have become false.
+	case st.Verb == journal.Assert:
+		return r.checkDelegated("assert a balance")
+	case st.Verb == journal.SetAccount && (s.Status != 0 || s.Kind != 0 || s.ChangesLimits()):
+		return r.checkDelegated("change the status, the kind or the limits of an account")
+	case journal.HasClosingTag(st.Entry.Tags):
+		return r.checkDelegated("set or remove the tag " + journal.ClosingTag)
+	}
+	return r.checkDelegatedName(st.Entry.Reference)
+}
+
+// checkDelegatedChange refuses a change by a program that a delegated command must not make. Each
+// of them would give rights that last after the token is revoked.
+func (r *run) checkDelegatedChange(c *hopper.Change) error {
+	switch kind := c.Item.Kind; {
+	case kind == hopper.ItemModule:
+		return r.checkDelegated("deploy a module")
+	case kind == hopper.ItemCurrency:
+		return r.checkDelegated("define a currency")
+	case kind == hopper.ItemGuard, kind == hopper.ItemAccount && c.Before != nil:
+		return r.checkDelegated("define or change a guard")
 	}
 	return nil
 }
@@ -119,7 +158,7 @@ func (j *journalRun) explainPlain(result *juno.Result, inProgram bool) error {
 	open, err := j.open()
 	if j.lacksOperator || inProgram && operates(j.signer, open) {
 		result.Message = refuse(result.Code, "%s; the command is plain, as those of a submit "+
-			"token are: an operator's rights need a token with the role admin",
+			"token are: further rights need a token with the role admin",
 			result.Message).Message
 	}
 	return err

@@ -171,7 +171,7 @@ func (j *journalRun) answer(i int, value string) error {
 // statements checks the preconditions of the command, executes its statements in order, and stores
 // what a replay or a reversal will need.
 func (j *journalRun) statements() error {
-	if err := j.checkConfinedNames(); err != nil {
+	if err := j.checkDelegatedName(j.parsed.Reference); err != nil {
 		return err
 	}
 	if err := j.checkExpectations(); err != nil {
@@ -211,6 +211,9 @@ func (j *journalRun) statements() error {
 
 // step executes the i-th statement.
 func (j *journalRun) step(i int, st *effects.Applied) error {
+	if err := j.checkDelegatedStatement(&st.Statement); err != nil {
+		return err
+	}
 	// A capture without a reference gets a name, under which a Reverse can find it.
 	if st.Verb == journal.Capture && st.Entry.Reference == "" &&
 		j.progress.follows(juno.RulesParties) {

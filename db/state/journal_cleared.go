@@ -105,7 +105,7 @@ func (j *journalRun) counts(s *importedStatement) (bool, error) {
 	})
 	speaks := false
 	for i := 0; i < len(keys) && !speaks && err == nil; i++ {
-		speaks, err = j.wouldSpeakFor(keys[i:i+1], journal.Authority{}, s.Account)
+		speaks, err = j.wouldSpeakFor(keys[i:i+1], s.Account)
 	}
 	return speaks, err
 }

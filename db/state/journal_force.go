@@ -61,6 +61,9 @@ func (j *journalRun) checkMayLift(name, currency string) error {
 		Name: name, Status: journal.StatusOpen,
 		Floors: []journal.Limit{{Currency: currency, Amount: juno.NewAmount(-1)}},
 	}
+	if err := j.checkDelegated("change those"); err != nil {
+		return err
+	}
 	if err := j.checkMaySet(a, &lifted); err != nil {
 		return err
 	}

@@ -271,6 +271,8 @@ type run struct {
 	// plain is true if no signer counts as an operator. lacksOperator is true once the current
 	// statement has failed a check for that reason. See authority.go.
 	plain, lacksOperator bool
+	// delegated is true if the command has plain or within (authority.go).
+	delegated bool
 
 	// cost is the part of the command's cost, in gas, that its result and its writes do not show.
 	cost int64

@@ -111,6 +111,9 @@ func (r *run) checkItem(c *hopper.Change, text string) error {
 	if !r.progress.Journal() {
 		return nil
 	}
+	if err := r.checkDelegatedChange(c); err != nil {
+		return err
+	}
 	if err := r.checkGuardedClients(c.After); err != nil {
 		return err
 	}

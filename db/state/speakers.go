@@ -5,11 +5,12 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/command/journal"
+	"juno/internal/access/scope"
 )
 
 // This file has the rule for who may speak for an account, which means to assert its balance, to
 // record its bank statements and links, or to call its postings a closing entry (docs/CONCEPTS.md).
+// A delegated command is refused before it gets that far (authority.go).
 
 // speaksFor reports whether the signers may speak for an account: it is in the sender's scope, and
 // they include an operator or may debit it. The account is nil if it does not exist.
@@ -24,15 +25,15 @@ func (r *run) speaksFor(name string, a *Account) (bool, error) {
 }
 
 // SpeaksFor reports whether a command in entry e could speak for an account (see speaksFor), if the
-// given keys signed it under some limits. The first signer is the sender.
+// given keys signed it and it were not delegated. The first signer is the sender.
 func (m *Machine) SpeaksFor(
-	view View, e *juno.Entry, signers []*juno.KeyRecord, limits journal.Authority, account string,
+	view View, e *juno.Entry, signers []*juno.KeyRecord, account string,
 ) (bool, error) {
 	r, err := m.trial(view, e)
 	if err != nil {
 		return false, err
 	}
-	ok, err := r.wouldSpeakFor(signers, limits, account)
+	ok, err := r.wouldSpeakFor(signers, account)
 	if _, outOfGas := errors.AsType[*Refusal](err); outOfGas {
 		return false, nil
 	}
@@ -41,12 +42,10 @@ func (m *Machine) SpeaksFor(
 
 // wouldSpeakFor is like speaksFor, but for other signers than the run has. The run pays the gas for
 // the test.
-func (r *run) wouldSpeakFor(
-	signers []*juno.KeyRecord, limits journal.Authority, name string,
-) (bool, error) {
+func (r *run) wouldSpeakFor(signers []*juno.KeyRecord, name string) (bool, error) {
 	other := *r
 	other.signer, other.cosigners, other.client = signers[0], signers[1:], signers[0].Subject
-	other.scope, other.plain = limits.Within, limits.Plain
+	other.scope = scope.Scope{}
 	a, err := other.account(name)
 	if err == nil {
 		err = other.loadScope()

@@ -212,6 +212,9 @@ func (j *journalRun) checkStoredLimits(t *journal.Terms, s *journal.Settings) er
 // another owner without an operator, or would close a tree that is not empty.
 func (j *journalRun) checkMembers(a *Account, root string, closes, operator bool) error {
 	all, err := j.members(root, 0)
+	if len(all) > 0 && err == nil {
+		err = j.checkDelegated("limit the accounts that exist below " + root)
+	}
 	for i := 0; i < len(all) && err == nil; i++ {
 		m := &all[i]
 		if !operator && (m.Owner != a.Owner || m.Guard != nil) {

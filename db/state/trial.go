@@ -89,7 +89,7 @@ func (m *Machine) Try(
 func (m *Machine) trial(view View, e *juno.Entry) (*run, error) {
 	r := &run{m: m, view: view, entry: e, fx: &Effects{}, guardGas: hopper.GasDefault, trying: true}
 	if limited, ok := view.(scope.Reader); ok {
-		r.scope, r.plain = limited.Scope(), limited.Plain()
+		r.scope, r.plain, r.delegated = limited.Scope(), limited.Plain(), limited.Plain()
 	}
 	version, err := r.contracts()
 	if version >= juno.RulesJournal {

@@ -145,8 +145,7 @@ var clerkCommands = []string{
 	`Void "banks" of "bank"`, `Tag "banks" "k" "v" of "bank"`,
 	`Open "A:N" kind liability`, `Open "A:N" floor -5 USD`, `Open "new-N" owner "bank"`,
 	`SetAccount "A" tag "n" "N"`, `SetAccount "A" status frozen`, `SetAccount "cold" status open`,
-	`SetAccount "A" kind income`, `SetAccount "cash" floor 0`,
-	`Assert "A" 0 EUR on 2020-01-01`, `Price 2020-01-01 EUR 1.N USD`,
+	`Price 2020-01-01 EUR 1.N USD`,
 	`CloseBooks 2019-01-01`, `CloseBooks ahead N days`,
 	`SetQuota "app" batch 1`, `SetQuota "bank" 1 TiB`, `SetScope "app" none`,
 	`transfer(A->B, 1 USD)`, `CreateAccount plain-N`, `CreateCurrency XN 2`,
@@ -154,6 +153,18 @@ var clerkCommands = []string{
 	`(transfer! "A" "B" "USD" 1)`, `(define-currency! "CHF" 2 operators)`,
 	`(module tally operators (defpub one () Int N))`, `(module escrow always (defpub f () Int 1))`,
 	`Group { Open "desk:N"; Do "AdjustAccount desk:N 1 USD" }`,
+	`SetAccount "A" kind income`, `SetAccount "cash" floor 0`,
+}
+
+// ownersCommands are what the client may do without being an operator, but a submit token may not.
+var ownersCommands = []string{
+	`Post tag "closing" "2026" debit "desk" 1 USD, credit "wallet" 1 USD`,
+	`Post ref "import:1" debit "desk" 1 USD, credit "wallet" 1 USD`,
+	`Assert "desk" 0 EUR on 2020-01-01`, `SetAccount "desk:tips" currencies USD`,
+	`Group { Open "desk:old"; SetAccount "desk:old" status closed }`,
+	`(define-currency! "PTS" 0 (client-guard "app"))`,
+	`(module mine (client-guard "app") (defpub one () Int 1))`,
+	`(rotate-guard! "desk" (client-guard "bank"))`,
 }
 
 // clerkRoutes are the typed routes that can ask for an operator's rights, with their bodies.
@@ -252,6 +263,20 @@ func TestSubmitTokenIsNoOperator(t *testing.T) {
 			token.wantRows("SELECT count(*) FROM commands LEFT JOIN callers USING (log_index) "+
 				"WHERE client = 'app' AND plain IS NOT TRUE", "0")
 		})
+	}
+}
+
+func TestSubmitTokenHasNoSayInTheBooks(t *testing.T) {
+	l := newLender(t, juno.RulesControls, juno.RoleClient, "submit")
+	n := 0
+	for _, text := range ownersCommands {
+		for _, via := range slices.Sorted(maps.Keys(clerkInterfaces)) {
+			n++
+			if got := clerkInterfaces[via](l, text, n); strings.Count(got, "role admin") == 0 {
+				t.Errorf("%s: %s\n got %q, want a refusal that names the role", via, text, got)
+			}
+		}
+		l.wantHTTP("ann", text, http.StatusOK)
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/command/journal"
 )
 
 // closingEntry is a journal entry that income statements leave out: one that counts as a closing
@@ -124,9 +125,9 @@ func (s *closingSearch) addTagged() error {
 	// counted, which override them.
 	closing := map[Position]bool{}
 	tagged, err := s.Source.Journal(Range{From: 1, To: s.At + 1},
-		EntryScan{TagKey: ClosingTag, Tagged: true, NoReversedBy: true})
+		EntryScan{TagKey: journal.ClosingTag, Tagged: true, NoReversedBy: true})
 	err = ForEach(tagged, err, func(e *Entry) error {
-		if !HasClosingTag(e.Tags) {
+		if !journal.HasClosingTag(e.Tags) {
 			return nil
 		}
 		closing[e.Position()] = true

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/command/journal"
 	"juno/internal/query"
 )
 
@@ -21,7 +22,7 @@ func (l *reportLedger) checkLostClosing(p Period) error {
 		return nil
 	}
 	if l.lostClosing == nil {
-		lost, err := l.Source.LostTag(ClosingTag)
+		lost, err := l.Source.LostTag(journal.ClosingTag)
 		if err != nil {
 			return err
 		}

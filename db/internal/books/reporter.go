@@ -8,14 +8,6 @@ import (
 	"juno/internal/command/journal"
 )
 
-// ClosingTag is the key of the tag of an entry that moves income and expenses to equity.
-const ClosingTag = "closing"
-
-// HasClosingTag reports whether ClosingTag is among some tags.
-func HasClosingTag(tags []journal.Tag) bool {
-	return slices.ContainsFunc(tags, func(t journal.Tag) bool { return t.Key == ClosingTag })
-}
-
 // Movement is what postings of one accounting date have added to a balance.
 type Movement struct {
 	Balance

@@ -18,7 +18,7 @@ func (d *decoder) cutAuthority(e *decoded) error {
 		return nil
 	}
 	needs := uint8(juno.RulesShares)
-	if a.Plain || a.Within.Limited() {
+	if a.Delegated() {
 		needs = juno.RulesControls
 	}
 	// Earlier rules have refused a clause. A gateway of that time has signed it for anybody, so it

@@ -60,7 +60,7 @@ func (v *View) closingAsPosted(at books.Position, tagsAt juno.Index) (bool, erro
 		return false, nil
 	}
 	m, accounts := &e.moves[i], []string(nil)
-	tagged := books.HasClosingTag(m.Tags)
+	tagged := journal.HasClosingTag(m.Tags)
 	if !tagged && e.isCommand { // only a scheduled payment is posted without its later tags
 		return false, nil
 	}
@@ -88,7 +88,7 @@ func writesClosingTag(e *decoded, place int) bool {
 		return false
 	}
 	c, err := journal.Parse(e.command.Text)
-	return err == nil && books.HasClosingTag(c.Statements[place].Entry.Tags)
+	return err == nil && journal.HasClosingTag(c.Statements[place].Entry.Tags)
 }
 
 // pendingTagger returns who last set or removed the tag closing of a pending entry, up to the log
@@ -103,7 +103,7 @@ func (v *View) pendingTagger(
 		return by, false, err
 	}
 	for _, a := range later {
-		if a.Key == books.ClosingTag {
+		if a.Key == journal.ClosingTag {
 			by, err = v.authorAt(a.Signer, a.Index)
 			return by, a.Value != "", err
 		}

@@ -74,7 +74,7 @@ func (v *View) closingTags() (*closingTags, error) {
 
 // readClosingTags returns the retained Tag statements with the key closing, in log order.
 func (v *View) readClosingTags() (all []closingTag, _ error) {
-	found, err := v.tagged(appendTagPrefix(nil, laterMark+books.ClosingTag), anyNumber)
+	found, err := v.tagged(appendTagPrefix(nil, laterMark+journal.ClosingTag), anyNumber)
 	if err != nil {
 		return nil, err
 	}
@@ -88,7 +88,7 @@ func (v *View) readClosingTags() (all []closingTag, _ error) {
 		}
 		for i := range e.statements {
 			st := &e.statements[i].Statement
-			if st.Verb != journal.Annotate || st.Entry.Tags[0].Key != books.ClosingTag {
+			if st.Verb != journal.Annotate || st.Entry.Tags[0].Key != journal.ClosingTag {
 				continue
 			}
 			name := st.Target.Name(e.actor)
@@ -219,8 +219,8 @@ func (v *View) addReversalDays(r *books.Restatement) error {
 // hasOperator reports whether an author satisfied the guard of operators, as in the state machine.
 // A key never changes its role.
 func (v *View) hasOperator(by author) (bool, error) {
-	if by.limits.Plain || v.l.options.Genesis.Open {
-		return !by.limits.Plain, nil
+	if v.l.options.Genesis.Open {
+		return true, nil
 	}
 	for _, key := range by.keys {
 		record, _, err := store.Parsed(v.l.store, state.AppendKeyKey(nil, key), v.at,

@@ -70,9 +70,6 @@ func (f *importFilter) apply(r *books.ImportRecord) (keep bool, err error) {
 		f.id, f.accounts = r.ID, map[string]string{}
 	}
 	by := author{client: r.Signer, index: r.LogIndex}
-	if by.limits, err = f.v.limitsAt(r.LogIndex); err != nil {
-		return false, err
-	}
 	// An undo is checked against an account of the same signer's earlier records of this import.
 	if account := f.accounts[r.Signer]; r.Part == imports.UndoPart && account != "" {
 		return f.v.speaksFor(by, account)

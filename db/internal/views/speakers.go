@@ -21,12 +21,14 @@ import (
 type author struct {
 	client string
 	index  juno.Index
-	keys   []juno.KeyID      // the sender's and the cosigners'; nil: any one key of the client
-	limits journal.Authority // under which the command ran
+	keys   []juno.KeyID // the sender's and the cosigners'; nil: any one key of the client
+	// delegated is journal.Authority.Delegated. The ledger refuses the records and the tags of such
+	// a command, so it matters only for a payment that looks like the row of a statement.
+	delegated bool
 }
 
 func authorOf(e *decoded) author {
-	by := author{e.actor, e.Index, []juno.KeyID{e.command.Key}, journal.AuthorityOf(e.command.Text)}
+	by := author{e.actor, e.Index, []juno.KeyID{e.command.Key}, e.authority.Delegated()}
 	for _, c := range e.command.Cosigners {
 		by.keys = append(by.keys, c.Key)
 	}
@@ -44,19 +46,6 @@ func (v *View) authorAt(client string, index juno.Index) (author, error) {
 		return author{}, err
 	}
 	return authorOf(e), nil
-}
-
-// limitsAt returns the limits under which a command ran. They are unknown, and so zero, if the log
-// lacks its entry.
-func (v *View) limitsAt(index juno.Index) (journal.Authority, error) {
-	if rules, err := v.Rules(); rules < juno.RulesControls || index < v.l.FirstEntry() {
-		return journal.Authority{}, err
-	}
-	e, err := v.entryAt(depthText, index)
-	if err != nil {
-		return journal.Authority{}, err
-	}
-	return e.authority, nil
 }
 
 // SpeaksFor reports whether the signers of a retained entry spoke for an account.
@@ -83,7 +72,7 @@ func (v *View) storedAccount(name string) (state.Account, bool, error) {
 // speaksFor reports whether an author spoke for an account. An account that was opened after the
 // author's entry, as by the batch of an import, is checked as it was when it was opened.
 func (v *View) speaksFor(by author, name string) (bool, error) {
-	if !by.limits.Within.Covers(name) {
+	if by.delegated {
 		return false, nil
 	}
 	// An operator speaks for every account, also as the cosigner of a limited client's command. It
@@ -105,7 +94,7 @@ func (v *View) speaksFor(by author, name string) (bool, error) {
 		return false, err
 	}
 	for _, signers := range candidates {
-		ok, err := v.apply().SpeaksFor(v.l.store.StateAt(at), e, signers, by.limits, name)
+		ok, err := v.apply().SpeaksFor(v.l.store.StateAt(at), e, signers, name)
 		if ok || err != nil {
 			return ok, err
 		}

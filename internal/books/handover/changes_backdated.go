@@ -14,9 +14,6 @@ import (
 // Without a ledger, today's result of a period is computed from its package and the backdated
 // entries of the later ones, with the accounts' newest kinds.
 
-// closingTag is the key of the tag that keeps an entry out of the income statement.
-const closingTag = "closing"
-
 var errClosingChanged = errors.New("a closing entry may have been tagged or reversed since; " +
 	"--against gives the figure")
 

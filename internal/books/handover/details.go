@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/command/journal"
 )
 
 // This file writes the details that version 2 of the format adds beside the journal, such as tags,
@@ -241,8 +242,8 @@ func (b *builder) tags() error {
 				return b.folder.wrong(fmt.Errorf("%s: %w", tagsFile.name, err))
 			}
 			if e := b.report.amends.entry(row); e != nil {
-				_, e.closing = now[closingTag]
-				_, e.wasPosted = posted[closingTag]
+				_, e.closing = now[journal.ClosingTag]
+				_, e.wasPosted = posted[journal.ClosingTag]
 			}
 			keys := slices.AppendSeq(slices.Collect(maps.Keys(now)), maps.Keys(posted))
 			slices.Sort(keys)

@@ -29,6 +29,11 @@ type Authority struct {
 
 const callerWord, plainWord, withinWord = "by", "plain", "within"
 
+// Delegated reports whether the client has left out some of its rights, as a gateway does for a
+// submit token. Such a command moves money, but has no say in the books: it speaks for no account,
+// and changes no control (docs/reference/COMMANDS.md).
+func (a Authority) Delegated() bool { return a.Plain || a.Within.Limited() }
+
 // Clauses returns the clauses as they follow the first word, each after a blank.
 func (a Authority) Clauses() string {
 	b := appendClause(make([]byte, 0, 64), " "+callerWord+" ", a.Caller)

@@ -12,8 +12,10 @@ import (
 // command returns, and package imports defines it. The state machine needs only the bank statements
 // in a record, and finds them by these names.
 const (
+	// ImportNamespace begins every reference that an import derives.
+	ImportNamespace = "import:"
 	// ImportPrefix begins the reference of a record. The import's id, a colon and a part follow.
-	ImportPrefix = "import:run:"
+	ImportPrefix = ImportNamespace + "run:"
 	// ImportHead is the part of a record that has the statements, and ImportUndo is the part that
 	// marks an undo.
 	ImportHead, ImportUndo = "1", "undo"

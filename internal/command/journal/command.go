@@ -208,6 +208,14 @@ type Settings struct {
 	IfNotExists bool // Open only: an existing account of the same owner stays as it is
 }
 
+// ClosingTag is the key of the tag of an entry that moves income and expenses to equity.
+const ClosingTag = "closing"
+
+// HasClosingTag reports whether ClosingTag is among some tags.
+func HasClosingTag(tags []Tag) bool {
+	return slices.ContainsFunc(tags, func(t Tag) bool { return t.Key == ClosingTag })
+}
+
 // ChangesLimits reports whether the settings say anything about floors, ceilings, bounds or
 // currencies.
 func (s *Settings) ChangesLimits() bool {

@@ -19,14 +19,10 @@ const callerName, callerSecret = "clerk", "secret-of-the-clerk"
 
 var callerVerifier = sync.OnceValue(func() string { return must(postgres.Verifier(callerSecret)) })
 
-// callerTokens returns the token file of a client's gateway. The token of a client that is no
-// operator is plain, which must change nothing.
-func callerTokens(client string) []byte {
-	role := "submit"
-	if client == operator {
-		role = "admin"
-	}
-	return fmt.Appendf(nil, "%s %x %s %s\n", callerName, sha256.Sum256([]byte(callerSecret)), role,
+// callerTokens returns the token file of a client's gateway. The scripts use all rights of their
+// clients, so the token has the role admin. checkTokens covers the role submit.
+func callerTokens() []byte {
+	return fmt.Appendf(nil, "%s %x admin %s\n", callerName, sha256.Sum256([]byte(callerSecret)),
 		callerVerifier())
 }
 
@@ -35,7 +31,7 @@ func (w *world) gatewayFlags(client string) serve.Flags {
 	f := serve.Flags{Postgres: "127.0.0.1:0", SignAs: client}
 	if w.rules >= juno.RulesShares {
 		f.Tokens, f.RecordCallers = w.newPath("tokens"), true
-		check(os.WriteFile(f.Tokens, callerTokens(client), 0o600))
+		check(os.WriteFile(f.Tokens, callerTokens(), 0o600))
 	}
 	return f
 }

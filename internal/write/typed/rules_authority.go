@@ -11,10 +11,7 @@ import (
 
 // requireForLimits is RequireFor for the clauses plain and within.
 func (r *Rules) requireForLimits(ctx context.Context, query Query, texts []string) error {
-	hasLimits := func(text string) bool {
-		a := journal.AuthorityOf(text)
-		return a.Plain || a.Within.Limited()
-	}
+	hasLimits := func(text string) bool { return journal.AuthorityOf(text).Delegated() }
 	if r.version.Load() >= juno.RulesControls || !slices.ContainsFunc(texts, hasLimits) {
 		return nil
 	}
