@@ -82,6 +82,12 @@ func TestTreesInSQL(t *testing.T) {
 		`debit "loan:10" 300 USD, credit "bank" 321 USD`)
 	w.text(`Post date 2020-02-01 debit "loan:1:a" 4 EUR, credit "bank" 4 EUR`)
 	w.text(`SetAccount "loan:1" max 600 USD`)
+	// None of these has a balance in the currencies of its bounds.
+	w.text(`Group { Open "p:1" kind liability max 7 USD min 0 EUR; Open "p:1:a";
+		Open "p:2" kind liability max 8 USD; SetAccount "p:2" max none;
+		Open "p:3" kind liability max 9 EUR max 3 USD; Open "p:4" kind liability max 4 EUR }`)
+	w.text(`Post debit "bank" 2 USD, credit "p:1:a" 1 USD, credit "p:4" 1 USD`)
+	w.text(`Post ref "h" pending debit "bank" 2 USD, credit "p:3" 2 USD`)
 	l := mustOpen(t, w.options(t.TempDir()))
 	applyRest(t, l, w)
 	e := mustEngine(t, l)
@@ -92,9 +98,17 @@ func TestTreesInSQL(t *testing.T) {
 		"book_balance FROM balances('2020-02-01', 'USD', 'loan:1')":                   "29",
 		"count(*) FROM balances('2020-02-01', NULL, 'loan') WHERE account = 'loan:1'": "0",
 		"min, max, floor FROM accounts WHERE name = 'loan:1'":                         "0|600|-600",
-		"field, new_value FROM account_changes WHERE field LIKE 'm%'": "max/USD|500;min/USD|0;" +
-			"max/USD|600",
-		"min(ok) FROM verify_balances()": "1",
+		"field, new_value FROM account_changes WHERE field LIKE 'm%' AND account = 'loan:1'": "" +
+			"max/USD|500;min/USD|0;max/USD|600",
+		"name, currency, coalesce(max, min), pending_credits FROM accounts WHERE name > 'p' AND " +
+			"name < 'q'": "p:1|EUR|0|0;p:1|USD|7|0;p:1:a|USD|NULL|0;p:2|NULL|NULL|0;p:3|EUR|9|0;" +
+			"p:3|USD|3|2;p:4|EUR|4|0;p:4|USD|NULL|0",
+		"count(*) FROM accounts WHERE name LIKE 'p:%'":                    "8",
+		"name FROM accounts WHERE name LIKE 'p:%' AND currency = 'EUR'":   "p:1;p:3;p:4",
+		"max FROM accounts WHERE name = 'p:1' AND currency = 'USD'":       "7",
+		"currency FROM accounts WHERE name = 'p:1'":                       "EUR;USD",
+		"count(*) FROM diffs WHERE item = 'terms/loan:1' AND before > ''": "1",
+		"min(ok) FROM verify_balances()":                                  "1",
 	} {
 		if got := strings.Join(query(t, e, "SELECT "+text), ";"); got != want {
 			t.Errorf("%s: got %s, want %s", text, got, want)

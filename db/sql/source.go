@@ -178,7 +178,7 @@ type AccountScan struct {
 	NoUpdated        bool // the caller does not read UpdatedIndex and UpdatedAt
 	NoEmpty          bool // the caller does not want accounts that never held anything
 	// Pending asks for PendingDebits and PendingCredits, and for a row of each currency in which an
-	// account has only those.
+	// account has only those, or only a min or a max.
 	Pending bool
 }
 

@@ -191,6 +191,10 @@ func addTotal(t, more *journal.Total) {
 	}
 }
 
+func isZeroTotal(t *journal.Total) bool {
+	return t.Balance.Sign() == 0 && t.Debits.Sign() == 0 && t.Credits.Sign() == 0
+}
+
 // count adds a change of an account's sums to t and to the trees above it.
 func (r *run) count(t *tree, account string, change *journal.Total) {
 	for ; t != nil; t = t.up {
@@ -245,16 +249,12 @@ func (r *run) writeTrees() {
 	r.m.trees.moved = r.m.trees.moved[:0]
 }
 
-// zeroTotal is the encoding of the sums that an absent element stands for.
-var zeroTotal = string(journal.AppendTotal(nil, &journal.Total{}))
-
 // putBelow writes the sums below an account, whose element had the value stored. A payment within
 // the tree leaves them as they are, and writes nothing.
 func (r *run) putBelow(name, currency string, stored []byte, below *journal.Total) {
 	r.stage()
 	key, value := r.belowKey(name, currency), journal.AppendTotal(r.m.value[:0], below)
-	same := string(value) == string(stored) || stored == nil && string(value) == zeroTotal
-	if !same || r.m.staged.find(key) != nil {
+	if string(value) != string(stored) || r.m.staged.find(key) != nil {
 		r.m.staged.put(key, stored, value)
 	}
 }
@@ -274,7 +274,7 @@ func (r *run) checkTotal(t *tree, after *journal.Total) error {
 		b.HasMin = false
 	}
 	e := excess{root: t.name, currency: t.currency, whose: "its"}
-	e.below = t.movedBelow || t.stored != nil
+	e.below = t.movedBelow || !isZeroTotal(&t.below)
 	if !e.find(&b, after, &t.total) {
 		return nil
 	}

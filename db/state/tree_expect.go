@@ -47,7 +47,7 @@ func (j *journalRun) checkExpectedBound(e *journal.Expectation) error {
 		err = failed
 	} else {
 		below, err = journal.ParseTotal(stored)
-		over.below = stored != nil
+		over.below = !isZeroTotal(&below)
 	}
 	addTotal(&total, &below)
 	b := journal.Bounds{

@@ -294,10 +294,11 @@ func (j *journalRun) checkMayLend(currency string) error {
 }
 
 // beginSums stores the sums below an account. An element that an earlier bound has left is out of
-// date.
+// date. An account without any below it gets the element too: the table accounts finds the bounds
+// in a currency without a balance by it.
 func (j *journalRun) beginSums(root, currency string) error {
-	below, all, err := j.sumBelow(root, currency)
-	if len(all) == 0 || err != nil {
+	below, _, err := j.sumBelow(root, currency)
+	if err != nil {
 		return err
 	}
 	stored, err := j.view.Get(j.belowKey(root, currency))

@@ -15,13 +15,19 @@ import (
 
 // Accounts returns the accounts in byte order of name and currency. An account that never held
 // anything has one row, without a currency and with version 0. That row may be left out if the scan
-// names a currency or sets NoEmpty, and rows of pending sums replace it (see heldRows).
+// names a currency or sets NoEmpty, and rows of pending sums or bounds replace it (see heldRows).
 func (v *View) Accounts(scan sql.AccountScan) (sql.Cursor[sql.AccountRow], error) {
 	rows, err := v.storedAccounts(scan)
-	if err != nil || !scan.Pending || !v.l.features.held.Load() {
+	if err != nil || !scan.Pending {
 		return rows, err
 	}
-	return v.withHeld(rows, &scan), nil
+	if v.l.features.bounds.Load() {
+		rows = v.withSums(rows, &scan, journal.BelowPrefix)
+	}
+	if v.l.features.held.Load() {
+		rows = v.withSums(rows, &scan, journal.HeldPrefix)
+	}
+	return rows, nil
 }
 
 // storedAccounts is Accounts without pending sums. It chooses the cheapest of four ways: it reads

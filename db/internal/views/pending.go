@@ -189,6 +189,7 @@ func (p *pendingSource) extend(ctx context.Context, l *Ledger) error {
 	p.next.earlyTags.Store(l.earlyTags.Load())
 	p.next.features.held.Store(l.features.held.Load())
 	p.next.features.annotations.Store(l.features.annotations.Load())
+	p.next.features.bounds.Store(l.features.bounds.Load())
 	p.next.secondary = secondaryIndexes{l.secondary.first, min(l.secondary.last, p.log.head)}
 	for i := range p.overlay.Records {
 		p.next.features.note(p.overlay.Records[i].Key)

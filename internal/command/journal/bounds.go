@@ -134,7 +134,7 @@ func (c *Command) BoundClause() string {
 
 // BelowPrefix begins the keys of the sums below an account. The account, a zero byte and the
 // currency follow. The value is the Total of all accounts below that account, and is kept while the
-// account has a bound in that currency. It is absent until it first differs from zero.
+// account has a bound in that currency. The first such bound creates it.
 const BelowPrefix = string(BooksKind) + "w"
 
 // ValidBelowKey reports whether a key is one of the sums below an account.

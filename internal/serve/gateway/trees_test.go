@@ -19,7 +19,8 @@ func TestTreesOfAccounts(t *testing.T) {
 	s.expect("POST /v1/accounts", `{"name":"cust","kind":"liability","max":{"USD":"10"}}`, 200,
 		isApplied)
 	s.expect("POST /v1/accounts", `{"name":"cust:main"}`, 200, isApplied)
-	s.expect("GET /v1/balances?account=cust", "", 200, `"balances":[],"next":null,"total":{}}`)
+	s.expect("GET /v1/balances?account=cust", "", 200,
+		`"version":0}],"next":null,"total":{"USD":"0"}}`)
 	s.expect("POST /v1/journal", `{"date":"2020-01-02",`+intoTree("6")+`}`, 200, isApplied)
 	s.expect("POST /v1/journal", `{`+intoTree("5")+`}`, 422, `"code":"E-CEILING"`)
 	const expect = `,"expect":[{"account":"cust","currency":"USD",`
