@@ -24,7 +24,7 @@ func (r *run) partOf(of *earlierEntry, e *journal.Entry) ([]journal.Posting, err
 	if a := e.Amount; a != nil {
 		if !isPair(whole) {
 			remedy := "list the postings"
-			if r.progress.follows(juno.RulesShares) {
+			if r.advisesProrata(of, a.Currency) {
 				remedy = "add prorata to divide it, or list the postings"
 			}
 			return nil, refuse(juno.CodeAmount, "%q is not one debit and one credit, so an amount "+
@@ -66,6 +66,16 @@ func (r *run) partOf(of *earlierEntry, e *journal.Entry) ([]journal.Posting, err
 		return nil, err
 	}
 	return part, r.checkPartVisible(of, part)
+}
+
+// advisesProrata reports whether a refusal names prorata as a way to divide an amount. Since
+// juno.RulesControls it does so only if the postings allow it.
+func (r *run) advisesProrata(of *earlierEntry, currency string) bool {
+	if !r.progress.follows(juno.RulesControls) {
+		return r.progress.follows(juno.RulesShares)
+	}
+	return r.checkSharesVisible(of, currency) == nil &&
+		checkDivisible(of.name, of.sides, currency) == nil
 }
 
 // isPair reports whether postings are one debit and one credit.

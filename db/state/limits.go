@@ -119,7 +119,7 @@ func (r *run) checkFloor(c *balanceChange) error {
 			c.currency
 	} else if c.terms != nil && c.terms.Kind != 0 && r.unified() {
 		why = "; to book it all the same, an operator runs SetAccount " + journal.Quote(c.account) +
-			" floor none"
+			" " + r.settingThatAllows(c, left)
 	}
 	paid, _ := c.before.Sub(c.after)
 	if r.progress.follows(juno.RulesShares) {
@@ -129,6 +129,25 @@ func (r *run) checkFloor(c *balanceChange) error {
 	}
 	return r.refuseIn(c.currency, juno.CodeFunds, "%s holds %s %s%s, %s too little to pay %s%s",
 		c.account, c.before, c.currency, pendingSum{c.held, true}, left.Neg(), paid, why)
+}
+
+// settingThatAllows returns the setting with which an account that has a kind and the default floor
+// can have the negative stored amount left.
+func (r *run) settingThatAllows(c *balanceChange, left juno.Amount) string {
+	b, _ := c.terms.Bounds(c.currency)
+	_, stops := b.Lowest()
+	switch kind := c.terms.Kind; {
+	// "floor none" would not lift such a bound.
+	case stops && kind.DebitsRaise():
+		return journal.Max + " " + left.Neg().String() + " " + c.currency
+	case stops:
+		return journal.Min + " " + left.String() + " " + c.currency
+	// "floor none" would also let the asset become negative.
+	case kind == journal.Asset && len(c.terms.Ceilings) == 0 && c.before.Sign() <= 0 &&
+		r.progress.follows(juno.RulesControls):
+		return journal.Min + " 0 " + c.currency
+	}
+	return "floor none"
 }
 
 // issues reports whether one signer, without cosigners, may issue a currency now.

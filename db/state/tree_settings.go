@@ -126,8 +126,8 @@ func (j *journalRun) checkEffect(
 			"min none max none, and state them again", t.Kind, s.Name)
 	case lifts && a.Floor && t.Unlimited == nil && !s.FloorZero && (isNew || word == journal.Max):
 		return refuse(juno.CodeRange, "%s none would leave %s the default floor, so that its "+
-			"debits could not exceed its credits: add floor none to allow that, or floor 0", word,
-			s.Name)
+			"debits could not exceed its credits: add floor none or a min to allow that, or "+
+			"floor 0", word, s.Name)
 	case s.FloorNone && !operator:
 		if err := j.checkIssuesAny(t.Unlimited); err != nil {
 			return err

@@ -104,8 +104,8 @@ func Caution(code juno.Code, message string) string {
 		return "check the name first; whoever opens an account owns it, so let another party " +
 			"open its own"
 	case code == juno.CodeFunds && strings.Contains(message, "an operator runs SetAccount"):
-		return "fund the account first, or pay less; floor none lets the account's owner create " +
-			"money, and pay it to anybody"
+		return "fund the account first, or pay less; that setting lets the account's owner " +
+			"create money, and pay it to anybody"
 	case code == juno.CodeExcess && unknownSide().MatchString(message):
 		return "check the account and the currency: the entry may never have had such a posting"
 	}
