@@ -116,6 +116,29 @@ func TestTreesInSQL(t *testing.T) {
 	}
 }
 
+func TestStatusIncludesTheAccountsAbove(t *testing.T) {
+	w := treeWriter()
+	w.text(`Group { Open "c:1"; Open "c:1:a"; Open "c:1:a:x"; Open "c:1:b:y"; Open "c:10";
+		Open "c:10:a"; Open "c:2"; Open "c:2:a"; Open "c:2:b" }`)
+	w.text(`Group { SetAccount "c:1:a" status blocked; SetAccount "c:1" status frozen;
+		SetAccount "c:2:a" status closed; SetAccount "c:2" status blocked }`)
+	l := mustOpen(t, w.options(t.TempDir()))
+	applyRest(t, l, w)
+	e := mustEngine(t, l)
+	const limited = `SET STATEMENT scope = '"c:1:a"' FOR `
+	for text, want := range map[string]string{
+		"SELECT name FROM accounts WHERE status = 'open' LIMIT 3":      "bank;c:10;c:10:a",
+		"SELECT name FROM accounts WHERE status = 'frozen'":            "c:1;c:1:a;c:1:a:x;c:1:b:y",
+		"SELECT status FROM accounts WHERE name LIKE 'c:2%'":           "blocked;closed;blocked",
+		"SELECT status, own_status FROM accounts WHERE name = 'c:1:a'": "frozen|blocked",
+		limited + "SELECT status FROM accounts":                        "blocked;blocked",
+	} {
+		if got := strings.Join(query(t, e, text), ";"); got != want {
+			t.Errorf("%s: got %s, want %s", text, got, want)
+		}
+	}
+}
+
 // BenchmarkTrees applies and projects payments between 10,000 accounts that are four levels deep.
 // Run it with a fixed number: -benchtime 200000x.
 func BenchmarkTrees(b *testing.B) {

@@ -22,6 +22,7 @@ const (
 	needFloor                      // the floor of an account
 	needEntry                      // the actor and the time of a change
 	needCaller                     // the caller of a row's command
+	needStatus                     // the status of the accounts above an account
 )
 
 // needing marks a column as needing the parts n, so that a source may leave it out.

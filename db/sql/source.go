@@ -180,6 +180,8 @@ type AccountScan struct {
 	// Pending asks for PendingDebits and PendingCredits, and for a row of each currency in which an
 	// account has only those, or only a min or a max.
 	Pending bool
+	// StatusAbove asks for a Status that includes the accounts above, where those bind it.
+	StatusAbove bool
 }
 
 // AccountChangeScan narrows the history of accounts. Empty fields do not narrow.

@@ -21,10 +21,11 @@ type AccountRow struct {
 	Balance      juno.Amount
 	Scale        int8
 	OwnerKey     juno.KeyID
-	Floor        juno.Amount // the balance must not go below it
-	HasFloor     bool        // false: the account may be overdrawn without limit
-	Guard        string      // who may spend from it instead of OwnerKey; empty: no guard
-	Status       string      // "open", "blocked", "frozen", "closed"
+	Floor        juno.Amount    // the balance must not go below it
+	HasFloor     bool           // false: the account may be overdrawn without limit
+	Guard        string         // who may spend from it instead of OwnerKey; empty: no guard
+	Status       string         // "open", "blocked", "frozen", "closed"
+	OwnStatus    journal.Status // without AccountScan.StatusAbove, the same as Status
 	OpenedIndex  juno.Index
 	OpenedAt     juno.Millis
 	UpdatedIndex juno.Index

@@ -28,7 +28,8 @@ func accountFields[R any](of func(*R) *AccountRow) []field[R] {
 		needing(needDetails, f("guard", kindText, pushNone,
 			"who may spend from it, where a contract has said so",
 			func(o *result, r *R) { o.text(of(r).Guard) })),
-		needing(needDetails, f("status", kindText, pushNone, "open, blocked, frozen or closed",
+		needing(needDetails|needStatus, f("status", kindText, pushNone,
+			"open, blocked, frozen or closed",
 			func(o *result, r *R) { o.text(of(r).Status) })),
 		needing(needDetails, f("opened_index", kindIndex, pushNone, "log index it was opened at",
 			func(o *result, r *R) { o.index(of(r).OpenedIndex) })),
@@ -92,6 +93,9 @@ func accountsTable() *tableInfo {
 		hidden(needing(needDetails, f("max", kindExact, pushNone,
 			"the highest such total; NULL: none",
 			func(o *result, r *row) { o.optional(r.Bounds.Max, r.Bounds.HasMax) }))),
+		hidden(needing(needDetails, f("own_status", kindText, pushNone,
+			"the status that was set on it, whatever the accounts above it have",
+			func(o *result, r *row) { o.text(r.OwnStatus.String()) }))),
 	)
 	return table(tableInfo{
 		name: "accounts", doc: "balances, one row per account and currency",
@@ -105,6 +109,7 @@ func accountsTable() *tableInfo {
 				NameFrom: s.nameFrom, NameTo: s.nameTo, RowsHint: s.RowsHint,
 				NoOwner: s.omits(needOwner), NoFloor: s.omits(needFloor),
 				NoDetails: s.omits(needDetails), NoUpdated: s.omits(needUpdated), Pending: true,
+				StatusAbove: !s.omits(needStatus),
 			}
 			if s.name != "" {
 				return s.run.accounts.read(s.run, v, scan)

@@ -10,6 +10,7 @@ import (
 	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/db/state"
+	"juno/internal/access/scope"
 	"juno/internal/command/journal"
 )
 
@@ -17,17 +18,24 @@ import (
 // anything has one row, without a currency and with version 0. That row may be left out if the scan
 // names a currency or sets NoEmpty, and rows of pending sums or bounds replace it (see heldRows).
 func (v *View) Accounts(scan sql.AccountScan) (sql.Cursor[sql.AccountRow], error) {
+	return v.accountsFor(scope.Scope{}, scan)
+}
+
+// accountsFor is Accounts for a reader with a scope. The caller leaves out the rows outside it.
+func (v *View) accountsFor(
+	reader scope.Scope, scan sql.AccountScan,
+) (sql.Cursor[sql.AccountRow], error) {
 	rows, err := v.storedAccounts(scan)
-	if err != nil || !scan.Pending {
-		return rows, err
+	if err != nil {
+		return nil, err
 	}
-	if v.l.features.bounds.Load() {
+	if scan.Pending && v.l.features.bounds.Load() {
 		rows = v.withSums(rows, &scan, journal.BelowPrefix)
 	}
-	if v.l.features.held.Load() {
+	if scan.Pending && v.l.features.held.Load() {
 		rows = v.withSums(rows, &scan, journal.HeldPrefix)
 	}
-	return rows, nil
+	return v.withStatusAbove(rows, &scan, reader)
 }
 
 // storedAccounts is Accounts without pending sums. It chooses the cheapest of four ways: it reads

@@ -180,6 +180,7 @@ func ownAccount(r *sql.AccountRow) sql.AccountRow {
 		UpdatedIndex: r.UpdatedIndex, UpdatedAt: r.UpdatedAt, Version: r.Version, Kind: r.Kind,
 		Ceiling: r.Ceiling, HasCeiling: r.HasCeiling, Tags: r.Tags, Currencies: r.Currencies,
 		PendingDebits: r.PendingDebits, PendingCredits: r.PendingCredits, Bounds: r.Bounds,
+		OwnStatus: r.OwnStatus,
 	}
 }
 
@@ -189,13 +190,13 @@ func (l *limitedView) Accounts(scan sql.AccountScan) (rows sql.Cursor[sql.Accoun
 	case l.outside(scan.Name):
 		return noRows[sql.AccountRow](l)
 	case scan.Name != "":
-		rows, err = l.v.Accounts(scan)
+		rows, err = l.v.accountsFor(l.scope, scan)
 	default:
 		rows = byRanges(l, books.Keys{From: scan.NameFrom, To: scan.NameTo},
 			func(r *sql.AccountRow) string { return r.Name },
 			func(part books.Keys) (sql.Cursor[sql.AccountRow], error) {
 				scan.NameFrom, scan.NameTo = part.From, part.To
-				return l.v.Accounts(scan)
+				return l.v.accountsFor(l.scope, scan)
 			})
 	}
 	return filtered(l, rows, err, func(r *sql.AccountRow) (sql.AccountRow, bool) {

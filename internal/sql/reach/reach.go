@@ -83,7 +83,7 @@ func (q *Query) Keys() ([]statekey.Key, bool) {
 	if q.reads.everything || q.reads.currencies {
 		return nil, false
 	}
-	return q.reads.keys, true
+	return append(slices.Clip(q.reads.keys), q.reads.settingsAbove()...), true
 }
 
 // issuance is the account whose balances are the supplies of the currencies.
@@ -108,11 +108,10 @@ func (q *Query) Accounts() ([]statekey.Key, bool) {
 // not on how many entries led to it. Such a query reads only the table accounts, and neither its
 // column version nor a log index. For any other query, ok is false.
 func (q *Query) Balances() (accounts []string, ok bool) {
-	keys, ok := q.Keys()
-	if !ok || !q.resolved.Ledger || q.reads.history {
+	if _, ok := q.Keys(); !ok || !q.resolved.Ledger || q.reads.history {
 		return nil, false
 	}
-	for _, k := range keys {
+	for _, k := range q.reads.keys {
 		accounts = append(accounts, string(k))
 	}
 	return accounts, true

@@ -17,6 +17,8 @@ func TestAccountsAndBalances(t *testing.T) {
 		{"SELECT balance FROM accounts WHERE name LIKE 'a%'", "*", "*"},
 		{"SELECT balance FROM accounts WHERE NOT name = 'a'", "*", "*"},
 		{"SELECT *" + a, "a", "*"},
+		{"SELECT status FROM accounts WHERE name = 'a:b'", "a:b settings:a", "a:b"},
+		{"SELECT own_status FROM accounts WHERE name = 'a:b'", "a:b", "a:b"},
 		{"SELECT balance" + a + " ORDER BY version + 1", "a", "*"},
 		{"SELECT count(*) FILTER (WHERE version > 1)" + a, "a", "*"},
 		{"SELECT balance('b')" + a, "*", "*"},

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/command/journal"
 	"juno/internal/command/statekey"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
@@ -16,6 +17,7 @@ type reads struct {
 	tables     int  // how many tables it reads
 	everything bool // the result may depend on any key
 	history    bool // it reads more than the present amounts and settings of accounts
+	status     bool // it reads the column status of accounts, which depends on the accounts above
 	// currencies is set if the query reads the table currencies, which does not count in keys,
 	// tables or everything. supply is set if it reads that table's column supply, the only one that
 	// shows a balance.
@@ -57,7 +59,7 @@ func (r *reads) source(s *tree.Source, conditions []*tree.Expr) {
 	} else if s.Table != nil {
 		keys, confined := r.confine(s, conditions)
 		r.keys, r.everything = append(r.keys, keys...), r.everything || !confined || s.AsOf != nil
-		r.tables, r.history = r.tables+1, r.history || s.Table.Name != "accounts"
+		r.tables, r.history = r.tables+1, r.history || !isAccounts(s)
 		if !statekey.AreAccounts(keys) {
 			r.byEntry = append(r.byEntry, s)
 		}
@@ -66,12 +68,29 @@ func (r *reads) source(s *tree.Source, conditions []*tree.Expr) {
 
 func isCurrencies(s *tree.Source) bool { return s.Table != nil && s.Table.Name == "currencies" }
 
+func isAccounts(s *tree.Source) bool { return s.Table != nil && s.Table.Name == "accounts" }
+
+// settingsAbove returns the keys of the settings that the status of the accounts in r.keys depends
+// on, if the query reads it.
+func (r *reads) settingsAbove() (all []statekey.Key) {
+	for _, k := range r.keys {
+		if !r.status || k.Kind() != statekey.Account {
+			continue
+		}
+		for name := journal.Parent(string(k)); name != ""; name = journal.Parent(name) {
+			all = append(all, statekey.Settings.Key(name))
+		}
+	}
+	return statekey.Sorted(all)
+}
+
 // note adds the reads of one expression. The caller visits its operands.
 func (r *reads) note(e *tree.Expr) {
 	switch {
 	case e.Op == tree.OpColumn:
 		c := e.Source.Columns[e.Index]
 		r.history = r.history || c.Name == "version" || c.Kind == juno.LogIndex
+		r.status = r.status || isAccounts(e.Source) && c.Name == "status"
 		r.supply = r.supply || isCurrencies(e.Source) && c.Name == "supply"
 		// In an uncommitted posting, balance_after changes with every payment of the account. A key
 		// such as a reference does not cover that.
@@ -79,6 +98,7 @@ func (r *reads) note(e *tree.Expr) {
 			c.Name == "balance_after" && slices.Contains(r.byEntry, e.Source)
 	case e.Source != nil:
 		r.history, r.supply = true, r.supply || isCurrencies(e.Source)
+		r.status = r.status || isAccounts(e.Source)
 	case e.Func != nil && e.Func.Flags&types.ReadsLedger != 0:
 		r.everything = true
 	}

@@ -25,8 +25,8 @@ import (
 // addedColumns are the columns that release 0.4.0 or a later one added to an existing table. The
 // hidden arguments of reports are among them.
 var addedColumns = map[string]string{
-	"accounts":  "pending_debits pending_credits available currencies min max",
 	"transfers": "payment_id tags caller",
+	"accounts":  "pending_debits pending_credits available currencies min max own_status",
 	"postings":  "tags",
 	"commands":  "cosigners",
 	"log":       "description",

@@ -37,7 +37,11 @@ func (s *Session) preconditions(
 	// The sender cannot have read a balance that is hidden from it.
 	hidden := func(k statekey.Key) bool { return now[k] == "" }
 	guarded := slices.DeleteFunc(slices.Clone(d.guarded), hidden)
-	for _, k := range statekey.Sorted(append(guarded, d.read...)) {
+	// Nor does the status that it sees of an account depend on a hidden account above it.
+	read := slices.DeleteFunc(slices.Clone(d.read), func(k statekey.Key) bool {
+		return k.Kind() == statekey.Settings && hidden(k)
+	})
+	for _, k := range statekey.Sorted(append(guarded, read...)) {
 		name, state, ok := k.Expect(now[k])
 		d.whole, expect = d.whole || !ok, append(expect, journal.Expectation{
 			Account: name, State: state,

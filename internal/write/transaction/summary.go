@@ -146,7 +146,7 @@ func (b *buffer) writesAny(keys []statekey.Key) bool {
 		// Two kinds of keys always count as written. Payment ids are given after the trial. The
 		// account journal.Transit, which stands for the other party if several accounts pay several
 		// others, shows payments although it has no state that an item writes.
-		return m.written[k] || k.Kind() == statekey.ID || k == journal.Transit
+		return m.written[k.Lock()] || k.Kind() == statekey.ID || k == journal.Transit
 	})
 }
 
