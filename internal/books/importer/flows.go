@@ -144,7 +144,7 @@ func (c *checker) tryFlows() error {
 			return err
 		}
 	}
-	return c.trySelfPayments()
+	return inTurn(c.trySelfPayments, c.checkTrees)
 }
 
 // eachProbes yields the probes of each trial, and their direction.
@@ -286,8 +286,8 @@ func (c *checker) trialCommand(probes []probe, way int) (group journal.Command, 
 }
 
 // passesWithoutTrees reports whether a refused trial has broken only the min or the max of a tree.
-// That says nothing, because the trial lacks the file's payments within the tree. The ledger checks
-// trees last, so a closed stand-in account refuses such a trial first.
+// That says nothing, because the trial lacks the file's payments within the tree (see checkTrees).
+// The ledger checks trees last, so a closed stand-in account refuses such a trial first.
 func (c *checker) passesWithoutTrees(group journal.Command) (bool, error) {
 	if c.books.rules < juno.RulesControls {
 		return false, nil
