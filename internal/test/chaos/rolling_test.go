@@ -7,6 +7,8 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"os/exec"
+	"strings"
 	"syscall"
 	"testing"
 	"time"
@@ -19,8 +21,9 @@ import (
 var before = flag.String("before", "", "TestRollingUpgrade: program that nodes run at first, as "+
 	"one of an older commit; empty: the same source with another version")
 
-// TestRollingUpgrade restarts one node after the other with another program, while clients pay.
-// They notice nothing: no command fails, and none has to be asked for again.
+// TestRollingUpgrade restarts one node after the other with another program, and then raises the
+// rules version, while clients pay. They notice nothing: no command fails, and none has to be asked
+// for again.
 func TestRollingUpgrade(t *testing.T) {
 	testenv.Long(t)
 	b := build(t)
@@ -49,12 +52,33 @@ func TestRollingUpgrade(t *testing.T) {
 				t.Errorf("%s runs %q after the upgrade, want %q", s.Node.ID, s.Report.Version, want)
 			}
 		}
+		if err := w.raiseRules(ctx, l); err != nil {
+			t.Fatal(err)
+		}
 		l.mu.Lock()
 		defer l.mu.Unlock()
 		if l.unknowns > 0 {
 			t.Errorf("%d outcomes were unknown at first, want 0", l.unknowns)
 		}
 	})
+}
+
+// raiseRules runs juno upgrade with the newest program, and waits until the ledger takes commands
+// under the newest rules.
+func (w *town) raiseRules(ctx context.Context, l *load) error {
+	program := w.nodes[0].binary
+	said, err := exec.CommandContext(ctx, program, "upgrade", "--connect", w.home).CombinedOutput()
+	if err != nil {
+		return fmt.Errorf("juno upgrade: %w: %s", err, said)
+	}
+	w.t.Logf("juno upgrade: %s", said)
+	const query = "SELECT 'rules ' || value AS v FROM settings WHERE name = 'rules_version'"
+	said, err = exec.CommandContext(ctx, program, "shell", "--connect", w.home, "--as", writer,
+		"-c", query).CombinedOutput()
+	if want := fmt.Sprint("rules ", juno.RulesVersion()); !strings.Contains(string(said), want) {
+		return errors.Join(fmt.Errorf("the ledger says %q, want %s", said, want), err)
+	}
+	return w.well(ctx, l)
 }
 
 // nearHead is how many entries a node may be behind and count as caught up: clients go on.

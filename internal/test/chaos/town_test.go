@@ -76,11 +76,8 @@ func found(t *testing.T, home string, p plan, b binaries) *town {
 	if !p.owned {
 		words = append(words, "--open")
 	}
-	// The load deploys a module again, which client protection refuses. The last release has no
-	// protection by default, and refuses this flag.
-	if b.honest != *before {
-		words = append(words, "--protect-clients=false")
-	}
+	// The load deploys a module again, which client protection refuses.
+	words = append(words, "--protect-clients=false")
 	if *over != "" { // which older programs do not know
 		words = append(words, "--transport", *over)
 	}
