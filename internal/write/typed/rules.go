@@ -3,6 +3,7 @@ package typed
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"sync/atomic"
@@ -54,24 +55,15 @@ func (r *Rules) Require(ctx context.Context, query Query) error {
 	return CheckRules(int(version))
 }
 
-// RequireFor returns a *juno.RefusalError if one of some commands names its caller or leaves
-// amounts to the ledger, and the ledger's rules are too old for that. The ledger would log such a
-// command as a syntax error. Other commands cost no query.
+// RequireFor returns a *juno.RefusalError if one of some commands has a clause that the ledger's
+// rules are too old for. The ledger would log such a command as a syntax error. Other commands cost
+// no query.
 func (r *Rules) RequireFor(ctx context.Context, query Query, texts ...string) error {
-	if err := r.requireForBounds(ctx, query, texts); err != nil {
-		return err
-	}
-	if err := r.requireForLimits(ctx, query, texts); err != nil {
-		return err
-	}
-	if r.version.Load() >= juno.RulesControls {
-		return nil
-	}
 	for _, text := range texts {
-		clause, needed := computedClause(text)
-		if needed <= juno.RulesShares && journal.AuthorityOf(text).Caller != "" {
-			clause, needed = "the word by", juno.RulesShares
+		if r.version.Load() >= juno.RulesControls {
+			return nil
 		}
+		clause, needed := newestClause(text)
 		if int64(needed) <= r.version.Load() {
 			continue
 		}
@@ -88,40 +80,31 @@ func (r *Rules) RequireFor(ctx context.Context, query Query, texts ...string) er
 	return nil
 }
 
-// computedClause is journal.Command.ComputedClause for a text of any language. Every sweep has a
-// fill or a rest, and the search for those words saves parsing most commands.
-func computedClause(text string) (clause string, rules uint8) {
-	if !strings.Contains(text, journal.Fill.String()) &&
-		!strings.Contains(text, journal.Rest.String()) && !strings.Contains(text, journal.Prorata) {
-		return "", 0
-	}
-	c, invalid := journal.Parse(text)
-	if invalid != nil {
-		return "", 0
-	}
-	return c.ComputedClause()
+// newWords has a word of every sweep, share and bound. The search for them saves parsing most
+// commands.
+var newWords = []string{
+	journal.Fill.String(), journal.Rest.String(), journal.Prorata, journal.Min, journal.Max,
 }
 
-// requireForBounds is RequireFor for the words min and max.
-func (r *Rules) requireForBounds(ctx context.Context, query Query, texts []string) error {
-	for _, text := range texts {
-		if r.version.Load() >= juno.RulesControls ||
-			!strings.Contains(text, journal.Min) && !strings.Contains(text, journal.Max) {
-			continue
-		}
-		c, invalid := journal.Parse(text)
-		if invalid != nil || c.BoundClause() == "" {
-			continue
-		}
-		version, err := r.ask(ctx, query, 0)
-		if err != nil || version >= juno.RulesControls {
-			return err
-		}
-		return &juno.RefusalError{Code: juno.CodeLanguage, Message: fmt.Sprintf(
-			"the ledger has rules version %d, and the word %s needs version %d: an administrator "+
-				"runs juno upgrade", version, c.BoundClause(), juno.RulesControls)}
+// newestClause returns the clause of a text of any language that needs the newest rules, and their
+// version. That version is 0 if RulesMin is enough.
+func newestClause(text string) (clause string, rules uint8) {
+	a := journal.AuthorityOf(text)
+	if a.Delegated() {
+		return "the word plain or within", juno.RulesControls
 	}
-	return nil
+	if slices.ContainsFunc(newWords, func(w string) bool { return strings.Contains(text, w) }) {
+		if c, invalid := journal.Parse(text); invalid == nil {
+			if word := c.BoundClause(); word != "" {
+				return "the word " + word, juno.RulesControls
+			}
+			clause, rules = c.ComputedClause()
+		}
+	}
+	if a.Caller != "" && rules <= juno.RulesShares {
+		return "the word by", juno.RulesShares
+	}
+	return clause, rules
 }
 
 // HasCallers reports whether the table callers can be queried at the entry at, or at the newest
