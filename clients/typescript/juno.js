@@ -15,12 +15,12 @@ t.buffer,t.byteOffset,t.byteLength)}a(ao,"createView");var Ws=typeof Uint8Array.
 from({length:256},(t,e)=>e.toString(16).padStart(2,"0"));function M(t){if(Ie(t),Ws)return t.toHex();
 let e=[],n="";for(let r of t)e.push(Mc[r]),e.length===4096&&(n+=e.join(""),e.length=0);return n+e.join(
 "")}a(M,"bytesToHex");function qs(t){return t>=48&&t<=57?t-48:t>=65&&t<=70?t-55:t>=97&&t<=102?t-87:void 0}
-a(qs,"asciiToBase16");function Je(t){if(typeof t!="string")throw new TypeError("hex string expected,\
+a(qs,"asciiToBase16");function Qe(t){if(typeof t!="string")throw new TypeError("hex string expected,\
  got "+typeof t);if(Ws)try{return Uint8Array.fromHex(t)}catch(o){throw o instanceof SyntaxError?new RangeError(
 o.message):o}let e=t.length,n=e/2;if(e%2)throw new RangeError("hex string expected, got unpadded hex\
  of length "+e);let r=new Uint8Array(n);for(let o=0,s=0;o<n;o++,s+=2){let i=qs(t.charCodeAt(s)),c=qs(
 t.charCodeAt(s+1));if(i===void 0||c===void 0){let u=t[s]+t[s+1];throw new RangeError('hex string exp\
-ected, got non-hex character "'+u+'" at index '+s)}r[o]=i*16+c}return r}a(Je,"hexToBytes");function k(...t){let e=0;for(let r=0;r<t.length;r++){let o=t[r];Ie(o),e+=o.length}let n=new Uint8Array(
+ected, got non-hex character "'+u+'" at index '+s)}r[o]=i*16+c}return r}a(Qe,"hexToBytes");function k(...t){let e=0;for(let r=0;r<t.length;r++){let o=t[r];Ie(o),e+=o.length}let n=new Uint8Array(
 e);for(let r=0,o=0;r<t.length;r++){let s=t[r];n.set(s,o),o+=s.length}return n}a(k,"concatBytes");function co(t,e,n,r=!1){let o=Uint8Array.prototype,s=Object.getPrototypeOf,i=ArrayBuffer.isView,c=Object.
 prototype.hasOwnProperty,u=Object.getOwnPropertyDescriptor(s(o),Symbol.toStringTag).get;return Object.
 freeze(Object.assign(a((f,l)=>r&&l!==void 0||!i(f)||s(f)!==o||u.call(f)!=="Uint8Array"||c.call(f,"le\
@@ -109,13 +109,13 @@ Yc=new RegExp(`[A-Za-z${Qs}]+|[^${zc}]`,"g"),Zc=new RegExp(`^[${Qs}]+$`);functio
 \\u"+n.charCodeAt(0).toString(16).padStart(4,"0"),"escape");return t.replace(Yc,n=>Zc.test(n)&&Vc.test(
 n)?n:n.replace(/[^ -~]/g,e))}a(Ce,"visible");function h(t,e){if(!t)throw new Y(e)}a(h,"want");function _(t,e){
 let n=typeof t=="string"&&t.length%2===0&&/^[0-9a-f]*$/.test(t);return h(n&&(e??t.length/2)*2===t.length,
-"bad hexadecimal digits"),Je(t)}a(_,"unhex");var N=a(t=>new TextEncoder().encode(t),"utf8"),Xc=new TextDecoder(
+"bad hexadecimal digits"),Qe(t)}a(_,"unhex");var N=a(t=>new TextEncoder().encode(t),"utf8"),Xc=new TextDecoder(
 "utf-8",{fatal:!0,ignoreBOM:!0});function Eo(t){try{return Xc.decode(t)}catch{throw new Y("a text th\
-at is not UTF-8")}}a(Eo,"fromUTF8");function j(t,...e){let n=e.map(r=>typeof r=="string"?Je(r):r);return M(
-Vt(k(N(t),...n)))}a(j,"hash");function K(t,e){return Je(BigInt(t).toString(16).padStart(2*e,"0"))}a(
+at is not UTF-8")}}a(Eo,"fromUTF8");function j(t,...e){let n=e.map(r=>typeof r=="string"?Qe(r):r);return M(
+Vt(k(N(t),...n)))}a(j,"hash");function K(t,e){return Qe(BigInt(t).toString(16).padStart(2*e,"0"))}a(
 K,"fixed");function z(t){let e=[],n=BigInt(t);for(;n>=128n;n>>=7n)e.push(Number(n&127n)|128);return Uint8Array.
 from([...e,Number(n)])}a(z,"uvarint");var ae=a(t=>k(z(t.length),t),"sized"),me=2n**64n-1n,Yt=2n**63n-
-1n,pe=a((t,e)=>t.index===e.index&&t.hash===e.hash,"same"),Qe=class{constructor(e){this.data=e}data;static{
+1n,pe=a((t,e)=>t.index===e.index&&t.hash===e.hash,"same"),et=class{constructor(e){this.data=e}data;static{
 a(this,"Reader")}at=0;bytes(e){return h(e<=this.data.length-this.at,`${e} bytes wanted at ${this.at}\
 , fewer are left`),this.at+=e,this.data.subarray(this.at-e,this.at)}hex(e){return M(this.bytes(e))}u64(e=me){
 let n=BigInt("0x"+this.hex(8));return h(n<=e,`${n} at ${this.at}, at most ${e}`),n}u32(){return parseInt(
@@ -128,7 +128,7 @@ n}}sized(e){return this.bytes(Number(this.uvarint(BigInt(e))))}text(e){return Eo
 let e=this.text(256);return h(!/[\0-\x1f\x7f-\x9f]/.test(e),"a name with control characters"),e}name(){
 let e=this.line();return h(e,"an empty name"),e}position(){return{index:this.u64(),hash:this.hex(32)}}list(e,n){
 let r=[];for(let o=this.uvarint(BigInt(e));o>0n;o--)r.push(n(this));return r}since(e){return this.data.
-subarray(e,this.at)}};function S(t,e){let n=new Qe(t),r=e(n);return h(n.at===t.length,`${t.length-n.
+subarray(e,this.at)}};function S(t,e){let n=new et(t),r=e(n);return h(n.at===t.length,`${t.length-n.
 at} bytes left over`),r}a(S,"whole");function qn(t){let e=t.map(n=>M(N(n)));return e.every((n,r)=>r===
 0||e[r-1]<n)}a(qn,"ascend");var Jc=/^(-?\d+)(?:\.(\d+)|%(0*[1-9]\d*))?$/;var St=a(t=>t==="all"||t==="fill"||t==="rest","isSweepWord"),ei=a((t,e)=>e?ei(e,t%e):t,"gcd");function Oe(t){
 if(typeof t!="string"&&typeof t!="bigint")throw new TypeError(`an amount is a string or a bigint, no\
@@ -158,7 +158,7 @@ payload=n;this.idempotencyKey=o}payload;idempotencyKey;static{a(this,"Unknown")}
 return r}a(ti,"problemOf");var Gn=a(t=>t instanceof L&&t.status===422&&"index"in t.details,"isLogged\
 Refusal");function Xt(t,e,n){return Object.assign(new L(`${t}: ${n}`),{status:t,details:{title:n,code:e}})}
 a(Xt,"codedProblem");function Ae(t){return t instanceof DOMException&&t.name==="TimeoutError"||t instanceof
-TypeError||t instanceof Q}a(Ae,"isLost");var Wn=3,ni=4,Bt=5,ut=6,Kn=7,et=8,ri=et,oi=Array.from({length:ri-Wn+1},(t,e)=>Wn+e);async function si(t){
+TypeError||t instanceof Q}a(Ae,"isLost");var Wn=3,ni=4,Bt=5,ut=6,Kn=7,We=8,ri=We,oi=Array.from({length:ri-Wn+1},(t,e)=>Wn+e);async function si(t){
 let e="SELECT value FROM settings WHERE name = 'rules_version'";try{let[n]=(await t.run(e,[])).rows;
 return n&&Number(n[0])}catch{return}}a(si,"rulesOf");async function ii(t,e){let n=await si(t);if(n&&
 n>ri)throw new Ge(`entry ${e} cannot be checked: rules version ${n}`)}a(ii,"refuseNewerRules");async function ai(t,e,n){
@@ -183,14 +183,14 @@ penAtEnd");function ci(t,e){let[n,r,o]=[0,!1,!1];for(let s=0;s<t.length;s++){let
 
 `;else if(r&&i==="\\")s++;else if(i==='"')r=!r;else{if(r)continue;if(i===";")o=e||n>0;else if(i==="(")
 n++;else if(i===")")n--;else if(i==="\\"||t.startsWith(dt,s))return!1}}return!r&&n===0}a(ci,"marksAr\
-eText");function Ro(t){let[e=""]=t.replace(/"(?:[^"\\]|\\.)*"/gs,'""').split("(",1),n=/[ \t\r\n"](all|fill|rest|prorata|by|min|max)\b/.
-exec(e)?.[1];if(!(!n||Se(t)!==3)){if(/[ \t\r\n"](min|max)\b/.test(e))return{needs:"min or max",rules:et};
-for(let r of e.split(";")){let o=r.matchAll(/(debit|credit)\s*""\s*(all|fill|rest)\s+(\w+)/g),s=Array.
-from(o,i=>i.slice(1).join(" ")).sort().join();if(s&&!/^credit rest (\w+),debit all \1$/.test(s))return{
-needs:"this use of all, fill or rest",rules:et}}return{needs:n==="rest"?"all":n,rules:Kn}}}a(Ro,"new\
-estClause");var ko=/^([ \t\r\n]*[A-Za-z]+\b)(?:[ \t\r\n]+by[ \t\r\n]*("(?:[^"\\]|\\.)*"))?(?:[ \t\r\n]*plain(?![^ \t\r\n",;({}]))?(?:[ \t\r\n]*within[ \t\r\n]*"(?:[^"\\]|\\.)*")*(.*)$/s,
+eText");function Ro(t){let[e=""]=t.replace(/"(?:[^"\\]|\\.)*"/gs,'""').split("(",1),n=/[ \t\r\n"](all|fill|rest|prorata|by|min|max|plain|within)\b/.
+exec(e)?.[1];if(!(!n||Se(t)!==3)){if(/[ \t\r\n"](plain|within)\b/.test(e))return{needs:"plain or wit\
+hin",rules:We};if(/[ \t\r\n"](min|max)\b/.test(e))return{needs:"min or max",rules:We};for(let r of e.
+split(";")){let o=r.matchAll(/(debit|credit)\s*""\s*(all|fill|rest)\s+(\w+)/g),s=Array.from(o,i=>i.slice(
+1).join(" ")).sort().join();if(s&&!/^credit rest (\w+),debit all \1$/.test(s))return{needs:"this use\
+ of all, fill or rest",rules:We}}return{needs:n==="rest"?"all":n,rules:Kn}}}a(Ro,"newestClause");var ko=/^([ \t\r\n]*[A-Za-z]+\b)(?:[ \t\r\n]+by[ \t\r\n]*("(?:[^"\\]|\\.)*"))?(?:[ \t\r\n]*plain(?![^ \t\r\n",;({}]))?(?:[ \t\r\n]*within[ \t\r\n]*"(?:[^"\\]|\\.)*")*(.*)$/s,
 au=/^[ \t\r\n]*(Group( +expect +"([^"\\]|\\.)*" +([0-9A-Z]+ +version +[0-9]+|(min|max)( +[0-9A-Z.%-]+){2}))* +\{ +)?(Post|Group|(Reverse( +id)?|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2}( +cleared)? +on +[0-9-]+( +cleared)?)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/,
-Nt=a(t=>au.test(t.replace(ko,"$1$3"))&&Se(t)===3,"isIdempotent");var We="[A-Z][A-Z0-9]{0,31}",Yn="asset|liability|equity|income|expense",Zn="open|blocked|frozen|clos\
+Nt=a(t=>au.test(t.replace(ko,"$1$3"))&&Se(t)===3,"isIdempotent");var Ke="[A-Z][A-Z0-9]{0,31}",Yn="asset|liability|equity|income|expense",Zn="open|blocked|frozen|clos\
 ed",cu={'"':'\\"',"\\":"\\\\","\n":"\\n"};function W(t){if(typeof t!="string")throw new TypeError(`w\
 ant a string, not ${t}`);if(/\p{Surrogate}/u.test(t))throw new RangeError("a text has an unpaired su\
 rrogate");if(t.includes("\0"))throw new RangeError("a text contains a zero byte");let e=a(n=>cu[n]??
@@ -213,7 +213,7 @@ a(ce,"bareWord");function Qt(t){if(ce(t,"(?!0000)\\d{4}-\\d\\d-\\d\\d","a date s
 new Date(t).toJSON()?.startsWith(t))return t;throw new RangeError(`there is no day ${t}`)}a(Qt,"date\
 Text");function di(t){if(Object.prototype.toString.call(t)!=="[object Object]")throw new TypeError(`\
 want a plain object, not ${t}`);return Object.entries(t).sort(([e],[n])=>M(N(e))<M(N(n))?-1:1)}a(di,
-"sorted");var Ke=class{static{a(this,"Clauses")}words;body={};needs;rules;constructor(e,n,r){this.words=
+"sorted");var ze=class{static{a(this,"Clauses")}words;body={};needs;rules;constructor(e,n,r){this.words=
 [e],ft(n,r)}write(e,n){let{words:r,body:o,needs:s,rules:i}=this;return{text:r.join(" "),method:e,path:n,
 body:o,needs:s,rules:i}}payment(e,n){let r=n.reference===void 0&&n.id===void 0,o=r?["reference","id"].
 find(s=>s in n):void 0;return{...this.write("POST",e),paysAgain:r,unset:o}}require(e,n){n>=(this.rules??
@@ -225,7 +225,7 @@ let[o,s]=[typeof n=="object",r.of!==void 0];if(o&&s)throw new TypeError("a payme
  without of");(o||s)&&this.require("Reverse with of or a payment id",Bt),typeof n=="object"?(re(n,["\
 paymentId"]),this.name("id","payment_id",n.paymentId)):this.name("",e,n),this.amendment(r)}name(e,n,r){
 this.words.push(`${e} ${$e(r,n)}`.trimStart()),this.body[n]=r}choice(e,n,r){n!==void 0&&(this.words.
-push(e,ce(n,r,`one of ${r}`)),this.body[e]=n)}money(e,n){let r=Oe(e);return this.words.push(r,ce(n,We,
+push(e,ce(n,r,`one of ${r}`)),this.body[e]=n)}money(e,n){let r=Oe(e);return this.words.push(r,ce(n,Ke,
 "a currency such as USD")),r}limit(e,n,r){if(n===void 0||typeof n=="string")return this.choice(e,n,r);
 let o={};for(let[s,i]of di(n))this.words.push(e),o[s]=this.money(i,s),this.body[e]=o}tags(e={}){for(let[
 n,r]of di(e))this.words.push("tag",$e(n,"the key of a tag"),W(r)),this.body.tags={...e}}header({id:e,
@@ -234,7 +234,7 @@ eference",n),r!==void 0&&this.words.push("date",this.body.date=Qt(r)),o!==void 0
 push("memo",W(this.body.memo=o)),this.tags(s)}postings(e){if(!e.length)throw new RangeError("an entr\
 y has no postings");this.body.postings=e.map(({account:r,side:o,amount:s,currency:i},c)=>{if(c&&this.
 words.push(`${this.words.pop()},`),this.words.push(ce(o,"debit|credit","debit or credit")),this.words.
-push($e(r,"account")),St(s))return this.words.push(s,ce(i,We,"a currency such as USD")),{account:r,[o]:s,
+push($e(r,"account")),St(s))return this.words.push(s,ce(i,Ke,"a currency such as USD")),{account:r,[o]:s,
 currency:i};let u=this.money(s,i);if(u[0]!=="-")return{account:r,[o]:u,currency:i};throw new RangeError(
 `${u}: a posting has no sign; swap debit and credit instead`)});let n=this.words.some(St)&&Ro(this.words.
 join(" "));n&&this.require(n.needs,n.rules)}word(e){this.words.push(e)}flag(e,n,r=!1){if(typeof r!="\
@@ -250,25 +250,25 @@ void 0&&this.postings(o),o!==void 0}if(e===void 0||n===void 0||o!==void 0)throw 
 this.laterFlag("prorata","prorata",r,Kn),!0}currencies(e){if(e===void 0)return;if(this.needs="the se\
 tting currencies",e==="any")return this.choice("currencies",e,"any");if(!Array.isArray(e)||!e.length||
 new Set(e).size<e.length)throw new RangeError('currencies: want "any", or a list of one or more diff\
-erent currencies');let n=e.map(r=>ce(r,We,"a currency such as USD")).sort();this.words.push("currenc\
+erent currencies');let n=e.map(r=>ce(r,Ke,"a currency such as USD")).sort();this.words.push("currenc\
 ies",n.join(", ")),this.body.currencies=n}settings({kind:e,min:n,max:r,floor:o,ceiling:s,currencies:i,
 tags:c}){this.choice("kind",e,Yn),this.limit("floor",o,"none|0"),this.limit("ceiling",s,"none");for(let[
 u,d]of Object.entries({min:n,max:r}))this.limit(u,d,"none"),u in this.body&&this.require("min or max",
-et);this.currencies(i),this.tags(c)}},Jn=["id","reference","date","memo","tags"],fi=["kind","min","m\
+We);this.currencies(i),this.tags(c)}},Jn=["id","reference","date","memo","tags"],fi=["kind","min","m\
 ax","floor","ceiling","currencies","tags"],No=["of","reference","memo"],Vn=["amount","currency","pos\
-tings"],So=["until","duration"];function Qn(t,e){let n=new Ke("Post",e,[...Jn,"force","expect"]);return n.
+tings"],So=["until","duration"];function Qn(t,e){let n=new ze("Post",e,[...Jn,"force","expect"]);return n.
 header(e),n.force(e.force),n.postings(t),n.payment("/v1/journal",e)}a(Qn,"post");function er(t){let e=!Nt(
 t);return{text:t,method:"POST",path:"/v1/commands",body:{text:t},paysAgain:e,...tr(t)}}a(er,"command");
-function tr(t){return Ro(t)??{}}a(tr,"needsOf");function hi(t,e){let n=new Ke("Reverse",e,[...Jn,"of",
+function tr(t){return Ro(t)??{}}a(tr,"needsOf");function hi(t,e){let n=new ze("Reverse",e,[...Jn,"of",
 "index","force","expect"]);return n.reversal("reverses",t,e),n.force(e.force,ut),n.write("POST","/v1\
-/journal/reversals")}a(hi,"reverse");function nr(t,e,n,r){let o=new Ke(t,n,r);return o.name("","entr\
+/journal/reversals")}a(hi,"reverse");function nr(t,e,n,r){let o=new ze(t,n,r);return o.name("","entr\
 y",e),o.needs=t,o}a(nr,"about");function li(t,e){let n=[...Jn,...Vn,"prorata","of","index","force","\
-expect"],r=new Ke("Reverse",e,n);if(r.needs="reversing a part of an entry",r.reversal("entry",t,e),!r.
+expect"],r=new ze("Reverse",e,n);if(r.needs="reversing a part of an entry",r.reversal("entry",t,e),!r.
 part(e))throw new RangeError("a refund has an amount or postings; reverse takes back all");return r.
 force(e.force,ut),r.payment("/v1/journal/refunds",e)}a(li,"refund");function pi(t,e,n,r){let o=nr("T\
 ag",t,r,No);return o.name("","key",e),o.word(W(o.body.value=n)),o.amendment(r),o.write("POST","/v1/j\
 ournal/tags")}a(pi,"tag");function mi(t,e){if(e?.reference===void 0)throw new RangeError("a pending \
-entry needs a reference");let n=["reference","memo","tags",...So,"holder","scheduled","expect"],r=new Ke(
+entry needs a reference");let n=["reference","memo","tags",...So,"holder","scheduled","expect"],r=new ze(
 "Post",e,n);if(r.needs="a pending entry",r.header(e),r.word("pending"),!r.deadline(e)){if(e.scheduled)
 throw new RangeError("a scheduled payment needs until or duration");for(let o of So)_e(e,o,"to reser\
 ve the money without a deadline")}return e.holder!==void 0&&r.name("holder","holder",e.holder),r.flag(
@@ -282,12 +282,12 @@ aptures";return e.keep||e.force?r.payment(i,e):r.write("POST",i)}a(gi,"capture")
 ...No,...Vn,"prorata",...So,"expect"],r=nr("Adjust",t,e,n);r.amendment(e);let o=r.part(e);if(!r.deadline(
 e)&&!o)throw new RangeError("adjust needs an amount, postings or a deadline");return r.write("POST",
 "/v1/pending/adjustments")}a(yi,"adjust");function wi(t,e){let n=nr("Void",t,e,[...No,"index","expec\
-t"]);return n.amendment(e),n.write("POST","/v1/pending/voids")}a(wi,"voidEntry");function xi(t,e){let n=new Ke(
+t"]);return n.amendment(e),n.write("POST","/v1/pending/voids")}a(wi,"voidEntry");function xi(t,e){let n=new ze(
 "Open",e,[...fi,"owner","ifNotExists"]);n.name("","name",t),e.owner!==void 0&&n.name("owner","owner",
 e.owner);for(let r of["min","max","ceiling"])_e(e,r,"for an account without one");return _e(e,"curre\
 ncies","for an account that takes any"),n.settings(e),n.laterFlag("if not exists","if_not_exists",e.
 ifNotExists,ut),n.write("POST","/v1/accounts")}a(xi,"openAccount");function bi(t,e){let n=`SetAccoun\
-t ${$e(t,"name")}`,r=new Ke(n,e,[...fi,"status"]);if(r.choice("status",e.status,Zn),e.status==="bloc\
+t ${$e(t,"name")}`,r=new ze(n,e,[...fi,"status"]);if(r.choice("status",e.status,Zn),e.status==="bloc\
 ked"&&(r.needs="the status blocked"),r.settings(e),!Object.keys(r.body).length)throw new RangeError(
 "no setting to change");let o=r.write("PATCH",`/v1/accounts/${encodeURIComponent(t)}`);return t!=="."&&
 t!==".."?o:{...o,method:"POST",path:"/v1/commands",body:{text:o.text}}}a(bi,"setAccount");var uu=/"(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|[^\s"'(){},;?][^\s"'(){},;]*|\S/s,du=/"(?:[^"\\]|\\.)*"|;[^\n]*|[()]/gs,
@@ -320,15 +320,15 @@ indCommand");function Co(t){if(Number.isSafeInteger(t))return String(t);let e=ty
 `(^| )(${o.source})$`).test(t),"follows"),r=e;return n(/date|CloseBooks|Price|on/)?Qt(r):n(/until/)?
 W($t(r)):n(/kind/)?ce(r,Yn,`one of ${Yn}`):n(/status/)?ce(r,Zn,`one of ${Zn}`):n(/min|max|floor|ceiling|batch|SetQuota \?/)&&
 e==="none"?e:n(/Price [^ ]+ [^ ]+|Assert \?/)?Co(e):n(/Price [^ ]+( [^ ]+ [^ ]+)?|Assert \? [^ ]+/)?
-ce(r,We,"a currency such as USD"):n(/min|max|floor|ceiling|batch|version|since|index|amount|for|(SetQuota|debit|credit) \?/)?
-Co(e):n(/(min|max|floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,/)?ce(r,We,
-"a currency such as USD"):n(/debit \? all|credit \? rest/)?ce(r,We,"a currency such as USD"):n(/SetQuota \? [^ ]+/)?
+ce(r,Ke,"a currency such as USD"):n(/min|max|floor|ceiling|batch|version|since|index|amount|for|(SetQuota|debit|credit) \?/)?
+Co(e):n(/(min|max|floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,/)?ce(r,Ke,
+"a currency such as USD"):n(/debit \? all|credit \? rest/)?ce(r,Ke,"a currency such as USD"):n(/SetQuota \? [^ ]+/)?
 ce(r,"[KMGT]iB","KiB, MiB, GiB or TiB"):W(r)}a(lu,"fieldText");function pu(t){return t===null?"none":
 typeof t=="boolean"?String(t):t instanceof Uint8Array?`0h${M(t)}`:t instanceof Date?`@${t.toISOString()}`:
 typeof t!="string"?Co(t):(W(t),`"${t.replace(/["\\\n#]/g,e=>hu[e]??`\\${e}`)}"`)}a(pu,"programText");var Oi=[["balanceMin","balance_min",">= (balance","less than",""],["balanceMax","balance_max","<= (b\
 alance","more than",""],["availableMin","available_min",">= (available","less than"," available"]];function mu(t,e){
 re(t,["account","currency","version","min","max",...Oi.map(([i])=>i)]);let n=$e(t.account,"account"),
-r=ce(t.currency,We,"a currency such as USD"),s={json:{account:t.account,currency:r},precondition:"",
+r=ce(t.currency,Ke,"a currency such as USD"),s={json:{account:t.account,currency:r},precondition:"",
 treeBounds:"",forms:[]};if("version"in t){if(!Number.isSafeInteger(t.version)||t.version<0)throw new RangeError(
 `version is a whole number from 0, not ${t.version}`);s.json.version=t.version,s.precondition=` expe\
 ct ${n} ${r} version ${t.version}`}for(let i of["min","max"]){if(!(i in t))continue;let c=Oe(t[i]);s.
@@ -344,7 +344,7 @@ let r=Array.from(n,(l,p)=>{try{return mu(l,`expect[${p}]`)}catch(m){throw m inst
 o ${W(o.join(`
 `))}`:"",i=r.map(l=>l.precondition).join("");i&&"id"in t.body&&(i=gu(String(t.body.id))+i,(t.rules??
 0)<Bt&&(t={...t,needs:"an id beside a version",rules:Bt}));let c=r.map(l=>l.treeBounds).join("");c&&
-(t={...t,needs:"min or max",rules:et});let u=`Group${i}${c} { ${t.text}${s} }`,d=r.some(l=>"availabl\
+(t={...t,needs:"min or max",rules:We});let u=`Group${i}${c} { ${t.text}${s} }`,d=r.some(l=>"availabl\
 e_min"in l.json)?"available_min":void 0,f={...t.body,expect:r.map(l=>l.json)};return{...t,text:u,body:f,
 needs:t.needs??d}}a(He,"withConditions");var ht=class{static{a(this,"Commands")}post(e,n={}){return this.write(n,()=>He(Qn(e,n),n))}call(e,...n){
 let r=typeof e=="string"?{text:e}:e;return this.write(r,()=>(ft(r,["text"]),Ei(r.text,n)))}command(e,n={}){
@@ -383,7 +383,7 @@ parse(t)-Date.now();return e>0?e:0}a(_i,"retryAfterOf");var lt=a(t=>t instanceof
 isOverload");function It(t){return lt(t)?t.retryAfter:t instanceof Error?It(t.cause):0}a(It,"request\
 edPause");var Si=a(()=>new DOMException("the call has timed out","TimeoutError"),"timedOut"),$i=new WeakMap;
 function Eu(t){let e=$i.get(t);if(e)return e;let n=new Set;return t.addEventListener("abort",()=>n.forEach(
-r=>r())),$i.set(t,n),n}a(Eu,"waitersOf");var ze=class t{constructor(e,n,r=1/0){this.timeout=e;this.signal=
+r=>r())),$i.set(t,n),n}a(Eu,"waitersOf");var Ve=class t{constructor(e,n,r=1/0){this.timeout=e;this.signal=
 n;this.deadline=r;if(e!==void 0&&(typeof e!="number"||!(e>0&&e<=vu)))throw new RangeError(`timeout i\
 s ${e}: want more than 0 ms, and at most a day`)}timeout;signal;deadline;static{a(this,"Limit")}started(){
 let e=performance.now()+(this.timeout??1/0);return new t(this.timeout,this.signal,Math.min(this.deadline,
@@ -420,7 +420,7 @@ e,Ou,o));throw this.addresses.failed(e),new Q(`the feed of ${e} is silent`)}trus
 now()-r;return o>=ar&&this.probe(e),this.addresses.health(e).downAt>r?0:Math.max(n-o,0)}countCancellation(e,n){
 let r=this.addresses.health(e);n>=r.countedAt&&(r.cancellations++,r.countedAt=performance.now()),r.cancellations>=
 Au&&this.addresses.failed(e),this.probe(e)}async probe(e){let[n,r]=[this.addresses.health(e),performance.
-now()];r<n.probedAt+Bi||(n.probedAt=r,await new nn(e,this.isFit,new ze(Bi)).result.catch(s=>s instanceof
+now()];r<n.probedAt+Bi||(n.probedAt=r,await new nn(e,this.isFit,new Ve(Bi)).result.catch(s=>s instanceof
 L&&![502,504].includes(s.status))||n.answeredAt>=r)||(this.addresses.failed(e),n.downAt=performance.
 now())}};function Ni(t,e){let n,r=new Promise(o=>{n=setTimeout(()=>o(void 0),e+1)});return Promise.race(
 [t,r]).finally(()=>clearTimeout(n))}a(Ni,"within");var Ut=a(t=>btoa(Array.from(t,e=>String.fromCharCode(e)).join("")),"toBase64"),rn=a(t=>Uint8Array.from(
@@ -456,7 +456,7 @@ lacks:s}=r;for(let i of o)console.warn(`juno: ${i}`);return s&&console.warn(`jun
 entries 1 to ${s}, which are not held there`),r}};function on(t,e){let n=e.map(o=>typeof o=="bigint"?
 Tu(o):o),r={...typeof t=="string"?{sql:t}:t,args:n};return delete r.limited,r}a(on,"questionBody");var Tu=a(
 t=>({type:BigInt.asIntN(64,t)===t?"integer":"amount",value:String(t)}),"bigArgument");var Ci=["secret","accounts","client","until"],Ru=6e4,Do=class{static{a(this,"Books")}gateway;constructor(e,n){
-re(n,["token","timeout"]),this.gateway=new Ct(new Pt(e),n.token,new ze(n.timeout))}async create(e){return(await this.
+re(n,["token","timeout"]),this.gateway=new Ct(new Pt(e),n.token,new Ve(n.timeout))}async create(e){return(await this.
 manage("PUT",`/${Mt(e)}`)).ledger}async list(){return(await this.manage("GET","")).books}async tokens(e){
 return(await this.manage("GET",`/${Mt(e)}/tokens`)).tokens}async putToken(e,n,r,o={}){re(o,Ci);for(let c of Ci)
 _e(o,c,"to get the default");let s=o.secret??M(crypto.getRandomValues(new Uint8Array(20))),i=`/${Mt(
@@ -525,14 +525,14 @@ Uu,Mu,Cu],b=2;b>-1;--b){var I=E>>(b<<1)+2&3;if(I==1){var $=new ee([0,0,t[o++]]);
 3,A=0,B=(t[R]|t[R+1]<<8)>>(C&7)&(1<<G.b)-1;R=(C-=P.b)>>3;var H=(t[R]|t[R+1]<<8)>>(C&7)&(1<<P.b)-1;R=
 (C-=U.b)>>3;var D=(t[R]|t[R+1]<<8)>>(C&7)&(1<<U.b)-1;for(++O;--O;){var se=G.s[B],fe=G.n[B],le=U.s[D],
 ge=U.n[D],ye=P.s[H],qe=P.n[H];R=(C-=ye)>>3;var at=1<<ye,we=at+((t[R]|t[R+1]<<8|t[R+2]<<16|t[R+3]<<24)>>>
-(C&7)&at-1);R=(C-=Fo[le])>>3;var Xe=ju[le]+((t[R]|t[R+1]<<8|t[R+2]<<16)>>(C&7)&(1<<Fo[le])-1);R=(C-=
+(C&7)&at-1);R=(C-=Fo[le])>>3;var Je=ju[le]+((t[R]|t[R+1]<<8|t[R+2]<<16)>>(C&7)&(1<<Fo[le])-1);R=(C-=
 qo[se])>>3;var ct=Hu[se]+((t[R]|t[R+1]<<8|t[R+2]<<16)>>(C&7)&(1<<qo[se])-1);if(R=(C-=fe)>>3,B=G.t[B]+
 ((t[R]|t[R+1]<<8)>>(C&7)&(1<<fe)-1),R=(C-=ge)>>3,D=U.t[D]+((t[R]|t[R+1]<<8)>>(C&7)&(1<<ge)-1),R=(C-=
 qe)>>3,H=P.t[H]+((t[R]|t[R+1]<<8)>>(C&7)&(1<<qe)-1),we>3)e.o[2]=e.o[1],e.o[1]=e.o[0],e.o[0]=we-=3;else{
 var At=we-(ct!=0);At?(we=At==3?e.o[0]-1:e.o[At],At>1&&(e.o[2]=e.o[1]),e.o[1]=e.o[0],e.o[0]=we):we=e.
-o[0]}for(var b=0;b<ct;++b)g[A+b]=g[x+b];A+=ct,x+=ct;var Tt=A-we;if(Tt<0){var Rt=-Tt,Pc=e.e+Tt;Rt>Xe&&
-(Rt=Xe);for(var b=0;b<Rt;++b)g[A+b]=e.w[Pc+b];A+=Rt,Xe-=Rt,Tt=0}for(var b=0;b<Xe;++b)g[A+b]=g[Tt+b];
-A+=Xe}if(A!=x)for(;x<g.length;)g[A++]=g[x++];else A=g.length;n?e.y+=A:g=Lo(g,0,A)}else if(n){if(e.y+=
+o[0]}for(var b=0;b<ct;++b)g[A+b]=g[x+b];A+=ct,x+=ct;var Tt=A-we;if(Tt<0){var Rt=-Tt,Pc=e.e+Tt;Rt>Je&&
+(Rt=Je);for(var b=0;b<Rt;++b)g[A+b]=e.w[Pc+b];A+=Rt,Je-=Rt,Tt=0}for(var b=0;b<Je;++b)g[A+b]=g[Tt+b];
+A+=Je}if(A!=x)for(;x<g.length;)g[A++]=g[x++];else A=g.length;n?e.y+=A:g=Lo(g,0,A)}else if(n){if(e.y+=
 p,x)for(var b=0;b<p;++b)g[b]=g[x+b]}else x&&(g=Lo(g,x));return e.b=u,g}X(2)}},"rzb"),Mi=a(function(t,e){
 if(t.length==1)return t[0];for(var n=new ee(e),r=0,o=0;r<t.length;++r){var s=t[r];n.set(s,o),o+=s.length}
 return n},"cct");var ji=(function(){function t(e){this.ondata=e,this.c=[],this.l=0,this.z=0}return a(t,"Decompress"),
@@ -546,7 +546,7 @@ l=0),!this.z&&s<(this.z=e[this.s.b]&2?4:3+(e[this.s.b]>>3|e[this.s.b+1]<<5|e[thi
 this.s.w,0,i.length),this.s.w.set(i,this.s.w.length-i.length);else{n&&X(5);var c=e.subarray(this.s.b);
 this.s.b=0,this.c.push(c),this.l+=c.length;return}if(this.s.l){var u=e.subarray(this.s.b);this.s=this.
 s.c*4,this.push(u,n);return}}}else n&&X(5)},t})();var kr={};Ic(kr,{CONFIG:()=>Ne,TYPES:()=>ve,chainHash:()=>ne,readAnswer:()=>ds,readBatchHead:()=>ot,
-readCertificate:()=>Ve,readChange:()=>xn,readCommand:()=>de,readEntry:()=>De,readGenesis:()=>Pe,readHeader:()=>xt,
+readCertificate:()=>Ye,readChange:()=>xn,readCommand:()=>de,readEntry:()=>De,readGenesis:()=>Pe,readHeader:()=>xt,
 readKeyChange:()=>bn,readMembership:()=>Ar,readModeChange:()=>us,readProof:()=>Tr,readResult:()=>Rr});var Ht=5n<<48n,un=a(t=>t>Ht&&t-Ht<253402300800000n,"isDealTag");function dn(t,e,n,r){return k(K(258,
 2),_(t),z(e),z(n),r)}a(dn,"cosignedBody");function hr(t,e,n=()=>{}){if(!Array.isArray(t))throw new TypeError(`"${e}" expected array, got type=${typeof t}`);
 for(let r=0;r<t.length;r++)n(t[r],`${e}[${r}]`);return t}a(hr,"aarray");var he=a((t,e,n)=>Ie(t,e,n),
@@ -558,7 +558,7 @@ if(e in n){for(let r=Object.getPrototypeOf(n);r!==null;r=Object.getPrototypeOf(r
 Object.prototype)return;throw new TypeError(`param "${String(e)}" is invalid: expected own property`)}}}
 a(Z,"_getOwnOption");function mt(t,e){if(typeof t!="function")throw new TypeError(`"${e}" is invalid\
 : expected function, got ${typeof t}`);return t}a(mt,"afunction");var qi=M,Go=a((...t)=>k(...t),"con\
-catBytes"),Fi=a(t=>Je(t),"hexToBytes"),fn=Un,Wo=a(t=>Ks(t),"randomBytes"),fr=BigInt(0),Li=BigInt(1),
+catBytes"),Fi=a(t=>Qe(t),"hexToBytes"),fn=Un,Wo=a(t=>Ks(t),"randomBytes"),fr=BigInt(0),Li=BigInt(1),
 qu=a(t=>t?`"${t}" `:"","atitle");function Te(t,e=""){if(typeof t!="boolean")throw new TypeError(qu(e)+
 "expected boolean, got type="+typeof t);return t}a(Te,"abool");function Fu(t){if(typeof t=="bigint"){
 if(!nt(t))throw new RangeError("positive bigint expected, got "+t)}else jt(t);return t}a(Fu,"abignum\
@@ -568,7 +568,7 @@ number, got type="+typeof t)}if(!Number.isSafeInteger(t)){let n=e&&`"${e}" `;thr
 ""?fr:BigInt("0x"+t)}a(Gi,"hexToNumber");function lr(t){return Gi(M(t))}a(lr,"bytesToNumberBE");function Dt(t){
 return Gi(M(rt(Ie(t)).reverse()))}a(Dt,"bytesToNumberLE");function Ko(t,e){if(Fe(e),e===0)throw new Error(
 "zero output length is invalid");t=Fu(t);let n=e*2,r=t.toString(16);if(r.length>n)throw new RangeError(
-"number is too large");return Je(r.padStart(n,"0"))}a(Ko,"numberToBytesBE");function Wi(t,e){return Ko(
+"number is too large");return Qe(r.padStart(n,"0"))}a(Ko,"numberToBytesBE");function Wi(t,e){return Ko(
 t,e).reverse()}a(Wi,"numberToBytesLE");function rt(t){return Uint8Array.from(he(t))}a(rt,"copyBytes");function nt(t){return typeof t=="bigint"&&fr<=t}a(nt,"isPosBig");function zo(t,e,n){return nt(t)&&nt(
 e)&&nt(n)&&e<=t&&t<n}a(zo,"inRange");function Vo(t,e,n,r){if(!zo(e,n,r))throw new RangeError("expect\
 ed valid "+t+": "+n+" <= n < "+r+", got "+e)}a(Vo,"aInRange");function Yo(t){if(t<fr)throw new Error(
@@ -770,8 +770,8 @@ ye,u.toBytes(at));return he(we,P.signature,"result")}a(I,"sign");let $={zip215:Z
 je(D);let se=Z(D,"context"),fe=Z(D,"zip215"),le=fe===void 0?!!$.zip215:fe,ge=P.signature;A=rt(he(A,ge,
 "signature")),B=he(B,void 0,"message"),H=rt(he(H,P.publicKey,"publicKey")),le!==void 0&&Te(le,"zip21\
 5"),T(Uint8Array.of(),se===void 0?Uint8Array.of():he(se,void 0,"context"),!!s),s&&(B=s(B));let ye=ge/
-2,qe=A.subarray(0,ye),at=Dt(A.subarray(ye,ge)),we,Xe,ct;try{we=t.fromBytes(H,le),Xe=t.fromBytes(qe,le),
-ct=i.multiplyUnsafe(at)}catch{return!1}if(!le&&we.isSmallOrder())return!1;let At=b(se,qe,H,B);return Xe.
+2,qe=A.subarray(0,ye),at=Dt(A.subarray(ye,ge)),we,Je,ct;try{we=t.fromBytes(H,le),Je=t.fromBytes(qe,le),
+ct=i.multiplyUnsafe(at)}catch{return!1}if(!le&&we.isSmallOrder())return!1;let At=b(se,qe,H,B);return Je.
 add(we.multiplyUnsafe(At)).subtract(ct).clearCofactor().is0()}a(q,"verify");let U=c.BYTES,P={secretKey:U,
 publicKey:U,signature:2*U,seed:U};function G(A){return A=A===void 0?l(P.seed):A,he(A,P.seed,"seed")}
 a(G,"randomSecretKey");function F(A){return fn(A)&&A.length===P.secretKey}a(F,"isValidSecretKey");function C(A,B){
@@ -850,8 +850,8 @@ hash}${x}00`;return{ends:n,term:r,time:o,certificate:i,approvals:c,halts:u,...d,
 adRecovery");function Od(t){let e=t.at;t.version(1);let[n,r,o]=[t.u64(),t.u32(),t.byte(0,1,2,3)],s=o&
 1?t.position():void 0,i=o&2?t.position():void 0,c=t.position();h(r,"a vote of node 0");let u=t.since(
 e);return{term:n,node:r,accepted:s,prepared:i,committed:c,body:u,key:t.hex(8),signature:t.bytes(64)}}
-a(Od,"readVote");function Ve(t){let e=Tr(t);return h(e.before&&e.first,"a certificate that does not \
-stand alone"),{...e,before:e.before,first:e.first}}a(Ve,"readCertificate");function Tr(t){let e=cs(t);
+a(Od,"readVote");function Ye(t){let e=Tr(t);return h(e.before&&e.first,"a certificate that does not \
+stand alone"),{...e,before:e.before,first:e.first}}a(Ye,"readCertificate");function Tr(t){let e=cs(t);
 return h(!e.prepare,"no commit certificate"),e}a(Tr,"readProof");function cs(t){let e=t.at;t.version(
 1);let[n,r]=[t.byte(1,2)===1,t.byte(0,1)],[o,s,i]=[t.u64(),t.position(),t.list(100,Od)];if(!r)return{
 term:o,at:s,votes:i,headers:[],prepare:n,bytes:t.since(e)};let[c,u]=[t.hex(32),xt(t)],d=[u,...t.list(
@@ -975,16 +975,16 @@ executes them again",...Nr(s.epochs),Sr];return n||u.push("not proven: that this
 ean; compare its hash"),u}a(kd,"verifyExport");var Sd=1<<29;function $d(t){let e=[],n=0,r=new ji(o=>{
 n+=o.length,h(n<=Sd,"more than 512 MiB of contents, which juno verify can check"),e.push(o)});try{return r.
 push(t,!0),k(...e)}catch(o){throw o instanceof Y?o:new Y(`this export is damaged: ${o}`)}}a($d,"unpa\
-ck");var[Cr,ls,ps,ms,Oa]=[1,4,5,6,7];function _d(t,e,n){let r=new Qe(t),o=e?[Cr,Oa,ls,ms]:[Cr,ls,ps,
+ck");var[Cr,ls,ps,ms,Oa]=[1,4,5,6,7];function _d(t,e,n){let r=new et(t),o=e?[Cr,Oa,ls,ms]:[Cr,ls,ps,
 ms],s,i=-1;for(;;){let c=r.at,u=r.byte(1,2,3,4,5,6,7);h(u!==2&&u!==3,"it begins with a state: only w\
-hole ledgers are checked here");let d=new Qe(r.bytes(r.u32()));r.bytes(4);let f=o.indexOf(e&&u===ps?
+hole ledgers are checked here");let d=new et(r.bytes(r.u32()));r.bytes(4);let f=o.indexOf(e&&u===ps?
 ls:u),l=f>i||f===i&&u!==Cr;if(h(d.data.length&&l,`a frame of type ${u} in the wrong place`),i=f,u===
 Cr){let p=S(d.data,Pe);h((n??p.ledger)===p.ledger,`it is of ledger ${p.ledger}`),s=new ys(p);continue}
 if(h(s,"an export without a genesis"),u===ms){let[p,m,w]=[d.u64(),d.u64(),d.hex(32)],g=!p&&m===s.tip.
 index&&d.at===d.data.length;return h(g&&w===j("",t.subarray(0,c)),"an export that was changed"),h(r.
 at===t.length,"something behind the end"),s}if(u===Oa)s.end(S(d.data,Bd));else if(u===ps)s.record(d,
 e);else for(;d.at<d.data.length;)s.append(De(d))}}a(_d,"readFrames");function Bd(t){let[e,n]=[t.hex(
-32),De(t)];return{before:e,entry:n,certificate:Ve(t)}}a(Bd,"readEnd");var gs=2,Aa=4096n,ys=class{constructor(e){
+32),De(t)];return{before:e,entry:n,certificate:Ye(t)}}a(Bd,"readEnd");var gs=2,Aa=4096n,ys=class{constructor(e){
 this.genesis=e;this.ledger=e.ledger,this.signing=e.origin,this.epochs=vt(e),this.tip=this.proven={index:0n,
 hash:e.origin},this.hashes=[e.origin],this.members=e.membership,this.upgraded=e.upgraded,this.rules=
 e.rules,this.protection={on:e.protects,nonce:0n};for(let{name:n,role:r,key:o}of e.clients)this.keys.
@@ -995,7 +995,7 @@ epochs.at(-1),e));return}let{index:o}=e.entry,s={index:o,hash:ne(e.before,o,e.en
 `epoch ${n} with two ends`)}record(e,n){let[r,o]=[e.bytes(1)[0],e.u64()],s=e.bytes(e.data.length-e.at);
 if(h(!n||o<=this.tip.index,"a record before its entry"),r===32){let i=S(s,Tr);h(i.at.index===o,"a re\
 cord that speaks of another entry"),this.waiting.push(i),this.settle(!1)}else if(r===33){let[i,c]=S(
-s,l=>(l.version(1),[l.sized(524288),Ve(l)])),{first:u,before:d}=c,f=u.type===Ne&&u.payloadHash===j("",
+s,l=>(l.version(1),[l.sized(524288),Ye(l)])),{first:u,before:d}=c,f=u.type===Ne&&u.payloadHash===j("",
 i);h(f&&c.at.index===o,"a record that speaks of another entry"),this.end({before:d,certificate:c,entry:{
 index:o,payload:i,...u}})}}settle(e){for(;this.waiting.length;){let n=this.waiting[0],o=n.votes.map(
 l=>l.prepared?.index??0n).reduce((l,p)=>l>p?l:p,n.at.index);if(!(o<=this.tip.index&&Number(n.term>>32n)<
@@ -1220,7 +1220,7 @@ query receipt",1),h(t.format===Kr,`this program knows the format "${Kr}"`),h(t.e
 t.readings.length<=100,"too many epochs or readings");let{index:e,previous_hash:n}=t.position;h(typeof e==
 "bigint","an index that is no number");let r=S(_(t.position.header),xt);return{words:t,genesis:S(_(t.
 genesis),Pe),ends:t.epochs.map(o=>({before:M(_(o.previous_hash,32)),entry:S(_(o.entry),De),certificate:S(
-_(o.certificate),Ve)})),header:r,asked:cf(t.query),at:{index:e,hash:ne(M(_(n,32)),e,r)},answer:uf(t),
+_(o.certificate),Ye)})),header:r,asked:cf(t.query),at:{index:e,hash:ne(M(_(n,32)),e,r)},answer:uf(t),
 readings:t.readings.map(o=>S(_(o.bytes),af)),seen:t.witnessed===void 0?void 0:Lr(t.witnessed)}}a(df,
 "readParts");function ff(t){let e=t.words,{sql:n,settings:r,args:o,at:s}=e.query,{previous_hash:i,header:c}=e.
 position,[u,d]=[bt(t.header.term),Le(t.header.time)];return{format:Kr,cluster:t.genesis.ledger,query:{
@@ -1253,7 +1253,7 @@ that this is the ledger you mean; compare its hash"),{ledger:p,...u,index:m,hash
 rows:f,proven:I.map(Ce)}}a(Et,"verifyQuery");function Va(t){let e=a(r=>Ce(ie(r)),"json"),n={dialect:"\
 juno",timezone:"UTC",...t.settings};return[`proven: the statement ${e(t.sql)}`,`with settings ${e(n)}\
  and arguments ${e(t.args)}`,`has the columns ${e(t.columns)}`,`and exactly ${t.rows.length} ${t.rows.
-length===1?"row":"rows"}:`,...t.rows.map(r=>`    ${e(r)}`),...t.proven]}a(Va,"querySentences");var Ye=class extends Y{static{a(this,"UnprovenResult")}proven;constructor(e,n){super(e),this.proven=
+length===1?"row":"rows"}:`,...t.rows.map(r=>`    ${e(r)}`),...t.proven]}a(Va,"querySentences");var Ze=class extends Y{static{a(this,"UnprovenResult")}proven;constructor(e,n){super(e),this.proven=
 n}},Yr=class extends Y{static{a(this,"NotApplied")}proven;constructor(e,n){super(e),this.proven=n}};
 function pf(t){let{status:e,code:n,value:r,message:o}=t,s=k(K(["ok","refused"].indexOf(e)+1,1),Vr(n),
 Vr(r)),i={status:e,code:n,value:r,message:o},c=BigInt(t.gas??0);return c&&(h(c>0n&&c<=me,"gas that i\
@@ -1262,11 +1262,11 @@ s=k(K(c?2:1,1),s,Vr(o)),{...S(s,Rr),status:e,words:i}}a(pf,"readClaimed");functi
 "string","a field of the result that is not a string"),ae(N(t))}a(Vr,"text");function mf(t,e){switch(ve[t]){case"\
 command":return S(e,de);case"batch":return S(e,ot);case"key":return S(e,bn)}}a(mf,"readSigned");function gf(t){
 let{batch:e,answers:n,links:r,certificate:o}=t,s=S(_(t.entry.bytes),De),i=a(c=>({before:Sn(c.previous_hash),
-entry:S(_(c.entry),De),certificate:S(_(c.certificate),Ve)}),"readEnd");return h(r.length<=131072&&t.
+entry:S(_(c.entry),De),certificate:S(_(c.certificate),Ye)}),"readEnd");return h(r.length<=131072&&t.
 epochs.length<=4096,"too many links or epochs"),{entry:s,before:Sn(t.entry.previous_hash),signed:mf(
 s.type,s.payload),signer:t.signer===void 0?void 0:Sn(t.signer),cosigners:(t.cosigners??[]).map(Sn),head:e&&
 S(_(e.head),ot),path:(e?.path??[]).map(Sn),result:t.result&&pf(t.result),answers:n.map(c=>S(_(c.bytes),
-ds)),links:r.map(c=>S(_(c),xt)),certificate:S(_(o.bytes),Ve),ends:t.epochs.map(i),genesis:S(_(t.genesis),
+ds)),links:r.map(c=>S(_(c),xt)),certificate:S(_(o.bytes),Ye),ends:t.epochs.map(i),genesis:S(_(t.genesis),
 Pe),seen:t.witnessed===void 0?void 0:Lr(t.witnessed)}}a(gf,"readParts");function Sn(t){return _(t,32),
 t}a(Sn,"hex32");var Ya=a(t=>t.length?t:void 0,"unlessEmpty");function yf(t,e){let{entry:n,certificate:r,
 signed:o,head:s}=t,i;if(o?.kind===te){let{key:f,request:l,expires:p,language:m,text:w}=o;i={key:f,request:l,
@@ -1282,10 +1282,10 @@ index,previous_hash:p,entry:m,certificate:w}}),genesis:e.genesis,witnessed:t.see
 checkpoint,path:e.witnessed.path}}}a(yf,"inWords");function Zr(t){h(t.length<=32<<20,"a receipt of m\
 ore than 32 MiB");try{let e=An(t);kt(e.format,"juno receipt",3);let n=gf(e);return h(ie(e)===ie(yf(n,
 e)),"words that are not those of its bytes"),n}catch(e){throw e instanceof Y?e:new Y(`this is no rec\
-eipt: ${e}`)}}a(Zr,"readReceipt");function wf(t,e,n=[],r=n.length,o,s){let i=Ze(t,e,n,r,o,s);if(zr(t))
+eipt: ${e}`)}}a(Zr,"readReceipt");function wf(t,e,n=[],r=n.length,o,s){let i=Xe(t,e,n,r,o,s);if(zr(t))
 return i;let{entry:c,result:u}=Zr(typeof t=="string"?N(t):t),d="the receipt does not prove that the \
-command was applied";if(!u&&ve[c.type]==="command")throw new Ye(`${d}: it has no result`,i);if(u&&u.
-status!=="ok")throw new Yr(`${d}: it was refused with ${u.code}`,i);return i}a(wf,"verify");function Ze(t,e,n=[],r=n.
+command was applied";if(!u&&ve[c.type]==="command")throw new Ze(`${d}: it has no result`,i);if(u&&u.
+status!=="ok")throw new Yr(`${d}: it was refused with ${u.code}`,i);return i}a(wf,"verify");function Xe(t,e,n=[],r=n.
 length,o,s){let i=Wt(e);if(zr(t))return Va(Et(t,e,n,r,o,s));let c=Zr(typeof t=="string"?N(t):t),{entry:u,
 certificate:d,links:f}=c,l=c.genesis.ledger,p=Pr(c.genesis,o,i),m=vt(c.genesis,c.ends),{members:w,voted:g}=_r(
 On(c.genesis,d.term),m,d);h(u.index>1n||c.before===c.genesis.origin,"a first entry that follows no g\
@@ -1301,7 +1301,7 @@ length} of the ${w.voters.size} voters of epoch ${w.epoch} signed that entry ${d
 , which the ledger's id covers; no voter attests that entry`,...Sa(ve[u.type],!!c.result?.value),...O,
 ...E,...Fr(c.seen,l,x,n.map(qr),r),...Gr(b,s),...Ir(b,p,i),`assumed: at most ${w.faulty} of those ${w.
 voters.size} voters lie`,n.length?Da:Sr];if(i||I.push("not proven: that this is the ledger you mean;\
- compare its hash"),v)throw new Ye(v,I.map(Ce));return I.map(Ce)}a(Ze,"verifyAnyResult");function Za(t,e){
+ compare its hash"),v)throw new Ze(v,I.map(Ce));return I.map(Ce)}a(Xe,"verifyAnyResult");function Za(t,e){
 let n=t.genesis.clients.find(r=>r.key===e)?.name;return n?`proven: the genesis says that this is a k\
 ey of ${JSON.stringify(n)}`:"attested only: whose key that is; the genesis does not know it, the vot\
 ers accepted it"}a(Za,"owner");function xf(t){let{signed:e,signer:n,head:r}=t,o=On(t.genesis,t.entry.
@@ -1353,16 +1353,16 @@ signed:e},n){if(_n(n)||e?.kind!==te)return t.payloadHash===j("",n);let r=a(s=>`$
  ${s.language} ${s.gas} ${s.cosigners}`,"fields"),o=S(n,de);return r(e)===r(o)&&e.text===o.text}a(Ja,
 "isOfPayload");async function Ef(t,e,n,r){let{head:o,signed:s,entry:i}=n,c=o&&s?.kind===te&&s.request-
 o.first===BigInt(r);h(c,`entry ${i.index} is not command ${r} of a batch`);let u=await Bn(t,e,Number(
-i.index)-r);return Ze(u.text,e),u.r}a(Ef,"firstOfBatch");async function Of(t,e,n,r){let[o,s]=[rn(r.command),
+i.index)-r);return Xe(u.text,e),u.r}a(Ef,"firstOfBatch");async function Of(t,e,n,r){let[o,s]=[rn(r.command),
 n.entry.index],i=`entry ${s} is not the command that was sent`;if(!Ja(n,o)){h(r.replayed,i);let c=await Qr(
-t,r.client,S(o,de).request),{text:u,r:d}=await Bn(t,e,c);Ze(u,e),h(Ja(d,o)&&d.result&&!d.result.words.
+t,r.client,S(o,de).request),{text:u,r:d}=await Bn(t,e,c);Xe(u,e),h(Ja(d,o)&&d.result&&!d.result.words.
 gas,i),h(d.result.value.startsWith(`replay of entry ${s} at `),i)}}a(Of,"checkSent");async function Qa(t,e,n,r){
 let[o,s]=[n.entry.index,r.entry],c=s&&S(rn(r.command),de).form===1?await Ef(t,e,n,s):n;if(await Of(t,
 e,c,r),!n.result)return;let{status:u,code:d,value:f,message:l}=n.result,m=(d==="E-CONFLICT"&&r.code===
 "E-ID"&&/^the payment/.test(l)||d===(r.code??""))&&f===(r.value??""),w=r.status===(u==="ok"?"applied":
 "refused");h(m&&w,`entry ${o} has another result`)}a(Qa,"checkOutcome");async function ec(t,e,n){let r=S(
 n,de),{client:o}=await t.ask(`/v1/keys/${r.key}`),s=await Qr(t,o,r.request),{text:i,r:c}=await Bn(t,
-e,s),{answers:u}=c;try{Ze(i,e)}catch(p){if(!(p instanceof Ye))throw p;u=[]}let{signed:d}=c;if(h(d?.kind===
+e,s),{answers:u}=c;try{Xe(i,e)}catch(p){if(!(p instanceof Ze))throw p;u=[]}let{signed:d}=c;if(h(d?.kind===
 te,`entry ${s} is not a command`),h(d.request===r.request,`entry ${s} has another request number`),h(
 d.expires!==r.expires,`entry ${s} is the command that was sent`),d.key===r.key)return;let f=a(p=>c.genesis.
 clients.find(m=>V(m.key)===p)?.name,"owner"),l=u[0]?.client??f(d.key);h(l&&l===f(r.key),`entry ${s} \
@@ -1528,7 +1528,7 @@ let s=_(t.id),i=k(K(257,2),s),c=z(Xr()),u=r.map((p,m)=>k(i,z(n+BigInt(m)),c,K(Se
 z(n),z(u.length)),f=k(K(o,1),s,d,_(Mf(u))),l=new Uint8Array(o===Us?1:0);return Hf([l,f,wt(t,yt,e,f),
 ...u.map(ae)])}a(Hs,"signBatch");function Tc(t,e){let n=[],r=0;for(let o of t.slice(0,Math.min(e,Ms-
 1))){if(r>Uf||r&&/\b(Do|run)\s*"[^A-Za-z]/.test(o))break;n.push(o),r+=N(o).length}return n}a(Tc,"fir\
-stTexts");function Rc(t,e){let n=new Qe(t[0]?t:t.subarray(1));return ot(n),Array.from({length:e},()=>n.
+stTexts");function Rc(t,e){let n=new et(t[0]?t:t.subarray(1));return ot(n),Array.from({length:e},()=>n.
 sized(524288))}a(Rc,"firstCommands");var kc=a(t=>Rc(t,1)[0],"firstCommand");async function Sc(t,e){return{
 ...await _c(t,"/v1/batches",e),command:Ut(kc(e))}}a(Sc,"submitBatchOnce");async function $c(t,e,n){let r="\
 /v1/batches/each",{outcomes:o}=await _c(t,r,e);if(o.length!==n)throw new Q(`the gateway has ${o.length}\
@@ -1561,13 +1561,13 @@ search the references of all clients"),{reference:t,...e}}a(Nc,"lookupParameters
 super();this.gateway=n;this.key=r;this.hash=o;this.genesis=s}gateway;key;hash;genesis;static{a(this,
 "Ledger")}numbers={next:1n,doubted:!1};rules=new Set;outcomes=[];turns=new so;cosigners=[];static async open(n,r={}){
 re(r,["key","token","ledger","timeout"]),_e(r,"ledger","to let the gateway choose the ledger");let o=new Ct(
-new Pt(n),r.token,new ze(r.timeout)),s=o.withLimit(o.limit.started()),{genesis:i}=await s.get("/v1/g\
+new Pt(n),r.token,new Ve(r.timeout)),s=o.withLimit(o.limit.started()),{genesis:i}=await s.get("/v1/g\
 enesis"),c=S(rn(i),Pe),u=c.ledger,d=new t(o,r.key,u,c);if(h((r.ledger??u)===u,`${d.url} serves ledge\
 r ${u}`),!r.key)return d;let f=await s.get(`/v1/keys/${r.key.id}`);return d.numbers.next=BigInt(f.next_request),
 d}get url(){return this.gateway.addresses.current}withOptions(n){if(re(n,["timeout","signal","cosign\
 ers","balances","read"]),![void 0,"quorum","local"].includes(n.read))throw new RangeError(`read is "\
 quorum" or "local", not ${n.read}`);let{limit:r}=this.gateway,{timeout:o=r.timeout,signal:s=r.signal,
-cosigners:i}=n,c=this.withLimit(new ze(o,s),n);if(i===void 0)return c;if(!this.key)throw new TypeError(
+cosigners:i}=n,c=this.withLimit(new Ve(o,s),n);if(i===void 0)return c;if(!this.key)throw new TypeError(
 "cosigners need a ledger that is opened with a key");if(!i.every(d=>d?.id))throw new TypeError("a co\
 signer is a key from readKey");if(new Set([this.key,...i].map(d=>d.id)).size<=i.length||i.length>In)
 throw new RangeError(`want at most ${In} different cosigners besides the sender`);return c.cosigners=
@@ -1654,13 +1654,13 @@ S`);return s.map(u=>Object.fromEntries(i.map((d,f)=>[d,u[f]])))}async queryRecei
 let r=this.outcomes.filter(o=>Number(o.index)===Number(n));return(await this.agreeingReceipt(n,r)).text}agreeingReceipt(n,r){
 return this.gateway.retryRead(async o=>{let s=await Bn(o,this.hash,n);for(let i of r)await Qa(o,this.
 hash,s.r,i);return s})}async prove(n,r=[],o){if(!n.command)throw new RangeError("the gateway signed \
-this command: verify its receipt instead");let{text:s,r:i}=await this.agreeingReceipt(n.index,[n]),c=Ze(
-s,this.hash,r,o);if(!i.result)throw new Ye("the receipt holds no result",c);return c}follow(n=1,r={}){
+this command: verify its receipt instead");let{text:s,r:i}=await this.agreeingReceipt(n.index,[n]),c=Xe(
+s,this.hash,r,o);if(!i.result)throw new Ze("the receipt holds no result",c);return c}follow(n=1,r={}){
 re(r,["journal","pending","balances"]);let{journal:o,pending:s,balances:i}=r;if(o!==void 0&&o!=="all")
 throw new TypeError('journal: want "all"');if(s!==void 0&&s!=="all")throw new TypeError('pending: wa\
 nt "all"');let c=!!(o??s);return gc(this.gateway,this.hash,n,c,!!s,!!i)}async proveEntry(n,r=[],o){let{
 text:s,r:i}=await this.agreeingReceipt(n.index,[]),c=ne(i.before,i.entry.index,i.entry)===n.hash;return h(
-c,`entry ${n.index} of the feed is not the ledger's`),Ze(s,this.hash,r,o)}};function Yf(t,e){if(!globalThis.process?.getBuiltinModule)throw new Error("Scratch needs Node.js");let n=process.
+c,`entry ${n.index} of the feed is not the ledger's`),Xe(s,this.hash,r,o)}};function Yf(t,e){if(!globalThis.process?.getBuiltinModule)throw new Error("Scratch needs Node.js");let n=process.
 getBuiltinModule("node:child_process").spawn(t,e),{createInterface:r}=process.getBuiltinModule("node\
 :readline"),o=r({input:n.stdout})[Symbol.asyncIterator](),s="",i=a(u=>s=(s+u).slice(-2e3),"note");n.
 on("error",i),n.stdin.on("error",i),n.stderr.on("data",i);let c=new Promise(u=>n.on("close",u));return{
@@ -1678,8 +1678,8 @@ clients.includes(e))throw new RangeError(`there is no client ${e}: want one of $
 open(this.url,{...r,...n,key:this.key(e)})}async advance(e){this.gateway.send(`advance ${Fn(e)}`),this.
 newest=await this.gateway.reply()}close(){return this.gateway.stop()}};export{sr as Batch,Do as Books,_t as Declined,Cn as Ledger,Ge as Newer,Yr as NotApplied,ke as NumberTooOld,
 Ue as NumberUsed,Zt as PendingReference,L as Problem,Y as Refused,js as Scratch,Q as Unavailable,Me as Unknown,
-Ye as UnprovenResult,Id as credit,Pd as debit,kr as formats,Ft as goodSignature,zr as isQueryReceipt,
-Se as languageOf,as as readKey,wf as verify,Ze as verifyAnyResult,kd as verifyExport,Et as verifyQuery,
+Ze as UnprovenResult,Id as credit,Pd as debit,kr as formats,Ft as goodSignature,zr as isQueryReceipt,
+Se as languageOf,as as readKey,wf as verify,Xe as verifyAnyResult,kd as verifyExport,Et as verifyQuery,
 Ce as visible,S as whole};
 /*! Bundled license information:
 

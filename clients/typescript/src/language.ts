@@ -98,8 +98,11 @@ function marksAreText(text: string, program: boolean): boolean {
  * program, in which those words mean nothing special. */
 export function newestClause(text: string): { needs: string; rules: number } | undefined {
   const [words = ""] = text.replace(/"(?:[^"\\]|\\.)*"/gs, '""').split("(", 1);
-  const found = /[ \t\r\n"](all|fill|rest|prorata|by|min|max)\b/.exec(words)?.[1];
+  const found = /[ \t\r\n"](all|fill|rest|prorata|by|min|max|plain|within)\b/.exec(words)?.[1];
   if (!found || languageOf(text) !== 3) return undefined;
+  if (/[ \t\r\n"](plain|within)\b/.test(words)) {
+    return { needs: "plain or within", rules: RULES_CONTROLS };
+  }
   if (/[ \t\r\n"](min|max)\b/.test(words)) return { needs: "min or max", rules: RULES_CONTROLS };
   for (const statement of words.split(";")) {
     // Version 7 has only one debit of all with one credit of rest, in the same currency.

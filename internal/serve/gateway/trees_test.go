@@ -106,6 +106,10 @@ func TestClientsUseTrees(t *testing.T) {
 			l.fails("Declined: E-LANG min or max needs rules version 8: run juno upgrade",
 				c[0].(string), c[1:]...)
 		}
+		for _, text := range []string{`Open plain "a"`, `Open by "ann" within "a" "a"`} {
+			l.fails("Declined: E-LANG plain or within needs rules version 8: run juno upgrade",
+				"command", text)
+		}
 		if got := s.ledger.Head(); got != before {
 			t.Errorf("the log went from entry %d to %d", before.Index, got.Index)
 		}

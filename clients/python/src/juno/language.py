@@ -34,7 +34,7 @@ CALLER = re.compile(
     rf"(?:[ \t\r\n]*within[ \t\r\n]*{STRING.pattern})*(.*)",
     re.DOTALL,
 )
-NEWEST_WORD = re.compile(r'(?<=[ \t\r\n"])(all|fill|rest|prorata|by|min|max)\b')
+NEWEST_WORD = re.compile(r'(?<=[ \t\r\n"])(all|fill|rest|prorata|by|min|max|plain|within)\b')
 COMPUTED_POSTING = re.compile(r'(debit|credit)\s*""\s*(all|fill|rest)\s+(\w+)')
 PAYOUT = ("credit", "rest"), ("debit", "all")
 # A string, a comment, or the beginning of a Hoplite primitive, which is the group.
@@ -135,7 +135,10 @@ def newest_clause(text: str) -> tuple[str, int]:
     found = NEWEST_WORD.search(words)
     if not found or language_of(text) != 3:
         return "", RULES_ATOMIC
-    if {"min", "max"} & set(NEWEST_WORD.findall(words)):
+    newest = set(NEWEST_WORD.findall(words))
+    if {"plain", "within"} & newest:
+        return "plain or within", RULES_CONTROLS
+    if {"min", "max"} & newest:
         return "min or max", RULES_CONTROLS
     for statement in words.split(";"):
         # Version 7 has only one debit of all with one credit of rest, in the same currency.
