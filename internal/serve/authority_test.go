@@ -127,7 +127,7 @@ var clerkInterfaces = map[string]func(l *lender, text string, n int) string{
 		} else if string(rows[0].Rows[0][1]) == "applied" {
 			return ""
 		}
-		return string(rows[0].Rows[1][1])
+		return string(rows[0].Rows[1][1]) + " " + string(rows[0].Rows[2][1])
 	},
 }
 
@@ -136,6 +136,9 @@ var clerkCommands = []string{
 	`Post ref "r-N" debit "A" 2 USD, credit "B" 2 USD`,
 	`Post force debit "A" 600 USD, credit "B" 600 USD`,
 	`Post debit "desk:tips" all USD, credit "B" rest USD`,
+	`Post debit "desk" fill USD, debit "wallet" rest USD, credit "desk:tips" 1 USD`,
+	`Group expect "A" max 9999 USD { Open "A:N" kind liability max 5 USD }`,
+	`Open "A:N" kind asset min 0 USD`,
 	`Post ref "p-N" run (transfer! "A" "B" "USD" 1)`,
 	`Post run (deposit! "A" (mint! "USD" 5))`,
 	`Group { Post ref "h-N" pending debit "A" 3 USD, credit "B" 3 USD; Adjust "h-N" amount 2 USD;
@@ -177,6 +180,28 @@ var clerkRoutes = [][2]string{
 	{"POST /v1/pending", `{"reference":"j-N",` + clerkPostings + `}`},
 	{"POST /v1/batches", `{"entries":[{"reference":"j-N","force":true,` + clerkPostings + `}]}`},
 	{"POST /v1/batches", `{"entries":[{"reference":"j-N",` + clerkPostings + `}]}`},
+}
+
+// clerkStatements are the writes of SQL that are no CALL. The rows of a COPY follow its first line.
+var clerkStatements = []string{
+	"INSERT INTO transfers (source, target, amount, currency) VALUES ('A', 'B', 1, 'USD')",
+	"INSERT INTO postings (account, side, amount, currency, reference) " +
+		"VALUES ('A', 'D', 1, 'USD', 's-N'), ('B', 'C', 1, 'USD', 's-N')",
+	"INSERT INTO accounts (name) VALUES ('A:N')",
+	"INSERT INTO accounts (name, kind, min, currency) VALUES ('A:N', 'liability', -5, 'USD')",
+	"COPY transfers (source, target, amount, currency) FROM stdin\nA\tB\t1\tUSD\n",
+	"COPY accounts (name, floor) FROM stdin\nA:N\tnone\n",
+}
+
+func sendStatement(l *lender, text string, _ int) string {
+	statement, rows, copies := strings.Cut(text, "\n")
+	if !copies {
+		return l.exec(text)
+	}
+	if _, err := l.clerk.CopyFrom(l.Context(), strings.NewReader(rows), statement); err != nil {
+		return fmt.Sprintf("statement 0: %v", err)
+	}
+	return ""
 }
 
 // sendToRoute takes a route and a body, on two lines.
@@ -256,6 +281,9 @@ func TestSubmitTokenIsNoOperator(t *testing.T) {
 				for _, route := range clerkRoutes {
 					compare("route", route[0]+"\n"+route[1], sendToRoute)
 				}
+				for _, form := range clerkStatements {
+					compare("statement", form, sendStatement)
+				}
 			}
 			if got, want := token.books(), model.books(); got != want || n-refused < n/10 {
 				t.Fatalf("%d of %d were refused:\n got %s\nwant %s", refused, n, got, want)
@@ -272,7 +300,7 @@ func TestSubmitTokenHasNoSayInTheBooks(t *testing.T) {
 	for _, text := range ownersCommands {
 		for _, via := range slices.Sorted(maps.Keys(clerkInterfaces)) {
 			n++
-			if got := clerkInterfaces[via](l, text, n); strings.Count(got, "role admin") == 0 {
+			if got := clerkInterfaces[via](l, text, n); !strings.Contains(got, "role admin") {
 				t.Errorf("%s: %s\n got %q, want a refusal that names the role", via, text, got)
 			}
 		}

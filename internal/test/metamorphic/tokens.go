@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"strings"
 
 	"github.com/jackc/pgx/v5/pgconn"
 
@@ -32,6 +33,8 @@ func (w *world) checkTokens() {
 	}{
 		{"api", callerInsert(1), true},
 		{"api", issue, false},
+		{"api", strings.Replace(back, "Post", `Post tag "closing" "x"`, 1), false},
+		{"api", fmt.Sprintf("CALL SetAccount %q ceiling none", payeeAccount), false},
 		{"api", "BEGIN; " + back + "; " + issue, false},
 		{"desk", "BEGIN; " + back + "; " + back + "; COMMIT", true},
 		{"desk", callerInsert(1), false},
