@@ -4,6 +4,7 @@ package serve
 
 import (
 	"bufio"
+	"crypto/rand"
 	"fmt"
 	"io"
 	"net/http"
@@ -27,7 +28,7 @@ import (
 // connections, as a multiple of their CPU time without it. Both take turns on one ledger. The time
 // includes the clients.
 func BenchmarkAccounting(b *testing.B) {
-	comparePayments(b, Flags{}, func(s *Server) {
+	comparePayments(b, [2]Flags{}, func(s *Server) {
 		s.gateway.UseBudget(nil)
 		s.sessions.UseBudget(nil)
 	})
@@ -40,14 +41,26 @@ func BenchmarkRecordedCallers(b *testing.B) {
 	if err := os.WriteFile(tokens, []byte(tokenLines(b, "alice admin")), 0o600); err != nil {
 		b.Fatal(err)
 	}
-	comparePayments(b, Flags{Tokens: tokens, RecordCallers: true},
-		func(s *Server) { s.options.RecordCallers = false })
+	comparePayments(b, [2]Flags{{Tokens: tokens}, {Tokens: tokens, RecordCallers: true}},
+		func(*Server) {})
 }
 
-// comparePayments starts two servers with some flags on one ledger, and turns a feature of the
+// BenchmarkSubmitToken reports the CPU time of the payments of a submit token, as a multiple of
+// their CPU time with an admin token.
+func BenchmarkSubmitToken(b *testing.B) {
+	var flags [2]Flags
+	for i, line := range []string{"alice admin", "alice submit"} {
+		flags[i].Tokens = filepath.Join(b.TempDir(), "tokens")
+		if err := os.WriteFile(flags[i].Tokens, []byte(tokenLines(b, line)), 0o600); err != nil {
+			b.Fatal(err)
+		}
+	}
+	comparePayments(b, flags, func(*Server) {})
+}
+
+// comparePayments starts two servers with their flags on one ledger, and turns a feature of the
 // first one off. It reports the CPU time of the second as a multiple of the first's.
-func comparePayments(b *testing.B, flags Flags, turnOff func(*Server)) {
-	flags.Postgres, flags.SignAs = "127.0.0.1:0", "alice"
+func comparePayments(b *testing.B, flags [2]Flags, turnOff func(*Server)) {
 	must := func(err error) {
 		if err != nil {
 			b.Fatal(err)
@@ -61,7 +74,8 @@ func comparePayments(b *testing.B, flags Flags, turnOff func(*Server)) {
 	defer ledger.Close()
 	var servers [2]*Server
 	for i := range servers {
-		o := Options{HTTP: "127.0.0.1:0", Flags: flags}
+		flags[i].Postgres, flags[i].SignAs = "127.0.0.1:0", "alice"
+		o := Options{HTTP: "127.0.0.1:0", Flags: flags[i]}
 		servers[i], err = Start(backend.NewLocal(ledger), o)
 		must(err)
 		defer servers[i].Close()
@@ -76,6 +90,10 @@ func comparePayments(b *testing.B, flags Flags, turnOff func(*Server)) {
 		"postgres": func(s *Server) error {
 			return paySQL(b, s, "INSERT INTO transfers (source, target, amount, currency) "+
 				"VALUES ('shop', 'till', 1, 'USD')", each)
+		},
+		"batches": func(s *Server) error {
+			return paySQL(b, s, "INSERT INTO transfers (source, target, amount, currency, "+
+				"reference) "+batchRows(each), 1)
 		},
 	} {
 		b.Run(port, func(b *testing.B) {
@@ -100,6 +118,15 @@ func comparePayments(b *testing.B, flags Flags, turnOff func(*Server)) {
 			b.ReportMetric(float64(spent[1].Microseconds())/payments, "µs/payment")
 		})
 	}
+}
+
+// batchRows returns the VALUES of n payments with new references.
+func batchRows(n int) string {
+	rows, batch := make([]string, n), rand.Text()
+	for i := range rows {
+		rows[i] = fmt.Sprintf("('shop', 'till', 1, 'USD', '%s-%d')", batch, i)
+	}
+	return "VALUES " + strings.Join(rows, ", ")
 }
 
 func cpuTime() time.Duration {
