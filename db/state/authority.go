@@ -151,12 +151,12 @@ func (r *run) notePlainFailure(g *hopper.Guard) error {
 // explainPlain adds the remedy to the refusal of a plain command that lacked an operator's rights.
 // The interpreter does not tell which guard a program has failed, so any such failure counts if the
 // sender is an operator.
-func (j *journalRun) explainPlain(result *juno.Result, inProgram bool) error {
-	if !j.plain || result.Code != juno.CodeAuth && result.Code != hopper.CodeGovern {
+func (r *run) explainPlain(result *juno.Result, inProgram bool) error {
+	if !r.plain || result.Code != juno.CodeAuth && result.Code != hopper.CodeGovern {
 		return nil
 	}
-	open, err := j.open()
-	if j.lacksOperator || inProgram && operates(j.signer, open) {
+	open, err := r.open()
+	if r.lacksOperator || inProgram && operates(r.signer, open) {
 		result.Message = refuse(result.Code, "%s; the command is plain, as those of a submit "+
 			"token are: further rights need a token with the role admin",
 			result.Message).Message

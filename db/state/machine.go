@@ -456,17 +456,22 @@ func (r *run) statement(c *juno.Command) (juno.Result, error) {
 		return r.refused(err)
 	}
 	st, isProgram, err := r.read(c)
-	if isProgram {
-		return r.program(c)
-	}
 	result := accepted
-	if err == nil {
-		result.Value, err = r.perform(&st)
+	if isProgram {
+		result, err = r.program(c)
+	} else {
+		if err == nil {
+			result.Value, err = r.perform(&st)
+		}
+		if err != nil {
+			result, err = r.refused(err)
+		}
 	}
-	if err != nil {
-		return r.refused(err)
+	// Such a command has no clauses, but its dry run for a submit token is plain.
+	if r.plain && err == nil {
+		err = r.explainPlain(&result, isProgram)
 	}
-	return result, nil
+	return result, err
 }
 
 // read parses a command that is not a journal command. It returns its statement, or reports that it
