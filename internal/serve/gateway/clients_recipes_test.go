@@ -71,8 +71,8 @@ func TestClientsRunTheRecipesForBalances(t *testing.T) {
 	python := exec.CommandContext(t.Context(), "python3", "-B", "-c", program, server.URL)
 	python.Env = append(os.Environ(), "PYTHONPATH=../../../clients/python")
 	got, err := python.CombinedOutput()
-	const want = "expect[0].available_min: ann would have less than 150 USD available\napplied\n" +
-		"Only 40 USD are available\nOnly 9 USD are available\n"
+	const want = "ann would hold 140.00 USD with what is pending, below the expected min of " +
+		"150.00\napplied\nOnly 40 USD are available\nOnly 9 USD are available\n"
 	if err != nil || string(got) != want {
 		t.Errorf("%v: got\n%s\nwant\n%s", err, got, want)
 	}
