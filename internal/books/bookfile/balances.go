@@ -54,13 +54,9 @@ func (f *File) orderRows() error {
 	if len(f.order) == 0 {
 		return nil
 	}
-	days := make([]Date, f.rows.count())
-	var r row
-	for _, i := range f.order {
-		if err := f.rows.read(int(i), &r); err != nil {
-			return err
-		}
-		days[i] = f.date(&r)
+	days, err := f.daysOfRows()
+	if err != nil {
+		return err
 	}
 	defer func() { f.byDate = isByDate(f.order, days) }()
 	if f.Shape == Journal {
@@ -126,6 +122,15 @@ func (f *File) orderRows() error {
 			f.balancesOffFlag()
 	}
 	return f.suggestSubaccounts(first, orders)
+}
+
+// daysOfRows returns the dates of the rows to post, by the index of the row.
+func (f *File) daysOfRows() ([]Date, error) {
+	days := make([]Date, f.rows.count())
+	return days, f.eachRow(func(r *row) error {
+		days[r.index] = f.date(r)
+		return nil
+	})
 }
 
 // vetOrder marks the adopted balances as unproven if another reading fits too, and gives another

@@ -106,15 +106,12 @@ func (f *File) settleLabels() error {
 		len(f.labels) == 0 && !slices.Contains(f.kinds, openingRow) {
 		return nil
 	}
-	var r row
-	order, days := slices.Clone(f.order), make([]Date, f.rows.count())
-	for _, i := range order {
-		if err := f.rows.read(int(i), &r); err != nil {
-			return err
-		}
-		days[i] = f.date(&r)
+	days, err := f.daysOfRows()
+	if err != nil {
+		return err
 	}
-	order = f.inOrderOfBalances(order, days)
+	var r row
+	order := f.inOrderOfBalances(slices.Clone(f.order), days)
 	f.putOpeningFirst(order, days)
 	// first is the starting state of the first currency that occurs. Other currencies begin without
 	// a known balance.

@@ -90,15 +90,14 @@ func (o *Options) lines() (all []string) {
 	for _, status := range slices.Sorted(maps.Keys(o.statuses)) {
 		add(map[bool]string{true: "post-status", false: "skip-status"}[o.statuses[status]], status)
 	}
-	for _, pattern := range o.balanceLabels {
-		add("balance-label", strings.TrimPrefix(pattern.String(), patternFlags))
+	addPatterns := func(name string, patterns rowPatterns) {
+		for _, pattern := range patterns {
+			add(name, strings.TrimPrefix(pattern.String(), patternFlags))
+		}
 	}
-	for _, pattern := range o.paymentLabels {
-		add("payment-label", strings.TrimPrefix(pattern.String(), patternFlags))
-	}
-	for _, pattern := range o.undatedSkips {
-		add("skip-undated", strings.TrimPrefix(pattern.String(), patternFlags))
-	}
+	addPatterns("balance-label", o.balanceLabels)
+	addPatterns("payment-label", o.paymentLabels)
+	addPatterns("skip-undated", o.undatedSkips)
 	if o.sumsAreMoney {
 		add("balance-rows", "post")
 	}

@@ -22,19 +22,13 @@ func (f *File) checkSigns() error {
 	if c := &f.columns[column].numbers; c.negative == 0 || c.positive > 0 {
 		return nil
 	}
-	var r row
-	for _, i := range f.order {
-		if err := f.rows.read(int(i), &r); err != nil {
+	return f.eachRow(func(r *row) error {
+		if a, err := f.amount(r, roleCredit); err != nil || a.Sign() >= 0 {
 			return err
 		}
-		if a, err := f.amount(&r, roleCredit); err != nil {
-			return err
-		} else if a.Sign() < 0 {
-			return Ask(f.fault(&r, column,
-				"every credit is negative: give --minus ignored if this money comes in, or "+
-					"--minus reverses if it goes out"),
-				"minus ignored", "minus reverses")
-		}
-	}
-	return nil
+		return Ask(f.fault(r, column,
+			"every credit is negative: give --minus ignored if this money comes in, or "+
+				"--minus reverses if it goes out"),
+			"minus ignored", "minus reverses")
+	})
 }

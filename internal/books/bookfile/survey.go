@@ -446,19 +446,16 @@ func (k *keySurvey) add(f *File, r *row) {
 func (f *File) gatherEntries() error {
 	seed, firstRow := maphash.MakeSeed(), map[uint64]int32{}
 	group := make([]int32, f.rows.count())
-	var r row
-	for _, i := range f.order {
-		if err := f.rows.read(int(i), &r); err != nil {
-			return err
-		}
-		key := f.entryKey(seed, &r)
+	err := f.eachRow(func(r *row) error {
+		key := f.entryKey(seed, r)
 		if _, seen := firstRow[key]; !seen {
-			firstRow[key] = i
+			firstRow[key] = int32(r.index)
 		}
-		group[i] = firstRow[key]
-	}
+		group[r.index] = firstRow[key]
+		return nil
+	})
 	slices.SortStableFunc(f.order, func(a, b int32) int { return cmp.Compare(group[a], group[b]) })
-	return nil
+	return err
 }
 
 // decideShape sets f.Shape from the roles of the columns, the option --account and the survey of
