@@ -8,6 +8,8 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/cluster/consensus"
+	"juno/internal/directory/copymark"
+	"juno/internal/recovery/takeover"
 )
 
 const (
@@ -27,10 +29,17 @@ type openTimeError struct {
 	// wait is the delay after which the same query succeeds without a new entry. It is 0 if only a
 	// new entry helps.
 	wait time.Duration
+	// copied says that the directory is a copy, whose original may have had such entries.
+	copied bool
 }
 
 // Error implements error.
 func (e *openTimeError) Error() string {
+	if e.copied {
+		return fmt.Sprintf("this copy ends with entry %d of %s, and the ledger may have got more "+
+			"entries by %s; AS OF %d and no AS OF at all read the copy's last state", e.head.Index,
+			e.head.Time, e.asked, e.head.Index)
+	}
 	text := fmt.Sprintf("%s can still get entries: the newest time that can be asked is before "+
 		"%s, the time of entry %d; AS OF %d and no AS OF at all read the newest state", e.asked,
 		e.head.Time, e.head.Index, e.head.Index)
@@ -50,7 +59,7 @@ func (e *openTimeError) Unwrap() error { return juno.ErrMissing }
 // Times never decrease along the log, so on any node an entry with a later time is proof enough. If
 // the ledger has one voter, the clock is enough too, because it gives the next entries their times.
 // That assumes that the clock is not set back, unless the voter runs in this process (see
-// entryClock).
+// entryClock). The clock proves nothing in a copy, because the voter writes elsewhere.
 func (l *Ledger) awaitTimePassed(ctx context.Context, t juno.Millis) error {
 	if l.Head().Time > t {
 		return nil
@@ -61,12 +70,14 @@ func (l *Ledger) awaitTimePassed(ctx context.Context, t juno.Millis) error {
 	}
 	now := juno.Millis(time.Now().UnixMilli())
 	switch {
+	case l.node == nil && l.isLeftBehind():
+		return &openTimeError{asked: t, head: l.Head(), copied: true}
 	case l.node == nil && alone && t < now-juno.Millis(writtenWithin.Milliseconds()):
 		// The only voter may run in another process, but it has had the time to write such entries.
 		return nil
 	case l.node == nil && alone:
 		wait := writtenWithin + time.Duration(t-now)*time.Millisecond
-		return &openTimeError{t, l.Head(), wait.Truncate(time.Second) + time.Second}
+		return &openTimeError{t, l.Head(), wait.Truncate(time.Second) + time.Second, false}
 	case l.node != nil && alone && l.leads():
 		return l.awaitClockPassed(ctx, t)
 	case l.node != nil:
@@ -77,7 +88,15 @@ func (l *Ledger) awaitTimePassed(ctx context.Context, t juno.Millis) error {
 			return err
 		}
 	}
-	return &openTimeError{t, l.Head(), 0}
+	return &openTimeError{asked: t, head: l.Head()}
+}
+
+// isLeftBehind reports whether the ledger goes on without this directory: it is a copy, such as a
+// backup or an unpacked export, or another copy has taken over. A running standby is exempt,
+// because it gets the new entries, and says so when it cannot.
+func (l *Ledger) isLeftBehind() bool {
+	return !l.guard.Intent.Has(takeover.Follow) &&
+		(copymark.IsSet(l.fsys, l.dir.Path) || l.guard.CheckFence() != nil)
 }
 
 // leads reports whether this node is the leader, whose clock gives the next entries their times.

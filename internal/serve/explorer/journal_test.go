@@ -45,7 +45,7 @@ func TestJournalPages(t *testing.T) {
 		"/entries/4":                {"n19 ", "All postings"},
 		"/journal":                  {"2025-12-31 &lt;b&gt;Repairs order: 17 Entry 5", "n13 "},
 		"/journal?before=4.13":      {"n12 ", "n0 "},
-		"/journal?reference=inv-18": {"by entry 7 Entry 6 by bank , reference inv-18"},
+		"/journal?reference=inv-18": {"by entry 7 Entry 6 by bank for ben , reference inv-18"},
 		"/accounts":                 {"assets:bank USD 108.00 asset open", "liability frozen"},
 		"/account?name=assets:bank": {"USD 108.00 -108.00", "-5.00 108.00 USD", "Billed twice"},
 		"/account?name=tax":         {"500.00", "Kind liability"},
