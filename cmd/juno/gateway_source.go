@@ -5,6 +5,7 @@ import (
 
 	"juno/internal/cli"
 	"juno/internal/node"
+	"juno/internal/recovery/salvage"
 	"juno/internal/serve"
 	"juno/internal/serve/archiver"
 	"juno/internal/serve/backend"
@@ -20,6 +21,10 @@ func gatewayToSource(
 		if o.SignAs != "" || archive.Enabled() {
 			return cli.Usagef("%s, which is served only for reading: leave out --sign-as and "+
 				"--archive", from.describe())
+		}
+		o.Packed = "export"
+		if salvage.KindOf(from.path) == salvage.Archive {
+			o.Packed = "archive"
 		}
 		return from.withReader(ctx, c, func(ledger *node.Ledger) error {
 			ports, err := serve.Start(backend.NewLocal(ledger), o)

@@ -19,7 +19,8 @@ const (
 )
 
 // ArchiveHint is the remedy for StateNotHeld.
-const ArchiveHint = "a node with the setting archive reads older entries from an archive"
+const ArchiveHint = "a node with the setting archive reads older entries from an archive, " +
+	"and an export has them if it was made with --whole"
 
 // MissingHistory is the cause of the failure of a read that needs more history than a node has. The
 // functions of this file make those errors.

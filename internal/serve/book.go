@@ -157,7 +157,7 @@ func (b *book) serveHTTP(w http.ResponseWriter, r *http.Request) {
 // newGateway returns the HTTP handler of the book. If tokens is nil, callers need no token. If the
 // book has no ledger, the handler answers admitted requests for the ledger with status 503.
 func (b *book) newGateway(tokens *tokenFile) *gateway.Gateway {
-	o := gateway.Options{Version: b.options.Version}
+	o := gateway.Options{Version: b.options.Version, Packed: b.options.Packed}
 	if tokens != nil {
 		o.Tokens = tokens.tokens
 	}

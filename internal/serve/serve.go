@@ -40,6 +40,8 @@ type Options struct {
 	// GenerateToken lets a temporary ledger be served without a token file on a system that cannot
 	// tell who has connected. Callers then need the token of Server.Token.
 	GenerateToken bool
+	// Packed is as in explorer.Explorer.
+	Packed string
 	// Version is the program's version.
 	Version string
 	// Err receives warnings. If it is nil, they are dropped.

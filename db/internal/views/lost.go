@@ -55,8 +55,9 @@ func (v *View) checkLost(lost juno.Index, date journal.Date) error {
 		return err
 	}
 	return query.NoEntriesForReport(lost,
-		fmt.Sprintf("reports from %s on need none of them; for earlier ones, ask a node "+
-			"that has the whole history, or restore an export made with --whole", first))
+		fmt.Sprintf("balances from %s on, and periods that begin after that day, need none of "+
+			"them; for earlier ones, use a node that has the whole history, or an export made "+
+			"with --whole", first))
 }
 
 // reportsFrom returns the first date whose balances need no entry up to the index lost.

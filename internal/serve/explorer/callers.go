@@ -22,3 +22,14 @@ func (v *visit) caller(index juno.Index) ([]Fact, error) {
 	return v.facts("SELECT caller FROM callers WHERE log_index = ? AND caller IS NOT NULL",
 		juno.IndexValue(index))
 }
+
+// callers returns the callers of some entries, and possibly of others.
+func (v *visit) callers(indexes []juno.Index) (map[int64]string, error) {
+	if has, err := v.hasRules(juno.RulesShares); !has || err != nil || len(indexes) == 0 {
+		return nil, err
+	}
+	all := map[int64]string{}
+	err := v.each("SELECT log_index, caller FROM callers WHERE "+amongSQL(indexes),
+		func(row []juno.Value) { all[row[0].Integer] = oneLine(row[1].Text) })
+	return all, unlessRefused(err)
+}

@@ -8,19 +8,25 @@ import (
 
 	"juno"
 	"juno/internal/access/scope"
+	"juno/internal/query"
 )
 
 // entriesSQL lists the entries from the newest to the oldest, each with its command if it has one.
 // A new leader begins its term with a term-start entry; the second parameter says whether to
 // include such entries if they did nothing, and the last whether the reader is limited. The format
-// arguments are dueSQL and the column l.description, or what stands in for them.
-const entriesSQL = "SELECT l.log_index, l.committed_at, c.client, c.cosigners, " +
-	"coalesce(c.body, %[2]s, 'deadline' || nullif(%[1]s, ''), " +
+// arguments are dueSQL, the column l.description and callerSQL, or what stands in for them. The
+// body of a change of keys is only a client's name, so its description comes first.
+const entriesSQL = "SELECT l.log_index, l.committed_at, c.client, %[3]s AS caller, " +
+	"c.cosigners, coalesce(iif(l.kind = 'key', %[2]s, NULL), c.body, %[2]s, " +
+	"'deadline' || nullif(%[1]s, ''), " +
 	"iif(?4 AND l.kind = 'command', 'hidden from you', l.kind)) AS body, " +
 	statusSQL + " AS status " +
 	"FROM log l LEFT JOIN commands c ON c.log_index = l.log_index " +
 	"WHERE l.log_index < ?1 AND (l.kind <> 'term-start' OR ?2 OR %[1]s <> '') " +
 	"ORDER BY l.log_index DESC LIMIT ?3"
+
+// callerSQL is the caller of the log entry l.
+const callerSQL = "(SELECT k.caller FROM callers k WHERE k.log_index = l.log_index)"
 
 // statusSQL is the outcome of the command c. A replay repeats a reference, and moves nothing.
 const statusSQL = "coalesce(c.error_code, " +
@@ -51,8 +57,16 @@ func (v *visit) entries(t *Table, before juno.Index, count int, idle bool) error
 	if atomic {
 		due = dueSQL
 	}
+	called, err := v.hasRules(juno.RulesShares)
+	if err != nil {
+		return err
+	}
+	caller := "NULL"
+	if called {
+		caller = callerSQL
+	}
 	read := func(description string) error {
-		_, err := v.table(t, count, fmt.Sprintf(entriesSQL, due, description),
+		_, err := v.table(t, count, fmt.Sprintf(entriesSQL, due, description, caller),
 			juno.IndexValue(before), juno.BooleanValue(idle), juno.IntegerValue(int64(count)),
 			juno.BooleanValue(limited))
 		return err
@@ -60,6 +74,12 @@ func (v *visit) entries(t *Table, before juno.Index, count int, idle bool) error
 	if err = read("l.description"); err != nil && unlessRefused(err) == nil {
 		t.Columns, t.Rows = nil, nil
 		err = read("NULL") // the nodes' release may lack that column
+	}
+	// The rest of the page, such as the overview, needs no history.
+	if q, ok := errors.AsType[*juno.QueryError](err); ok && q.Code == query.StateNotHeld {
+		t.Columns, t.Rows, t.Empty = nil, nil, "No entry can be listed: "+q.Message+"; "+
+			query.ArchiveHint+"."
+		return nil
 	}
 	return err
 }
@@ -74,7 +94,7 @@ func buildEntries(v *visit) (any, error) {
 		before = min(n, before)
 	}
 	l := &Table{Caption: "Entries, the newest first"}
-	if !v.Past && before > v.At {
+	if !v.Past && before > v.At && v.Packed() == "" {
 		l.Follows = v.At
 	}
 	// This list includes every entry, so the links to other pages can be computed from the indexes.

@@ -41,6 +41,10 @@ type Ledger interface {
 
 // Explorer serves the pages of one ledger.
 type Explorer struct {
+	// Packed is "export" or "archive" if the ledger is read from one, and otherwise empty. Such a
+	// ledger has no node and never grows. It must be set before the first request.
+	Packed string
+
 	ledger  Ledger
 	id      string // the ledger hash
 	signs   string

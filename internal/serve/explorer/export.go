@@ -18,6 +18,7 @@ type exportLinks struct {
 	CSV, JSON   string // the rows of the statement
 	Console     string // the statement in the SQL console; empty on that page
 	Receipt     string // the body of POST /v1/query/receipt; empty if it would be refused
+	NoReceipt   string // says why Receipt is empty
 	ReceiptFile string
 	Moves       bool
 	Name        string // the beginning of the files' names
@@ -64,8 +65,11 @@ func (v *visit) export(name string, q juno.Query) (*exportLinks, error) {
 		var own []juno.Value
 		own, err = v.one("SELECT 1 FROM commands WHERE log_index = ?", juno.IndexValue(v.At))
 		if own == nil {
-			e.Receipt = ""
+			e.Receipt, e.NoReceipt = "", "For a receipt, go back to now."
 		}
+	}
+	if v.Packed() != "" {
+		e.Receipt, e.NoReceipt = "", "Only a node can sign a receipt."
 	}
 	if v.page != "/sql" {
 		e.Console = v.Link("/sql", "sql", q.Text)

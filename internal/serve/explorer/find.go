@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/internal/access/scope"
 	"juno/internal/command/journal"
+	"juno/internal/query"
 )
 
 // The statements return the kind of a match, its name, and its log index unless it is an account.
@@ -111,38 +112,60 @@ func buildFind(v *visit) (any, error) {
 		index <= v.Newest.Index {
 		add("Entry", text, indexText(index), toEntry(v, indexText(index)))
 	}
-	references := referenceMatchesSQL
-	if scope.From(v.ctx).Limited() {
-		references = limitedMatchesSQL
+	incomplete, err := v.search(text, most, addRow, func() bool { return len(t.Rows) > 0 })
+	if err != nil {
+		return nil, err
+	} else if incomplete == "" && len(t.Rows) == 1 {
+		return redirection(t.Rows[0][1].Href), nil
 	}
-	err := v.each(exactMatchesSQL+" UNION ALL "+references, addRow, juno.TextValue(text))
-	if err == nil {
-		err = v.each(codeMatchesSQL+" LIMIT ?2", addRow, juno.TextValue(text), most)
-	}
-	if err == nil {
-		err = v.each(nameMatchesSQL, addRow, juno.TextValue(anyCase(text)), most)
-	}
-	complete := true
-	if err == nil && len(t.Rows) == 0 {
-		complete, err = v.findInAnyCase(text, most, addRow)
-	}
-	page := &tables{Further: []NavLink{
+	page := &tables{Intro: incomplete, Further: []NavLink{
 		{Title: "Search in memos and tags", Href: v.Link("/journal", paramText, text)},
 		{
 			Title: "Search in memos of pending entries",
 			Href:  v.Link("/pending", paramState, anyState, paramText, text),
 		},
 	}}
-	switch {
-	case err != nil:
-		return nil, err
-	case !complete:
-		page.Intro = "The search for other spellings and for refused commands was not completed. " +
-			"Enter the reference exactly as it was written."
-	case len(t.Rows) == 1:
-		return redirection(t.Rows[0][1].Href), nil
-	}
 	t.Rows = pageOf(v, &t, listRows, t.Rows)
 	page.Tables = []Table{t}
 	return page, nil
+}
+
+// search calls add for the matches of a text, of which most limits each kind. found reports whether
+// there is a match so far. incomplete, unless it is empty, says why some may be missing.
+func (v *visit) search(
+	text string, most juno.Value, add func([]juno.Value), found func() bool,
+) (incomplete string, err error) {
+	const lacksEntries = "The search was not completed, because early entries are not held " +
+		"here; " + query.ArchiveHint + "."
+	references := referenceMatchesSQL
+	if scope.From(v.ctx).Limited() {
+		references = limitedMatchesSQL
+	}
+	err = v.each(exactMatchesSQL+" UNION ALL "+references, add, juno.TextValue(text))
+	if err == nil {
+		err = v.each(codeMatchesSQL+" LIMIT ?2", add, juno.TextValue(text), most)
+	}
+	// Without the early entries, the accounts can still be searched.
+	if query.StateOf(err) == query.StateNotHeld {
+		incomplete, err = lacksEntries, nil
+	}
+	if err == nil {
+		err = v.each(nameMatchesSQL, add, juno.TextValue(anyCase(text)), most)
+	}
+	if err != nil || incomplete != "" || found() {
+		return incomplete, err
+	}
+	if complete, err := v.findInAnyCase(text, most, add); !complete {
+		return "The search for other spellings and for refused commands was not completed. " +
+			"Enter the reference exactly as it was written.", err
+	}
+	if found() {
+		return "", nil
+	}
+	// The statements may also have skipped the early entries without an error.
+	first, err := v.one("SELECT log_index FROM log ORDER BY log_index LIMIT 1")
+	if err == nil && v.At > 0 && (first == nil || first[0].Integer > 1) {
+		return lacksEntries, nil
+	}
+	return "", unlessRefused(err)
 }

@@ -29,6 +29,7 @@ type journalEntry struct {
 	Index                        int64
 	Href                         string
 	Date, Reference, Memo, Actor string
+	Caller                       string
 	Cosigners                    Cell
 	Tags                         []NavLink
 	Reverses, ReversedBy         Cell
@@ -326,6 +327,11 @@ func (p *journalPage) read(v *visit, statement string, places []place) error {
 	for i, at := range places {
 		indexes[i] = at.index
 	}
+	v.prefetch(cosignedSQL(indexes))
+	callers, err := v.callers(indexes)
+	if err != nil {
+		return err
+	}
 	cosigners, err := v.cosigners(indexes)
 	if err != nil {
 		return err
@@ -340,6 +346,7 @@ func (p *journalPage) read(v *visit, statement string, places []place) error {
 				Cosigners: cosigners[index], Reverses: v.entryCell(&row[11]),
 				Partial: row[12].Integer != 0, ReversedBy: v.entryCell(&row[13]),
 				Refunded: grouped(row[14].Text), Forced: row[16].Text != "",
+				Caller: callers[row[0].Integer],
 			}
 			if captures := row[15].Text; captures != "" {
 				e.Captures = Cell{Text: oneLine(captures), Href: toPending(v, captures)}

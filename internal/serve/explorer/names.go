@@ -22,20 +22,26 @@ func cosignersOf(table string) string {
 }
 
 // cosignedSQL returns a statement that lists the cosigned commands among some entries, and possibly
-// others. Entries that are close together in the log take one scan of the index of cosigned
-// commands, which is faster than a lookup of each. There must be at least one entry.
+// others. There must be at least one entry.
 func cosignedSQL(indexes []juno.Index) string {
+	return "SELECT log_index, cosigners FROM commands WHERE cosigners IS NOT NULL AND " +
+		amongSQL(indexes)
+}
+
+// amongSQL returns a condition that some entries meet, and possibly others. Entries that are close
+// together in the log take one scan of an index, which is faster than a lookup of each. There must
+// be at least one entry.
+func amongSQL(indexes []juno.Index) string {
 	const entriesPerLookup = 4
-	const text = "SELECT log_index, cosigners FROM commands WHERE cosigners IS NOT NULL AND "
 	first, last := slices.Min(indexes), slices.Max(indexes)
 	if int(last-first) <= entriesPerLookup*len(indexes) {
-		return text + "log_index BETWEEN " + indexText(first) + " AND " + indexText(last)
+		return "log_index BETWEEN " + indexText(first) + " AND " + indexText(last)
 	}
 	var list []string
 	for _, index := range indexes {
 		list = append(list, indexText(index))
 	}
-	return text + "log_index IN (" + strings.Join(list, ", ") + ")"
+	return "log_index IN (" + strings.Join(list, ", ") + ")"
 }
 
 // cosigners returns the cosigners of some entries by their numbers. Most entries have none.

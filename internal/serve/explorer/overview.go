@@ -37,7 +37,7 @@ func buildOverview(v *visit) (any, error) {
 		Supply:  Table{Caption: "Money in circulation", Empty: "There is no currency yet."},
 		Entries: Table{Caption: "Newest entries", Empty: "There is no command yet."},
 	}
-	if !v.Past && v.skip == 0 {
+	if !v.Past && v.skip == 0 && v.Packed() == "" {
 		o.Entries.Follows = v.At
 	}
 	// These statements are run below, by bookkeeping and readSupply.
@@ -58,8 +58,12 @@ func buildOverview(v *visit) (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	// An export has no node, so it lacks no quorum, and its temporary copy concerns no operator.
+	if v.Packed() != "" {
+		report.Reachable, report.Peers = true, nil
+	}
 	o.describeLedger(v, report)
-	if v.isOperator() {
+	if v.isOperator() && v.Packed() == "" {
 		o.Machine = describeMachine(report, v.site.signs)
 	}
 	if err := o.readSupply(v); err != nil {

@@ -136,7 +136,7 @@ var presentations = map[string]presentation{
 	"opened_index":     {heading: "Opened in entry", class: classNumber, href: toEntry},
 	"committed_at":     {heading: "Time (UTC)", class: timeWide},
 	"client":           {heading: "Client", href: toClient},
-	"caller":           {heading: "Caller"},
+	"caller":           {heading: "Caller", class: classLabeled, optional: true},
 	"contract":         {heading: "Contract", href: toContract},
 	"created_index":    {heading: "Created in entry", class: classNumber, href: toEntry},
 	"deployed_index":   {heading: "Deployed in entry", class: classNumber, href: toEntry},

@@ -345,6 +345,9 @@ func (v *visit) Read() string { return v.values.Get(paramRead) }
 // Ledger returns the ledger hash.
 func (v *visit) Ledger() string { return v.site.id }
 
+// Packed returns Explorer.Packed.
+func (v *visit) Packed() string { return v.site.Packed }
+
 // Sandbox reports whether the ledger is a copy for tests.
 func (v *visit) Sandbox() bool { return recovery.IsSandbox(v.site.ledger.Genesis()) }
 

@@ -25,6 +25,8 @@ import (
 type Options struct {
 	// Version is the program's version.
 	Version string
+	// Packed is as in explorer.Explorer.
+	Packed string
 	// Tokens say who may do what. If it is nil, every caller on this machine whose connection
 	// passes caller.CheckUser may read, relay signed commands and, with Sign, have commands signed.
 	Tokens *Tokens

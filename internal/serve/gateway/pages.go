@@ -30,6 +30,7 @@ func (g *Gateway) pages() []route {
 	site := new(explorer.Explorer)
 	if g.ledger != nil {
 		site = explorer.New(limited{g}, signs)
+		site.Packed = g.options.Packed
 	}
 	refusePage := g.pageRefusal(site)
 	recheck := func(w http.ResponseWriter, r *http.Request) error {

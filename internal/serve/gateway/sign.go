@@ -17,7 +17,8 @@ import (
 
 var errSignsNothing = &problem{
 	Status: http.StatusForbidden, Title: "This gateway signs nothing",
-	Hint: "Send a signed command, or start it with --sign-as CLIENT.",
+	Hint: "Send a signed command, or start it with --sign-as CLIENT. " +
+		"An export or an archive takes no writes at all.",
 }
 
 // nameSigner sets the header Juno-Signer, if the gateway signs for this caller. It names the client

@@ -27,7 +27,7 @@ func (s *session) mayWrite(c *dialect.Statement) error {
 	case !s.writes:
 		return fail("25006", "cannot execute %s: this connection only reads", c.Tag).advise(
 			"A ledger wants a signature: juno shell --as CLIENT signs, or the server does, if " +
-				"it is started with --sign-as CLIENT.")
+				"it is started with --sign-as CLIENT. An export or an archive takes no writes.")
 	case s.settings.asOf != 0:
 		return fail("25006", "cannot execute %s at entry %d", c.Tag, s.settings.asOf).
 			advise("RESET juno.as_of returns to the present.")
