@@ -4,7 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
+	"os"
 	"strings"
+	"syscall"
 
 	"juno"
 	"juno/internal/write/transaction"
@@ -90,6 +93,11 @@ func (f *failedStatement) Unwrap() error { return f.err }
 
 // problem prints the error of a unit, with its position and any hint.
 func (s *session) problem(u unit, err error) {
+	// The reader of the output has seen enough, as head does. SIGPIPE would print nothing either.
+	write, _ := errors.AsType[*fs.PathError](err)
+	if write != nil && write.Path == os.Stdout.Name() && errors.Is(write, syscall.EPIPE) {
+		return
+	}
 	if errors.Is(err, errInterrupted) || errors.Is(err, errTerminated) ||
 		errors.Is(err, context.Canceled) {
 		if errors.Is(err, juno.ErrUnknown) {

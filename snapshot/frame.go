@@ -207,7 +207,7 @@ func (r *frameReader) next() (frameType, []byte, error) {
 	}
 	body := make([]byte, size+4)
 	if _, err := io.ReadFull(r.r, body); err != nil {
-		return 0, nil, r.corrupt("%s of %d bytes is cut off: %w", t, size, err)
+		return 0, nil, r.corrupt("%s of %d bytes is cut off or damaged: %w", t, size, err)
 	}
 	r.sum.Write(head[:])
 	r.sum.Write(body)

@@ -84,7 +84,7 @@ func setupDataset(set *flag.FlagSet) cli.Action {
 		if from.path, _, err = place(words, d.connect, ""); err != nil {
 			return err
 		}
-		if salvage.KindOf(from.path) == salvage.Unknown {
+		if salvage.KindOf(from.path) == salvage.Unknown && !from.isDamagedExport() {
 			return salvage.Explain(from.path)
 		}
 		if d.follow && from.isPacked() {

@@ -18,6 +18,10 @@ func printFindings(w io.Writer, all []juno.Finding) (wrong bool) {
 		switch {
 		case known.IsUndecided(f):
 			fmt.Fprintf(w, "?   %-10s cannot tell, %s is not held\n", f.Check, checkedRange(f))
+		// The signature of a dataset is about no single entry.
+		case !f.OK && f.Check == "signature" && f.Expected == "" && f.Actual == "":
+			wrong = true
+			fmt.Fprintf(w, "BAD %-10s %s\n", f.Check, juno.Clean(f.Detail))
 		case !f.OK:
 			wrong = true
 			fmt.Fprintf(w, "BAD %-10s %s: %s\n", f.Check, firstBad(f), juno.Clean(f.Detail))

@@ -162,6 +162,9 @@ func (s *shellCall) run(ctx context.Context, c cli.Console, session *backend.Ses
 	if code <= shell.ExitFailed && session.HasSent() && cli.OutputLost(c.Out) {
 		return cli.ExitUnknown
 	}
+	if code == shell.ExitFailed && !session.HasSent() && cli.ReaderGone(c.Out) {
+		return nil // package cli gives the exit code of SIGPIPE
+	}
 	if code == 0 && s.terms.withdraw != "" {
 		printWarnings(c, s.terms.WithdrawalWarnings(ctx, session, s.terms.ending))
 	}

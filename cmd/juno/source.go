@@ -5,6 +5,11 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"io/fs"
+	"os"
+	"os/signal"
+	"strings"
+	"syscall"
 
 	"juno"
 	"juno/internal/admin/enrol"
@@ -23,6 +28,9 @@ const sourceHelp = `
 DIR may also be a backup, an export or an archive. An export or an archive is verified, and unpacked
 into TMPDIR for this run. --ledger refuses any other ledger, with the exit code 3.
 `
+
+// exportSuffix ends the usual name of an export.
+const exportSuffix = ".juno"
 
 // source is the ledger that a reading subcommand was given: a directory, a backup, a cluster's
 // clients' directory, an export or an archive. An example is books.juno with the hash of --ledger.
@@ -66,20 +74,39 @@ func (s *source) withDirectory(
 	if err != nil {
 		return err
 	}
+	if s.isDamagedExport() {
+		c.Out = c.Err
+		return refuse(c, s.path, salvage.Explain(s.path), "text")
+	}
 	if !s.isPacked() {
 		if err := checkLedger(s.path, pinned); err != nil {
 			return s.explain(c, err)
 		}
 		return use(s.path)
 	}
+	// SIGPIPE would end the process before it has removed the copy. A write fails instead.
+	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
 	copied, err := s.unpack(ctx, c, pinned)
 	if err != nil {
 		return s.explain(c, err)
 	}
-	if copied.State > 0 {
-		s.noteSnapshot(c, copied.State)
+	if err = s.noteExtent(c, copied); err == nil {
+		err = use(copied.Path)
 	}
-	return errors.Join(use(copied.Path), copied.Remove())
+	return errors.Join(err, copied.Remove())
+}
+
+// isDamagedExport reports whether the source is a file that is named like an export, or is given
+// with --ledger, but is neither an export nor a genesis.
+func (s *source) isDamagedExport() bool {
+	info, err := os.Stat(s.path)
+	meant := strings.HasSuffix(s.path, exportSuffix) || s.ledger != nil && *s.ledger != ""
+	if err != nil || !info.Mode().IsRegular() || !meant ||
+		salvage.KindOf(s.path) != salvage.Unknown {
+		return false
+	}
+	_, err = enrol.ReadLedger(s.path)
+	return err != nil && !errors.Is(err, fs.ErrPermission)
 }
 
 // withReader calls use with a reader of the source. It warns of deadlines that have passed.
@@ -152,9 +179,24 @@ func (s *source) explain(c cli.Console, err error) error {
 	return refuse(c, salvage.NameOf(s.path), err, "text")
 }
 
-// noteSnapshot says that the source has no entries up to the snapshot at an index.
-func (s *source) noteSnapshot(c cli.Console, index juno.Index) {
-	fmt.Fprintf(c.Err, "note: %s has the state after entry %d, but not the history up to it. For "+
-		"that, ask for an export from: juno snapshot export DIR FILE --whole\n",
-		salvage.NameOf(s.path), index)
+// noteExtent says where the history of an unpacked source ends, and what it lacks before. No report
+// on it can include a later entry, whatever dates the report names.
+func (s *source) noteExtent(c cli.Console, copied *unpack.Copy) error {
+	ledger, err := openPresent(c, copied.Path)
+	if err != nil {
+		return err
+	}
+	head, unpinned := ledger.Head(), ""
+	if !copied.Verdict.Pinned {
+		unpinned = fmt.Sprintf(". Its ledger %s is not pinned; --ledger does that",
+			copied.Cluster.Short())
+	}
+	fmt.Fprintf(c.Err, "note: %s that ends with entry %d of %s, and lacks anything later%s\n",
+		s.describe(), head.Index, head.Time, unpinned)
+	if copied.State > 0 {
+		fmt.Fprintf(c.Err, "note: %s has the state after entry %d, but not the history up to it. "+
+			"For that, ask for an export from: juno snapshot export DIR FILE --whole\n",
+			salvage.NameOf(s.path), copied.State)
+	}
+	return ledger.Close()
 }

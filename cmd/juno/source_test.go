@@ -150,9 +150,12 @@ func TestWrongSourceGivesNoRow(t *testing.T) {
 	s.must(err)
 	export[len(export)/2] ^= 1
 	s.must(os.WriteFile(s.path("changed.juno"), export, 0o666))
+	s.must(os.WriteFile(s.path("head.juno"), export[1:], 0o666))
+	s.must(os.WriteFile(s.path("empty.juno"), nil, 0o666))
 	other := strings.Repeat("ab", juno.HashBytes)
 	pins := map[string]string{
 		"books": other, "books.juno": other, "archive": other, "changed.juno": s.ledger,
+		"head.juno": s.ledger, "empty.juno": s.ledger,
 	}
 	gateway := []string{"gateway", "--listen", "127.0.0.1:0"}
 	for _, call := range append([][]string{gateway}, readingCalls...) {
@@ -172,6 +175,7 @@ func TestSourceSaysWhatItLacks(t *testing.T) {
 	s := newSourceSite(t)
 	s.run("audit", "books.juno", "--from", "2026-01-01", "--to", "2026-12-31", "-o", "year")
 	s.run("snapshot", "export", "books", "state.juno")
+	s.run("dataset", "books.juno", "--to", "data")
 	for _, c := range []struct {
 		source, call, want string
 		code               int
@@ -182,6 +186,11 @@ func TestSourceSaysWhatItLacks(t *testing.T) {
 		{"books", "audit --after year --to 2027-12-31 -o OUT", "no receipts", 1},
 		{"books.juno", "status", "only for reading", 0},
 		{"year", "verify --unpinned", "no receipts", 3},
+		{"year", "verify --against books.juno --ledger " + s.ledger, "every file is what", 0},
+		{"data", "verify --unpinned", "nothing wrong was found", 3},
+		{"state.juno", "verify --unpinned", "--whole", 0},
+		{"books.juno", "log", "is an export that ends with entry", 0},
+		{"archive", "log", "is not pinned", 0},
 		{"books.juno", "receipt r7", "but not its result", 0},
 		{"books.juno", "receipt --query VALUES(1)", "no key of a voter", 1},
 		{"books.juno", "gateway --sign-as bank", "only for reading", 2},
@@ -191,6 +200,52 @@ func TestSourceSaysWhatItLacks(t *testing.T) {
 		if code != c.code || !strings.Contains(files["stdout"]+stderr, c.want) {
 			t.Errorf("juno %s on %s: exit code %d, want %d and %q: %s", c.call, c.source, code,
 				c.code, c.want, stderr)
+		}
+	}
+}
+
+// TestCopyRefusesATimeAfterItsEnd asks for a time before which the original has got another entry.
+// However long ago that time is, the reader's clock cannot show that the copy is complete.
+func TestCopyRefusesATimeAfterItsEnd(t *testing.T) {
+	testenv.Slow(t)
+	s := newSourceSite(t)
+	s.run("shell", "books", "-c", `Post ref "later" debit "cash" 5 USD, credit "sales" 5 USD`)
+	at := strings.Fields(s.run("shell", "books", "--format", "csv", "-c",
+		"SELECT committed_at FROM journal WHERE reference = 'later'"))[1]
+	for _, source := range append([]string{"backup"}, packedSources...) {
+		for _, call := range [][]string{
+			{"shell", "-c", "SELECT balance FROM accounts AS OF TIMESTAMP '" + at + "'"},
+			{"diff", "--since", "10", "--at", at},
+			{"export", "--table", "accounts", "--as-of", at, "-"},
+		} {
+			files, stderr, code := s.try(source, call)
+			if code == 0 || files["stdout"] != "" || !strings.Contains(stderr, "this copy ends") {
+				t.Errorf("juno %v on %s: exit code %d: %q %s", call, source, code, files, stderr)
+			}
+		}
+		s.run("shell", source, "-c", "SELECT balance FROM accounts AS OF now()")
+	}
+}
+
+// TestClosedPipeLeavesNoCopy closes the output early, as head does.
+func TestClosedPipeLeavesNoCopy(t *testing.T) {
+	testenv.Slow(t)
+	s := newSourceSite(t)
+	for _, call := range [][]string{
+		{"log", "books.juno"},
+		{"shell", "books.juno", "-c", "TABLE postings"},
+		{"export", "books.juno", "--table", "postings", "-"},
+	} {
+		reading, writing, err := os.Pipe()
+		s.must(err)
+		s.must(reading.Close())
+		cmd := s.command(call...)
+		cmd.Stdout = writing
+		_ = cmd.Run() // The exit code is compared below.
+		s.must(writing.Close())
+		left, _ := os.ReadDir(s.path("tmp"))
+		if code := cmd.ProcessState.ExitCode(); code != 141 || len(left) > 0 {
+			t.Errorf("juno %v: exit code %d, want 141; it has left %v", call, code, left)
 		}
 	}
 }
@@ -226,31 +281,55 @@ func TestAuditContinuesAFolderWithoutReceipts(t *testing.T) {
 	}
 }
 
+var (
+	sourcePort = regexp.MustCompile(`postgres(ql)?://\S+`)
+	needsANode = regexp.MustCompile(`(?i)quorum|data-receipt|>Now<|back to now`)
+)
+
+// serveSource starts a gateway on a source, with both ports.
+func (s sourceSite) serveSource(source string) served {
+	p := served{log: s.path(source + ".log")}
+	var err error
+	p.Process, err = launch.Start(s.command("gateway", source, "--ledger", s.ledger,
+		"--listen", "127.0.0.1:0", "--pg", "127.0.0.1:0"), p.log)
+	s.must(err)
+	s.t.Cleanup(p.Kill)
+	s.until("the port", func() bool { return sourcePort.MatchString(s.output(p)) })
+	p.url = servedAt.FindStringSubmatch(s.output(p))[1]
+	return p
+}
+
+func TestGatewayOnAnExportWithoutHistory(t *testing.T) {
+	testenv.Slow(t)
+	s := newSourceSite(t)
+	s.run("snapshot", "export", "books", "state.juno")
+	p := s.serveSource("state.juno")
+	for _, path := range []string{"/", "/entries", "/find?q=r7x", "/journal"} {
+		got, page := p.call(http.MethodGet, path, "")
+		if got != http.StatusOK || !strings.Contains(page, "--whole") {
+			t.Errorf("%s: status %d, want a page that names --whole: %s", path, got, page)
+		}
+	}
+}
+
 func TestGatewayOnAnExport(t *testing.T) {
 	testenv.Slow(t)
 	s := newSourceSite(t)
 	const query = "SELECT sum(amount) FROM postings WHERE account = 'sales'"
 	want := strings.Fields(s.run("shell", "books", "--format", "csv", "-c", query))[1]
-	address := regexp.MustCompile(`postgres(ql)?://\S+`)
 	for _, source := range packedSources {
-		p := served{log: s.path(source + ".log")}
-		var err error
-		p.Process, err = launch.Start(s.command("gateway", source, "--ledger", s.ledger,
-			"--listen", "127.0.0.1:0", "--pg", "127.0.0.1:0"), p.log)
-		s.must(err)
-		t.Cleanup(p.Kill)
-		s.until("the port", func() bool { return address.MatchString(s.output(p)) })
-		p.url = servedAt.FindStringSubmatch(s.output(p))[1]
+		p := s.serveSource(source)
 		for path, text := range map[string]string{
-			"/": "", "/entries": "r59", "/income-statement?from=2026-01-01&to=2026-12-31": "sales",
-			"/v1/accounts/sales": want,
+			"/": "ends with entry", "/entries": "r59",
+			"/income-statement?from=2026-01-01&to=2026-12-31": "sales",
+			"/v1/accounts/sales":                              want,
 		} {
 			if got, page := p.call(http.MethodGet, path, ""); got != http.StatusOK ||
-				!strings.Contains(page, text) {
+				!strings.Contains(page, text) || needsANode.MatchString(page) {
 				t.Errorf("%s of %s: status %d, want %q in %.500s", path, source, got, text, page)
 			}
 		}
-		conn, err := pgconn.Connect(t.Context(), address.FindString(s.output(p)))
+		conn, err := pgconn.Connect(t.Context(), sourcePort.FindString(s.output(p)))
 		s.must(err)
 		results, err := conn.Exec(t.Context(), query).ReadAll()
 		s.must(err)

@@ -370,8 +370,8 @@ func (v *verifyCall) kindOf(ctx context.Context, path string) (pathKind, error) 
 		return 0, salvage.Explain(path)
 	case strings.HasSuffix(path, ".manifest"), strings.HasSuffix(path, ".state"):
 		return kindSnapshot, nil
-	case info.Size() == 0:
-		return 0, fmt.Errorf("%s: %w", path, io.EOF)
+	case info.Size() == 0 && !strings.HasSuffix(path, exportSuffix):
+		return 0, fmt.Errorf("%s is empty: %w", path, io.EOF)
 	}
 	f, err := os.Open(path)
 	if err != nil {
@@ -474,6 +474,10 @@ func report(
 			if kind == kindExport && errors.As(v.Missing, new(*verify.ClaimError)) {
 				fmt.Fprintf(c.Out, "not proven: nothing wrong was found, but no quorum has "+
 					"certified the state. %s\n", unprovenExportAdvice)
+			}
+			if kind == kindExport && v.Start.Index > 0 {
+				fmt.Fprintf(c.Out, "not included: the entries up to %d; an export that is made "+
+					"with --whole has them\n", v.Start.Index)
 			}
 			fmt.Fprint(c.Out, v.Recoveries)
 			// The verdict rests on an assumption unless the history contains a known entry. Without

@@ -49,14 +49,19 @@ func File(stream io.Writer) *os.File {
 
 // OutputLost reports whether a write to a stream of a Console has failed, for another reason than
 // that its reader has gone.
-func OutputLost(stream io.Writer) bool {
+func OutputLost(stream io.Writer) bool { return failureOf(stream) != nil && !ReaderGone(stream) }
+
+// ReaderGone reports whether a write to a stream of a Console has found its pipe closed.
+func ReaderGone(stream io.Writer) bool { return errors.Is(failureOf(stream), syscall.EPIPE) }
+
+func failureOf(stream io.Writer) error {
 	o, ok := stream.(*checkedOutput)
 	if !ok {
-		return false
+		return nil
 	}
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	return o.err != nil && !errors.Is(o.err, syscall.EPIPE)
+	return o.err
 }
 
 // verdict returns the error that a subcommand ends with, given the one that it returned. path is
@@ -66,9 +71,7 @@ func OutputLost(stream io.Writer) bool {
 // exit code in place of success, or of an error that has no other cause than that write. Any other
 // error is returned as it is.
 func (o *checkedOutput) verdict(returned error, path string, messages io.Writer) error {
-	o.mu.Lock()
-	failed := o.err
-	o.mu.Unlock()
+	failed := failureOf(o)
 	if failed == nil {
 		return returned
 	}

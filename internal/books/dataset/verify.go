@@ -43,6 +43,8 @@ type Report struct {
 	// Compared says that every row was compared with a ledger.
 	Compared bool
 	Findings []juno.Finding
+	// unvouched says that the only fault is that nobody is accountable for the rows.
+	unvouched bool
 }
 
 // Verified reports whether nothing wrong was found.
@@ -53,6 +55,9 @@ func (r *Report) Verified() bool {
 // Summary says in one line what is proven, for people.
 func (r *Report) Summary() string {
 	m := r.Manifest
+	if r.unvouched {
+		return "not proven: nothing wrong was found, but no known key vouches for its rows"
+	}
 	if !r.Verified() {
 		return fmt.Sprintf("NOT what ledger %s has", m.Ledger)
 	}
@@ -201,6 +206,7 @@ func (v *verifier) run(ctx context.Context) error {
 	}
 	wrong, err := v.vouched(ctx)
 	if wrong != nil { // rule: dataset-signer
+		v.report.unvouched = v.report.Verified() && v.Against == nil
 		v.report.Findings[signed].Fail(m.Head.Index, "", "", wrong.Error())
 		return err
 	}

@@ -189,8 +189,9 @@ Work on copies: a file that was saved again or added fails that check.
 `
 
 const unsignedEnding = `These files have no receipts, which only a node's key can sign.
-So they prove nothing to anybody else, and juno verify refuses them. To check
-them, write them again from an export of the ledger, and compare the folders.
+So they prove nothing by themselves. To compare them with the ledger, run
+
+    juno verify FOLDER --against EXPORT --ledger HASH
 `
 
 // describe makes the files that say what the others are: columns.csv, the manifest and README.txt.

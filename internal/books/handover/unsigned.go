@@ -17,7 +17,8 @@ import (
 
 // ErrUnsigned means that a folder is from WriteUnsigned, so that only CompareUnsigned can check it.
 var ErrUnsigned = errors.New("its files were written without a node's key, so no receipts prove " +
-	"them; to check them, write them again from an export, and compare the folders")
+	"them; juno verify FOLDER --against EXPORT compares them with the ledger, and juno diff " +
+	"--since takes the entry that README.txt names as their position")
 
 // WriteUnsigned is like Write for a ledger that cannot sign. The folder has no receipts, and its
 // README.txt and its manifest say so. id is the ledger's hash, and o.At must not be 0.
@@ -54,6 +55,9 @@ func CompareUnsigned(
 	b := newBuilder(ctx, rewriter{c, w}, claim, progress)
 	b.prove = u.accept
 	report, err := b.build()
+	if err == nil {
+		err = c.checkAllRead()
+	}
 	if err != nil {
 		return nil, &PackageError{c.path, fmt.Errorf("this ledger does not give its files at "+
 			"entry %d: %w", w.at, err)}

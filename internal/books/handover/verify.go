@@ -51,11 +51,18 @@ func (c *checker) verify(ctx context.Context, checks Checks) (*Report, error) {
 	b := newBuilder(ctx, c, claim, checks.Progress)
 	b.pinned, b.against, b.report.compared = checks.Pinned, checks.Against, checks.Against != nil
 	report, err := b.build()
-	if err == nil && len(c.unread) > 0 {
-		added := slices.Min(slices.Collect(maps.Keys(c.unread)))
-		return nil, c.wrong(fmt.Errorf("%q was added", added))
+	if err != nil {
+		return nil, err
 	}
-	return report, err
+	return report, c.checkAllRead()
+}
+
+// checkAllRead refuses a file that a complete build has not used.
+func (c *checker) checkAllRead() error {
+	if len(c.unread) == 0 {
+		return nil
+	}
+	return c.wrong(fmt.Errorf("%q was added", slices.Min(slices.Collect(maps.Keys(c.unread)))))
 }
 
 // checker implements folder for an existing package: it reads the stored receipts, and compares the
