@@ -6,10 +6,11 @@ import (
 )
 
 // once computes a value, or its error, when it is first needed.
-func once(compute eval) eval {
+func (c *compiler) once(compute eval) eval {
 	var v value
 	var err error
 	known := false
+	c.onReuse(func() { known = false })
 	return func() value {
 		if !known {
 			v, err = attempt(compute)
@@ -35,6 +36,7 @@ func (c *compiler) cachedByColumn(column, compute eval) eval {
 	type entry struct{ key, result value }
 	var recent []entry
 	held, calls, credit := &memory{m: c.machine}, 0, entries
+	c.onReuse(func() { recent, calls, credit = nil, 0, entries })
 	return func() value {
 		calls++
 		if calls == warmUp && c.Memory.Spare() {
@@ -70,7 +72,7 @@ func (c *compiler) cachedByColumn(column, compute eval) eval {
 func (c *compiler) cached(f *facts, compute eval, operands ...*value) eval {
 	switch {
 	case !f.isCorrelated():
-		return once(compute)
+		return c.once(compute)
 	case !f.isPure(), c.plan.effects:
 		return compute
 	}
@@ -125,6 +127,7 @@ func (c *compiler) watch(f *facts) (changed func() bool) {
 		runs, always = c.runs, c.runs == nil
 	}
 	lastRun := 0
+	c.onReuse(func() { first = true })
 	return func() (changed bool) {
 		changed, first = first || always, false
 		if runs != nil && *runs != lastRun {

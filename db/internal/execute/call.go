@@ -30,6 +30,7 @@ func (c *compiler) newSite(e *tree.Expr) *site {
 		name: cmp.Or(e.Func.Native, e.Func.Name), values: make([]types.Value, len(e.Args)),
 		strict: e.Func.Flags&types.TakesNull == 0 && e.Func.Native == "",
 	}
+	c.onReuse(func() { s.Cache = nil })
 	for i, a := range e.Args {
 		s.Args = append(s.Args, a.Type)
 		if a.Op == tree.OpRelabel && a.Name == tree.AsJSON {
@@ -105,7 +106,9 @@ func (c *compiler) call(e *tree.Expr) eval {
 	case e.Func.Name == types.CurrencyUnlessZero:
 		return currencyUnlessZero(c.expr(e.Args[0]), c.expr(e.Args[1]))
 	case e.Func.Native != "":
+		// A native function belongs to the Database of one execution, and knows its reader.
 		f = c.Native(e.Func.Native)
+		c.onReuse(func() { f = c.Native(e.Func.Native) })
 	case f == nil:
 		failAt(e.Offset, types.Unsupported("%s in this place", e.Func.Name))
 	}
@@ -151,6 +154,7 @@ func currencyUnlessZero(amount, currency eval) eval {
 func (c *compiler) watchOnce(args []value, watch eval) eval {
 	const keysMax = 1 << 14
 	seen := newKeySet(&memory{m: c.machine}, make([]*collation, len(args)-1))
+	c.onReuse(seen.reset)
 	return func() value {
 		// An amount of zero has no currency, so it must not mark the currency and keys as seen.
 		if args[0].isZero() {

@@ -3,8 +3,8 @@
 // docs/internals/DECISIONS.md gives the reasons for the design.
 // docs/GLOSSARY.md defines the terms of a ledger, and join_order.go the terms of the planner.
 //
-// [Prepare] rewrites the tree of a statement once. [Plan.Start] compiles the tree for one
-// execution, into closures that push one row at a time from the scans to the [Result]. Apart from
+// [Prepare] rewrites the tree of a statement once. [Plan.Start] compiles the tree into closures
+// that push one row at a time from the scans to the [Result], or reuses them (reuse.go). Apart from
 // volatile functions and EXPLAIN, the rows and their order depend only on the statement and the
 // data, because nodes sign and compare results. So the text of the statement decides the order of
 // the joins, and every choice that is made at run time (lookup or hash join, rows or column blocks,

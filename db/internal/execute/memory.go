@@ -56,6 +56,7 @@ func (a *memory) settle() error {
 	}
 	a.taken += int(more)
 	a.m.taken += more
+	a.m.peak = max(a.m.peak, a.m.taken)
 	a.m.InUse.Add(more)
 	return nil
 }

@@ -157,7 +157,7 @@ func (c *compiler) membership(s *compiled) eval {
 	}
 	table, withNull := c.newHashTable(slotsIn(row)), c.newSpool()
 	add := c.hashRows(e.Query, row, collations, table, withNull)
-	s.members, s.hash = table, once(func() value {
+	s.members, s.hash = table, c.once(func() value {
 		add()
 		table.seal()
 		return value{}
