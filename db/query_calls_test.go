@@ -323,7 +323,7 @@ func TestShortStatementsShareOlderEntries(t *testing.T) {
 	v := s.views.NewView(t.Context(), s.Applied())
 	defer v.Close()
 	for index := opened + 1; index < opened+400; index++ {
-		rows, err := v.Operations(sql.Range{From: index, To: index + 1}, "")
+		rows, err := v.Transfers(sql.TransferScan{Range: sql.Range{From: index, To: index + 2}})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -79,7 +79,7 @@ func (v *View) readClosingTags() (all []closingTag, _ error) {
 		return nil, err
 	}
 	retained := spans{{v.firstEntry(1), v.at + 1}}
-	entries := &spanScan{v: v, rest: found.normalize().intersect(retained)}
+	entries := &spanScan{v: v, depth: depthOps, rest: found.normalize().intersect(retained)}
 	defer entries.close()
 	for {
 		e, err := entries.next()

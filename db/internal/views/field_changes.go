@@ -42,7 +42,7 @@ func (v *View) fieldChanges(
 		return nil, err
 	}
 	entries = append(entries, span{a.Created, a.Created + 1}).normalize().intersect(spans{held})
-	scan := &spanScan{v: v, r: r, rest: entries}
+	scan := &spanScan{v: v, depth: depthOps, r: r, rest: entries}
 	return c.closing(rowsOfEntries(v, scan, r.Descending, c.ofEntry)), nil
 }
 

@@ -28,16 +28,22 @@ func (l *Ledger) StepsExecuted() int64 { return l.shared.steps.Load() }
 // differs from the log.
 func (l *Ledger) CheckRecent() (count int, _ error) {
 	for index := l.FirstEntry(); index <= l.Applied(); index++ {
-		shared := cmp.Or(l.shared.newest.entry(index), l.shared.older.entry(index))
-		if shared != nil {
-			fresh, err := l.newDecoder(depthOps).readChunk(context.Background(), index, index+1)
-			if err != nil {
-				return count, err
-			}
-			count++
-			if !reflect.DeepEqual(shared, &fresh[0]) {
-				return count, fmt.Errorf("entry %d is %+v, want %+v", index, *shared, fresh[0])
-			}
+		whole, moves := l.shared.newest.entry(index), l.sharedMovesAt(index)
+		if whole == nil && moves == nil {
+			continue
+		}
+		chunk, err := l.newDecoder(depthOps).readChunk(context.Background(), index, index+1)
+		if err != nil {
+			return count, err
+		}
+		fresh := &chunk[0]
+		if count++; whole != nil && !reflect.DeepEqual(whole, fresh) {
+			return count, fmt.Errorf("entry %d is %+v, want %+v", index, *whole, *fresh)
+		}
+		dropTags(fresh.moves)
+		if moves != nil && (moves.time != fresh.Time || moves.actor != fresh.actor ||
+			fmt.Sprint(moves.moves) != fmt.Sprint(fresh.moves)) {
+			return count, fmt.Errorf("entry %d moves %+v, want %+v", index, *moves, *fresh)
 		}
 	}
 	return count, nil

@@ -296,7 +296,7 @@ func (s *restatementSearch) alteredAccounts() (names []string, _ error) {
 	if err != nil || found.count() > uint64(PointCost+s.v.at/entriesPerChange) {
 		return nil, cmp.Or(err, errTooMany)
 	}
-	entries := &spanScan{v: s.v, rest: found}
+	entries := &spanScan{v: s.v, depth: depthOps, rest: found}
 	defer entries.close()
 	for len(names) <= namesMax {
 		e, err := entries.next()

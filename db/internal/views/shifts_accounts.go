@@ -31,7 +31,7 @@ func (v *View) shiftsByAccount(scan *books.BalanceScan, cut juno.Index) ([]corre
 	if err != nil {
 		return nil, err
 	}
-	entries := &spanScan{v: v, r: r, rest: found.normalize()}
+	entries := &spanScan{v: v, depth: depthOps, r: r, rest: found.normalize()}
 	defer entries.close()
 	var all []correction
 	for {

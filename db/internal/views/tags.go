@@ -94,7 +94,7 @@ func (v *View) addRetagged(found spans, q *lookup) (_ spans, err error) {
 // addTargets adds to found the entries that are tagged by the Tag statements in the log entries
 // tags.
 func (v *View) addTargets(found, tags spans) (spans, error) {
-	entries := &spanScan{v: v, rest: tags}
+	entries := &spanScan{v: v, depth: depthOps, rest: tags}
 	defer entries.close()
 	for {
 		e, err := entries.next()
