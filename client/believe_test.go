@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/cluster/rpc"
+	"juno/internal/query"
 )
 
 // sheet is what a node says of request 1: at index 1, that it was asked for that.
@@ -197,6 +198,7 @@ func TestReading(t *testing.T) {
 			c.mu.Lock()
 			s := &stream{
 				client: c, call: &call{link: c.links[3]}, query: q, sum: rpc.NewRowsHash(nil),
+				ctx: t.Context(),
 			}
 			c.mu.Unlock()
 			err := s.finish(&rpc.End{Head: juno.Head{Pos: head}, Reading: r})
@@ -206,6 +208,28 @@ func TestReading(t *testing.T) {
 		}
 		wantEvidence(t, c, 3, badRows)
 		wantEvidence(t, c, 3, badSignature)
+	})
+}
+
+// A gateway takes a node's word from its connection, unless that was made with another key. Every
+// other reader verifies the signature.
+func TestWhoVerifiesAReading(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w := newWorld(t, 4)
+		c := w.open()
+		q, gateway := rpc.Query{Text: "SELECT 1"}, query.WithoutProof(t.Context())
+		forged := juno.Reading{Node: 3, Asked: q.Hash(), Answer: rpc.NewRowsHash(nil).Sum()}
+		forged.Sign(nodeKey(4), w.cluster)
+		accepts := func(ctx context.Context, key juno.NodeID) bool {
+			l := &link{node: Node{ID: 3, Key: nodeKey(key).Public()}}
+			s := &stream{
+				ctx: ctx, client: c, call: &call{link: l}, query: q, sum: rpc.NewRowsHash(nil),
+			}
+			return s.finish(&rpc.End{Reading: forged}) == nil
+		}
+		if !accepts(gateway, 3) || accepts(gateway, 4) || accepts(t.Context(), 3) {
+			t.Error("want only a gateway to accept the reading, and only from the node's own key")
+		}
 	})
 }
 

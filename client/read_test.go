@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/query"
 	"juno/internal/test/testenv"
 )
 
@@ -154,14 +155,14 @@ func TestQueryFaults(t *testing.T) {
 		{"dead", func(n *fakeNode) { n.dead = true }, "", false},
 		{"slow", func(n *fakeNode) { n.delay = 20 * time.Second }, "", false},
 	} {
-		t.Run(f.name, func(t *testing.T) {
+		read := func(t *testing.T, base context.Context) {
 			synctest.Test(t, func(t *testing.T) {
 				w := newWorld(t, 4)
 				c := w.open()
 				outcomes, err := c.SubmitEach(context.Background(), adds(5), juno.Batch, nil)
 				wantSums(t, outcomes, err, 5)
 				w.change(1, f.what)
-				ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+				ctx, cancel := context.WithTimeout(base, time.Minute)
 				defer cancel()
 				r, err := c.Query(ctx, juno.Query{Text: "SELECT 700"}, Quorum)
 				if err != nil {
@@ -170,7 +171,8 @@ func TestQueryFaults(t *testing.T) {
 				if got := sum(t, r, 700); got != 5 {
 					t.Errorf("sum %d", got)
 				}
-				if p := r.Proof(); slices.Contains(p.Disagree, 1) != f.disagree {
+				if p := r.Proof(); slices.Contains(p.Disagree, 1) != f.disagree ||
+					p.Certified != query.NeedsProof(ctx) {
 					t.Errorf("%+v", p)
 				}
 				if f.fault == "" {
@@ -179,6 +181,10 @@ func TestQueryFaults(t *testing.T) {
 					wantEvidence(t, c, 1, f.fault)
 				}
 			})
+		}
+		t.Run(f.name, func(t *testing.T) { read(t, context.Background()) })
+		t.Run(f.name+" at a gateway", func(t *testing.T) {
+			read(t, query.WithoutProof(context.Background()))
 		})
 	}
 }

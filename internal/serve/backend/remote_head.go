@@ -11,6 +11,7 @@ import (
 	"juno/client"
 	"juno/internal/admin/diagnosis"
 	"juno/internal/node/health"
+	"juno/internal/query"
 )
 
 const (
@@ -156,7 +157,7 @@ func (t *tracker) follow(ctx context.Context) {
 			head, _ := t.known()
 			// After an error, wait for the rest of the interval instead of looking again at
 			// once.
-			if t.client.AwaitExecuted(within, head.Index+1) != nil {
+			if t.client.AwaitExecuted(query.WithoutProof(within), head.Index+1) != nil {
 				<-within.Done()
 			}
 		}()
@@ -189,7 +190,7 @@ func (t *tracker) look(ctx context.Context) error {
 	t.mu.Lock()
 	replays := t.replays
 	t.mu.Unlock()
-	head, err := t.client.Newest(ctx)
+	head, err := t.client.Newest(query.WithoutProof(ctx))
 	if err != nil {
 		return err
 	}
@@ -204,7 +205,7 @@ func (t *tracker) look(ctx context.Context) error {
 	return nil
 }
 
-// confirmed notes a head that f+1 voters have signed in an answer, so that the next query can read
+// confirmed notes a head that f+1 voters have named in an answer, so that the next query can read
 // at it without another look.
 func (t *tracker) confirmed(head juno.Head) {
 	t.mu.Lock()

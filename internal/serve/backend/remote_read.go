@@ -59,11 +59,14 @@ func (k *Remote) query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	// The head is before q.At if the quorum was lost right after a write. The rows then report
 	// their own head.
 	pinned = pinned && q.At <= head.Index
+	if t != nil { // a gateway returns plain rows
+		ctx = query.WithoutProof(ctx)
+	}
 	rows, err := k.Client.Query(ctx, q, k.how)
 	if err != nil {
 		return nil, err
 	}
-	// f+1 voters have signed the head of this result, so the tracker can use it. That is not so
+	// f+1 voters have named the head of this result, so the tracker can use it. That is not so
 	// if the result is about one node itself (Own). A limited result has no chain hash, which
 	// other callers of the tracker need.
 	if t != nil && q.At == 0 && k.how != client.Local && !rows.Proof().Own &&
