@@ -7,6 +7,8 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"net"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"strconv"
@@ -19,10 +21,9 @@ import (
 )
 
 const (
-	wallets = 1000
-	// walletHistory gives each wallet a full page of postings.
-	walletHistory = "SELECT 'a' || (i % 1000), 'a' || ((i + 7) % 1000), 0.25, 'XXX', 'old' || i " +
-		"FROM generate_series(1, 10000) i"
+	walletHistory = "INSERT INTO transfers (source, target, amount, currency, reference) " +
+		"SELECT 'a' || (i %% %[1]d), 'a' || ((i + 7) %% %[1]d), 0.25, 'XXX', 'old' || i " +
+		"FROM generate_series(%d, %d) i"
 	// walletSchema has checked balances, unique references, running balances and holds.
 	walletSchema = `
 		CREATE TABLE accounts (name text PRIMARY KEY, balance numeric,
@@ -49,13 +50,13 @@ const (
 			RETURN NULL;
 		END $$;
 		CREATE TRIGGER pay AFTER INSERT ON transfers FOR EACH ROW EXECUTE FUNCTION pay();
-		INSERT INTO accounts SELECT 'a' || i, 1e6, 1e6 FROM generate_series(0, 999) i`
+		INSERT INTO accounts SELECT 'a' || i, 1e6, 1e6 FROM generate_series(0, %d) i`
 	walletAccounts = "INSERT INTO accounts (name, floor, currency) " +
-		"SELECT 'a' || i, -1000000, 'XXX' FROM generate_series(0, 999) i"
+		"SELECT 'a' || i, -1000000, 'XXX' FROM generate_series(0, %d) i"
 )
 
 // walletMix is a payment, a balance, the latest 20 postings, a hold and its capture.
-func walletMix(name, hold, capture string) measure {
+func walletMix(name string, wallets int, hold, capture string) measure {
 	mix := func(ctx context.Context, conn *pgx.Conn, from, to string) error {
 		run := func(statement string, args ...any) error {
 			_, err := conn.Exec(ctx, statement, args...)
@@ -73,36 +74,54 @@ func walletMix(name, hold, capture string) measure {
 	return m
 }
 
-// TestSpeedWallet measures PostgreSQL, one node and four nodes in turns.
+// TestSpeedWallet measures PostgreSQL, one node and four nodes in turns. The latest postings of the
+// large books do not fit into Juno's caches.
 func TestSpeedWallet(t *testing.T) {
 	if *speedFlag == "" {
 		t.Skip("only with -speed")
 	}
-	const hold = "CALL Post ref $1 pending for 7 days debit $2 1 XXX, credit $3 1 XXX"
-	const capture = "CALL Capture $1 ref $2"
-	theirs := &speedServer{server: startPostgres(t, "fsync=on"), t: t}
-	one, four := startNodes(t, 1), startNodes(t, 4)
-	for s, schema := range map[*speedServer]string{
-		theirs: walletSchema, one: walletAccounts, four: walletAccounts,
-	} {
-		s.conn = s.connect(t, "books")
-		must(t, s.conn, schema)
-		must(t, s.conn, "INSERT INTO transfers (source, target, amount, currency, reference) "+
-			walletHistory)
-	}
-	must(t, theirs.conn, "VACUUM ANALYZE accounts, transfers, postings")
-	alternate(t, trial{theirs, walletMix("wallet",
+	const small, large = 1000, 20_000
+	alternate(t, postgresWallets(t, "wallet", small),
+		junoWallets(startNodes(t, 1, false), "wallet", small),
+		junoWallets(startNodes(t, 4, true), "wallet-node", small),
+		junoWallets(startNodes(t, 4, false), "wallet-gateway", small),
+		postgresWallets(t, "wallet-large", large),
+		junoWallets(startNodes(t, 1, false), "wallet-large", large))
+}
+
+func postgresWallets(t *testing.T, name string, wallets int) trial {
+	s := &speedServer{server: startPostgres(t, "fsync=on"), t: t}
+	s.fillWallets(walletSchema, wallets)
+	must(t, s.conn, "VACUUM ANALYZE accounts, transfers, postings")
+	return trial{s, walletMix(name, wallets,
 		`WITH held AS (UPDATE accounts SET available = available - 1 WHERE name = $2)
 		INSERT INTO holds VALUES ($1, $2, $3, 1, now() + interval '7 days', 'pending')`,
 		`WITH h AS (UPDATE holds SET state = 'captured' WHERE reference = $1 AND state = 'pending'
 			RETURNING *) INSERT INTO transfers (source, target, amount, currency, reference, held)
-		SELECT source, target, amount, 'XXX', $2, amount FROM h`)},
-		trial{one, walletMix("wallet", hold, capture)},
-		trial{four, walletMix("wallet-cluster", hold, capture)})
+		SELECT source, target, amount, 'XXX', $2, amount FROM h`)}
 }
 
-// startNodes starts the gateway of a new ledger, which is a cluster if it has several nodes.
-func startNodes(t *testing.T, count int) *speedServer {
+func junoWallets(s *speedServer, name string, wallets int) trial {
+	s.fillWallets(walletAccounts, wallets)
+	return trial{s, walletMix(name, wallets,
+		"CALL Post ref $1 pending for 7 days debit $2 1 XXX, credit $3 1 XXX",
+		"CALL Capture $1 ref $2")}
+}
+
+// fillWallets opens the wallets, and gives each a full page of postings. The schema has a verb for
+// the number of the last wallet.
+func (s *speedServer) fillWallets(schema string, wallets int) {
+	const rowsAtOnce = 10_000
+	s.conn = s.connect(s.t, "books")
+	must(s.t, s.conn, fmt.Sprintf(schema, wallets-1))
+	for done := 0; done < 10*wallets; done += rowsAtOnce {
+		must(s.t, s.conn, fmt.Sprintf(walletHistory, wallets, done+1, done+rowsAtOnce))
+	}
+}
+
+// startNodes starts a new ledger, which is a cluster if it has several nodes. A gateway serves it,
+// or with ownPort the first node itself.
+func startNodes(t *testing.T, count int, ownPort bool) *speedServer {
 	program, dir, s := testenv.Juno(t), filepath.Join(t.TempDir(), "books"), &speedServer{t: t}
 	args, target := []string{"init", dir, "--clients", "bank"}, dir
 	if count > 1 {
@@ -112,11 +131,34 @@ func startNodes(t *testing.T, count int) *speedServer {
 	if out, err := exec.Command(program, args...).CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
-	for i := 1; count > 1 && i <= count; i++ {
-		node := exec.Command(program, "server", filepath.Join(dir, fmt.Sprint("node", i)))
+	for i := count; count > 1 && i >= 1; i-- {
+		path := filepath.Join(dir, fmt.Sprint("node", i))
+		if ownPort && i == 1 {
+			s.server = startOwnNode(t, program, dir, path)
+			return s
+		}
+		node := exec.Command(program, "server", path)
 		testcluster.Serve(t, node, "")
 		s.nodes = append(s.nodes, strconv.Itoa(node.Process.Pid))
 	}
 	s.server = startJuno(t, program, target, "--sign-as", "bank")
+	return s
+}
+
+// startOwnNode gives a node the key of the client bank, and starts it with a PostgreSQL port.
+func startOwnNode(t *testing.T, program, clients, path string) *server {
+	key, err := os.ReadFile(filepath.Join(clients, "keys", "bank.key"))
+	if err = errors.Join(err, os.MkdirAll(filepath.Join(path, "keys"), 0o700),
+		os.WriteFile(filepath.Join(path, "keys", "bank.key"), key, 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	s, address := &server{name: "Juno"}, testcluster.Address(t, 1)
+	s.host, s.port, _ = net.SplitHostPort(address)
+	s.process = start(t, exec.Command(program, "server", path, "--pg", address, "--sign-as", "bank"),
+		"psql postgresql:")
+	wait := exec.Command(program, "status", "--connect", clients, "--wait", "1m")
+	if out, err := wait.CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, out)
+	}
 	return s
 }
