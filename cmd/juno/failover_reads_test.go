@@ -77,15 +77,24 @@ func TestReadsOfAStandbyAreCurrentOrRefused(t *testing.T) {
 			t.Fatalf("after %s payments, the standby has the balance %s", want, got)
 		}
 	}
+	inShell := []string{"shell", "west", "--format", "csv", "-c", shopBalance}
+	for n := 21; n <= 23; n++ {
+		east.mustPay(t, fmt.Sprint("p", n))
+		if got, want := s.run(inShell...), fmt.Sprintf("balance\n%d\n", n); got != want {
+			t.Fatalf("the shell reads %q in the standby's directory, want %q", got, want)
+		}
+	}
 
 	// The archive has every acknowledged payment, so the standby needs no primary.
 	east.mustPay(t, "last")
 	east.Kill()
-	if got, want := s.sql(west, shopBalance), "21"; got != want {
+	if got, want := s.sql(west, shopBalance), "24"; got != want {
 		t.Errorf("after a crash of the primary, the balance is %s, want %s", got, want)
 	}
 	s.must(os.Rename(s.path("vault"), s.path("away")))
 	s.wantOnlyLocalReads(west)
+	s.fails(1, "--read local", inShell...)
+	s.run(append(inShell, "--read", "local")...)
 	s.must(os.Rename(s.path("away"), s.path("vault")))
 	s.awaitStatus(west, "/readyz?check=reads", http.StatusOK)
 }

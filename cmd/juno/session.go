@@ -19,8 +19,8 @@ type sessionSource struct {
 	far  bool   // the path was given with --connect
 	name string // the client to act as
 	how  client.Consistency
-	// insists is true if --read was given. A copy has no node that could ask a quorum, so it is
-	// read locally otherwise.
+	// insists is true if --read was given. A copy that no gateway keeps current is read locally
+	// otherwise.
 	insists bool
 }
 
@@ -55,9 +55,10 @@ func (s sessionSource) with(
 		if err != nil {
 			return err
 		}
+		current := s.insists || backend.ExpectsNode(dir) || backend.HasStandby(dir)
 		if s.isPacked() {
 			d.RefuseWrites(salvage.NameOf(s.path), s.refusal())
-		} else if (s.insists || backend.ExpectsNode(dir)) && s.how != client.Local {
+		} else if current && s.how != client.Local {
 			d.ReadByQuorum()
 		}
 		return errors.Join(use(d), d.Close())

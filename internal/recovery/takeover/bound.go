@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"juno"
 	"juno/internal/archive/archivefile"
 	"juno/internal/archive/objects"
 	"juno/internal/archive/outage"
@@ -60,15 +61,22 @@ func (g *Guard) Forget() error {
 // tail.ErrTaken if another directory has replaced this one, which has not started since. Any other
 // error means that the archive cannot be read. A bucket has only a few seconds to answer.
 func (g *Guard) CheckTail(ctx context.Context) error {
+	_, err := g.TailEnd(ctx)
+	return err
+}
+
+// TailEnd is like CheckTail, and also returns the last entry of the tail. That is 0 for a directory
+// that is bound to none.
+func (g *Guard) TailEnd(ctx context.Context) (juno.Index, error) {
 	// A running primary stores a number, and logs an entry, only after the archive has it.
 	state := tail.ReadState(g.FS, g.Dir)
 	_, tip := g.Committed()
 	if g.Archive == "" || !state.Binds() || state.Beginning {
-		return nil
+		return 0, nil
 	}
 	store, err := archivefile.Open(g.Archive)
 	if err != nil {
-		return err
+		return 0, err
 	}
 	if archivefile.IsBucket(g.Archive) {
 		var cancel context.CancelFunc
@@ -79,20 +87,21 @@ func (g *Guard) CheckTail(ctx context.Context) error {
 	last, err := t.LastFrom(ctx, state.Number)
 	if errors.Is(err, tail.ErrNone) {
 		if _, err := t.Folder.Names(ctx, ""); errors.Is(err, objects.ErrNoFolder) {
-			return missingFolder{err, g.Dir}
+			return 0, missingFolder{err, g.Dir}
 		}
 	}
 	switch {
 	case errors.Is(err, tail.ErrNone), err == nil && !last.Ends() && last.End().Index < tip:
-		return fmt.Errorf("%w: %s lacks what %s has committed there, so writes are refused. %s",
+		return 0, fmt.Errorf("%w: %s lacks what %s has committed there, so writes are refused. %s",
 			tail.ErrLost, outage.Location(g.Archive), g.Dir, tail.LostRemedy(g.Dir))
-	case err != nil || copymark.IsSet(g.FS, g.Dir):
-		return err
+	case err != nil:
+		return 0, err
+	case copymark.IsSet(g.FS, g.Dir):
 	// The state is read twice, because a primary that starts meanwhile begins a new session.
 	case !state.Owns(last.Session) && !tail.ReadState(g.FS, g.Dir).Owns(last.Session):
-		return replacedAtRest(g.Dir)
+		return 0, replacedAtRest(g.Dir)
 	}
-	return nil
+	return last.End().Index, nil
 }
 
 // missingFolder is the tail.ErrLost of a directory whose archive may only be unmounted. It reads

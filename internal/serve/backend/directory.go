@@ -33,7 +33,7 @@ type directory struct {
 	node     *nodeConn
 	writer   *nodeWriter
 	byQuorum bool // see ReadByQuorum
-	// primaryUntil is when checkPrimary must ask the archive again.
+	// primaryUntil is when checkCurrent must ask the archive again.
 	primaryUntil time.Time
 	// released is the newest entry when the lock was last released.
 	released juno.Head

@@ -10,20 +10,28 @@ import (
 	"juno/internal/archive/tail"
 )
 
-// checkPrimary refuses the read of a directory that a standby has replaced, or may have. A running
-// primary checks that by itself, but the session reads the files, and the primary may be stopped.
-func (d *directory) checkPrimary(ctx context.Context) error {
-	began := time.Now()
+// checkCurrent refuses the read of a single node's directory that may lack an acknowledged write.
+// A primary may have been replaced, and a standby is waited for until it has the end of the tail.
+// Gateways check that by themselves, but the session reads the files, and no gateway need run.
+func (d *directory) checkCurrent(ctx context.Context) error {
+	began, isCopy := time.Now(), IsCopy(d.path)
 	if began.Before(d.primaryUntil) {
 		return nil
 	}
-	err := d.ledger.Internal().Guard().CheckTail(ctx)
+	end, err := d.ledger.Internal().Guard().TailEnd(ctx)
 	switch {
 	case ctx.Err() != nil:
 		return context.Cause(ctx)
-	case err == nil:
+	case err == nil && !isCopy:
 		d.primaryUntil = began.Add(tail.LeaseFor)
 		return nil
+	case err == nil:
+		if d.ledger.Head().Index >= end || HasStandby(d.path) && awaitEntry(d.ledger, end) == nil {
+			return nil
+		}
+		err = unfit.New(fmt.Sprintf("%s is a copy that lacks entry %d of its archive", d.path, end))
+	case isCopy:
+		err = unfit.New(d.path + " is a copy, and cannot learn from its archive what it lacks")
 	case errors.Is(err, tail.ErrTaken):
 		err = unfit.ErrReplaced
 	default:
