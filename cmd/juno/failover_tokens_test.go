@@ -49,6 +49,34 @@ func (s site) storeRevocation(words ...string) {
 	s.awaitOutput(p, "note: waiting for")
 }
 
+// A gateway on the archive itself, and one on a copy without keys, are no standbys. They get the
+// token file of a machine that had another secret for the revoked name.
+func TestReadersOfAnArchiveRefuseRevokedTokens(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	s.create("east")
+	s.writeTokens("east.tokens", "app", "leaked", "later")
+	s.serve("gateway", "east", "--archive", "vault", "--tokens", "east.tokens")
+	old, err := os.ReadFile(s.path("east.tokens"))
+	old = fmt.Appendf(old, "leaked %x submit\n", sha256.Sum256([]byte("second")))
+	s.must(errors.Join(err, os.WriteFile(s.path("old.tokens"), old, 0o600)))
+	s.storeRevocation("token", "leaked", "revoke", "--tokens", "east.tokens", "--dir", "east")
+	s.run("restore", "vault", "keyless")
+	var p served
+	for _, source := range []string{"keyless", "vault"} {
+		p = s.serve("gateway", source, "--tokens", "old.tokens")
+		for token, want := range map[string]int{"app": 200, "leaked": 401, "second": 401} {
+			got, body := p.with(token).call(http.MethodGet, "/v1/accounts/shop", "")
+			if got != want || got == http.StatusOK && !strings.Contains(body, "may be stale") {
+				t.Errorf("%s gives the token %s status %d, want %d: %s", source, token, got, want,
+					body)
+			}
+		}
+	}
+	s.storeRevocation("token", "later", "revoke", "--tokens", "east.tokens", "--dir", "east")
+	s.awaitStatus(p.with("later"), "/v1/accounts/shop", http.StatusUnauthorized)
+}
+
 // TestRevokedTokenWorksNowhere cuts off a primary, which is then replaced, and a standby.
 func TestRevokedTokenWorksNowhere(t *testing.T) {
 	testenv.Long(t)

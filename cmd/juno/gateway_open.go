@@ -37,6 +37,7 @@ func openServed(
 		return nil, nil, err
 	}
 	detach, node := s.attach(ctx, ledger), backend.NewNode(o, ledger, ledger.Report)
+	node.Passive = ledger.ReadOnly() && backend.IsCopy(path)
 	return node, func() error {
 		node.Disconnect()
 		detach()

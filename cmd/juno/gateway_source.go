@@ -27,7 +27,12 @@ func gatewayToSource(
 			o.Packed = "archive"
 		}
 		return from.withReader(ctx, c, func(ledger *node.Ledger) error {
-			ports, err := serve.Start(backend.NewLocal(ledger), o)
+			served := backend.NewLocal(ledger)
+			// An archive goes on growing, and its primary may revoke tokens there.
+			if salvage.KindOf(from.path) == salvage.Archive {
+				served.Passive, o.Source = true, from.path
+			}
+			ports, err := serve.Start(served, o)
 			if err != nil {
 				return err
 			}

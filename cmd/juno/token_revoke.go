@@ -64,8 +64,8 @@ func (t *tokenFlags) revoke(ctx context.Context, c cli.Console) error {
 		return fmt.Errorf("%s refuses the tokens of %s, but a standby may admit them: %w\nRepeat "+
 			"the command on the primary when the archive works", r.dir.Path, t.Name, err)
 	case len(lines) == 0:
-		return fmt.Errorf("%s has no token of %s, and none was revoked before: check the name",
-			t.file, t.Name)
+		return fmt.Errorf("%s has no token of %s, and none was revoked before: check the name. If "+
+			"only a standby's file has that name, delete its line there", t.file, t.Name)
 	}
 	if err := r.awaitGateways(ctx, t.Name); err != nil {
 		return err
@@ -94,7 +94,8 @@ func (r *revocation) awaitGateways(ctx context.Context, name string) error {
 // check refuses a directory whose record would not reach every gateway that admits the tokens.
 func (r *revocation) check(tokens []byte) error {
 	if backend.IsCopy(r.dir.Path) {
-		return fmt.Errorf("%s is a copy: revoke the token on the primary", r.dir.Path)
+		return fmt.Errorf("%s is a copy: revoke the token on the primary. If only %s has its name, "+
+			"delete its line there", r.dir.Path, r.file)
 	}
 	if !r.isBook && !r.record().Knows(tokens) {
 		return fmt.Errorf("no gateway of %s has served %s with --archive: check both paths. "+

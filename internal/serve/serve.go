@@ -54,6 +54,9 @@ type Options struct {
 	Reload <-chan os.Signal
 	// Archive says where StartBooks keeps the books and tokens of managing calls. It may be nil.
 	Archive *archiver.Flags
+	// Source is the archive from which the served ledger was unpacked, or "". Its revocations of
+	// tokens count.
+	Source string
 
 	// books says that the server was started by StartBooks.
 	books bool

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -68,7 +69,9 @@ func (f *tokenFile) share(b backend.Backend) (stop func(), _ error) {
 	if err != nil {
 		return nil, err
 	}
-	if settings.Archive == "" {
+	archive := cmp.Or(f.options.Source, settings.Archive)
+	if archive == "" {
+		_ = f.revocations.ApplyInherited(f.applied) // they count even if they cannot be stored
 		f.applyAgain()
 		return func() {}, nil
 	}
@@ -77,7 +80,7 @@ func (f *tokenFile) share(b backend.Backend) (stop func(), _ error) {
 		store: f.options.Archive.Store(), wake: make(chan chan error, 1),
 	}
 	if s.store == nil {
-		if s.store, err = objects.Open(settings.Archive, vfs.OS{}); err != nil {
+		if s.store, err = objects.Open(archive, vfs.OS{}); err != nil {
 			return nil, err
 		}
 	}
@@ -110,7 +113,7 @@ func (f *tokenFile) withoutRevoked(content []byte) []byte {
 		return content
 	}
 	valid, names := f.revocations.Filter(content)
-	if listed := strings.Join(names, ", "); listed != f.refused {
+	if listed := strings.Join(slices.Compact(names), ", "); listed != f.refused {
 		f.refused = listed
 		if names != nil {
 			f.warn(fmt.Sprintf("these tokens were revoked, and are refused: %s. Delete their "+

@@ -156,11 +156,14 @@ func (d *Directory) Note(tokens []byte) error {
 		r.Had = union(r.Had, lines)
 		r.Deleted = bookroot.Difference(r.Had, lines)
 		r.noteNames(tokens)
-		if len(lines) > 0 {
-			r.revokeLinesOf(r.Deferred, r.Spared)
-			r.Deferred, r.Spared = nil, nil
-		}
+		r.applyDeferred(tokens)
 	})
+}
+
+// ApplyInherited applies the revocations of names that a restored copy has inherited to its first
+// token file. Note does that too, but a gateway without an archive notes no lines.
+func (d *Directory) ApplyInherited(tokens []byte) error {
+	return d.update(func(r *record) { r.applyDeferred(tokens) })
 }
 
 // Push merges the archive's newest list, and then adds one for the token file that read returns,

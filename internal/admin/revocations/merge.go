@@ -61,6 +61,15 @@ func (r *record) revokeNamed(named, spared []string) {
 	}
 }
 
+// applyDeferred revokes the lines of Deferred in a token file, unless that has no lines yet.
+func (r *record) applyDeferred(tokens []byte) {
+	if len(r.Deferred) > 0 && len(bookroot.LineHashes(tokens)) > 0 {
+		r.noteNames(tokens)
+		r.revokeLinesOf(r.Deferred, r.Spared)
+		r.Deferred, r.Spared = nil, nil
+	}
+}
+
 // revokeLinesOf revokes the lines of the names in some words of Named, except the spared lines.
 func (r *record) revokeLinesOf(named, spared []string) {
 	for _, word := range named {

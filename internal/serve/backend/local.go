@@ -20,6 +20,8 @@ type Local struct {
 	*node.Ledger
 	// QuorumWithin limits how long a query that decides a write waits for a quorum; 0: no limit.
 	QuorumWithin time.Duration
+	// Passive says that the ledger is a copy which gets no new entries, so that its reads warn.
+	Passive bool
 
 	// report supplies the result of Report.
 	report func(context.Context) (*juno.NodeReport, error)

@@ -205,12 +205,16 @@ func (s *Standby) Confirm(ctx context.Context) (context.Context, error) {
 	return o.Confirm(ctx)
 }
 
+// passiveWarning comes with the rows of a copy, unless they were confirmed to be current.
+const passiveWarning = "the answer may be stale: this is a passive copy, in which no deadline " +
+	"passes"
+
 // Stale implements Backend.
 func (s *Standby) Stale(ctx context.Context) string {
 	o, done := s.use()
 	defer done()
 	if o.ReadOnly() && ctx.Value(confirmedKey{}) == nil {
-		return "the answer may be stale: this is a passive copy, in which no deadline passes"
+		return passiveWarning
 	}
 	return o.Stale(ctx)
 }
