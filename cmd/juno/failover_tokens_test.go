@@ -64,7 +64,7 @@ func TestReadersOfAnArchiveRefuseRevokedTokens(t *testing.T) {
 	s.run("restore", "vault", "keyless")
 	var p served
 	for _, source := range []string{"keyless", "vault"} {
-		p = s.serve("gateway", source, "--tokens", "old.tokens")
+		p = s.serve("gateway", source, "--tokens", "old.tokens", "--sign-as", "")
 		for token, want := range map[string]int{"app": 200, "leaked": 401, "second": 401} {
 			got, body := p.with(token).call(http.MethodGet, "/v1/accounts/shop", "")
 			if got != want || got == http.StatusOK && !strings.Contains(body, "may be stale") {
