@@ -78,8 +78,8 @@ func IsGivenUp(fsys vfs.FS, dir, address string) bool {
 
 // GiveUp records that an archive is lost for good, until a round or a comparison finds files there
 // again. It reports false, and records nothing, if the directory has never heard of the archive.
-// tracked is the archive of the directory's coverage, or empty. The rounds of a copy, and those of
-// earlier releases, have recorded their archive only there.
+// tracked is the archive of the directory's coverage, or empty. The rounds of a copy or of an
+// earlier release have recorded their archive only there.
 func GiveUp(
 	ctx context.Context, dir *datadir.Directory, address, tracked string,
 ) (known bool, _ error) {
