@@ -70,10 +70,12 @@ func (c *checker) refuseCarriedBalance() error {
 		eve = max(eve, before.Through)
 	}
 	cleared := g.book.ClearedOn(eve)
+	// A bank charges interest on an overdraft, so no statement has only a negative opening balance.
+	loneCharge := g.rows == 1 && g.closing.Sign() < 0 && bookfile.KindOf(g.account) != "liability"
 	var w statementWalk
-	return c.eachPlainRow(g, func(r plainRow) error {
+	err := c.eachPlainRow(g, func(r plainRow) error {
 		sum, begins := w.step(r, c.file)
-		if !begins || r.known || r.amount.Sign() == 0 || c.file.IsPayment(r.memo) {
+		if !begins || r.known || r.amount.Sign() == 0 || loneCharge || c.file.IsPayment(r.memo) {
 			return nil
 		}
 		switch {
@@ -95,6 +97,40 @@ func (c *checker) refuseCarriedBalance() error {
 		}
 		return nil
 	})
+	if err != nil || loneCharge {
+		return err
+	}
+	return c.refuseCarriedAfter(g, w.firstTexts)
+}
+
+// refuseCarriedAfter is for months that are imported newest first. It refuses a file whose rows add
+// up to an entry of the next statement's first day, if its own first day has that entry's text.
+func (c *checker) refuseCarriedAfter(g *register, firstTexts map[string]bool) error {
+	i := slices.IndexFunc(g.book.Statements,
+		func(s imports.Statement) bool { return s.From > g.through })
+	if i < 0 || g.closing.Sign() == 0 {
+		return nil
+	}
+	next, memo, found := g.book.Statements[i], "", false
+	err := c.books.eachEntry(selection{g.account, next.From, next.From}, func(e *entry) {
+		if e.ownAmount().Equal(g.closing) && firstTexts[withoutDigits(e.memo)] &&
+			!c.file.IsPayment(e.memo) {
+			memo, found = strings.Clone(e.memo), true
+		}
+	})
+	r := c.books.runAround(next.Index + 1)
+	if err != nil || !found || r == nil {
+		return err
+	}
+	rows, err := c.plainRows(g)
+	if err != nil {
+		return err
+	}
+	own := rows[slices.IndexFunc(rows, plainRow{memo: memo}.hasTextOf)]
+	return c.askCarried(g, fmt.Sprintf("the rows add up to %s, with which import %s begins under "+
+		"the same text, so both files may begin with their opening balance",
+		bookfile.Money(g.closing, g.currency), r.id),
+		"import both files again, the earlier one first, after "+c.undoLine(r)+", and ", own)
 }
 
 // statementWalk follows the rows of a file that may hold several statements.

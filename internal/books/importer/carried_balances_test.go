@@ -122,8 +122,18 @@ func TestAnAnswerAboutAPaymentCoversOnlyItsLabel(t *testing.T) {
 
 func TestEqualFaresOfANewAccountAreAskedAboutOnce(t *testing.T) {
 	b := newShop(t)
+	b.want(march("08,Metro,-3"), ofBank, "1 added")
 	b.want(march("09,Metro,-3"), ofBank, "1 added")
-	b.want(march("10,Metro,-3"), ofBank, `"payment-label ^Metro$"`)
-	b.want(march("10,Metro,-3"), ofBank+"; payment-label ^Metro$", "1 added")
-	b.want(march("11,Metro,-6"), ofBank, "1 added")
+	b.want(march("10,Metro,-6;10,Tea,-2"), ofBank, `"payment-label ^Metro$"`)
+	b.want(march("10,Metro,-6;10,Tea,-2"), ofBank+"; payment-label ^Metro$", "2 added")
+	b.want(march("11,Metro,-14;11,Tea,-1"), ofBank, "2 added")
+}
+
+func TestCarriedBalanceOfMonthsThatAreImportedNewestFirst(t *testing.T) {
+	months := waysToImport(monthsFromMarch("01,Devir,1000;13,Rent,-400;19,Sale,250",
+		"01,Devir,850;14,Tea,-5"))["apart"]
+	b := newShop(t)
+	b.want(months[1], ofBank, "2 added")
+	b.want(months[0], ofBank, "the earlier one first, after juno import DIR --undo ")
+	b.want(months[0], ofBank+"; payment-label ^Devir$", "3 added")
 }
