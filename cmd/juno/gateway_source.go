@@ -24,14 +24,12 @@ func gatewayToSource(
 		}
 		o.Packed = "export"
 		if salvage.KindOf(from.path) == salvage.Archive {
-			o.Packed = "archive"
+			// An archive goes on growing, and its primary may revoke tokens there.
+			o.Packed, o.Source = "archive", from.path
 		}
 		return from.withReader(ctx, c, func(ledger *node.Ledger) error {
 			served := backend.NewLocal(ledger)
-			// An archive goes on growing, and its primary may revoke tokens there.
-			if salvage.KindOf(from.path) == salvage.Archive {
-				served.Passive, o.Source = true, from.path
-			}
+			served.Passive = o.Source != ""
 			ports, err := serve.Start(served, o)
 			if err != nil {
 				return err
