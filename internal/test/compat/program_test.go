@@ -41,10 +41,14 @@ func capture(cmd *exec.Cmd) result {
 }
 
 // try runs the program to its end.
-func (p program) try(t *testing.T, args ...string) result {
+func (p program) try(t *testing.T, args ...string) result { return p.tryIn(t, "", args...) }
+
+// tryIn is try with a working directory.
+func (p program) tryIn(t *testing.T, dir string, args ...string) result {
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, string(p), args...)
+	cmd.Dir = dir
 	// A release would warn of the unknown setting with which these tests trust the clock.
 	if p != program(testenv.Juno(t)) {
 		cmd.Env = slices.DeleteFunc(os.Environ(), func(variable string) bool {
