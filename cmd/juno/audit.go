@@ -159,17 +159,22 @@ func (a *auditCall) writeUnsigned(
 	ctx context.Context, c cli.Console, ledger *node.Ledger, compare bool,
 ) error {
 	a.options.At = cmp.Or(a.options.At, ledger.Head().Index)
-	id := ledger.Directory().Genesis.ID()
+	genesis := ledger.Directory().Genesis
 	if compare {
 		err := a.choosePeriod(c, func(progress handover.Progress) (*handover.Report, error) {
-			return handover.CompareUnsigned(ctx, ledger, id, a.after, progress)
+			checks := handover.Checks{Against: ledger, Genesis: genesis, Progress: progress}
+			chain, err := handover.VerifyChain(ctx, []string{a.after}, checks)
+			if err != nil {
+				return nil, err
+			}
+			return chain[len(chain)-1], nil
 		})
 		if err != nil {
 			return err
 		}
 	}
 	_, err := a.write(c, func() (*handover.Report, error) {
-		return handover.WriteUnsigned(ctx, ledger, id, a.out, a.options)
+		return handover.WriteUnsigned(ctx, ledger, genesis.ID(), a.out, a.options)
 	})
 	if err == nil {
 		fmt.Fprintln(c.Err, "note: the files have no receipts, which need a node's key, so they "+

@@ -206,11 +206,15 @@ func (d *diffCall) compare(
 
 // recheck compares the receipt or the audit package of --receipt with the ledger.
 func (d *diffCall) recheck(
-	ctx context.Context, c cli.Console, ledger diff.Ledger, at juno.Index,
+	ctx context.Context, c cli.Console, ledger *backend.Session, at juno.Index,
 ) (found *diff.Comparison, err error) {
 	if handover.Is(d.receipt) {
+		var genesis *juno.Genesis
+		if genesis, err = ledger.Genesis(); err != nil {
+			return nil, err
+		}
 		progress := fileProgress{c: c, verb: "verifying"}
-		found, err = handover.Recheck(ctx, ledger, d.receipt, at, progress.report)
+		found, err = handover.Recheck(ctx, ledger, genesis, d.receipt, at, progress.report)
 		progress.stop()
 	} else {
 		var file *os.File

@@ -7,7 +7,6 @@ import (
 
 	"juno/internal/books/handover"
 	"juno/internal/cli"
-	"juno/verify"
 )
 
 // checkPackages refuses several paths unless all are audit packages.
@@ -29,13 +28,9 @@ func (v *verifyCall) verifyAudit(
 	checks := handover.Checks{Pinned: want.pinned, Progress: progress.report}
 	if want.against != nil {
 		checks.Against = want.against.ledger
+		checks.Genesis = want.against.ledger.Directory().Genesis
 	}
 	chain, err := handover.VerifyChain(ctx, paths, checks)
-	if errors.Is(err, handover.ErrUnsigned) && want.against != nil && want.witnesses == nil {
-		if err = v.compareUnsigned(ctx, c, paths, want, &progress); err == nil {
-			return nil
-		}
-	}
 	progress.stop()
 	e, ok := errors.AsType[*handover.PackageError](err)
 	if ok && (errors.Is(e, handover.ErrInvalid) || isUndecided(e)) {
@@ -65,41 +60,4 @@ func (v *verifyCall) verifyAudit(
 	}
 	_, err = fmt.Fprint(c.Out, chain, want.against.describeKnown())
 	return err
-}
-
-// compareUnsigned compares folders without receipts with the verified ledger of --against, and
-// prints the outcome if all have its rows.
-func (v *verifyCall) compareUnsigned(
-	ctx context.Context, c cli.Console, paths []string, want requirements, progress *fileProgress,
-) error {
-	type outcome struct {
-		Path     string `json:"path"`
-		Ledger   string `json:"ledger"`
-		Verified bool   `json:"verified"`
-		Summary  string `json:"summary"`
-	}
-	ledger := want.against.ledger
-	id := ledger.Directory().Genesis.ID()
-	if _, err := verify.FromGenesis(ledger.Directory().Genesis, want.pinned); err != nil {
-		return &handover.PackageError{
-			Path: v.against, Err: fmt.Errorf("%w: %w", handover.ErrInvalid, err),
-		}
-	}
-	var all []outcome
-	for _, path := range paths {
-		r, err := handover.CompareUnsigned(ctx, ledger, id, path, progress.report)
-		if err != nil {
-			return err
-		}
-		all = append(all, outcome{path, id.String(), true, r.Summary()})
-	}
-	progress.stop()
-	if v.format == "json" {
-		return printJSON(c.Out, all)
-	}
-	for _, o := range all {
-		fmt.Fprintf(c.Out, "%s: it has no receipts, and every file is what ledger %s gives: %s\n",
-			o.Path, o.Ledger, o.Summary)
-	}
-	return nil
 }

@@ -26,16 +26,17 @@ const (
 
 // Recheck compares the figures of the package at path with a ledger's at the entry at, or
 // today if at is 0. It first verifies the package against the ledger. The error wraps
-// diff.ErrUnproven if that fails.
+// diff.ErrUnproven if that fails. genesis is that of the ledger.
 func Recheck(
-	ctx context.Context, ledger diff.Ledger, path string, at juno.Index, progress Progress,
+	ctx context.Context, ledger diff.Ledger, genesis *juno.Genesis, path string, at juno.Index,
+	progress Progress,
 ) (*diff.Comparison, error) {
 	last, err := diff.Newest(ctx, ledger)
 	if err != nil {
 		return nil, err
 	}
-	against := endingAt{ledger, last}
-	chain, err := VerifyChain(ctx, []string{path}, Checks{Against: against, Progress: progress})
+	checks := Checks{Against: endingAt{ledger, last}, Genesis: genesis, Progress: progress}
+	chain, err := VerifyChain(ctx, []string{path}, checks)
 	e, ok := errors.AsType[*PackageError](err)
 	switch {
 	case ok && (errors.Is(e, ErrInvalid) || errors.Is(e, known.ErrUndecided)):

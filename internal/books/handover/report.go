@@ -91,7 +91,11 @@ func (r *Report) describe() string {
 	}
 	line("proven: debits equal credits, and opening balances plus journal give closing balances")
 	r.describeCoverage(line)
-	line("%s", p.Reason())
+	if r.unsigned {
+		line("because every file is what that ledger gives; the package itself has no receipts")
+	} else {
+		line("%s", p.Reason())
+	}
 	for _, s := range p.Witnesses {
 		line("proven: %s has seen that entry, at %s or before; witnesses do not check rows",
 			juno.Clean(s.Name), s.At)
@@ -201,6 +205,9 @@ func (r *Report) MarshalJSON() ([]byte, error) {
 		"ignored_files":   append([]string{}, r.ignored...),
 		"changed_results": append([]ChangedResult{}, r.Changed...),
 		"warnings":        append([]string{}, Chain{r}.Warnings()...),
+	}
+	if r.unsigned {
+		record["unsigned"] = true
 	}
 	if r.Version > 1 {
 		record["backdated_entries"], record["later_reversals"] = r.backdated.n, r.reversals.n

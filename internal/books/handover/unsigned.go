@@ -3,7 +3,6 @@ package handover
 import (
 	"context"
 	"errors"
-	"fmt"
 
 	"juno"
 	"juno/internal/access/scope"
@@ -15,10 +14,9 @@ import (
 // The holder of an export has no node's key, and so cannot sign receipts. WriteUnsigned gives that
 // reader the same CSV files, from the same queries and with the same checks of their sums.
 
-// ErrUnsigned means that a folder is from WriteUnsigned, so that only CompareUnsigned can check it.
+// ErrUnsigned means that a folder is from WriteUnsigned, so that only a ledger can confirm it.
 var ErrUnsigned = errors.New("its files were written without a node's key, so no receipts prove " +
-	"them; juno verify FOLDER --against EXPORT compares them with the ledger, and juno diff " +
-	"--since takes the entry that README.txt names as their position")
+	"them; juno verify FOLDER --against EXPORT compares them with the ledger")
 
 // WriteUnsigned is like Write for a ledger that cannot sign. The folder has no receipts, and its
 // README.txt and its manifest say so. id is the ledger's hash, and o.At must not be 0.
@@ -32,49 +30,50 @@ func WriteUnsigned(
 	return Write(ctx, o.unsigned, path, o)
 }
 
-// CompareUnsigned is like Verify for a folder from WriteUnsigned. It makes the files again from a
-// ledger, at the folder's position, and requires the same bytes. Options.After takes its report.
-func CompareUnsigned(
-	ctx context.Context, ledger Queried, id juno.ClusterID, path string, progress Progress,
-) (*Report, error) {
-	all, release, err := openPackages(path)
-	if err != nil {
-		return nil, &PackageError{path, err}
+// unsignedBuilder returns the builder that checks a folder from WriteUnsigned. It takes the rows
+// from the ledger to compare with, at the folder's position, and requires the same files.
+func (c *checker) unsignedBuilder(
+	ctx context.Context, claim Report, checks Checks,
+) (*builder, error) {
+	if checks.Against == nil || checks.Genesis == nil {
+		return nil, c.wrong(ErrUnsigned)
 	}
-	defer release()
-	c := all[len(all)-1]
-	claim, err := c.claim()
+	members, err := verify.FromGenesis(checks.Genesis, checks.Pinned)
 	if err != nil {
-		return nil, &PackageError{c.path, err}
+		return nil, c.wrong(err)
 	}
-	u := newUnsigned(ledger, id)
+	if err := checkReaches(checks.Against, c.unsignedAt.Index); err != nil {
+		return nil, err
+	}
+	u := newUnsigned(checks.Against, members.Cluster())
+	u.recoveries = members.Recoveries()
 	w := &writer{
 		receipts: nearby.NewPrefetcher(ctx, u.QueryReceipt), at: c.unsignedAt.Index,
 		rows: pageRows, unsigned: true,
 	}
-	b := newBuilder(ctx, rewriter{c, w}, claim, progress)
+	b := newBuilder(ctx, rewriter{c, w, u}, claim, checks.Progress)
 	b.prove = u.accept
-	report, err := b.build()
-	if err == nil {
-		err = c.checkAllRead()
-	}
-	if err != nil {
-		return nil, &PackageError{c.path, fmt.Errorf("this ledger does not give its files at "+
-			"entry %d: %w", w.at, err)}
-	}
-	return report, nil
+	return b, nil
 }
 
 // rewriter implements folder: it gets rows as a writer does, and compares files as a checker does.
 type rewriter struct {
 	*checker
-	rows *writer
+	rows   *writer
+	ledger *unsigned
 }
 
 func (r rewriter) receipt(
 	ctx context.Context, name string, q *question,
 ) (*juno.QueryReceipt, error) {
-	return r.rows.receipt(ctx, name, q)
+	found, err := r.rows.receipt(ctx, name, q)
+	if err != nil {
+		return nil, uncompared("the package", r.unsignedAt.Index, err)
+	}
+	if got := r.ledger.heads[found.Index].Pos; got != r.unsignedAt {
+		return nil, r.wrong(errOtherHistory(r.unsignedAt, got))
+	}
+	return found, nil
 }
 
 // unsigned answers queries with receipts that have rows, but no proof. It is not safe for
@@ -82,6 +81,8 @@ func (r rewriter) receipt(
 type unsigned struct {
 	ledger Queried
 	id     juno.ClusterID
+	// recoveries are those of the ledger's genesis. They are set only for a verification.
+	recoveries verify.Recoveries
 	// heads has the position and the time of each entry at which a query was read. A signed receipt
 	// has them in its proof.
 	heads map[juno.Index]juno.Head
@@ -107,5 +108,7 @@ func (u *unsigned) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryR
 
 // accept stands in for verify.QueryReceipt.
 func (u *unsigned) accept(r *juno.QueryReceipt, _ juno.ClusterID) (*verify.QueryReport, error) {
-	return &verify.QueryReport{Cluster: u.id, Head: u.heads[r.Index], Rows: r.Rows}, nil
+	return &verify.QueryReport{
+		Cluster: u.id, Head: u.heads[r.Index], Rows: r.Rows, Recoveries: u.recoveries,
+	}, nil
 }

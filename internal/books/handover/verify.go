@@ -37,19 +37,26 @@ func Verify(
 	return chain[len(chain)-1], nil
 }
 
-// verify builds the package again from its receipts and compares the files. A file that the build
-// does not produce makes the package invalid, unless it has one of incidentalNames.
+// verify builds the package again from its receipts, or from Checks.Against if it has none, and
+// compares the files. A file that the build does not produce makes the package invalid, unless it
+// has one of incidentalNames.
 func (c *checker) verify(ctx context.Context, checks Checks) (*Report, error) {
 	claim, err := c.claim()
 	if err != nil {
 		return nil, err
 	}
+	claim.Path, claim.ignored, claim.compared = c.path, c.ignored, checks.Against != nil
+	var b *builder
 	if claim.unsigned {
-		return nil, c.wrong(ErrUnsigned)
+		c.basis = "the ledger gives"
+		if b, err = c.unsignedBuilder(ctx, claim, checks); err != nil {
+			return nil, err
+		}
+	} else {
+		c.basis = "the receipts give"
+		b = newBuilder(ctx, c, claim, checks.Progress)
+		b.pinned, b.against = checks.Pinned, checks.Against
 	}
-	claim.Path, claim.ignored = c.path, c.ignored
-	b := newBuilder(ctx, c, claim, checks.Progress)
-	b.pinned, b.against, b.report.compared = checks.Pinned, checks.Against, checks.Against != nil
 	report, err := b.build()
 	if err != nil {
 		return nil, err
@@ -73,6 +80,8 @@ type checker struct {
 	ignored []string          // the names of files that a file manager added
 	// unsignedAt is the position of a folder without receipts, once claim has read it.
 	unsignedAt juno.Pos
+	// basis says in an error where the expected line is from, such as "the receipts give".
+	basis string
 }
 
 func (*checker) wrong(err error) error { return fmt.Errorf("%w: %w", ErrInvalid, err) }
@@ -194,15 +203,15 @@ func (c *comparison) Write(want []byte) (int, error) {
 		b, _, _ = bytes.Cut(b[start:], []byte("\n"))
 		return b
 	}
-	return same, c.wrong(fmt.Errorf("%s, line %d: found %.200q, the receipts give %.200q", c.name,
-		c.lines+1, line(c.found[:n]), line(want)))
+	return same, c.wrong(fmt.Errorf("%s, line %d: found %.200q, %s %.200q", c.name,
+		c.lines+1, line(c.found[:n]), c.basis, line(want)))
 }
 
 // Close closes the stored file, and fails if it has more bytes than were written.
 func (c *comparison) Close() error {
 	n, err := io.ReadFull(c.file, make([]byte, 1))
 	if n > 0 {
-		err = c.wrong(fmt.Errorf("%s, line %d: the receipts give no such line", c.name, c.lines+1))
+		err = c.wrong(fmt.Errorf("%s, line %d: %s no such line", c.name, c.lines+1, c.basis))
 	} else if errors.Is(err, io.EOF) {
 		err = nil
 	}

@@ -91,6 +91,15 @@ func (s *Session) Head() juno.Head {
 	return s.backend.Head()
 }
 
+// Genesis returns the genesis of the session's ledger.
+func (s *Session) Genesis() (*juno.Genesis, error) {
+	b, err := s.reading()
+	if err != nil {
+		return nil, err
+	}
+	return b.Genesis(), nil
+}
+
 // Author implements cosign.Ledger.
 func (s *Session) Author() (cosign.Author, error) { return s.signer() }
 
