@@ -69,6 +69,11 @@ func buildKeys(v *visit) (any, error) {
 }
 
 func buildEvidence(v *visit) (any, error) {
+	if v.Packed() != "" {
+		return &tables{Intro: "This " + v.Packed() + " cannot show whether a node has signed " +
+			"contradictory messages, or whether a command was turned away before it reached the " +
+			"log. Each node keeps those two lists for itself, so ask the ledger's operator."}, nil
+	}
 	// These lists are not in the log, so they are read in the present. The links to their other
 	// pages still keep the reader's point in time.
 	read := func(t *Table, text string) error {

@@ -11,16 +11,10 @@ import (
 // buildNodes shows the members of the ledger, their current state, and the epochs. An epoch is a
 // period with one fixed membership.
 func buildNodes(v *visit) (any, error) {
-	report, err := v.site.ledger.Report(v.ctx)
-	if err != nil {
-		return nil, err
-	}
 	epochs, members, err := v.epochs()
 	if err != nil {
 		return nil, err
 	}
-	now := nodes(report)
-	now.Caption = "Current state"
 	intro := "This ledger has a single node. Anybody who has that node's key could sign a " +
 		"different history, so keep the receipts of entries that matter to you."
 	if len(members.Voters) > 1 {
@@ -29,6 +23,16 @@ func buildNodes(v *visit) (any, error) {
 			len(members.Voters), members.Quorum(), members.Faulty())
 	}
 	intro += " An epoch is a period in which the members stay the same."
+	if v.Packed() != "" {
+		intro += " This " + v.Packed() + " does not have the current state of any node."
+		return &tables{Intro: intro, Tables: []Table{memberTable(members), epochs}}, nil
+	}
+	report, err := v.site.ledger.Report(v.ctx)
+	if err != nil {
+		return nil, err
+	}
+	now := nodes(report)
+	now.Caption = "Current state"
 	return &tables{Intro: intro, Tables: []Table{memberTable(members), now, epochs}}, nil
 }
 

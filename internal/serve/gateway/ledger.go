@@ -81,11 +81,13 @@ func (g *Gateway) receipt(w http.ResponseWriter, r *http.Request) error {
 	return nil
 }
 
-// status is GET /v1/status, the node's own report.
-func (g *Gateway) status(w http.ResponseWriter, r *http.Request) error {
-	report, err := g.ledger.Report(r.Context())
-	if err != nil {
-		return err
+// status is GET /v1/status, the node's own report. An export or an archive has no node.
+func (g *Gateway) status(w http.ResponseWriter, r *http.Request) (err error) {
+	var report *juno.NodeReport
+	if g.options.Packed == "" {
+		if report, err = g.ledger.Report(r.Context()); err != nil {
+			return err
+		}
 	}
 	signs := ""
 	if g.options.Sign != nil {
