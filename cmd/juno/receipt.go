@@ -3,16 +3,20 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"os"
 	"strconv"
 
 	"juno"
+	"juno/internal/books/diff"
 	"juno/internal/cli"
 	"juno/internal/command/cost"
 	"juno/internal/query/find"
+	"juno/internal/recovery/salvage"
 	"juno/internal/serve/backend"
+	"juno/wal"
 )
 
 var receiptVerb = cli.Verb{
@@ -74,6 +78,10 @@ func setupReceipt(set *flag.FlagSet) cli.Action {
 	}
 }
 
+const lacksResultNote = "note: the receipt proves the entry, but not its result, which too few " +
+	"voters signed. The directory of a ledger's only node can sign it, and --connect asks all " +
+	"nodes of a cluster that are up"
+
 // writeReceipt writes a receipt, and prints the command that checks it.
 func writeReceipt(c cli.Console, file string, text []byte) (err error) {
 	if file = cmp.Or(file, "-"); file == "-" {
@@ -96,9 +104,11 @@ func writeReceipt(c cli.Console, file string, text []byte) (err error) {
 	case err != nil:
 		return err
 	case backend.LacksResult(r):
-		fmt.Fprintln(c.Err, "note: the receipt proves the entry, but not its result, which "+
-			"too few voters signed. The directory of a ledger's only node can sign it, and "+
-			"--connect asks all nodes of a cluster that are up")
+		fmt.Fprintln(c.Err, lacksResultNote)
+	// The result of a step names the pending entries that it has ended.
+	case r.Result == nil && cost.IsStep(r.Entry.Type):
+		fmt.Fprintln(c.Err, lacksResultNote)
+		return printCheck(c.Err, r.Genesis.ID(), file)
 	case r.Result != nil && r.Result.Status != juno.StatusOK:
 		fmt.Fprintf(c.Err, "note: the receipt proves that the command was refused with %s\n",
 			r.Result.Code)
@@ -144,6 +154,12 @@ func receiptOfEntry(
 			fmt.Fprintf(c.Err, "%s, which --reference %d looks up\n", note, index)
 		}
 		text, err = ledger.Receipt(ctx, index)
+		if errors.Is(err, wal.ErrOutOfRange) {
+			if last, failed := diff.Newest(ctx, ledger); failed == nil && last < index {
+				return fmt.Errorf("%s has no entry %d: it ends with entry %d",
+					salvage.NameOf(from.path), index, last)
+			}
+		}
 		return err
 	})
 	return text, err

@@ -176,6 +176,10 @@ func TestSourceSaysWhatItLacks(t *testing.T) {
 	s.run("audit", "books.juno", "--from", "2026-01-01", "--to", "2026-12-31", "-o", "year")
 	s.run("snapshot", "export", "books", "state.juno")
 	s.run("dataset", "books.juno", "--to", "data")
+	_, stderr, code := s.try("state.juno", []string{"dataset", "--to", "none"})
+	if _, err := os.Stat(s.path("none")); err == nil || code != 1 {
+		t.Errorf("a dataset without history: exit code %d, folder: %v: %s", code, err, stderr)
+	}
 	for _, c := range []struct {
 		source, call, want string
 		code               int
@@ -192,6 +196,7 @@ func TestSourceSaysWhatItLacks(t *testing.T) {
 		{"books.juno", "log", "is an export that ends with entry", 0},
 		{"archive", "log", "is not pinned", 0},
 		{"books.juno", "receipt r7", "but not its result", 0},
+		{"books.juno", "receipt 99999", "books.juno has no entry 99999", 1},
 		{"books.juno", "receipt --query VALUES(1)", "no key of a voter", 1},
 		{"books.juno", "gateway --sign-as bank", "only for reading", 2},
 		{"books.juno", "dataset --follow --to OUT", "only once", 2},
@@ -281,6 +286,70 @@ func TestAuditContinuesAFolderWithoutReceipts(t *testing.T) {
 	}
 }
 
+// TestPackagesWithoutReceiptsPassTheSameChecks wants the verdicts and the warnings that signed
+// packages get, after an entry was backdated into the first quarter.
+func TestPackagesWithoutReceiptsPassTheSameChecks(t *testing.T) {
+	testenv.Slow(t)
+	s := newSourceSite(t)
+	for kind, source := range map[string]string{"s": "books", "u": "books.juno"} {
+		s.run("audit", source, "--from", "2026-01-01", "--to", "2026-03-31", "-o", kind+"1")
+		s.run("audit", source, "--after", kind+"1", "--to", "2026-06-30", "-o", kind+"2")
+		s.run("audit", source, "--after", kind+"2", "--to", "2026-09-30", "-o", kind+"3")
+	}
+	for ledger, export := range map[string]string{"books": "later.juno", "fork": "fork.juno"} {
+		if ledger == "fork" {
+			s.run("restore", "books.juno", "fork", "--sandbox")
+		}
+		s.run("shell", ledger, "-c",
+			`Post ref "late" date 2026-03-01 debit "cash" 7 USD, credit "sales" 7 USD`)
+		s.run("snapshot", "export", ledger, export, "--whole")
+	}
+	s.run("audit", "later.juno", "--from", "2026-01-01", "--to", "2026-03-31", "-o", "new")
+	verify := func(paths string, flags ...string) (string, int) {
+		words := strings.Fields(paths)
+		files, stderr, code := s.try(words[0], append([]string{"verify"}, words[1:]...),
+			append([]string{"--against", "later.juno", "--ledger", s.ledger}, flags...)...)
+		return files["stdout"] + stderr, code
+	}
+	// ofTheKind matches what depends on the kind of a package: its name, and why it is proven.
+	ofTheKind := regexp.MustCompile(`(?m)^because .*|^BAD  \w+|^ *"unsigned": true,\n`)
+	for _, c := range []struct {
+		paths, want string
+		code        int
+	}{
+		{"u1", "warning: net income of 2026-01-01 to 2026-03-31 was", 0},
+		{"u1 --format=json", `"change": "7"`, 0},
+		{"u1 u2 u3", "the 3 packages are of one history", 0},
+		{"u1 s2 u3", "the 3 packages are of one history", 0},
+		{"u1 u3", "does not continue", 3},
+		{"u2 u1", "does not continue", 3},
+	} {
+		got, code := verify(c.paths)
+		signed, _ := verify(strings.ReplaceAll(c.paths, "u", "s"))
+		if code != c.code || !strings.Contains(got, c.want) ||
+			ofTheKind.ReplaceAllString(got, "") != ofTheKind.ReplaceAllString(signed, "") {
+			t.Errorf("%s: exit code %d, want %d and %q:\n%s\nsigned:\n%s", c.paths, code, c.code,
+				c.want, got, signed)
+		}
+	}
+	s.must(os.WriteFile(s.path("u3/closing_balances.csv"), []byte("account\n"), 0o666))
+	for _, c := range []struct {
+		source, call, want string
+		code               int
+	}{
+		{"later.juno", "diff --receipt u1", "income_statement.csv", 0},
+		{"u3", "verify --against later.juno --unpinned", "the ledger gives", 3},
+		{"new", "verify --against books.juno --unpinned", "with a newer copy", 3},
+		{"new", "verify --against fork.juno --unpinned", "another history", 3},
+	} {
+		files, stderr, code := s.try(c.source, strings.Fields(c.call))
+		if got := files["stdout"] + stderr; code != c.code || !strings.Contains(got, c.want) {
+			t.Errorf("juno %s on %s: exit code %d, want %d and %q: %s", c.call, c.source, code,
+				c.code, c.want, got)
+		}
+	}
+}
+
 var (
 	sourcePort = regexp.MustCompile(`postgres(ql)?://\S+`)
 	needsANode = regexp.MustCompile(`(?i)quorum|data-receipt|>Now<|back to now`)
@@ -327,6 +396,16 @@ func TestGatewayOnAnExport(t *testing.T) {
 			if got, page := p.call(http.MethodGet, path, ""); got != http.StatusOK ||
 				!strings.Contains(page, text) || needsANode.MatchString(page) {
 				t.Errorf("%s of %s: status %d, want %q in %.500s", path, source, got, text, page)
+			}
+		}
+		for path, c := range map[string]struct{ want, untrue string }{
+			"/evidence":  {"cannot show whether", "No command was denied"},
+			"/nodes":     {"voter", "observer"},
+			"/v1/status": {`"node":null`, "node1"},
+		} {
+			if _, page := p.call(http.MethodGet, path, ""); !strings.Contains(page, c.want) ||
+				strings.Contains(page, c.untrue) {
+				t.Errorf("%s of %s: want %q and no %q in %s", path, source, c.want, c.untrue, page)
 			}
 		}
 		conn, err := pgconn.Connect(t.Context(), sourcePort.FindString(s.output(p)))

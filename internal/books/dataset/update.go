@@ -1,6 +1,7 @@
 package dataset
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -123,10 +124,7 @@ func Update(ctx context.Context, o Options) (*Manifest, error) {
 			err = u.write(ctx, u.entries(from, to, state))
 		}
 		if err != nil {
-			if lacks := lacksHistory(ctx, o.Ledger, from); lacks != nil && ctx.Err() == nil {
-				err = fmt.Errorf("%w; write the dataset from %s", lacks, fullLedger)
-			}
-			return nil, err
+			return nil, cmp.Or(u.checkHeld(ctx, from), err)
 		}
 		if o.Progress != nil {
 			o.Progress(int(to-first), int(certified+1-first))
@@ -236,6 +234,10 @@ func (u *updater) create(ctx context.Context, certified juno.Index) error {
 	if u.manifest.EntriesPerFile == 0 {
 		u.manifest.EntriesPerFile = EntriesPerFileDefault
 	}
+	// The refusal comes before the first write, so that it leaves no empty folders.
+	if err := u.checkHeld(ctx, u.manifest.From); err != nil {
+		return err
+	}
 	u.manifest.Head.Index = u.manifest.From - 1
 	if u.tables = u.Tables; u.tables == nil {
 		u.tables = Tables
@@ -265,6 +267,14 @@ func (u *updater) create(ctx context.Context, certified juno.Index) error {
 		u.manifest.Decimals = int(min(max(row[0].Integer, decimalsMin), decimalDigitsMax))
 	}
 	return rows.Err()
+}
+
+// checkHeld fails if the ledger is known to lack the entries that begin with from.
+func (u *updater) checkHeld(ctx context.Context, from juno.Index) error {
+	if lacks := lacksHistory(ctx, u.Ledger, from); lacks != nil && ctx.Err() == nil {
+		return fmt.Errorf("%w; write the dataset from %s", lacks, fullLedger)
+	}
+	return nil
 }
 
 // query returns the query that yields the rows of a file.
