@@ -110,8 +110,8 @@ type Checks struct {
 	// Against, if not nil, is another copy of the ledger, which must give the rows of every
 	// receipt.
 	Against Queried
-	// Genesis is that of Against. With both, a package without receipts gets its rows from Against,
-	// and then passes the same checks as any other.
+	// Genesis is the genesis of Against. With both, a package without receipts gets its rows from
+	// Against, and then passes the same checks as any other.
 	Genesis  *juno.Genesis
 	Progress Progress
 }

@@ -26,7 +26,7 @@ const (
 
 // Recheck compares the figures of the package at path with a ledger's at the entry at, or
 // today if at is 0. It first verifies the package against the ledger. The error wraps
-// diff.ErrUnproven if that fails. genesis is that of the ledger.
+// diff.ErrUnproven if that fails. genesis is the ledger's genesis.
 func Recheck(
 	ctx context.Context, ledger diff.Ledger, genesis *juno.Genesis, path string, at juno.Index,
 	progress Progress,

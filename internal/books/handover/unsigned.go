@@ -81,7 +81,7 @@ func (r rewriter) receipt(
 type unsigned struct {
 	ledger Queried
 	id     juno.ClusterID
-	// recoveries are those of the ledger's genesis. They are set only for a verification.
+	// recoveries are read from the ledger's genesis. They are set only for a verification.
 	recoveries verify.Recoveries
 	// heads has the position and the time of each entry at which a query was read. A signed receipt
 	// has them in its proof.
