@@ -94,6 +94,9 @@ func (r *run) checkDelegatedStatement(st *journal.Statement) error {
 		return r.checkDelegated("assert a balance")
 	case st.Verb == journal.SetAccount && (s.Status != 0 || s.Kind != 0 || s.ChangesLimits()):
 		return r.checkDelegated("change the status, the kind or the limits of an account")
+	// The other client would keep the account, and the names below it, after the token is revoked.
+	case st.Verb == journal.Open && s.Owner != "" && s.Owner != r.client:
+		return r.checkDelegated("open an account for another owner")
 	case journal.HasClosingTag(st.Entry.Tags):
 		return r.checkDelegated("set or remove the tag " + journal.ClosingTag)
 	}
@@ -110,8 +113,18 @@ func (r *run) checkDelegatedChange(c *hopper.Change) error {
 		return r.checkDelegated("define a currency")
 	case kind == hopper.ItemGuard, kind == hopper.ItemAccount && c.Before != nil:
 		return r.checkDelegated("define or change a guard")
+	case kind == hopper.ItemAccount && r.givesAway(c.After.(*hopper.Account)):
+		return r.checkDelegated("create an account with a guard other than its own client")
 	}
 	return nil
+}
+
+// givesAway reports whether a program has chosen somebody else than the sender as the guard of a
+// new account. It has no choice for a vault, or for the account without a floor that a payment
+// creates in an open ledger.
+func (r *run) givesAway(a *hopper.Account) bool {
+	own := a.Guard.Kind == hopper.GuardClient && a.Guard.Name == r.client
+	return !own && a.Vault == "" && a.Floor
 }
 
 // checkConfinedTag refuses a confined command that tags an entry which it could not have made.

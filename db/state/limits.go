@@ -146,6 +146,10 @@ func (r *run) settingThatAllows(c *balanceChange, left juno.Amount) string {
 	case kind == journal.Asset && len(c.terms.Ceilings) == 0 && c.before.Sign() <= 0 &&
 		r.progress.follows(juno.RulesControls):
 		return journal.Min + " 0 " + c.currency
+	// "floor none" would let a customer overdraw the account without limit.
+	case kind == journal.Liability && len(c.terms.Ceilings) == 0 &&
+		r.progress.follows(juno.RulesControls):
+		return journal.Min + " " + left.String() + " " + c.currency
 	}
 	return "floor none"
 }

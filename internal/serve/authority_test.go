@@ -146,7 +146,7 @@ var clerkCommands = []string{
 	`Group { Post ref "h-N" pending debit "A" 1 USD, credit "B" 1 USD;
 		Capture "h-N" amount 900 USD force }`,
 	`Void "banks" of "bank"`, `Tag "banks" "k" "v" of "bank"`,
-	`Open "A:N" kind liability`, `Open "A:N" floor -5 USD`, `Open "new-N" owner "bank"`,
+	`Open "A:N" kind liability`, `Open "A:N" floor -5 USD`, `Open "new-N" owner "app"`,
 	`SetAccount "A" tag "n" "N"`, `SetAccount "A" status frozen`, `SetAccount "cold" status open`,
 	`Price 2020-01-01 EUR 1.N USD`,
 	`CloseBooks 2019-01-01`, `CloseBooks ahead N days`,
@@ -167,6 +167,7 @@ var ownersCommands = []string{
 	`Group { Open "desk:old"; SetAccount "desk:old" status closed }`,
 	`(define-currency! "PTS" 0 (client-guard "app"))`,
 	`(module mine (client-guard "app") (defpub one () Int 1))`,
+	`Open "given" owner "bank"`, `(create-account! "guarded" (client-guard "bank"))`,
 	`(rotate-guard! "desk" (client-guard "bank"))`,
 }
 
@@ -305,6 +306,15 @@ func TestSubmitTokenHasNoSayInTheBooks(t *testing.T) {
 			}
 		}
 		l.wantHTTP("ann", text, http.StatusOK)
+	}
+	for _, got := range []string{
+		l.call("POST /v1/accounts", "", object{"name": "loans", "owner": "bank"}),
+		l.exec("INSERT INTO accounts (name, owner) VALUES ('loans', 'bank')"),
+		sendStatement(l, "COPY accounts (name, owner) FROM stdin\nloans\tbank\n", 0),
+	} {
+		if !strings.Contains(got, "for another owner") {
+			t.Errorf("an account for another client gets %q", got)
+		}
 	}
 }
 
