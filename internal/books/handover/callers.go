@@ -2,7 +2,7 @@ package handover
 
 import "juno"
 
-// Version 3 of the format adds the callers.
+// Version 3 of the format adds the callers, and version 4 the limits of their commands.
 
 var (
 	callersStatement = statement{
@@ -13,6 +13,21 @@ var (
 	callersFile = file{
 		"callers.csv", "the caller of every command that names one, also outside the period",
 		[]column{indexColumn, actorColumn, {"caller", "text", "name for which the actor signed"}},
+	}
+	limitsStatement = statement{
+		text: "SELECT log_index, actor, caller, plain, within FROM callers WHERE " + inPage +
+			" ORDER BY log_index LIMIT :rows",
+		columns: 5, ofLog: true,
+	}
+	limitsFile = file{
+		callersFile.name, "every command that names its caller or limits, also outside the period",
+		[]column{
+			indexColumn,
+			actorColumn,
+			{"caller", "text", "name for which the actor signed, or empty"},
+			{"plain", "boolean", "whether it ran without the rights of an operator"},
+			{"within", "text", "account prefixes that limited it, as a JSON array, or empty"},
+		},
 	}
 	// capturesStatement links a capture to the command that has authorized it. A scheduled payment
 	// has no command of its own, and so no other caller.
@@ -33,11 +48,20 @@ var (
 	}
 )
 
+// callers returns the statement and the columns of callers.csv in the package's version.
+func (r *Report) callers() (statement, *file) {
+	if r.Version > limitlessVersion {
+		return limitsStatement, &limitsFile
+	}
+	return callersStatement, &callersFile
+}
+
 func (b *builder) callers() error {
-	return b.table(&callersFile, func(t *table) error {
-		return b.each(callersFile.name, callersStatement, func(row []juno.Value) error {
-			// The table also has the commands that carry only the limits of their caller.
-			if row[2].Kind == juno.Null {
+	s, f := b.report.callers()
+	return b.table(f, func(t *table) error {
+		return b.each(f.name, s, func(row []juno.Value) error {
+			// Version 3 has no place for a command that carries only the limits of its caller.
+			if b.report.Version == limitlessVersion && row[2].Kind == juno.Null {
 				return nil
 			}
 			return t.add(row...)

@@ -163,7 +163,8 @@ func (r *Report) files() []*file {
 	}
 	all := slices.Concat(csvFiles, detailFiles)
 	if r.Version > callerlessVersion {
-		all = append(all, &callersFile, &capturesFile)
+		_, callers := r.callers()
+		all = append(all, callers, &capturesFile)
 	}
 	if r.Currency != "" {
 		all = append(all, convertedFiles...)

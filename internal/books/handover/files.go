@@ -12,7 +12,10 @@ import (
 
 const (
 	// Version is the newest version of the format.
-	Version = 3
+	Version = 4
+	// limitlessVersion lacks only the limits of commands in callers.csv. It is for ledgers whose
+	// rules have no such limits, because their nodes may not know those columns.
+	limitlessVersion = 3
 	// callerlessVersion lacks only the files of callers.go. It is for ledgers whose rules have no
 	// callers, because their nodes may not know that table.
 	callerlessVersion = 2

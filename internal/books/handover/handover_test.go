@@ -266,6 +266,10 @@ func TestFormatIsFixed(t *testing.T) {
 	if got, want := fmt.Sprintf("%.8x", sum), "10371255cee091f4"; got != want {
 		t.Errorf("%s has the hash %s, want %s", formatName(3), got, want)
 	}
+	sum = sha256.Sum256(fmt.Append(nil, limitsStatement, limitsFile))
+	if got, want := fmt.Sprintf("%.8x", sum), "092b74a2df88bf16"; got != want {
+		t.Errorf("%s has the hash %s, want %s", formatName(4), got, want)
+	}
 	var b strings.Builder
 	table := newTable(&b, &file{})
 	for _, text := range []string{"=a", "'a", "-1", "-a", " @a", "\ta", "a\"\n", "", "＋"} {

@@ -52,6 +52,9 @@ func survey(ctx context.Context, ledger Ledger) (first juno.Index, version int, 
 	if err != nil || len(r.Rows) == 0 || r.Rows[0][0].Integer < juno.RulesShares {
 		return first, callerlessVersion, err
 	}
+	if r.Rows[0][0].Integer < juno.RulesControls {
+		return first, limitlessVersion, nil
+	}
 	return first, Version, nil
 }
 

@@ -26,7 +26,8 @@ func (b *builder) prefetch() error {
 		start(pricesStatement, r.args()...)
 	}
 	if r.Version > callerlessVersion {
-		start(callersStatement)
+		callers, _ := r.callers()
+		start(callers)
 		start(capturesStatement, r.args()...)
 	}
 	return nil

@@ -113,18 +113,18 @@ func (c *checker) claim() (p Report, _ error) {
 	var m manifest
 	err = json.Unmarshal(text, &m)
 	newest := formatName(Version)
+	for version := 1; version <= Version; version++ {
+		if m.Format == formatName(version) {
+			p.Version = version
+		}
+	}
 	switch err = cmp.Or(newer.Format(m.Format, newest), err); {
 	case err != nil:
-	case m.Format == formatName(1):
-		p.Version = 1
-	case m.Format == newest || m.Format == formatName(callerlessVersion):
-		p.Version, p.Currency = Version, m.Currency
-		if m.Format != newest {
-			p.Version = callerlessVersion
-		}
-		p.After, err = parsePosition(m.After)
-	default:
+	case p.Version == 0:
 		err = fmt.Errorf("format %.40q, this program knows %q", m.Format, newest)
+	case p.Version > 1:
+		p.Currency = m.Currency
+		p.After, err = parsePosition(m.After)
 	}
 	// Without receipts, only the manifest has the position.
 	if p.unsigned = m.Unsigned; err == nil && p.unsigned {
