@@ -138,6 +138,7 @@ func (c *checker) tryFlows() error {
 			group, _ := c.trialCommand(probes, way)
 			c.books.prefetchTrial(group.String())
 		}
+		c.prefetchTrees()
 	}
 	for probes, way := range c.eachProbes {
 		if err := c.tryProbes(probes, way); err != nil {

@@ -82,21 +82,36 @@ func rootsOf(account string) (all []string) {
 	return all
 }
 
-// readTrees returns the trees with bounds that the missing entries post to, as far as the client
-// sees them.
-func (c *checker) readTrees() (map[flowKey]*boundedTree, error) {
+// treeRoots returns the names of the trees that the missing entries post to. Earlier rules have no
+// trees.
+func (c *checker) treeRoots() []string {
 	if c.books.rules < juno.RulesControls {
-		return nil, nil
+		return nil
 	}
-	roots, trees := map[string]bool{}, map[flowKey]*boundedTree{}
+	roots := map[string]bool{}
 	for _, f := range c.flowList {
 		for _, root := range rootsOf(f.account) {
 			roots[root] = true
 		}
 	}
-	const query = "SELECT name, currency, kind, min, max FROM accounts " +
-		"WHERE coalesce(min, max) IS NOT NULL AND name" + inList
-	err := eachIn(c.books, query, slices.Sorted(maps.Keys(roots)), func(row []juno.Value) error {
+	return slices.Sorted(maps.Keys(roots))
+}
+
+const treeBoundsSQL = "SELECT name, currency, kind, min, max FROM accounts " +
+	"WHERE coalesce(min, max) IS NOT NULL AND name" + inList
+
+// prefetchTrees may start the queries of readTrees for the bounds.
+func (c *checker) prefetchTrees() {
+	_ = eachList(c.treeRoots(), func(_ []string, list string) error { // texts always have a JSON
+		c.books.prefetch(treeBoundsSQL, list)
+		return nil
+	})
+}
+
+// readTrees returns the treeRoots that have bounds, as far as the client sees them.
+func (c *checker) readTrees() (map[flowKey]*boundedTree, error) {
+	trees := map[flowKey]*boundedTree{}
+	err := eachIn(c.books, treeBoundsSQL, c.treeRoots(), func(row []juno.Value) error {
 		t := new(boundedTree)
 		for k := journal.Asset; k <= journal.Expense; k++ {
 			if k.String() == row[2].Text {
