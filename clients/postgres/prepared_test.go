@@ -130,7 +130,7 @@ func login(t *testing.T, s *server, user, database string) *pgx.Conn {
 func preparedRows(t *testing.T, conn *pgx.Conn, text string, args []any) string {
 	t.Helper()
 	rows, _ := conn.Query(t.Context(), text, args...) // CollectRows reports the error
-	all, err := pgx.CollectRows(rows, func(r pgx.CollectableRow) ([]any, error) { return r.Values() })
+	all, err := pgx.CollectRows(rows, pgx.CollectableRow.Values)
 	if err != nil {
 		t.Fatalf("%s: %v", text, err)
 	}

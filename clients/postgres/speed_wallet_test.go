@@ -154,8 +154,8 @@ func startOwnNode(t *testing.T, program, clients, path string) *server {
 	}
 	s, address := &server{name: "Juno"}, testcluster.Address(t, 1)
 	s.host, s.port, _ = net.SplitHostPort(address)
-	s.process = start(t, exec.Command(program, "server", path, "--pg", address, "--sign-as", "bank"),
-		"psql postgresql:")
+	node := exec.Command(program, "server", path, "--pg", address, "--sign-as", "bank")
+	s.process = start(t, node, "psql postgresql:")
 	wait := exec.Command(program, "status", "--connect", clients, "--wait", "1m")
 	if out, err := wait.CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)

@@ -94,8 +94,8 @@ func (r *revocation) awaitGateways(ctx context.Context, name string) error {
 // check refuses a directory whose record would not reach every gateway that admits the tokens.
 func (r *revocation) check(tokens []byte) error {
 	if backend.IsCopy(r.dir.Path) {
-		return fmt.Errorf("%s is a copy: revoke the token on the primary. If only %s has its name, "+
-			"delete its line there", r.dir.Path, r.file)
+		return fmt.Errorf("%s is a copy: revoke the token on the primary. If only %s has its "+
+			"name, delete its line there", r.dir.Path, r.file)
 	}
 	if !r.isBook && !r.record().Knows(tokens) {
 		return fmt.Errorf("no gateway of %s has served %s with --archive: check both paths. "+

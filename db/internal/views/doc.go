@@ -1,5 +1,6 @@
 // Package views builds the rows of the SQL tables from the store and the log. Read view.go and
-// ledger.go first, then scan.go for reading the log, and plan.go for choosing the entries to read.
+// ledger.go first, then decoder.go and scan.go for reading the log, and plan.go for choosing the
+// entries to read.
 //
 // A [View] is the ledger right after one log entry, and serves one SQL statement. All views of a
 // ledger share a [Ledger], which has the caches for reads. The writer of the store keeps the Ledger

@@ -37,7 +37,8 @@ func (l *Ledger) CheckRecent() (count int, _ error) {
 			return count, err
 		}
 		fresh := &chunk[0]
-		if count++; whole != nil && !reflect.DeepEqual(whole, fresh) {
+		count++
+		if whole != nil && !reflect.DeepEqual(whole, fresh) {
 			return count, fmt.Errorf("entry %d is %+v, want %+v", index, *whole, *fresh)
 		}
 		dropTags(fresh.moves)
