@@ -16,6 +16,7 @@ import (
 	"juno/internal/admin/bookroot"
 	"juno/internal/admin/cosign"
 	"juno/internal/archive/archivefile"
+	"juno/internal/archive/outage"
 	"juno/internal/archive/tail"
 	"juno/internal/cli"
 	"juno/internal/directory/copymark"
@@ -201,17 +202,23 @@ func keepSettings(dir string) (undo func() error, _ error) {
 
 // useArchive stores the address of --archive as the directory's setting archive. It does nothing if
 // the address is empty. It fails if the setting names another archive, unless that is lost; see
-// takeover.Guard.Replacement.
+// takeover.Guard.IsReplacement.
 func (p *promotion) useArchive(ctx context.Context, address string) error {
 	if address == "" {
 		return nil
 	}
 	dir := p.party.Dir
 	configured, err := archiver.CheckSetting(dir, address)
-	if _, overridden := os.LookupEnv("JUNO_ARCHIVE"); err != nil && p.acceptLoss && !overridden {
+	if _, overridden := os.LookupEnv("JUNO_ARCHIVE"); err != nil && !overridden {
 		withGuard(p.c, p.path, func(guard *takeover.Guard) {
-			if archivefile.Same(guard.Replacement(ctx), address) {
+			switch replaces := guard.IsReplacement(ctx, address); {
+			case replaces && p.acceptLoss:
 				err = nil
+			case replaces:
+				err = p.refuseWithoutTail(fmt.Errorf("the archive %s of the settings is lost",
+					salvage.NameOf(guard.Archive)), address)
+			case guard.LacksArchive(ctx) && !outage.IsGivenUp(vfs.OS{}, p.path, guard.Archive):
+				err = fmt.Errorf("%w. %s", err, guard.ReplacingAdvice(salvage.NameOf(address)))
 			}
 		})
 	}

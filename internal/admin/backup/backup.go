@@ -21,6 +21,7 @@ import (
 	"juno/internal/archive/statecopy"
 	"juno/internal/directory/walport"
 	"juno/internal/node"
+	"juno/internal/recovery/takeover"
 	"juno/internal/sys/vfs"
 )
 
@@ -55,6 +56,9 @@ func (r *run) finish(to *datadir.Directory, dropped juno.Index) error {
 	// is promoted itself, and must then refuse the deleted lines too.
 	if err := revocations.Inherit(to.Path, r.source.Path); err != nil {
 		r.warn(err.Error())
+	}
+	if err := takeover.InheritArchives(r.ctx, to, r.source); err != nil {
+		return err
 	}
 	return r.check(to, dropped)
 }

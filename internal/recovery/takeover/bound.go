@@ -85,7 +85,7 @@ func (g *Guard) TailEnd(ctx context.Context) (juno.Index, error) {
 	}
 	t := tail.In(store, g.Ledger)
 	last, err := t.LastFrom(ctx, state.Number)
-	if errors.Is(err, tail.ErrNone) {
+	if errors.Is(err, tail.ErrNone) && !outage.IsGivenUp(g.FS, g.Dir, g.Archive) {
 		if _, err := t.Folder.Names(ctx, ""); errors.Is(err, objects.ErrNoFolder) {
 			return 0, missingFolder{err, g.Dir}
 		}

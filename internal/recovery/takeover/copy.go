@@ -121,10 +121,13 @@ func (g *Guard) TakeoverCommand(
 	switch err := g.checkReadable(all...); {
 	case g.isWhole(ctx, all):
 		return promote, nil
+	case err != nil && longest.Claimed > 0 && g.LacksArchive(ctx) &&
+		!outage.IsGivenUp(g.FS, g.Dir, g.Archive):
+		return "", fmt.Errorf("%w. %s", err, g.ReplacingAdvice(longest.archive))
 	case err != nil:
 		return "", err
 	case longest.Claimed == 0:
-	case g.Archive == "", !all[0].HasFiles() && outage.Is(g.Replacement(ctx))(longest.location):
+	case g.Archive == "", !all[0].HasFiles() && g.IsReplacement(ctx, longest.address):
 		promote = with(longest)
 	case !longest.configured && longest.Claimed > longest.Tip && longest.Fork == 0:
 		promote = "juno scrub " + quote(g.Dir) + " --from " + quote(longest.archive) + " && " +

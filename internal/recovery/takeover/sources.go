@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"juno/internal/archive/archivefile"
+	"juno/internal/archive/coverage"
 	"juno/internal/archive/outage"
 	"juno/internal/archive/tail"
 	"juno/internal/directory/copymark"
@@ -66,6 +67,30 @@ func (g *Guard) checkReadable(all ...*Comparison) error {
 		}
 		if err := outage.Explain(c.location, g.Genesis, failure); err != nil {
 			return err
+		}
+	}
+	return nil
+}
+
+// CheckRemembered compares a primary without the "archive" setting with the archives of its rounds.
+// It returns an error if one has lost its files, or shows that the directory was replaced. An
+// archive that does not answer only causes a warning, as the archive of the settings does.
+func (g *Guard) CheckRemembered(ctx context.Context, warn func(string)) error {
+	if g.Archive != "" || !g.Alone() || copymark.IsSet(g.FS, g.Dir) {
+		return nil
+	}
+	for _, address := range g.sources("") {
+		if g.isOwn(address) || !slices.ContainsFunc(g.known().Others(), outage.Is(address)) {
+			continue
+		}
+		switch c := g.compare(ctx, address, quick); {
+		case c.differs():
+			return errors.New(c.Describe())
+		case c.HasFiles():
+		case c.listed:
+			return outage.Explain(c.location, g.Genesis, coverage.ErrEmptied)
+		default:
+			warn(outage.Explain(c.location, g.Genesis, c.Err).Error())
 		}
 	}
 	return nil
