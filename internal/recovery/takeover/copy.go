@@ -35,7 +35,7 @@ func (g *Guard) CheckCopy() error {
 func (g *Guard) advise(first string) string {
 	command, err := g.TakeoverCommand(context.Background(), "", func(s string) string { return s })
 	if err != nil {
-		return "it cannot do so now, because " + err.Error()
+		return "juno promote cannot take over now, because " + err.Error()
 	}
 	return first + "run: " + command
 }
