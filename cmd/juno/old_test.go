@@ -101,8 +101,8 @@ func TestOldVerify(t *testing.T) {
 		{archive: "alone", path: "batched.json", want: proven + "12 (command)"},
 		{archive: "alone", path: "refused.json", want: "proven: its result is refused E-FUNDS"},
 		{archive: "alone", path: "key.json", want: proven + "23 (change of a key)"},
-		{archive: "alone", path: "head.json", want: proven + "10 (batch)"},
-		{archive: "alone", path: "term.json", want: proven + "4 (term-start)"},
+		{archive: "alone", path: "head.json", want: proven + "10 (head of a batch)"},
+		{archive: "alone", path: "term.json", want: proven + "4 (start of a leader's term)"},
 
 		{archive: "cluster", path: "node2", want: verified},
 		{archive: "cluster", path: "node4", want: verified},
