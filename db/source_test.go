@@ -13,6 +13,7 @@ import (
 	"juno"
 	"juno/db/sql"
 	"juno/db/state"
+	"juno/internal/command/journal"
 	"juno/internal/test/testenv"
 )
 
@@ -152,7 +153,8 @@ func (o *oracle) account(t *testing.T, k state.ElementKey, at juno.Index) sql.Ac
 	}
 	row := sql.AccountRow{
 		Name: k.Name, Currency: k.Currency, Scale: o.scales[k.Currency],
-		HasFloor: a.Floor, Status: "open", OpenedIndex: a.Created, OpenedAt: a.Opened,
+		HasFloor: a.Floor, Status: "open", OwnStatus: journal.StatusOpen,
+		OpenedIndex: a.Created, OpenedAt: a.Opened,
 	}
 	if a.Owner == "alice" && !a.Public {
 		row.OwnerKey = o.w.client.Public().ID()
