@@ -31,6 +31,7 @@ type plainRow struct {
 	amount juno.Amount
 	at     bookfile.Cell
 	known  bool // the books have the row
+	hasID  bool // the bank has given the row an id
 }
 
 func (r plainRow) hasTextOf(other plainRow) bool {
@@ -79,6 +80,10 @@ func (c *checker) refuseCarriedBalance() error {
 			return nil
 		}
 		switch {
+		// The last statement covers that day, so the balance may include this very transaction, as
+		// it does for a row that was reversed by hand and is posted again.
+		case r.hasID && r.date <= before.Through:
+			return nil
 		case w.days == 1 && r.amount.Equal(cleared):
 			return c.askCarried(g, fmt.Sprintf("the books have this amount as the balance on %s, "+
 				"so the row may be the opening balance", eve), "", r)
@@ -179,7 +184,7 @@ func (c *checker) eachPlainRow(g *register, visit func(plainRow) error) error {
 		}
 		return visit(plainRow{
 			journal.Date(e.Date), strings.Clone(e.Memo), e.Postings[0].Amount, e.DateCell,
-			c.known[n],
+			c.known[n], e.Reference != "" && !e.Derived,
 		})
 	})
 }
