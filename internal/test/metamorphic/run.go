@@ -234,7 +234,8 @@ func (w *world) importStatement(st step) {
 		text += fmt.Sprintf("%s,row of %[1]s,%s\n", row.date, decimal(-row.amount))
 	}
 	args := append([]string{"import", w.target()}, w.writeStatement(text)...)
-	if len(w.model.imported) == len(st.statement) {
+	// A world without nodes runs the last release, which stores no reading.
+	if len(w.model.imported) == len(st.statement) || w.nodes == nil {
 		args = append(args, "--currency", "USD", "--negate")
 	}
 	if st.byHand {
