@@ -17,10 +17,16 @@ const (
 	accountsPerEntry = 48
 	countText        = "SELECT count(*) FROM (SELECT 1 FROM accounts LIMIT ?)"
 	// touchedText gives every account whose rows an entry after ?1 may have changed. The ledger's
-	// own accounts are always among them, because the transit account has no history.
+	// own accounts are always among them, because the transit account has no history. A status
+	// shows in the accounts below too, and an upgrade of the rules can make it show there.
 	touchedText = "SELECT name FROM accounts_history WHERE log_index > ?1 " +
 		"UNION SELECT account FROM pending_changes WHERE log_index > ?1 " +
 		"UNION SELECT account FROM account_changes WHERE log_index > ?1 " +
+		"UNION SELECT a.name FROM account_changes c CROSS JOIN accounts a WHERE c.log_index > ?1 " +
+		"AND c.field = 'status' AND coalesce(c.old_value, 'open') <> c.new_value " +
+		"AND a.name > c.account || ':' AND a.name < c.account || ';' " +
+		"UNION SELECT a.name FROM settings s CROSS JOIN accounts a " +
+		"WHERE s.name = 'rules_version' AND s.set_index > ?1 " +
 		"UNION SELECT name FROM accounts WHERE name >= 'sys:' AND name < 'sys;'"
 	// namedText is Balances for a list of names. With = or IN, the executor would begin to read all
 	// accounts into a hash table after a few dozen lookups.

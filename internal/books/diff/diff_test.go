@@ -270,6 +270,8 @@ func TestTouchedAccounts(t *testing.T) {
 		`Capture "h" amount 3 USD keep`, `Void "h"`,
 		`Post ref "i" pending for 1 hours debit "a7" 9 USD, credit "a8" 9 USD`,
 		`SetAccount "a10" status frozen`, `SetAccount "new" status closed`,
+		`Open "t:a:b"`, `Open "t"`, `Open "t:a"`, `SetAccount "t" status frozen`,
+		`SetAccount "t:a" status blocked`, `SetAccount "t" status open`,
 		"Group { " + strings.Repeat(`Open "g" if not exists; `, 2) + `Open "h" }`,
 	} {
 		b.submit(juno.Single, text)
