@@ -3,6 +3,7 @@ package takeover
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 
 	"juno/internal/archive/archivefile"
@@ -65,7 +66,14 @@ func (g *Guard) checkReadable(all ...*Comparison) error {
 		if !c.listed {
 			failure = c.Err
 		}
-		if err := outage.Explain(c.location, g.Genesis, failure); err != nil {
+		err := outage.Explain(c.location, g.Genesis, failure)
+		// Another source may be the same archive at a new address, or only a mirror that lags.
+		// Their files look alike, so the operator must decide.
+		other := slices.IndexFunc(all, (*Comparison).HasFiles)
+		if err != nil && other >= 0 && !c.configured {
+			return fmt.Errorf("%w. Only if it was moved to %s, give up its old address: juno "+
+				"archive %s --to %s --detach", err, all[other].archive, g.Dir, c.location)
+		} else if err != nil {
 			return err
 		}
 	}

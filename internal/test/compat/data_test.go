@@ -80,9 +80,17 @@ func TestArchive(t *testing.T) {
 			t.Skip("the release has no archives")
 		}
 		archive, dir := r.unpack(t, "archive"), filepath.Join(t.TempDir(), "restored")
-		current(t).run(t, "restore", archive, dir, "--keys", r.unpack(t, "single"))
+		keys := r.unpack(t, "single")
+		current(t).run(t, "restore", archive, dir, "--keys", keys)
 		sameRows(t, []string{dir}, r.expected(t, "expected.json"))
-		current(t).run(t, "promote", dir, "--archive", archive, "--accept-loss")
+		promote := []string{"promote", dir, "--archive", archive, "--accept-loss"}
+		// The later releases have recorded the path that the archive had before it was unpacked.
+		if _, err := os.Stat(filepath.Join(keys, "archive.coverage")); err == nil {
+			remedy := []string{"archive", dir, "--to", r.origin(t) + "/archive", "--detach"}
+			current(t).refuses(t, "juno "+strings.Join(remedy, " "), promote...)
+			current(t).run(t, remedy...)
+		}
+		current(t).run(t, promote...)
 		acceptsWrites(t, r, dir)
 		current(t).run(t, "archive", dir, "--to", archive)
 		verifies(t, archive, r.facts(t).Single.Ledger, "")
