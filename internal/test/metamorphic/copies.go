@@ -94,6 +94,7 @@ func (w *world) restoreCommand(n *instance, to string) []string {
 		// Only the state has the history that a log without an archive has dropped.
 		lacks := n.retention == "certified"
 		w.juno("archive", n.path, "--to", source, fmt.Sprint("--accept-loss=", lacks))
+		w.archived = true
 	}
 	if tiered && n.Dropped() > 0 && (kind == "directory" || kind == "backup") {
 		flags = []string{"--from", w.archivePath()}

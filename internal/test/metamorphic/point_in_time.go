@@ -108,7 +108,8 @@ func (w *world) checkSandbox(n *instance, source string, last juno.Index, querie
 // that the lost steps make it equal to the original.
 func (w *world) sendAgain(n *instance, rewound string, lost []lostStep) {
 	path := w.newPath("continued")
-	if n.retention == "archived" || w.rand.IntN(2) == 0 {
+	// A promotion refuses to give up entries that an archive has.
+	if n.retention == "archived" || w.archived || w.rand.IntN(2) == 0 {
 		w.juno("recover", "continue", rewound, path, "--hold-deadlines")
 	} else { // as if the original had been exported at that point, and then lost
 		w.juno("snapshot", "export", rewound, path+".juno", "--whole")

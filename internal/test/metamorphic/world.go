@@ -54,6 +54,8 @@ type world struct {
 	// shortened says that the operator has allowed a loss of history, so that a result may say
 	// that it lacks entries.
 	shortened bool
+	// archived is whether a node has written an archive for a restore, which it remembers.
+	archived bool
 	// paused is the time at which the clock of an embedded ledger stands; 0 while it runs.
 	paused atomic.Int64
 	// outage is how far that clock is ahead of the real one.
