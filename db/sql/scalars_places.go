@@ -48,6 +48,21 @@ func fixedFunc(c *caller, a arguments, o *result) error {
 	return err
 }
 
+// currencyScaleFunc is the number of decimal places of a currency, which the check of a payout
+// needs. It is NULL if they are not fixed, and for an unknown currency, which the write refuses.
+func currencyScaleFunc(c *caller, a arguments, o *result) error {
+	if c.run.scales == nil {
+		if err := c.run.readScales(); err != nil {
+			return err
+		}
+	}
+	o.null()
+	if scale, known := c.run.scales[a[0].Text]; known && scale != ScaleNone {
+		o.integer(int64(scale))
+	}
+	return nil
+}
+
 // scaleOf returns the number of decimal places of a currency, or ScaleNone if that is not fixed.
 func (r *run) scaleOf(currency string) (int8, error) {
 	if r.scales == nil {

@@ -31,7 +31,8 @@ type (
 )
 
 // TestGeneratedPayouts pays out sales through joins, files and VALUES. A payout must be refused if
-// the model finds a sale that one payee gets twice, and must otherwise pay what the model pays.
+// the model finds a sale that one payee gets twice, or whose parts exceed it, and must otherwise
+// pay what the model pays.
 func TestGeneratedPayouts(t *testing.T) {
 	rng, refusals := rand.New(rand.NewPCG(*payoutSeed, 0)), 0
 	b, path := newQuotedBooks(t), filepath.Join(t.TempDir(), "shares.csv")
@@ -46,10 +47,16 @@ func TestGeneratedPayouts(t *testing.T) {
 		if isFlat {
 			shape = oneOf(rng, feeShapes...)
 		}
+		// The sales are in dollars, and a pound is paid for each if they are converted.
+		currency := oneOf(rng, "USD", "USD", "USD", "GBP")
 		text := "INSERT INTO transfers (source, target, amount, currency, memo) " +
 			strings.NewReplacer("SALES", from, "SHARES", listOf(t, rng, shares, path), "MEMO",
-				"'USD', '"+memo+"'").Replace(shape)
-		want, isRefused := modelPayout(sales, copies, shares, isFlat)
+				"'"+currency+"', '"+memo+"'").Replace(shape)
+		want, paid, isRefused := modelPayout(sales, copies, shares, isFlat)
+		if !isFlat && currency == "USD" {
+			byPayee := strings.Contains(shape, "BY payee") && !strings.Contains(shape, "ORDER BY")
+			isRefused = isRefused || exceedsSales(sales, paid, byPayee)
+		}
 		script := text
 		if rng.IntN(3) == 0 {
 			script = afterAWrite(text)
@@ -59,7 +66,8 @@ func TestGeneratedPayouts(t *testing.T) {
 			refusals++
 			clear(want)
 		}
-		if isRefused != strings.Contains(shown, "twice, because") {
+		if isRefused != (strings.Contains(shown, "twice, because") ||
+			strings.Contains(shown, "more than its amount")) {
 			t.Fatalf("%s\nwith %v: refused is %v, but it shows %s", text, shares, isRefused, shown)
 		}
 		for _, payee := range payees {
@@ -76,29 +84,58 @@ func TestGeneratedPayouts(t *testing.T) {
 	}
 }
 
-// modelPayout returns the cents of each payee, and whether one of them gets a sale twice, or all
-// together get twice its amount. copies says how often the query reads a sale. A flat fee is a
-// dollar for each sale and line.
+// salePart is what a payee gets of the sale with a number.
+type salePart struct{ sale, cents int }
+
+// modelPayout returns the cents and the parts of each payee, and whether one of them gets a sale
+// twice. copies says how often the query reads a sale. A flat fee is a dollar for each sale and
+// line.
 func modelPayout(
 	sales []sale, copies func(sale) int, shares []share, isFlat bool,
-) (cents map[string]int, isRefused bool) {
-	cents = map[string]int{}
+) (cents map[string]int, parts map[string][]salePart, isTwice bool) {
+	cents, parts = map[string]int{}, map[string][]salePart{}
 	for _, s := range sales {
-		uses, percent := map[string]int{}, 0
+		uses := map[string]int{}
 		for _, line := range shares {
 			for i := 0; line.seller == s.seller && i < copies(s); i++ {
-				uses[line.payee]++
+				part := salePart{s.number, s.dollars * line.percent}
 				if isFlat {
-					cents[line.payee] += 100
-				} else {
-					percent += line.percent
-					cents[line.payee] += s.dollars * line.percent
+					part.cents = 100
 				}
-				isRefused = isRefused || uses[line.payee] > 1 || percent >= 200
+				uses[line.payee]++
+				cents[line.payee] += part.cents
+				parts[line.payee] = append(parts[line.payee], part)
+				isTwice = isTwice || uses[line.payee] > 1
 			}
 		}
 	}
-	return cents, isRefused
+	return cents, parts, isTwice
+}
+
+// exceedsSales reports whether several payments for the same sales add up to more than those sales,
+// and half a cent for each part. With byPayee, each payee gets one payment with all of its parts.
+func exceedsSales(sales []sale, parts map[string][]salePart, byPayee bool) bool {
+	payments, halfCents := map[string]int{}, map[string]int{}
+	for _, own := range parts {
+		size := 1
+		if byPayee {
+			size = len(own)
+		}
+		for payment := range slices.Chunk(own, size) {
+			which, limit, paid := "", 0, 0
+			for _, p := range payment {
+				which += fmt.Sprint(p.sale, " ")
+				limit += 200 * sales[p.sale].dollars
+				paid += 2*p.cents - 1
+			}
+			payments[which]++
+			halfCents[which] += paid
+			if payments[which] > 1 && halfCents[which] > limit {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // payoutShapes pay the same amounts in different ways. SALES has the columns of transfers.
@@ -114,7 +151,7 @@ var payoutShapes = []string{
 		"AS total FROM SALES GROUP BY target) s ON seller = target",
 	"SELECT 'cash', payee, due, MEMO FROM (SELECT payee, share * (SELECT sum(amount) FROM SALES " +
 		"WHERE target = seller) AS due FROM SHARES) s WHERE due > 0 ORDER BY payee",
-	"SELECT 'cash', payee, due, MEMO FROM SALES, LATERAL (SELECT payee, CASE WHEN share < 1 " +
+	"SELECT 'cash', payee, due, MEMO FROM SALES, LATERAL (SELECT payee, CASE WHEN share <> 1 " +
 		"THEN amount * share ELSE amount END AS due FROM SHARES WHERE seller = target) s",
 }
 
@@ -137,6 +174,7 @@ func bookSales(b quotedBooks, rng *rand.Rand) (sales []sale) {
 	for _, name := range slices.Concat(sellers, payees) {
 		b.run(fmt.Sprintf("Open %q", name), "")
 	}
+	b.run("CreateCurrency GBP 2", "")
 	var posts []string
 	for n := range 12 {
 		s := sale{n, oneOf(rng, 30, 30, 50), oneOf(rng, sellers...), oneOf(rng, nil,
@@ -201,7 +239,7 @@ func generateShares(rng *rand.Rand) (all []share) {
 	isCrossJoin := rng.IntN(10) == 0
 	for _, seller := range sellers {
 		percents := oneOf(rng,
-			[]int{100}, []int{40}, []int{50, 50}, []int{100, 3}, []int{3, 40, 55})
+			[]int{120}, []int{40}, []int{50, 50}, []int{100, 3}, []int{90, 90}, []int{5, 40, 55})
 		if isCrossJoin {
 			percents = slices.Repeat([]int{oneOf(rng, 100, 90)}, len(payees))
 		}

@@ -34,6 +34,7 @@ func TestPayouts(t *testing.T) {
 		"SHOP", "'cash', 'USD', 'shop'",
 		"SALES", "(SELECT * FROM transfers WHERE target = 'ann') t",
 		"TAGS", "JOIN journal_tags g USING (log_index, entry)",
+		"BOTH", "(VALUES ('shop'), ('other')) v (payee)",
 		"TWICE", "(VALUES ('ann'), ('ann')) v (seller)")
 	lines := strings.Split(string(text), "\n")
 	for i, line := range lines {

@@ -11,7 +11,8 @@ import (
 // A join repeats a row of one table for each matching row of another, so that a sale of 30 with two
 // tags is paid twice, or adds up to 60. Whether that happens depends on the data. So the query of a
 // write (see query.AsPayout) counts the uses of the ledger's rows while it runs, and warns of a row
-// that one aggregate or one payee gets twice. The warning stops the write.
+// that one aggregate or one payee gets twice, or whose parts exceed it. The warning stops the
+// write.
 //
 // This file adds the checks to the finished tree. payout_uses.go, payout_columns.go and
 // payout_flat.go find the rows that an amount is computed from, and payout_count.go has the
@@ -99,23 +100,22 @@ func (t *tracer) checkPayments(root *tree.Query, columns []string) (*tree.Query,
 	payments := &tree.CTE{Query: root, Materialized: true}
 	counted := t.aggregateOver(payments)
 	column := func(i int) *tree.Expr { return columnOf(counted.From, i, -1) }
-	var parties, payers []*tree.Expr
+	var parties []*tree.Expr
 	p := noPayment()
 	for i, name := range columns {
 		if slices.Contains(payeeColumns, name) {
 			parties = append(parties, column(i))
 		}
 		switch name {
-		case "source", "currency":
-			payers = append(payers, column(i))
+		case "source":
+			p.payer = plain(column(i))
+		case "currency":
+			p.currency = plain(column(i))
 		case "side":
 			p.side = plain(column(i))
 		}
 	}
 	p.payee = plain(t.keyOf("", boolean(true, -1).Expr, parties...))
-	if slices.Contains(columns, "source") {
-		p.payer = plain(t.keyOf("", boolean(true, -1).Expr, payers...))
-	}
 	var checks []value
 	uses := t.usesOf(column(amount), counted)
 	for _, u := range uses {
@@ -145,11 +145,15 @@ func (t *tracer) keysDiffer(payments *tree.CTE, amount int) value {
 	}
 	var conditions []value
 	for _, u := range t.usesOf(columnOf(s.From, amount, -1), s) {
-		hash := t.scalar("hash of key", hashKey, 0, types.Int8, -1, plain(u.key))
 		conditions = append(conditions,
-			comparison("=", -1, count(hash, true), count(plain(u.key), false)))
+			comparison("=", -1, count(t.hashOf(u.key), true), count(plain(u.key), false)))
 	}
 	return allHold(s, conditions)
+}
+
+// hashOf returns a call of hashKey.
+func (r *resolver) hashOf(key *tree.Expr) value {
+	return r.scalar("hash of key", hashKey, 0, types.Int8, -1, plain(key))
 }
 
 // hashKey returns 48 bits of the FNV-1a hash of a text.

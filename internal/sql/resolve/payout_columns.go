@@ -26,7 +26,9 @@ func (t *tracer) ofSubquery(e *tree.Expr, in *tree.Select) []use {
 func readUses(all []exported, column func(at int) *tree.Expr, mayRepeat bool) (uses []use) {
 	for _, x := range all {
 		u := x.use
-		u.key, u.whole, u.part = column(x.at), column(x.at+1), column(x.at+2)
+		for f, field := range u.fields() {
+			*field = column(x.at + f)
+		}
 		u.mayRepeat = u.mayRepeat || mayRepeat
 		uses = append(uses, u)
 	}
@@ -54,7 +56,25 @@ func (t *tracer) ofColumn(e *tree.Expr) []use {
 		names, values = append(names, s.Columns[i].Name), append(values, columnOf(s, i, -1))
 	}
 	label = "the row of " + label + " with (" + strings.Join(names, ", ") + ")"
-	return []use{{key: t.keyOf(label, e, values...), whole: e}}
+	return []use{useOfRow(t.keyOf(label, e, values...), e, currencyOfColumn(e))}
+}
+
+// currencyOfColumn returns the column with the currency of an amount of a table, or nil.
+func currencyOfColumn(amount *tree.Expr) *tree.Expr {
+	s, at := amount.Source, -1
+	switch {
+	case s.Table == nil:
+	case schema.Ledger(s.Table.Name) != nil:
+		at = schema.Ledger(s.Table.Name).CurrencyColumn()
+	default:
+		at = slices.IndexFunc(s.Columns, func(c tree.Column) bool {
+			return c.Name == "currency" && c.Type == types.Text
+		})
+	}
+	if at < 0 {
+		return nil
+	}
+	return columnOf(s, at, -1)
 }
 
 // isAmount reports whether an expression is a column of a table that holds money, unlike a price.

@@ -63,15 +63,24 @@ func (r *resolver) bothKeys(a, b *tree.Expr) *tree.Expr {
 
 // payment has the columns of a written row that tell the uses of one row of the ledger apart.
 type payment struct {
-	payee value // a key of the accounts, the currency and the date
-	payer value // a key of the source and the currency of a transfer; NULL for any other row
-	side  value // the side of a posting; NULL for any other row
+	payee    value // a key of the accounts, the currency and the date
+	payer    value // the source of a transfer; NULL for any other row
+	currency value
+	side     value // the side of a posting; NULL for any other row
 }
 
 // noPayment is the payment of the rows of an aggregate, which all go into one result.
 func noPayment() payment {
 	none := null(types.Text, -1)
-	return payment{none, none, none}
+	return payment{none, none, none, none}
+}
+
+// currencyScale returns the decimal places of a currency, or NULL if they are not fixed. They never
+// change, so the function lacks the flag ReadsLedger, with which a transaction would conflict with
+// every other write.
+var currencyScale = &types.Signature{
+	Name: "currency_scale", Native: "currency_scale", Args: []types.Type{types.Text},
+	Result: types.Int8,
 }
 
 // countUses returns a call of the aggregate useCounter. done is for the warning, as in "is paid".
@@ -83,8 +92,12 @@ func (r *resolver) countUses(done string, u use, p payment, sorted bool) value {
 			Aggregate: func() types.Aggregator { return &useCounter{done: done, sorted: sorted} },
 		}
 	})
-	call := apply(signature, types.Bool, -1,
-		plain(u.key), plain(u.part), plain(u.whole), p.payee, p.payer, p.side)
+	args := []value{plain(u.key), plain(u.part), plain(u.whole), p.payee, p.side}
+	if p.payer.Op != tree.OpConst {
+		args = append(args, p.payer, p.currency, apply(currencyScale, types.Int8, -1, p.currency),
+			plain(u.currency), plain(u.rows), plain(u.digest))
+	}
+	call := apply(signature, types.Bool, -1, args...)
 	call.Aggregate = &tree.Aggregate{}
 	if sorted {
 		call.Aggregate.Order = []tree.Order{{Expr: u.key}, {Expr: p.payee.Expr}}
@@ -92,8 +105,8 @@ func (r *resolver) countUses(done string, u use, p payment, sorted bool) value {
 	return r.again(call)
 }
 
-// useCounter is an aggregate that warns of a row that is used twice for one payee, or whose amount
-// one account pays out twice over. Its result is always true. Two uses for one payee count even if
+// useCounter is an aggregate that warns of a row that is used twice for one payee, or whose parts
+// add up to more than its amount. Its result is always true. Two uses for one payee count even if
 // their amounts differ, because a list that has a seller twice often has two rates for her. Only a
 // part with the opposite sign, such as a fee that is deducted, is no repetition.
 type useCounter struct {
@@ -111,16 +124,17 @@ type useSet struct {
 	bytes int    // the memory that is counted for seen
 }
 
-// add adds an amount to the total of a member, and reports whether it has reached twice the unit.
+// add adds an amount to the total of a member, and reports whether a second or later amount has
+// left that total above a limit.
 // With sorted, the set keeps only the newest group.
 func (s *useSet) add(
-	c *types.Call, sorted bool, group, member string, amount, unit numbers.Decimal,
-) (isRepeat bool, _ error) {
+	c *types.Call, sorted bool, group, member string, amount, limit numbers.Decimal,
+) (exceeds bool, _ error) {
 	key := [2]string{group, member}
 	if total, ok := s.seen[key]; ok {
 		total = total.Add(amount)
 		s.seen[key] = total
-		return total.Cmp(unit.Add(unit)) >= 0, nil
+		return total.Cmp(limit) > 0, nil
 	}
 	before := s.bytes
 	if s.seen == nil {
@@ -137,45 +151,72 @@ func (s *useSet) add(
 
 // Step implements types.Aggregator. Its arguments are those that countUses passes.
 func (u *useCounter) Step(c *types.Call, args []types.Value) error {
-	key, part, whole, payee, payer, side := args[0], args[1], args[2], args[3], args[4], args[5]
+	key, part, whole, payee, side := args[0], args[1], args[2], args[3], args[4]
 	if key.IsNull() || types.IsZero(&part) || whole.IsNull() {
 		return nil
 	}
 	sign := strconv.FormatBool(part.Int < 0 || strings.HasPrefix(part.Text, "-"))
 	once := numbers.NewDecimal(1, 0)
 	isRepeat, err := u.parts.add(c, u.sorted, key.Text+payee.Text, sign, once, once)
-	if err == nil && !isRepeat && !payer.IsNull() {
-		isRepeat, err = u.repeatsWhole(c, key.Text, payer.Text, part, whole)
-	}
 	if isRepeat {
-		u.warn(c, key.Text, side)
+		u.warn(c, key.Text, side, u.done+repeatedAdvice)
+	}
+	if err != nil || isRepeat || len(args) == 5 {
+		return err
+	}
+	exceeds, err := u.exceedsWhole(c, key.Text, part, whole, args[5:])
+	if exceeds {
+		u.warn(c, key.Text, side, exceededAdvice)
 	}
 	return err
 }
 
-// repeatsWhole reports whether the parts of a row that one account pays have reached twice its
-// amount. Less than that can be a split with rounding or a bonus. A part that exceeds the amount is
-// in another unit, such as a currency with a high rate, and is not added.
-func (u *useCounter) repeatsWhole(
-	c *types.Call, key, payer string, part, whole types.Value,
+// exceedsWhole reports whether the parts of a row that one account pays add up to more than the
+// row's amount, even if each has been rounded up by half of the currency's smallest unit. Parts in
+// another currency are not added, because only the query knows their rate. A flat fee has no whole.
+func (u *useCounter) exceedsWhole(
+	c *types.Call, key string, part, whole types.Value, args []types.Value,
 ) (bool, error) {
-	paid, err := numbers.Of(c.Env, part)
+	payer, paidIn, scale := args[0], args[1], args[2]
+	currency, rows, digest := args[3], args[4], args[5]
+	if types.IsZero(&whole) || !currency.IsNull() && currency.Text != paidIn.Text {
+		return false, nil
+	}
+	paid, errOfPart := numbers.Of(c.Env, part)
 	all, errOfWhole := numbers.Of(c.Env, whole)
-	if err := cmp.Or(err, errOfWhole); err != nil || paid.Abs().Cmp(all.Abs()) > 0 {
+	roundings, errOfRows := numbers.Of(c.Env, rows)
+	if err := cmp.Or(errOfPart, errOfWhole, errOfRows); err != nil {
 		return false, err
 	}
-	// Two totals can have one key and different rows, because their first row stands for them.
-	return u.wholes.add(c, u.sorted, key, payer+all.Trim().String(), paid.Abs(), all.Abs())
+	paid = paid.Abs()
+	if !scale.IsNull() {
+		paid = paid.Sub(roundings.Mul(numbers.NewDecimal(5, int(scale.Int)+1)))
+	}
+	if paid.Sign() <= 0 {
+		return false, nil
+	}
+	member := strings.Join([]string{payer.Text, paidIn.Text, digest.Text}, keySeparator)
+	return u.wholes.add(c, u.sorted, key, member, paid, all.Abs())
 }
 
 // Result implements types.Aggregator.
 func (*useCounter) Result(*types.Call) (types.Value, error) { return types.Boolean(true), nil }
 
+// These texts end the two warnings.
+const (
+	repeatedAdvice = " twice, because a join or UNION ALL repeats it: add a condition that " +
+		"leaves one match, join a SELECT DISTINCT of the other rows, or replace the join with " +
+		"EXISTS"
+	exceededAdvice = "is paid in parts that add up to more than its amount: add a condition " +
+		"that leaves only its own payees, correct their shares, or pay what comes on top of it, " +
+		"such as a bonus, with another INSERT"
+)
+
 // warn gives the warning for the first repeated row of a call.
 //
 // Postings must be repeated on both sides. A sale that is split in halves has two equal debits of
 // the same account, whereas a repetition on one side alone leaves its entry out of balance.
-func (u *useCounter) warn(c *types.Call, key string, side types.Value) {
+func (u *useCounter) warn(c *types.Call, key string, side types.Value, fault string) {
 	if c.Cache == nil && !side.IsNull() {
 		c.Cache = side
 	}
@@ -184,7 +225,5 @@ func (u *useCounter) warn(c *types.Call, key string, side types.Value) {
 	}
 	c.Cache = true
 	parts := strings.Split(key, keySeparator)
-	c.Warnings.Warn(fmt.Sprintf("%s = (%.200s) %s twice, because a join or UNION ALL repeats it: "+
-		"add a condition that leaves one match, join a SELECT DISTINCT of the other rows, or "+
-		"replace the join with EXISTS", parts[1], parts[0], u.done))
+	c.Warnings.Warn(fmt.Sprintf("%s = (%.200s) %s", parts[1], parts[0], fault))
 }

@@ -68,10 +68,9 @@ func (t *tracer) flatUse(amount *tree.Expr, in *tree.Select, orState bool) use {
 	if rows == nil && orState {
 		rows = t.rowsWithAmounts(in.From, in, true)
 	}
-	flat := use{
-		key: null(types.Text, -1).Expr, part: constant(types.Numeric, types.Str("1"), -1).Expr,
-		whole: constant(types.Numeric, types.Str("0"), -1).Expr, flat: true,
-	}
+	zero := constant(types.Numeric, types.Str("0"), -1).Expr
+	flat := useOfRow(null(types.Text, -1).Expr, zero, nil)
+	flat.part, flat.flat = constant(types.Numeric, types.Str("1"), -1).Expr, true
 	// The part shows which rows pay nothing. An amount that is still a text pays for each row.
 	if amount.Type.Category() == 'N' {
 		flat.part = t.force(plain(amount), types.Numeric).Expr

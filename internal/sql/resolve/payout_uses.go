@@ -1,6 +1,7 @@
 package resolve
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -17,12 +18,28 @@ type use struct {
 	key   *tree.Expr // a text; see keyOf
 	whole *tree.Expr // the amount of the row
 	part  *tree.Expr // what the expression takes of it
+	// currency is the row's currency. It is NULL if unknown, and mixed for a total of several.
+	currency *tree.Expr
+	// rows counts the rows of the ledger in whole, each of which may have been rounded.
+	rows *tree.Expr
+	// digest tells apart the totals that have one key, because their first row stands for them.
+	digest *tree.Expr
 	// mayRepeat is false if no two rows can have the same key, as in a query without a join.
 	mayRepeat bool
 	// flat says that the expression pays for the row, and takes nothing of its amount. Its whole
 	// is zero, and counted has the aggregates that it has passed. See payout_flat.go.
 	flat    bool
 	counted []*counting
+}
+
+// useOfRow returns the use of the whole amount of one row. The row's currency may be nil.
+func useOfRow(key, amount, currency *tree.Expr) use {
+	return use{
+		key: key, whole: amount, part: amount,
+		currency: cmp.Or(currency, null(types.Text, -1).Expr),
+		rows:     constant(types.Numeric, types.Str("1"), -1).Expr,
+		digest:   null(types.Numeric, -1).Expr,
+	}
 }
 
 // merge gives a use the properties of another one that can take its place, as in a CASE.
@@ -35,10 +52,14 @@ func (u *use) merge(other use) {
 	}
 }
 
-func (u *use) fields() [3]**tree.Expr { return [3]**tree.Expr{&u.key, &u.whole, &u.part} }
+func (u *use) fields() [len(fieldTypes)]**tree.Expr {
+	return [...]**tree.Expr{&u.key, &u.whole, &u.part, &u.currency, &u.rows, &u.digest}
+}
 
 // fieldTypes are the types of use.fields.
-var fieldTypes = [3]types.Type{types.Text, types.Numeric, types.Numeric}
+var fieldTypes = [...]types.Type{
+	types.Text, types.Numeric, types.Numeric, types.Text, types.Numeric, types.Numeric,
+}
 
 // exported is a use that a query passes on in hidden columns, one for each of use.fields.
 type exported struct {
@@ -91,7 +112,8 @@ func (t *tracer) usesOf(e *tree.Expr, in *tree.Select) []use {
 		uses = t.ofChoice(e, in)
 	case isCallOf(e, "balance"):
 		key := t.keyOf("the balance with (amount, arguments)", e, e.Args...)
-		uses = []use{{key: key, whole: e, mayRepeat: in.From != nil}}
+		uses = []use{useOfRow(key, e, t.callCurrency(e, plains(e.Args)).get())}
+		uses[0].mayRepeat = in.From != nil
 	default:
 		uses = t.ofOperation(e, in)
 	}
@@ -124,6 +146,12 @@ func (t *tracer) ofOperation(e *tree.Expr, in *tree.Select) (uses []use) {
 		}
 		earlier := len(uses)
 		for _, other := range others {
+			// A factor or a divisor of a sum applies to each term.
+			if len(others) > 1 && e.Type == types.Numeric && operand.Type == types.Numeric &&
+				(isCallOf(e, "*") || isCallOf(e, "/") && i == 0) {
+				scaled := clone(e)
+				scaled.Args[i], other.part = other.part, scaled
+			}
 			same := func(u use) bool { return u.flat == other.flat && t.equal(u.key, other.key) }
 			switch n := slices.IndexFunc(uses[:earlier], same); {
 			case n >= 0:
@@ -132,15 +160,29 @@ func (t *tracer) ofOperation(e *tree.Expr, in *tree.Select) (uses []use) {
 				uses = append(uses, other)
 			default:
 				for n := range uses {
-					uses[n].key = t.bothKeys(uses[n].key, other.key)
-					uses[n].whole = node(tree.OpCoalesce, types.Numeric, -1,
-						plain(uses[n].whole), plain(other.whole)).Expr
-					uses[n].merge(other)
+					t.combine(&uses[n], other, e)
 				}
 			}
 		}
 	}
 	return uses
+}
+
+// combine makes a use stand for its row together with the row of another operand of a call. The
+// larger amount is the whole, because a sale may only be the weight by which a balance is shared
+// out. The least of several amounts is within each of them, so the first can stay the whole.
+func (t *tracer) combine(u *use, other use, call *tree.Expr) {
+	takesOther := isNull(plain(u.whole))
+	if !isCallOf(call, "least") && !isCallOf(call, "min") {
+		size := func(of use) value { return t.invoke("abs", -1, plain(of.whole)) }
+		takesOther = junction(tree.OpOr, -1, takesOther, comparison(">", -1, size(other), size(*u)))
+	}
+	choose := func(own, others *tree.Expr) *tree.Expr {
+		return node(tree.OpCase, own.Type, -1, takesOther, plain(others), plain(own)).Expr
+	}
+	u.key = t.bothKeys(u.key, other.key)
+	u.whole, u.currency = choose(u.whole, other.whole), choose(u.currency, other.currency)
+	u.merge(other)
 }
 
 // ofChoice returns the uses of the alternative that a CASE or coalesce chooses.
@@ -204,6 +246,9 @@ func (t *tracer) ofAggregate(e *tree.Expr) (uses []use) {
 	for n, u := range rows {
 		total := u
 		total.whole, total.part = t.sumOver(e, u.whole), t.sumOver(e, u.part)
+		total.rows, total.digest = t.sumOver(e, u.rows), null(types.Numeric, -1).Expr
+		total.currency = t.both(t.extremeOver("min", e, plain(u.currency)),
+			t.extremeOver("max", e, plain(u.currency))).Expr
 		if u.flat && adds && !e.Aggregate.Distinct {
 			total.counted = append(slices.Clip(u.counted), &counting{e, u})
 		}
@@ -216,6 +261,7 @@ func (t *tracer) ofAggregate(e *tree.Expr) (uses []use) {
 			total.key = t.keyOf(label, total.whole, s.GroupBy...)
 		} else {
 			total.key = t.extremeOver("min", e, plain(u.key)).Expr
+			total.digest = t.sumOver(e, t.force(t.hashOf(u.key), types.Numeric).Expr)
 		}
 		uses = append(uses, total)
 	}
