@@ -17,9 +17,10 @@ import (
 // cannot show the difference, but the next one does: it begins with the amount at which that one
 // ended. The earlier statement is in the books, or in the same import.
 //
-// One rule decides: a row of a statement's first day that equals the balance before it is a
-// question, until a rule balance-label or payment-label has its label. The stored reading keeps
-// either answer.
+// A row of a statement's first day that equals the balance before it is a question, until a rule
+// balance-label or payment-label has its label. The stored reading keeps either answer. Two kinds
+// of rows are taken for transactions without a question: the only row of a file if it takes money
+// out of a bank account, and a row with an id of the bank on a day that the last statement covers.
 
 // statementDaysMin is the least number of days between two statements that begin in one month.
 const statementDaysMin = 21
@@ -176,14 +177,15 @@ func (w *statementWalk) step(r plainRow, file *bookfile.File) (sum juno.Amount, 
 	return sum, r.isStatementAfter(w.first) && w.firstTexts[withoutDigits(r.memo)]
 }
 
-// eachPlainRow visits the rows of a register.
+// eachPlainRow visits the rows of a register. A memo shares its memory with other text of the file,
+// so a caller that keeps many rows should clone it.
 func (c *checker) eachPlainRow(g *register, visit func(plainRow) error) error {
 	return c.eachRow(func(own *register, e *bookfile.Entry, n int) error {
 		if own != g {
 			return nil
 		}
 		return visit(plainRow{
-			journal.Date(e.Date), strings.Clone(e.Memo), e.Postings[0].Amount, e.DateCell,
+			journal.Date(e.Date), e.Memo, e.Postings[0].Amount, e.DateCell,
 			c.known[n], e.Reference != "" && !e.Derived,
 		})
 	})
@@ -220,6 +222,7 @@ func (c *checker) refuseClosedBefore(
 // plainRows returns all rows of a register. Only a file with a doubtful row is held in memory.
 func (c *checker) plainRows(g *register) (rows []plainRow, err error) {
 	err = c.eachPlainRow(g, func(r plainRow) error {
+		r.memo = strings.Clone(r.memo)
 		rows = append(rows, r)
 		return nil
 	})
