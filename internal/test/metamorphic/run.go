@@ -221,8 +221,9 @@ func (w *world) writeStatement(text string) []string {
 	return []string{path, "--account", checking, "--as", operator}
 }
 
-// importStatement imports a download that overlaps all earlier ones. Its signs are reversed, and
-// only the first import is told so, or its currency. The others use the stored reading.
+// importStatement imports a download that overlaps all earlier ones. The file has reversed signs
+// and names no currency. The first import gets --negate and --currency, and the later ones take
+// both options from the stored reading.
 func (w *world) importStatement(st step) {
 	if first := st.statement[0]; st.byHand {
 		w.bookByHand("row of "+first.date, first)
