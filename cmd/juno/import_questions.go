@@ -35,6 +35,10 @@ const standInCurrency = "XXX"
 // tenths matches an amount of that currency with one decimal place, and a blank of its padding.
 var tenths = regexp.MustCompile(` ?( -?\d+\.\d) ` + standInCurrency)
 
+// openChoice stands in a printed command for the answers that only the user can choose. The flag
+// refuses this value, so that the command writes nothing if it is pasted unchanged.
+var openChoice = [2]string{"balance-rows", bookfile.Unknown}
+
 func (i *importCall) lacksCurrency() bool {
 	return slices.Contains(i.given, [2]string{"currency", bookfile.Unknown})
 }
@@ -73,6 +77,7 @@ func (i *importCall) recall(q *bookfile.Error) string {
 		})
 		if at >= 0 && !slices.Contains(i.given, [2]string{"new-reading", "true"}) {
 			q.Answers = slices.Insert(slices.Delete(q.Answers, at, at+1), 0, line)
+			q.Undecided = false
 			return fmt.Sprintf("Import %s read another layout of the account, with %s.\n",
 				last.Import, printable(bookfile.Flags(last.Options...)))
 		}
@@ -150,6 +155,7 @@ func (i *importCall) listQuestions(
 	var b strings.Builder
 	preview, err := "", refusal
 	var answers []string
+	var undecided []*bookfile.Error
 	recalled := ""
 	for n := 0; n < questionsMax && questionIn(err) != nil; n++ {
 		q := questionIn(err)
@@ -159,6 +165,9 @@ func (i *importCall) listQuestions(
 		}
 		answers = append(answers, q.Answers[0])
 		i.accept(q.Answers[0])
+		if q.Undecided {
+			undecided = append(undecided, q)
+		}
 		if n == 1 {
 			b.WriteString("\nFurther questions:")
 		}
@@ -175,9 +184,27 @@ func (i *importCall) listQuestions(
 	} else {
 		fmt.Fprintf(&b, "\nWith the answers below, the file reads:\n%s", preview)
 	}
-	b.WriteString(recalled)
+	b.WriteString(recalled + i.leaveOpen(undecided))
 	b.WriteString("Check these answers, correct any that is wrong, and run:\n  " + i.command(path))
 	return fmt.Errorf("%w%s", refusal, b.String())
+}
+
+// leaveOpen replaces the assumed answers to some questions with openChoice. It returns the text
+// that lists the answers to choose from, or "" if there is no such question.
+func (i *importCall) leaveOpen(questions []*bookfile.Error) (text string) {
+	for _, q := range questions {
+		i.given = slices.DeleteFunc(i.given, func(f [2]string) bool {
+			return f[0]+" "+f[1] == q.Answers[0]
+		})
+		i.given = append(i.given, openChoice)
+		text += fmt.Sprintf("Only you can tell whether line %s is a transaction. Replace %s with "+
+			"your answer (the first was assumed above):\n", printable(q.LineInFile()),
+			bookfile.Flags(openChoice[0]+" "+openChoice[1]))
+		for _, answer := range q.Answers {
+			text += "  " + printable(bookfile.Flags(answer)) + "\n"
+		}
+	}
+	return text
 }
 
 // command returns the command line of the import with the current flags.

@@ -11,6 +11,31 @@ import (
 	"juno/internal/cli"
 )
 
+func TestBothAnswersAboutACarriedBalanceAreChoicesAtATerminal(t *testing.T) {
+	folder := t.TempDir()
+	path, name := filepath.Join(folder, "books"), filepath.Join(folder, "bank.csv")
+	const months = "Date,Text,Amount\n2026-03-01,Save,500\n2026-04-01,Save,500\n2026-04-09,Tea,-5\n"
+	_, err := datadir.Create(path, datadir.Options{Clients: []string{"shop"}})
+	if err == nil {
+		err = os.WriteFile(name, []byte(months), 0o600)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	for typed, want := range map[string]string{"1": "balance-label", "2": "payment-label"} {
+		var said strings.Builder
+		i := importCall{files: []string{name}}
+		i.accept("account assets:bank\ncurrency EUR\ncreate true")
+		c := cli.Console{In: strings.NewReader(typed + "\ny\n"), Out: io.Discard, Err: &said}
+		err := i.ask(t.Context(), c, path, name, i.run(t.Context(), c, path, name))
+		if want = " --" + want + " '^Save$'"; err != nil ||
+			!strings.Contains(said.String(), typed+")"+want) ||
+			!strings.HasSuffix(i.command(path), want) {
+			t.Errorf("answer %s gives %v and %s, after\n%s", typed, err, i.command(path), &said)
+		}
+	}
+}
+
 func TestAnImportAsksAtATerminal(t *testing.T) {
 	folder := t.TempDir()
 	path, name := filepath.Join(folder, "books"), filepath.Join(folder, "card.csv")

@@ -24,6 +24,14 @@ func Ask(err error, answers ...string) error {
 	return err
 }
 
+// askUndecided is Ask for a question whose answers are equally likely. See [Error.Undecided].
+func askUndecided(err error, answers ...string) error {
+	if fault, ok := errors.AsType[*Error](err); ok {
+		fault.Undecided = true
+	}
+	return Ask(err, answers...)
+}
+
 // ruleAnswer returns the answer that adds a rule, or "" if there is no pattern for it.
 func ruleAnswer(name, pattern string) string {
 	if pattern == "" {

@@ -53,7 +53,7 @@ func (f *File) refuseUnclearRows() error {
 		return err
 	}
 	first := &f.unclearRows[0]
-	fault := Ask(f.Errorf(first.at, "%s; %s", first.cause, remedy), answers...)
+	fault := askUndecided(f.Errorf(first.at, "%s; %s", first.cause, remedy), answers...)
 	switch first.settledBy {
 	case byBalances:
 		f.unlessBalanced = fault
@@ -192,7 +192,8 @@ func (f *File) CarriedBalance(cells []Cell, memo, cause, before string) error {
 	if before != "" {
 		return err // no option can undo an import
 	}
-	return Ask(err, ruleAnswer("balance-label", pattern), "payment-label "+paymentPattern(memo))
+	return askUndecided(err, ruleAnswer("balance-label", pattern),
+		"payment-label "+paymentPattern(memo))
 }
 
 // patternFor returns a pattern that matches the texts of some rows. It returns "" if a row has no
