@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"log/slog"
 
@@ -31,6 +32,12 @@ func openServed(
 		return s.openStandby(ctx)
 	} else if err != nil {
 		return nil, nil, err
+	}
+	// Start may make the first claim of the tail, which waits for the end of an outage.
+	if archive.Enabled() && o.BeforeClaim != nil {
+		if err := o.BeforeClaim(); err != nil {
+			return nil, nil, errors.Join(err, ledger.Close())
+		}
 	}
 	finish, err := archive.Start(ctx, ledger, ledger.Close, o, log)
 	if err != nil {

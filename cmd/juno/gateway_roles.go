@@ -31,8 +31,15 @@ func gatewayToDirectory(
 ) error {
 	g := &directoryGateway{c: c, path: path, options: o, flags: flags}
 	for {
-		ledger, closeLedger, err := g.open(ctx)
-		if err != nil {
+		var ledger backend.Backend
+		var closeLedger func() error
+		err := archiver.OutlastOutage(ctx, o.Log, func() (err error) {
+			ledger, closeLedger, err = g.open(ctx)
+			return err
+		}, func() error { return g.announce(ctx) })
+		if g.unsupervise != nil && errors.Is(err, context.Canceled) {
+			return g.shutdown()
+		} else if err != nil {
 			return errors.Join(err, g.shutdown())
 		}
 		ended := g.serve(ctx, ledger)
@@ -93,10 +100,23 @@ func (g *directoryGateway) serve(ctx context.Context, ledger backend.Backend) er
 	if err := g.ports.Serve(ledger); err != nil {
 		return err
 	}
-	if g.unsupervise == nil {
-		g.unsupervise = announce(ctx, g.c, g.ports, "ledger "+ledger.Genesis().ID().Short())
+	if err := g.announce(ctx); err != nil {
+		return err
 	}
 	return g.ports.Wait(ctx)
+}
+
+// announce opens and announces the ports, unless it has done so. They answer with status 503 for as
+// long as they have no ledger.
+func (g *directoryGateway) announce(ctx context.Context) error {
+	if err := g.listen(); err != nil || g.unsupervise != nil {
+		return err
+	}
+	dir, err := datadir.Open(g.path)
+	if err == nil {
+		g.unsupervise = announce(ctx, g.c, g.ports, "ledger "+dir.Genesis.ID().Short())
+	}
+	return err
 }
 
 func (g *directoryGateway) shutdown() error {

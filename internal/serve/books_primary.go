@@ -19,10 +19,7 @@ import (
 // checkPrimary fails unless the gateway is the primary of a book, or is the first to get one.
 func (s *bookSet) checkPrimary(ctx context.Context) error {
 	// A gateway that has just started learns that it was replaced when it opens its books.
-	s.scanning.Lock()
-	tenants := slices.Collect(maps.Values(s.tenants))
-	s.scanning.Unlock()
-	for _, t := range tenants {
+	for _, t := range s.allTenants() {
 		if len(s.openBooks()) > 0 {
 			break
 		}
@@ -41,7 +38,13 @@ func (s *bookSet) checkPrimary(ctx context.Context) error {
 	if err != nil {
 		return manage.Errorf(manage.Unavailable, "this gateway cannot write to any book: %v", err)
 	}
-	return s.CheckRoot(ctx)
+	return s.checkNoOtherPrimary(ctx)
+}
+
+func (s *bookSet) allTenants() []*tenant {
+	s.scanning.Lock()
+	defer s.scanning.Unlock()
+	return slices.Collect(maps.Values(s.tenants))
 }
 
 func (s *bookSet) openBooks() []*book {
@@ -58,6 +61,15 @@ func (s *bookSet) hasPrimary() bool {
 
 // CheckRoot implements manage.Books.
 func (s *bookSet) CheckRoot(ctx context.Context) error {
+	waits := func(t *tenant) bool { return t.tried.Err() == nil || t.awaitsArchive.Load() }
+	if s.options.Archive.Enabled() && slices.ContainsFunc(s.allTenants(), waits) {
+		return manage.Errorf(manage.Unavailable, "the books wait for the archive")
+	}
+	return s.checkNoOtherPrimary(ctx)
+}
+
+// checkNoOtherPrimary fails if the books have their primary elsewhere, or may have.
+func (s *bookSet) checkNoOtherPrimary(ctx context.Context) error {
 	// The archive is read first, because a new book is finished only after the root has it.
 	var archived bool
 	var errArchive error

@@ -208,7 +208,7 @@ func (s Impatient) Scan(ctx context.Context, folder, after string, visit func(st
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	timer := time.AfterFunc(s.Within, func() {
-		cancel(fmt.Errorf("%s has not answered for %s", s.Store, s.Within))
+		cancel(fmt.Errorf("%s %w for %s", s.Store, objects.ErrSilent, s.Within))
 	})
 	defer timer.Stop()
 	err := scan(ctx, s.Store, folder, after, func(name string) bool {

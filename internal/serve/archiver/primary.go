@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/internal/archive"
+	"juno/internal/archive/objects"
 )
 
 // This file has the work of the rounds for a primary that commits its entries in the archive's
@@ -21,7 +22,9 @@ func (a *Archiver) beginTail(ctx context.Context) error {
 		if err == nil {
 			err = node.BeginTail(ctx, a.shown)
 		}
-		if err = cmp.Or(err, ctx.Err(), a.ledger.Err()); err != nil {
+		if err = cmp.Or(err, ctx.Err(), a.ledger.Err()); objects.IsOutage(err) {
+			return err
+		} else if err != nil {
 			// The cause is not wrapped: this is a failure, whatever the cause would mean elsewhere.
 			return fmt.Errorf("%s cannot begin to commit its entries in %s: %s", a.to.dir.Path,
 				a.store, err.Error())

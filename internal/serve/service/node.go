@@ -57,25 +57,38 @@ func (n Node) Setup(set *flag.FlagSet) cli.Action {
 				return err
 			}
 		}
-		opening := backend.Options{Version: n.Version, Err: c.Err}
-		archive, err := n.Archive.Prepare(ctx, words[0])
-		if err != nil {
+		var s *server.Server
+		var closeNode func() error
+		err = archiver.OutlastOutage(ctx, o.Log, func() (err error) {
+			s, closeNode, err = n.open(ctx, words[0], options, c.Err)
 			return err
-		}
-		// A shell or another session may hold the lock of the directory. Ask it to release the
-		// lock, and to write through this node from now on.
-		backend.AskForLock(words[0])
-		s, err := server.Open(words[0], options)
-		if err != nil {
-			return err
-		}
-		closeNode, err := archive.Start(ctx, s.Ledger, s.Close, opening, o.Log)
+		}, func() error { return nil })
 		if err != nil {
 			return err
 		}
 		defer func() { err = errors.Join(err, closeNode()) }()
 		return serveNode(ctx, s, o, c.Out)
 	}
+}
+
+// open starts the node of a directory, and the rounds of its archive.
+func (n Node) open(
+	ctx context.Context, path string, o server.Options, warnings io.Writer,
+) (_ *server.Server, close func() error, _ error) {
+	archive, err := n.Archive.Prepare(ctx, path)
+	if err != nil {
+		return nil, nil, err
+	}
+	// A shell or another session may hold the lock of the directory. Ask it to release the lock,
+	// and to write through this node from now on.
+	backend.AskForLock(path)
+	s, err := server.Open(path, o)
+	if err != nil {
+		return nil, nil, err
+	}
+	opening := backend.Options{Version: n.Version, Err: warnings}
+	close, err = archive.Start(ctx, s.Ledger, s.Close, opening, o.Log)
+	return s, close, err
 }
 
 // serveNode runs the socket and the ports of a node, until ctx ends, or the node or a port fails.
