@@ -174,7 +174,7 @@ func (a *auditCall) writeUnsigned(
 		}
 	}
 	_, err := a.write(c, func() (*handover.Report, error) {
-		return handover.WriteUnsigned(ctx, ledger, genesis.ID(), a.out, a.options)
+		return handover.WriteUnsigned(ctx, ledger, genesis, a.out, a.options)
 	})
 	if err == nil {
 		fmt.Fprintln(c.Err, "note: the files have no receipts, which need a node's key, so they "+

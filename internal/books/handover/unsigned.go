@@ -19,14 +19,18 @@ var ErrUnsigned = errors.New("its files were written without a node's key, so no
 	"them; juno verify FOLDER --against EXPORT compares them with the ledger")
 
 // WriteUnsigned is like Write for a ledger that cannot sign. The folder has no receipts, and its
-// README.txt and its manifest say so. id is the ledger's hash, and o.At must not be 0.
+// README.txt and its manifest say so. g is the ledger's genesis, and o.At must not be 0.
 func WriteUnsigned(
-	ctx context.Context, ledger Queried, id juno.ClusterID, path string, o Options,
+	ctx context.Context, ledger Queried, g *juno.Genesis, path string, o Options,
 ) (*Report, error) {
 	if o.At == 0 {
 		return nil, reading.ErrEmpty
 	}
-	o.unsigned = newUnsigned(ledger, id)
+	members, err := verify.FromGenesis(g, verify.Unpinned)
+	if err != nil {
+		return nil, err
+	}
+	o.unsigned = newUnsigned(ledger, members)
 	return Write(ctx, o.unsigned, path, o)
 }
 
@@ -45,8 +49,15 @@ func (c *checker) unsignedBuilder(
 	if err := checkReaches(checks.Against, c.unsignedAt.Index); err != nil {
 		return nil, err
 	}
-	u := newUnsigned(checks.Against, members.Cluster())
-	u.recoveries = members.Recoveries()
+	u := newUnsigned(checks.Against, members)
+	// A folder from before a recovery names the predecessor, whose entries the ledger inherits.
+	for i, r := range u.recoveries {
+		if r.Predecessor.String() == c.unsignedOf && c.unsignedAt.Index <= r.Head.Index &&
+			r.SandboxOf == (juno.ClusterID{}) {
+			u.id, u.recoveries = r.Predecessor, u.recoveries[:i]
+			break
+		}
+	}
 	w := &writer{
 		receipts: nearby.NewPrefetcher(ctx, u.QueryReceipt), at: c.unsignedAt.Index,
 		rows: pageRows, unsigned: true,
@@ -81,15 +92,18 @@ func (r rewriter) receipt(
 type unsigned struct {
 	ledger Queried
 	id     juno.ClusterID
-	// recoveries are read from the ledger's genesis. They are set only for a verification.
+	// recoveries are read from the ledger's genesis.
 	recoveries verify.Recoveries
 	// heads has the position and the time of each entry at which a query was read. A signed receipt
 	// has them in its proof.
 	heads map[juno.Index]juno.Head
 }
 
-func newUnsigned(ledger Queried, id juno.ClusterID) *unsigned {
-	return &unsigned{ledger: ledger, id: id, heads: map[juno.Index]juno.Head{}}
+func newUnsigned(ledger Queried, members *verify.Memberships) *unsigned {
+	return &unsigned{
+		ledger: ledger, id: members.Cluster(), recoveries: members.Recoveries(),
+		heads: map[juno.Index]juno.Head{},
+	}
 }
 
 // QueryReceipt implements Ledger.

@@ -78,8 +78,10 @@ type checker struct {
 	path    string
 	unread  map[string]opener // by name, the files that the build has not used yet
 	ignored []string          // the names of files that a file manager added
-	// unsignedAt is the position of a folder without receipts, once claim has read it.
+	// unsignedAt is the position of a folder without receipts, once claim has read it, and
+	// unsignedOf the hash of its ledger.
 	unsignedAt juno.Pos
+	unsignedOf string
 	// basis says in an error where the expected line is from, such as "the receipts give".
 	basis string
 }
@@ -128,6 +130,7 @@ func (c *checker) claim() (p Report, _ error) {
 	}
 	// Without receipts, only the manifest has the position.
 	if p.unsigned = m.Unsigned; err == nil && p.unsigned {
+		c.unsignedOf = m.Ledger
 		c.unsignedAt, err = parsePosition(m.Position)
 	}
 	if err == nil {
