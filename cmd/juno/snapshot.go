@@ -209,6 +209,8 @@ func printExport(
 	} else if !r.Whole && info.To > info.From {
 		fmt.Fprintln(c.Err, "note: it has the whole history, because no snapshot is certified yet")
 	} else if r.WithSnapshot && info.Attached == 0 {
-		fmt.Fprintln(c.Err, "note: it has no snapshot, because none is certified yet")
+		fmt.Fprintln(c.Err, "note: it has no snapshot, because none is certified yet. A restore "+
+			"works without it, but takes longer. For a snapshot of a cluster, export again after "+
+			"its next checkpoint; the table settings has their interval as checkpoint_every")
 	}
 }
