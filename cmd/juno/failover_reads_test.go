@@ -97,4 +97,9 @@ func TestReadsOfAStandbyAreCurrentOrRefused(t *testing.T) {
 	s.run(append(inShell, "--read", "local")...)
 	s.must(os.Rename(s.path("away"), s.path("vault")))
 	s.awaitStatus(west, "/readyz?check=reads", http.StatusOK)
+
+	s.must(west.Stop())
+	s.run("shell", "east", "-c", `Open "later"`)
+	s.fails(1, "--read local", append(inShell, "--read", "quorum")...)
+	s.run(append(inShell, "--read", "local")...)
 }

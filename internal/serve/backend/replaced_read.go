@@ -26,7 +26,8 @@ func (d *directory) checkCurrent(ctx context.Context) error {
 		d.primaryUntil = began.Add(tail.LeaseFor)
 		return nil
 	case err == nil:
-		if d.ledger.Head().Index >= end || HasStandby(d.path) && awaitEntry(d.ledger, end) == nil {
+		if d.ledger.Head().Index >= end ||
+			HasStandby(d.path) && awaitEntry(d.ledger, end, catchUpWithin) == nil {
 			return nil
 		}
 		err = unfit.New(fmt.Sprintf("%s is a copy that lacks entry %d of its archive", d.path, end))
