@@ -368,6 +368,52 @@ func (s sourceSite) serveSource(source string) served {
 	return p
 }
 
+// An empty table would tell an auditor that nothing has happened.
+func TestSourcesWithoutANodeRefuseItsRecords(t *testing.T) {
+	testenv.Slow(t)
+	const want = "each node keeps"
+	s := newSourceSite(t)
+	for _, source := range append([]string{"books", "backup"}, packedSources...) {
+		p, refuses := s.serveSource(source), source != "books"
+		conn, err := pgconn.Connect(t.Context(), sourcePort.FindString(s.output(p)))
+		s.must(err)
+		for _, table := range []string{"evidence", "denied"} {
+			query := "SELECT count(*) FROM " + table
+			said, err := s.command("shell", source, "-c", query).CombinedOutput()
+			if (err != nil) != refuses || strings.Contains(string(said), want) != refuses {
+				t.Errorf("%s of %s: %v: %s", table, source, err, said)
+			}
+			_, err = conn.Exec(t.Context(), query).ReadAll()
+			if strings.Contains(fmt.Sprint(err), want) != refuses {
+				t.Errorf("%s of %s on the PostgreSQL port: %v", table, source, err)
+			}
+			status, body := p.call(http.MethodPost, "/v1/query", `{"sql":"`+query+`"}`)
+			if status >= 500 || strings.Contains(body, want) != refuses {
+				t.Errorf("%s of %s over HTTP: status %d: %s", table, source, status, body)
+			}
+		}
+		// pg_dump reads every table that the catalog lists.
+		listed, err := conn.Exec(t.Context(),
+			"SELECT 1 FROM pg_tables WHERE tablename IN ('evidence', 'denied')").ReadAll()
+		s.must(err)
+		if (len(listed[0].Rows) == 0) != refuses {
+			t.Errorf("the catalog of %s lists %d of the tables", source, len(listed[0].Rows))
+		}
+		s.must(conn.Close(t.Context()))
+		seen := s.run("shell", source, "--format", "csv", "-c",
+			"SELECT count(last_seen) AS seen FROM nodes")
+		if refuses && !strings.Contains(seen, "seen\n0\n") {
+			t.Errorf("%s claims to have heard of a node: %s", source, seen)
+		}
+		status, page := p.call(http.MethodGet, "/evidence", "")
+		for _, nothing := range []string{"No command was denied", "No node has contradicted"} {
+			if status != http.StatusOK || strings.Contains(page, nothing) == refuses {
+				t.Errorf("the page of %s has status %d: %s", source, status, page)
+			}
+		}
+	}
+}
+
 func TestGatewayOnAnExportWithoutHistory(t *testing.T) {
 	testenv.Slow(t)
 	s := newSourceSite(t)

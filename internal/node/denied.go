@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -135,9 +136,10 @@ func (l *Ledger) loadDenied() {
 func (l *Ledger) deniedRows(context.Context) ([]sql.DeniedRow, error) {
 	// Another process may have the ledger open, and add rows.
 	if l.reader != nil {
-		return l.readDenied()
+		rows, err := l.readDenied()
+		return rows, cmp.Or(err, l.checkRecorded(deniedName, len(rows)))
 	}
 	l.denials.mu.Lock()
 	defer l.denials.mu.Unlock()
-	return slices.Clone(l.denials.rows), nil
+	return slices.Clone(l.denials.rows), l.checkRecorded(deniedName, len(l.denials.rows))
 }

@@ -8,6 +8,8 @@ import (
 	"juno"
 	"juno/cluster/consensus"
 	"juno/db/sql"
+	"juno/internal/directory/copymark"
+	"juno/internal/node/health"
 )
 
 // evidenceRows returns the evidence of misbehaviour in the log as rows for SQL. Their number is
@@ -33,7 +35,21 @@ func (l *Ledger) evidenceRows(ctx context.Context) ([]sql.EvidenceRow, error) {
 		row.StatementA, row.StatementB = e.Statements()
 		rows = append(rows, row)
 	}
-	return rows, nil
+	return rows, l.checkRecorded("evidence", len(rows))
+}
+
+// checkRecorded refuses a table of a node's own records if a copy has no rows for it. No rows would
+// mean that nothing has happened, which only the node's directory can tell.
+func (l *Ledger) checkRecorded(table string, rows int) error {
+	if rows > 0 || !copymark.IsMarked(l.fsys, l.dir.Path) {
+		return nil
+	}
+	return &juno.QueryError{
+		Message: "the table " + table + " is not in this copy of the ledger: each node keeps " +
+			"it for itself",
+		Hint: "ask the ledger's operator to query a node", Offset: -1,
+		Code: health.StateUnrecorded,
+	}
 }
 
 // timeOf returns the time of an entry, or of the log's first entry if the log has dropped it. If

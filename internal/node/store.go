@@ -16,6 +16,7 @@ import (
 	"juno/db"
 	"juno/db/sql"
 	"juno/internal/access/budget"
+	"juno/internal/directory/copymark"
 )
 
 // view pairs a state with the SQL engine that queries it. Ledger.view is replaced whenever the
@@ -279,6 +280,9 @@ func (l *Ledger) nodeRows(ctx context.Context) ([]sql.NodeRow, error) {
 		CommitIndex: s.Committed.Index, AppliedIndex: s.Applied.Index, Hash: s.Committed.Hash,
 		StateHash: hash, StateIndex: at.Index, LastSeen: now,
 	}}
+	if copymark.IsMarked(l.fsys, l.dir.Path) { // A copy has not heard of the node that it is from.
+		rows[0].LastSeen = 0
+	}
 	for _, p := range s.Peers {
 		row := sql.NodeRow{
 			Node: p.Node, Address: p.Address, Role: roleOf(&s, &p), Voting: p.Voting, Term: p.Term,

@@ -108,7 +108,8 @@ func everyQuery(first juno.Index) []string {
 		"SELECT e.reference, j.memo FROM entry_references e JOIN journal j USING (log_index)",
 	}
 	for _, table := range sql.Tables() {
-		if table.Function || slices.Contains([]string{"nodes", "snapshots", "proofs"}, table.Name) {
+		ofOneNode := []string{"nodes", "snapshots", "proofs", "evidence", "denied"}
+		if table.Function || slices.Contains(ofOneNode, table.Name) {
 			continue
 		}
 		selected := []string{"count(*)"}

@@ -8,6 +8,10 @@ import (
 	"juno/cluster/unfit"
 )
 
+// StateUnrecorded is the SQLSTATE no_data_found. A copy refuses with it a table that only a node
+// records, such as evidence.
+const StateUnrecorded = "P0002"
+
 // Verdict says which requests the ports of a node or a gateway refuse. The zero Verdict refuses
 // nothing.
 type Verdict struct {

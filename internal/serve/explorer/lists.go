@@ -6,6 +6,8 @@ import (
 
 	"juno"
 	"juno/internal/access/scope"
+	"juno/internal/node/health"
+	"juno/internal/query"
 )
 
 // tables is a page that consists of one or more tables.
@@ -69,15 +71,15 @@ func buildKeys(v *visit) (any, error) {
 }
 
 func buildEvidence(v *visit) (any, error) {
-	if v.Packed() != "" {
-		return &tables{Intro: "This " + v.Packed() + " cannot show whether a node has signed " +
-			"contradictory messages, or whether a command was turned away before it reached the " +
-			"log. Each node keeps those two lists for itself, so ask the ledger's operator."}, nil
-	}
 	// These lists are not in the log, so they are read in the present. The links to their other
 	// pages still keep the reader's point in time.
 	read := func(t *Table, text string) error {
 		more, err := v.present().table(t, v.size(partsMax), text+v.limit(t, partsMax))
+		if query.StateOf(err) == health.StateUnrecorded {
+			t.Empty = "This copy of the ledger cannot show whether there is any. Each node keeps " +
+				"this list for itself, so ask the ledger's operator."
+			return nil
+		}
 		v.linkPages(t, v.size(partsMax), more)
 		return err
 	}

@@ -12,6 +12,7 @@ import (
 	"juno"
 	"juno/internal/access/activity"
 	"juno/internal/access/budget"
+	"juno/internal/node/health"
 	"juno/internal/serve/postgres/catalog"
 	"juno/internal/sql/dialect"
 )
@@ -94,7 +95,7 @@ func (s *session) catalogFor(
 ) (*openCatalog, *catalogs, error) {
 	version := "PostgreSQL " + s.settings.get("server_version")
 	if own := s.texts.ownSchema(); of.Public && own.Tables != nil && !s.scope.Limited() {
-		c, err := s.server.publicCatalogs.take(own, version)
+		c, err := s.server.publicCatalogs.take(s.readable(own), version)
 		if err != nil || c.Has(of.Objects) {
 			return c, &s.server.publicCatalogs, err
 		}
@@ -105,14 +106,20 @@ func (s *session) catalogFor(
 		return nil, nil, err
 	}
 	s.texts.know(schema)
-	// Hide the tables that the login may not read, because tools read every table that is listed.
-	if s.scope.Limited() {
+	c, err := s.catalogs.take(s.readable(schema), version)
+	return c, s.catalogs, err
+}
+
+// readable hides the tables that the login may not read, and those that a copy lacks, because tools
+// read every table that is listed.
+func (s *session) readable(schema juno.Schema) juno.Schema {
+	if isCopy := health.Of(s.server.ledger).Copy; isCopy || s.scope.Limited() {
 		schema.Tables = slices.DeleteFunc(slices.Clone(schema.Tables), func(t juno.TableInfo) bool {
-			return !s.scope.Reads(t.Name)
+			return s.scope.Limited() && !s.scope.Reads(t.Name) ||
+				isCopy && (t.Name == "evidence" || t.Name == "denied")
 		})
 	}
-	c, err := s.catalogs.take(schema, version)
-	return c, s.catalogs, err
+	return schema
 }
 
 // askCatalog calls f with the catalog for a statement, and the session's details that catalog

@@ -49,7 +49,7 @@ var arguments = map[string]string{
 }
 
 // notOfHistory describe a directory or a process, or the dry run of EXPLAIN CALL.
-var notOfHistory = []string{"nodes", "snapshots", "verify_snapshot", "trial"}
+var notOfHistory = []string{"nodes", "snapshots", "evidence", "denied", "verify_snapshot", "trial"}
 
 // everyTable returns a query of each table and table function, and the names of the tables.
 func everyTable() (queries, tables []string) {
