@@ -133,7 +133,7 @@ func (w *world) arguments(r read, dir, written string) (all []string) {
 			balance := decimal(sum)
 			all = append(all, w.writeStatement(
 				"date,description,amount,balance\n2025-12-31,interest,0.01,"+balance+"\n")...)
-			// The imports have reversed signs, so Juno would ask about those of this other layout.
+			// The imports have reversed signs, so Juno would ask about the signs of a new layout.
 			all = append(all, "--currency", "USD", "--unmarked", "in")
 		default:
 			all = append(all, arg)
