@@ -51,6 +51,28 @@ func TestStatusDuringAnOutage(t *testing.T) {
 	}
 }
 
+// A bucket that is lost may never answer again.
+func TestStatusAfterABucketWasGivenUp(t *testing.T) {
+	testenv.Long(t)
+	way := newLink(memoryBucket(t))
+	s := newSite(t).withEndpoint(way)
+	s.create("east")
+	s.must(s.serve("gateway", "east", "--archive", vaultBucket).Stop())
+	s.run("backup", "east", "saved")
+	s.run("restore", vaultBucket, "west", "--keys", "saved")
+	way.disturb(func(*http.Request) linkFault { return forbid })
+	for dir, code := range map[string]int{"east": 3, "west": 0} {
+		s.run("archive", dir, "--to", vaultBucket, "--detach")
+		status := s.command("status", dir)
+		said, _ := status.CombinedOutput() // the exit code is checked
+		if text := string(said); status.ProcessState.ExitCode() != code ||
+			strings.Contains(text, "mounted") || !strings.Contains(text, " --accept-loss") {
+			t.Errorf("the status of %s ends with %v:\n%s", dir, status.ProcessState, said)
+		}
+		s.run("promote", dir, "--accept-loss")
+	}
+}
+
 // TestRunningPrimaryLosesItsFolder follows the remedies that are printed beside a running primary.
 func TestRunningPrimaryLosesItsFolder(t *testing.T) {
 	testenv.Slow(t)

@@ -85,7 +85,9 @@ func (g *Guard) TailEnd(ctx context.Context) (juno.Index, error) {
 	}
 	t := tail.In(store, g.Ledger)
 	last, err := t.LastFrom(ctx, state.Number)
-	if errors.Is(err, tail.ErrNone) && !outage.IsGivenUp(g.FS, g.Dir, g.Archive) {
+	if err != nil && outage.IsGivenUp(g.FS, g.Dir, g.Archive) {
+		err = tail.ErrNone // a lost bucket may never answer
+	} else if errors.Is(err, tail.ErrNone) {
 		if _, err := t.Folder.Names(ctx, ""); errors.Is(err, objects.ErrNoFolder) {
 			return 0, missingFolder{err, g.Dir}
 		}

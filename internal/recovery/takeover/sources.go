@@ -59,7 +59,7 @@ func (g *Guard) CheckReadable(ctx context.Context) error {
 
 func (g *Guard) checkReadable(all ...*Comparison) error {
 	for _, c := range all {
-		if c.HasFiles() || outage.IsGivenUp(g.FS, g.Dir, c.location) {
+		if c.HasFiles() || c.GivenUp() {
 			continue
 		}
 		var failure error
