@@ -62,9 +62,10 @@ func TestReadersOfAnArchiveRefuseRevokedTokens(t *testing.T) {
 	s.must(errors.Join(err, os.WriteFile(s.path("old.tokens"), old, 0o600)))
 	s.storeRevocation("token", "leaked", "revoke", "--tokens", "east.tokens", "--dir", "east")
 	s.run("restore", "vault", "keyless")
-	var p served
+	var readers []served
 	for _, source := range []string{"keyless", "vault"} {
-		p = s.serve("gateway", source, "--tokens", "old.tokens", "--sign-as", "")
+		p := s.serve("gateway", source, "--tokens", "old.tokens", "--sign-as", "")
+		readers = append(readers, p)
 		for token, want := range map[string]int{"app": 200, "leaked": 401, "second": 401} {
 			got, body := p.with(token).call(http.MethodGet, "/v1/accounts/shop", "")
 			if got != want || got == http.StatusOK && !strings.Contains(body, "may be stale") {
@@ -74,7 +75,9 @@ func TestReadersOfAnArchiveRefuseRevokedTokens(t *testing.T) {
 		}
 	}
 	s.storeRevocation("token", "later", "revoke", "--tokens", "east.tokens", "--dir", "east")
-	s.awaitStatus(p.with("later"), "/v1/accounts/shop", http.StatusUnauthorized)
+	for _, p := range readers {
+		s.awaitStatus(p.with("later"), "/v1/accounts/shop", http.StatusUnauthorized)
+	}
 }
 
 // TestRevokedTokenWorksNowhere cuts off a primary, which is then replaced, and a standby.

@@ -20,14 +20,14 @@ import (
 // the keys may be older than that archive, and a source may be only a mirror of it. This file
 // chooses between the two.
 
-// chooseArchive makes a source with a tail the "archive" setting of a copy that can take over,
-// unless the settings name an archive that may be at least as new.
+// chooseArchive makes a source with a tail the "archive" setting of a copy, unless the settings
+// name an archive that may be at least as new. A copy without keys needs the setting too, because
+// its gateway reads the later revocations of tokens there.
 func (r *run) chooseArchive(ctx context.Context, l *node.Ledger) error {
 	dir, guard := l.Directory(), l.Internal().Guard()
-	_, errKey := dir.NodePublic()
 	_, overridden := os.LookupEnv("JUNO_ARCHIVE")
 	// A standby that has followed a tail remembers its place there, so it cannot change to another.
-	if errKey != nil || overridden || r.Sandbox || r.result.Rewound || r.result.Voters > 1 ||
+	if overridden || r.Sandbox || r.result.Rewound || r.result.Voters > 1 ||
 		takeover.IsBound(vfs.OS{}, dir.Path) {
 		return nil
 	}
