@@ -294,10 +294,15 @@ func TestCopiesInheritRevocations(t *testing.T) {
 	s.fails(1, "may have revocations", "restore", "early", "blind", "--sandbox", "--accept-loss")
 	s.fails(1, "a revoked token might work again", "promote", "early", "--accept-loss")
 	s.must(os.RemoveAll(s.path("vault")))
+	for _, flag := range []string{"--sandbox", "--to=2"} {
+		s.fails(1, "a revoked token might work again.* Is it mounted", "restore", "early", "blind",
+			flag, "--accept-loss")
+	}
 
 	s.run("restore", "backup", "restored")
 	s.run("restore", "early", "keyed", "--keys", "backup")
 	s.run("restore", "backup", "updated", "--update")
+	s.run("archive", "backup", "--to", "vault", "--detach")
 	s.run("restore", "backup", "sandbox", "--sandbox")
 	s.run("recover", "continue", "rewound", "continued")
 	s.must(os.Remove(s.path("continued/juno.conf"))) // it names the lost archive

@@ -8,7 +8,10 @@ import (
 	"juno/internal/admin/revocations"
 	"juno/internal/archive/archivefile"
 	"juno/internal/archive/objects"
+	"juno/internal/archive/outage"
+	"juno/internal/archive/tail"
 	"juno/internal/recovery/salvage"
+	"juno/internal/sys/vfs"
 )
 
 // inheritRevocations gives the copy at path the revocations of tokens that its sources know.
@@ -28,11 +31,12 @@ func (r *run) inheritRevocations(ctx context.Context, path string) error {
 	// Such a copy becomes another ledger, whose gateway never reads the lists of this one.
 	another := r.result.Rewound || r.Sandbox
 	if another {
-		for _, place := range r.history.Earlier {
-			if store, err := archivefile.Open(place); err == nil {
-				archives = append(archives, store)
-			}
+		own, err := r.archiveOfSource(ctx)
+		if err != nil {
+			return fmt.Errorf("nothing was restored, because a revoked token might work again: %w",
+				err)
 		}
+		archives = append(archives, own...)
 	}
 	for _, store := range archives {
 		list, err := archivefile.NewestTokenList(ctx, store, r.ledger)
@@ -41,8 +45,8 @@ func (r *run) inheritRevocations(ctx context.Context, path string) error {
 		case err != nil && another && listsTokens(ctx, store, r.ledger):
 			return fmt.Errorf(lacks+"; put that file back from a copy of the archive. If none has "+
 				"it, remove it, and give the copy the newest token file", store, err)
-		case err != nil && another && !r.AcceptLoss:
-			return fmt.Errorf(lacks+". %s", store, err, outageAdvice)
+		case err != nil && another:
+			return fmt.Errorf(lacks+". %s", store, err, tail.OutageAdvice)
 		case err != nil:
 			r.Warn(fmt.Sprintf(lacks, store, err))
 		case list != nil:
@@ -52,6 +56,26 @@ func (r *run) inheritRevocations(ctx context.Context, path string) error {
 		}
 	}
 	return revocations.Inherit(path, directories...)
+}
+
+// archiveOfSource returns the archive of the main source's settings, if that answers and is not
+// among the sources. Otherwise it must have been given up, except by a cluster, which stores no
+// lists of tokens.
+func (r *run) archiveOfSource(ctx context.Context) ([]objects.Store, error) {
+	if len(r.history.Earlier) == 0 {
+		return nil, nil
+	}
+	place, g := r.history.Earlier[0], r.dir.Genesis
+	if has, err := outage.HasFiles(ctx, place, g); !has {
+		err = outage.Explain(place, g, err)
+		if err != nil && (r.result.Voters > 1 || outage.IsGivenUp(vfs.OS{}, r.dir.Path, place)) {
+			return nil, nil
+		} else if err != nil {
+			return nil, err
+		}
+	}
+	store, err := archivefile.Open(place)
+	return []objects.Store{store}, err
 }
 
 // listsTokens reports whether an archive shows a list of tokens, which may be unreadable.
