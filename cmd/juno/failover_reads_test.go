@@ -102,4 +102,14 @@ func TestReadsOfAStandbyAreCurrentOrRefused(t *testing.T) {
 	s.run("shell", "east", "-c", `Open "later"`)
 	s.fails(1, "--read local", append(inShell, "--read", "quorum")...)
 	s.run(append(inShell, "--read", "local")...)
+
+	// A copy that follows nothing cannot know what it lacks.
+	s.run("backup", "east", "saved")
+	s.run("snapshot", "export", "east", "east.juno", "--whole")
+	for _, source := range []string{"saved", "east.juno"} {
+		read := []string{"shell", source, "-c", "SELECT count(*) FROM accounts"}
+		s.fails(1, "--read local", append(read, "--read", "quorum")...)
+		s.run(append(read, "--read", "local")...)
+		s.run(read...)
+	}
 }

@@ -58,7 +58,8 @@ func (s sessionSource) with(
 		current := s.insists || backend.ExpectsNode(dir) || backend.HasStandby(dir)
 		if s.isPacked() {
 			d.RefuseWrites(salvage.NameOf(s.path), s.refusal())
-		} else if current && s.how != client.Local {
+		}
+		if current && s.how != client.Local {
 			d.ReadByQuorum()
 		}
 		return errors.Join(use(d), d.Close())

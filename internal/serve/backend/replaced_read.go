@@ -25,6 +25,8 @@ func (d *directory) checkCurrent(ctx context.Context) error {
 	case err == nil && !isCopy:
 		d.primaryUntil = began.Add(tail.LeaseFor)
 		return nil
+	case err == nil && end == 0 && !HasStandby(d.path):
+		err = unfit.New("this copy follows no archive, so it cannot learn what it lacks")
 	case err == nil:
 		if d.ledger.Head().Index >= end ||
 			HasStandby(d.path) && awaitEntry(d.ledger, end, catchUpWithin) == nil {
