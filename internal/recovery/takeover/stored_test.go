@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"juno"
@@ -64,5 +65,19 @@ func writeFenceFile(
 	}
 	if err := os.WriteFile(path, signature[:], 0o644); err != nil {
 		t.Fatal(err)
+	}
+}
+
+func TestACopyKeepsItsArchivesWhenItInheritsAFence(t *testing.T) {
+	fenced, earlier := t.TempDir(), t.TempDir()
+	g := &takeover.Guard{FS: vfs.OS{}, Dir: t.TempDir(), Archive: t.TempDir()}
+	err := errors.Join(g.NoteSources(earlier),
+		lineage.Known{Archive: g.Archive, Fork: 3, Proven: 3}.Write(g.FS, fenced))
+	if err = errors.Join(err, g.InheritMarks(fenced, false)); err != nil {
+		t.Fatal(err)
+	}
+	k, err := lineage.ReadKnown(g.FS, g.Dir)
+	if err != nil || k.Proven != 3 || !slices.Contains(k.Others(), earlier) {
+		t.Errorf("the copy remembers %+v, %v; want the fence and %s", k, err, earlier)
 	}
 }
