@@ -8,25 +8,12 @@ import (
 	"strings"
 	"time"
 	"unicode"
+
+	"juno/internal/command/journal"
 )
 
-// Date is a day without a zone, as the decimal number YYYYMMDD.
-type Date int32
-
-// String returns the date as YYYY-MM-DD.
-func (d Date) String() string {
-	text := []byte("0000-00-00")
-	for _, at := range [...]int{9, 8, 6, 5, 3, 2, 1, 0} {
-		text[at] += byte(d % 10)
-		d /= 10
-	}
-	return string(text)
-}
-
-// Time returns the beginning of the day in UTC.
-func (d Date) Time() time.Time {
-	return time.Date(int(d/10000), time.Month(d/100%100), int(d%100), 0, 0, 0, 0, time.UTC)
-}
+// Date is the ledger's type for a day without a zone: the decimal number YYYYMMDD.
+type Date = journal.Date
 
 func dateOf(t time.Time) Date { return newDate(t.Year(), int(t.Month()), t.Day()) }
 

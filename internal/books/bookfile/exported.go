@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"juno/internal/command/journal"
 )
 
 // Origin says where an entry stood in the ledger from which juno export wrote the file.
@@ -109,7 +111,7 @@ func lexExportedDate(cell string) (dateText, bool) {
 	if n, bad := strconv.Atoi(text); typed && bad == nil && n > 60 && n <= lastSerialDay {
 		t, err = time.Date(1899, 12, 30+n, 0, 0, 0, 0, time.UTC), nil
 	}
-	return fixedDate(Date(t.Year()*10000 + int(t.Month())*100 + t.Day())), err == nil
+	return fixedDate(journal.DateOfTime(t)), err == nil
 }
 
 // lastSerialDay is 9999-12-31 as a spreadsheet's count of days.

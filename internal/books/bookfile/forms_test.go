@@ -1,6 +1,7 @@
 package bookfile
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -237,7 +238,7 @@ func TestLargeFileNewestFirst(t *testing.T) {
 	if err != nil || len(entries) != rows || len(f.Notes) > 0 || b.Len() < spoolMemory {
 		t.Fatalf("%d entries, %v", len(entries), err)
 	}
-	if !slices.IsSortedFunc(entries, func(a, b Entry) int { return int(a.Date - b.Date) }) {
+	if !slices.IsSortedFunc(entries, func(a, b Entry) int { return cmp.Compare(a.Date, b.Date) }) {
 		t.Error("the entries are not oldest first")
 	}
 }

@@ -2,6 +2,7 @@ package bookfile
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -56,7 +57,7 @@ func sample(t testing.TB, name string) []byte {
 // monthEnds returns every balance that is not zero at the end of each month with or between
 // entries, as the expected files list them.
 func monthEnds(entries []Entry) (lines []string) {
-	slices.SortStableFunc(entries, func(a, b Entry) int { return int(a.Date - b.Date) })
+	slices.SortStableFunc(entries, func(a, b Entry) int { return cmp.Compare(a.Date, b.Date) })
 	balances := map[string]juno.Amount{}
 	for month := entries[0].Date/100*100 + 1; len(entries) > 0; {
 		month = dateOf(month.Time().AddDate(0, 1, 0))

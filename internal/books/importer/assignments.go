@@ -25,7 +25,7 @@ type assignedBalance struct {
 // assignedChange is what an entry of the file does to such a balance. known says that the ledger
 // has the entry, and asserts that the entry is missing and asserts the balance.
 type assignedChange struct {
-	date    bookfile.Date
+	date    journal.Date
 	cell    bookfile.Cell
 	amount  juno.Amount
 	known   bool
@@ -147,8 +147,7 @@ func (c *checker) checkAsserted(b assignedBalance, changes []assignedChange) err
 	}
 	last := asserting[len(asserting)-1]
 	var inFile, inBooks juno.Amount
-	eve := bookfile.Date(addDays(journal.Date(last.date), -1))
-	for _, day := range []bookfile.Date{eve, last.date} {
+	for _, day := range []journal.Date{addDays(last.date, -1), last.date} {
 		booked, err := c.balanceThrough(b, day)
 		if err != nil {
 			return c.noteUncompared(b, "assertions", err)
@@ -181,7 +180,7 @@ func (c *checker) noteUncompared(b assignedBalance, what string, cause error) er
 }
 
 // balanceThrough returns the books' value of a balance at the end of a day, as debits less credits.
-func (c *checker) balanceThrough(b assignedBalance, day bookfile.Date) (juno.Amount, error) {
+func (c *checker) balanceThrough(b assignedBalance, day journal.Date) (juno.Amount, error) {
 	var sum juno.Amount
 	const query = "SELECT account, currency, net_debit FROM balances(?) " +
 		"WHERE starts_with(account, ?)"

@@ -30,7 +30,7 @@ func (c *checker) findLateBalances() map[flowKey]string {
 			continue
 		}
 		stated, _ := c.file.Period()
-		begins := min(cmp.Or(journal.Date(stated), g.from), g.from)
+		begins := min(cmp.Or(stated, g.from), g.from)
 		precedes := func(s imports.Statement) bool {
 			return s.From <= g.from && !c.lacksStatement(s.Through, begins)
 		}

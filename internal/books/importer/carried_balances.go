@@ -185,8 +185,8 @@ func (c *checker) eachPlainRow(g *register, visit func(plainRow) error) error {
 			return nil
 		}
 		return visit(plainRow{
-			journal.Date(e.Date), e.Memo, e.Postings[0].Amount, e.DateCell,
-			c.known[n], e.Reference != "" && !e.Derived,
+			e.Date, e.Memo, e.Postings[0].Amount, e.DateCell, c.known[n],
+			e.Reference != "" && !e.Derived,
 		})
 	})
 }

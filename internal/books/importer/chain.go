@@ -97,7 +97,7 @@ func (c *checker) findChain(g *register) {
 	})
 	opensOn := journal.Date(0) // stays 0 unless the file states its opening balance
 	if all := c.file.Statements; len(all) > 0 && all[0].Opening != nil {
-		opensOn = max(journal.Date(all[0].Opening.Date), g.first)
+		opensOn = max(all[0].Opening.Date, g.first)
 	}
 	// Walk forwards from the file. An overlap is ruled out if no row starts from the file's closing
 	// balance on or after the first day of the other statement, and that statement ends with

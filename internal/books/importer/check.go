@@ -256,17 +256,17 @@ func (c *checker) add(e *bookfile.Entry, known bool, st *journal.Statement) erro
 	if e.Ambiguity != nil {
 		return e.Ambiguity
 	}
-	if journal.Date(e.Date) <= c.books.closed {
+	if e.Date <= c.books.closed {
 		return c.refuseClosed(e, c.Entries-1)
 	}
 	c.latest.add(e)
-	c.earliest = min(cmp.Or(c.earliest, lastDate), journal.Date(e.Date))
+	c.earliest = min(cmp.Or(c.earliest, lastDate), e.Date)
 	c.countCategory(e)
 	if e.Joined != nil {
 		c.joined.addCell(*e.Joined)
 	}
 	if p := &e.Postings[0]; c.file.Shape == bookfile.Statement && !e.IsOpening() {
-		c.registerOf(p.Account, p.Currency).notePosted(journal.Date(e.Date), p.Amount, e.Counter())
+		c.registerOf(p.Account, p.Currency).notePosted(e.Date, p.Amount, e.Counter())
 	} else if c.file.Shape != bookfile.Statement {
 		c.Turnovers.addEntry(e)
 	}

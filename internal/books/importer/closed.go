@@ -15,7 +15,7 @@ func (c *checker) refuseClosed(e *bookfile.Entry, n int) error {
 	decision := verdictSkip
 	if c.file.Shape == bookfile.Statement {
 		g := c.registerOf(e.Postings[0].Account, e.Postings[0].Currency)
-		opensOn, err := c.includingBalance(g, journal.Date(e.Date), n)
+		opensOn, err := c.includingBalance(g, e.Date, n)
 		if err != nil || opensOn != 0 {
 			after := "that balance"
 			if opensOn > c.books.closed {

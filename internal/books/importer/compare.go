@@ -41,7 +41,7 @@ func (r *row) identical(k *candidate, tags ...journal.Tag) bool {
 		return true
 	}
 	st.Entry.Date = 0
-	return k.held.date == journal.Date(r.Date) && sameDigest(found, &st)
+	return k.held.date == r.Date && sameDigest(found, &st)
 }
 
 // isIdentifying reports whether a tag is one in which an import keeps a row's id, row number or
@@ -127,7 +127,7 @@ func (c *checker) sameMoney(h entry, e *bookfile.Entry, st *journal.Statement) b
 	if c.file.Shape == bookfile.Statement {
 		only = st.Entry.Postings[0].Account
 	}
-	return h.date == journal.Date(e.Date) && sameChanges(h.postings, st.Entry.Postings, only)
+	return h.date == e.Date && sameChanges(h.postings, st.Entry.Postings, only)
 }
 
 // sameChanges reports whether two lists of postings change every balance by the same amount. If

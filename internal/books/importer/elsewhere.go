@@ -36,7 +36,7 @@ func (c *checker) findExported(chunk []bookfile.Entry, known []bool) error {
 		e := &chunk[i]
 		if h, ok := entries[e.Origin.Entry]; ok && !known[i] {
 			c.statement(e, &st)
-			known[i] = h.date == journal.Date(e.Date) && h.reference == e.Origin.Reference &&
+			known[i] = h.date == e.Date && h.reference == e.Origin.Reference &&
 				sameChanges(h.postings, st.Entry.Postings, "")
 		}
 	}

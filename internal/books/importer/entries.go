@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/books/bookfile"
 	"juno/internal/command/imports"
 	"juno/internal/command/journal"
 )
@@ -78,7 +77,7 @@ func (b *books) eachEntry(s selection, visit func(*entry)) error {
 	if err == nil {
 		err = b.loadReversals(first)
 	}
-	if err == nil && !b.followsSnapshot(bookfile.Date(s.from)) {
+	if err == nil && !b.followsSnapshot(s.from) {
 		err = b.eachLost(s, first, visit)
 	}
 	if err != nil {

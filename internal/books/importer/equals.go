@@ -31,7 +31,7 @@ type equals struct {
 	// days, texts and prefixes describe the rows that seekEqual has noted. days counts them by
 	// date, texts has the hashes of their dates and memos, and prefixes has the beginnings of the
 	// references that ids would have given them.
-	days     map[bookfile.Date]int
+	days     map[journal.Date]int
 	texts    map[uint64]bool
 	prefixes map[string]bool
 
@@ -116,7 +116,7 @@ func (c *checker) findEquals() error {
 	// Days that are close together are read by one query.
 	for err == nil && len(days) > 0 {
 		n := 1
-		for n < len(days) && timeOf(days[n]).Sub(timeOf(days[n-1])).Hours() <= 24*daysApartMax {
+		for n < len(days) && daysBetween(days[n-1], days[n]) <= daysApartMax {
 			n++
 		}
 		err = c.indexDays(days[0], days[n-1], first)
@@ -126,7 +126,7 @@ func (c *checker) findEquals() error {
 }
 
 // indexDays indexes the entries of a period, from the first index that can be read.
-func (c *checker) indexDays(from, to bookfile.Date, first int64) error {
+func (c *checker) indexDays(from, to journal.Date, first int64) error {
 	type described struct {
 		equal
 		text uint64
@@ -183,7 +183,7 @@ func (c *checker) indexDays(from, to bookfile.Date, first int64) error {
 
 // findUnread reads the references from before the snapshot, if their entries can have any of the
 // given days.
-func (c *checker) findUnread(days []bookfile.Date, first int64) error {
+func (c *checker) findUnread(days []journal.Date, first int64) error {
 	// rows counts the rows on the days that may have entries before the snapshot.
 	q, rows := &c.equals, 0
 	for _, day := range days {

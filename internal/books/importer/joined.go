@@ -5,7 +5,6 @@ import (
 	"hash/maphash"
 	"maps"
 	"slices"
-	"time"
 
 	"juno"
 	"juno/internal/books/bookfile"
@@ -18,8 +17,8 @@ import (
 // number, and were posted as one. So the ledger may have such an entry as a part of a larger one.
 type joinable struct {
 	seed    maphash.Seed
-	dates   map[bookfile.Date]bookfile.Cell // the date cell of one entry on each day
-	byFirst map[uint64][]part               // by the first posting
+	dates   map[journal.Date]bookfile.Cell // the date cell of one entry on each day
+	byFirst map[uint64][]part              // by the first posting
 	// named says that one of the entries has an id, so the ledger's entry that contains it may have
 	// any reference.
 	named bool
@@ -48,7 +47,7 @@ func (j *joinable) add(e *bookfile.Entry, st *journal.Statement) {
 	}
 	if j.dates == nil {
 		j.seed = maphash.MakeSeed()
-		j.dates, j.byFirst = map[bookfile.Date]bookfile.Cell{}, map[uint64][]part{}
+		j.dates, j.byFirst = map[journal.Date]bookfile.Cell{}, map[uint64][]part{}
 	}
 	j.named = j.named || e.ID != ""
 	j.dates[e.Date] = e.DateCell
@@ -102,7 +101,7 @@ func (c *checker) refuseJoined() error {
 
 // refuseBeforeSnapshot refuses a joinable entry if imported entries before the snapshot, which
 // cannot be read, may have its date. date is the earliest date of a joinable entry.
-func (c *checker) refuseBeforeSnapshot(date bookfile.Date) error {
+func (c *checker) refuseBeforeSnapshot(date journal.Date) error {
 	const query = "SELECT 1 FROM entry_references WHERE reference LIKE ? AND " +
 		"reference NOT LIKE '" + imports.Prefix + "%' AND " +
 		"log_index < ifnull((SELECT log_index FROM postings ORDER BY log_index LIMIT 1), " +
@@ -123,15 +122,6 @@ func (c *checker) refuseBeforeSnapshot(date bookfile.Date) error {
 		return nil
 	}
 	return c.joinedError(c.joinable.dates[date], "an entry before the ledger's snapshot")
-}
-
-func dayBefore(date bookfile.Date) string {
-	return timeOf(date).AddDate(0, 0, -1).Format(time.DateOnly)
-}
-
-func timeOf(date bookfile.Date) time.Time {
-	day, _ := time.Parse(time.DateOnly, date.String()) // a file's dates are valid
-	return day
 }
 
 func (c *checker) joinedError(at bookfile.Cell, entry string) error {

@@ -48,9 +48,8 @@ func (c *checker) findJoinedExports(chunk []bookfile.Entry, known []bool) error 
 		e := &chunk[i]
 		c.statement(e, &st)
 		index, _, _ := strings.Cut(e.Origin.Entry, ".")
-		date := journal.Date(e.Date)
-		known[i] = c.claimPostings(countPostings(index, date, st.Entry.Postings)) ||
-			c.claimPostings(countPostings("", date, st.Entry.Postings))
+		known[i] = c.claimPostings(countPostings(index, e.Date, st.Entry.Postings)) ||
+			c.claimPostings(countPostings("", e.Date, st.Entry.Postings))
 	}
 	return nil
 }

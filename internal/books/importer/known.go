@@ -61,7 +61,7 @@ type matching struct {
 	roundable tally
 	// twins has the rows that are posted although an equal entry has another id.
 	twins    []rowAt
-	firstDay bookfile.Date // the first date of a bank's file, which is sorted by date
+	firstDay journal.Date // the first date of a bank's file, which is sorted by date
 	// joinedPostings counts the postings that no row has claimed yet (joined_exports.go).
 	joinedPostings map[joinedPosting]int
 	// reworded counts the rows that the ledger has with a description from other columns.
@@ -98,7 +98,7 @@ func newMatching() matching {
 		chained: map[int64]int{}, unconfirmed: map[int]*unconfirmedRefund{},
 		reversals: reversals{void: map[usedAt]bool{}, cancelled: map[usedAt]bool{}},
 		equals: equals{
-			days: map[bookfile.Date]int{}, texts: map[uint64]bool{}, prefixes: map[string]bool{},
+			days: map[journal.Date]int{}, texts: map[uint64]bool{}, prefixes: map[string]bool{},
 			byContent: map[uint64][]equal{}, renoted: map[datedMoney]renoted{},
 			byFoldedID: map[string][]foldedEqual{},
 		},
@@ -407,7 +407,7 @@ func (c *checker) refuseUndecided(r *row, taken bool) error {
 		switch {
 		case !own.readable():
 			cause = "for other content; it precedes the snapshot and cannot be compared"
-		case r.ID != "" && r.ID == r.PaymentID && own.held.date == journal.Date(r.Date):
+		case r.ID != "" && r.ID == r.PaymentID && own.held.date == r.Date:
 			cause = "for other accounts or amounts"
 			hint = "; correct the row, or give the options of the first import"
 		}
@@ -416,7 +416,7 @@ func (c *checker) refuseUndecided(r *row, taken bool) error {
 			cmp.Or(c.unitHint(own.index), hint))
 		// A bank's id for another amount on the same day may be a batch's total and its first
 		// payment, so that refusal waits until matching is done.
-		if !c.file.HasBankIDs() || own.readable() && own.held.date != journal.Date(r.Date) {
+		if !c.file.HasBankIDs() || own.readable() && own.held.date != r.Date {
 			c.reusesIDs = true
 			return fault
 		}

@@ -244,10 +244,10 @@ func (c *checker) readLines() (map[*register][]*line, error) {
 // newLine returns the line for row n of a statement.
 func (c *checker) newLine(e *bookfile.Entry, n int) *line {
 	l := &line{
-		rowAt: rowAt{n, e.DateCell}, date: journal.Date(e.Date), amount: e.Postings[0].Amount,
+		rowAt: rowAt{n, e.DateCell}, date: e.Date, amount: e.Postings[0].Amount,
 		words: wordsOf(e.Description()), check: checkNumber(strings.Clone(e.Code())),
 	}
-	l.statement, l.valueDate = e.Statement, journal.Date(e.ValueDate())
+	l.statement, l.valueDate = e.Statement, e.ValueDate()
 	l.text, l.ordinal = shortHash(l.words), ordinalOf(l.date)
 	if e.Memo != e.Description() || e.Code() != "" {
 		l.words = wordsOf(e.Memo + " " + e.Code())
@@ -276,14 +276,14 @@ func (c *checker) findUncompared() ([]*evidence, error) {
 	if !slices.ContainsFunc(c.registerList, isBlind) {
 		return nil, nil
 	}
+	lacks := func(day journal.Date) bool {
+		return !c.books.followsSnapshot(addDays(day, -c.options.days()))
+	}
 	found := &evidence{reason: uncompared}
 	err := c.eachRow(func(g *register, e *bookfile.Entry, n int) error {
-		lacks := func(day journal.Date) bool {
-			return !c.books.followsSnapshot(bookfile.Date(addDays(day, -c.options.days())))
-		}
 		// If the log is incomplete even near the last day, it is so for every row. Asking that
 		// first may spare a query for each other day.
-		if isBlind(g) && c.isUnexplained(n) && (lacks(g.last) || lacks(journal.Date(e.Date))) {
+		if isBlind(g) && c.isUnexplained(n) && (lacks(g.last) || lacks(e.Date)) {
 			found.rows = append(found.rows, &line{rowAt: rowAt{n, e.DateCell}})
 		}
 		return nil

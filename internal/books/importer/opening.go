@@ -136,26 +136,25 @@ func (c *checker) planOpenings() (err error) {
 // planOpening decides about one opening balance, and reports whether its entry counts as a row of
 // the file.
 func (c *checker) planOpening(key flowKey, o *opening, balance *bookfile.Opening) (isRow bool) {
-	first := journal.Date(balance.FirstRow)
+	first := balance.FirstRow
 	if balance.Unproven != "" || !c.books.limit.Covers(key.account) {
 		return false
 	}
 	// The date of a stated balance can be the last day of the previous period.
-	date := min(c.books.openDate(journal.Date(o.entry.Date)), first)
-	o.entry.Date = bookfile.Date(date)
+	o.entry.Date = min(c.books.openDate(o.entry.Date), first)
 	if len(o.standing) > 0 {
 		s := o.standing[0]
-		same := date <= s.date && s.date <= first && s.ownAmount().Equal(balance.Amount)
+		same := o.entry.Date <= s.date && s.date <= first && s.ownAmount().Equal(balance.Amount)
 		isThisFile := func(r *run) bool { return r.digest == c.file.Digest && !r.undone }
 		switch {
 		// The file begins earlier, with days that have no rows. Release 0.9.0 dated the opening
 		// entry on the first row, and repeating its import must change nothing.
-		case same && date < s.date && c.books.wasConfirmed(key) &&
+		case same && o.entry.Date < s.date && c.books.wasConfirmed(key) &&
 			!slices.ContainsFunc(c.books.runs, isThisFile):
-			o.redated, first = true, date
+			o.redated, first = true, o.entry.Date
 		// The file's opening entry is posted already. Later ones are left by an interrupted import.
 		case same:
-			o.entry.Date, o.withdrawn = bookfile.Date(s.date), o.standing[1:]
+			o.entry.Date, o.withdrawn = s.date, o.standing[1:]
 			return s.actor == c.client
 		case s.date < first:
 			return false
@@ -334,7 +333,7 @@ func (c *checker) planWithdrawal(key flowKey, o *opening, s *entry, cause string
 	if err != nil {
 		return "", err
 	}
-	e := bookfile.Entry{Date: bookfile.Date(s.date), Memo: "Opening balance replaced by " + cause}
+	e := bookfile.Entry{Date: s.date, Memo: "Opening balance replaced by " + cause}
 	e.Reference = o.freeReference(key.openingReference() + imports.MovedSuffix)
 	counter := otherAccount(s, moves)
 	return counter, c.planOpeningEntry(o, &e, s.ownAmount().Neg(), counter)
@@ -377,7 +376,7 @@ func (c *checker) openingRemedy(g *register) string {
 	}
 	e := o.entry.Clone()
 	e.Reference, e.Tags = o.freeReference(g.openingReference()), nil
-	e.Date = bookfile.Date(c.books.openDate(min(g.book.First, journal.Date(e.Date))))
+	e.Date = c.books.openDate(min(g.book.First, e.Date))
 	e.Postings = e.Postings[:2]
 	e.Postings[0].Amount, e.Postings[1].Amount = g.excess.Neg(), g.excess
 	var st journal.Statement

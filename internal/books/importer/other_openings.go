@@ -28,15 +28,12 @@ type earlierPosting struct {
 
 // postingsOf returns the postings of e, whose command is st. The money has moved on the given date.
 func postingsOf(
-	e *bookfile.Entry, st *journal.Statement, date bookfile.Date, takesBack []*entry,
+	e *bookfile.Entry, st *journal.Statement, date journal.Date, takesBack []*entry,
 ) (all []earlierPosting) {
 	cells := e.Clone().Postings
 	for i, p := range st.Entry.Postings {
-		all = append(all, earlierPosting{
-			flowKey{cells[i].Account, cells[i].Currency},
-			journal.Date(date), p.Change().Neg(),
-			cells[i], takesBack,
-		})
+		key := flowKey{cells[i].Account, cells[i].Currency}
+		all = append(all, earlierPosting{key, date, p.Change().Neg(), cells[i], takesBack})
 	}
 	return all
 }
@@ -224,7 +221,7 @@ func (c *checker) correctOpening(a *openedAccount, old, change juno.Amount) (err
 	if amount.Sign() == 0 {
 		return nil
 	}
-	e := bookfile.Entry{Date: bookfile.Date(a.from), Memo: "Opening balance"}
+	e := bookfile.Entry{Date: a.from, Memo: "Opening balance"}
 	e.Reference = o.freeReference(a.openingReference())
 	return c.planOpeningEntry(o, &e, amount, counter)
 }

@@ -12,7 +12,6 @@ import (
 	"strings"
 
 	"juno/internal/books/bookfile"
-	"juno/internal/command/journal"
 	"juno/internal/text/spreadsheet"
 )
 
@@ -51,7 +50,7 @@ func WritePlan(
 	err = file.Each(func(e *bookfile.Entry) error {
 		n++
 		found, p := c.evidenceAbout(n), &e.Postings[0]
-		if found.planned() == verdictPost && journal.Date(e.Date) <= c.books.closed {
+		if found.planned() == verdictPost && e.Date <= c.books.closed {
 			found = &evidence{reason: isClosed, verdict: verdictRefuse}
 		}
 		*counts[found.planned()]++

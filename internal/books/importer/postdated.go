@@ -16,8 +16,8 @@ type latestDate struct {
 }
 
 func (l *latestDate) add(e *bookfile.Entry) {
-	if date := journal.Date(e.Date); date > l.date {
-		*l = latestDate{date, e.DateCell}
+	if e.Date > l.date {
+		*l = latestDate{e.Date, e.DateCell}
 	}
 }
 

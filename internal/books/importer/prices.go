@@ -27,7 +27,7 @@ type priceKey struct {
 }
 
 func keyOfPrice(p bookfile.Price) priceKey {
-	return priceKey{journal.Date(p.Date), p.Currency, p.Quote}
+	return priceKey{p.Date, p.Currency, p.Quote}
 }
 
 func priceCommand(p bookfile.Price) string {
@@ -149,7 +149,7 @@ func (c *checker) planPrice(p bookfile.Price, replaces bool) (cause string) {
 	switch {
 	case replaces && !all:
 		return "the ledger has another rate for that day, which --prices all replaces"
-	case journal.Date(p.Date) <= c.books.closed && !all:
+	case p.Date <= c.books.closed && !all:
 		return "the books are closed for that day, and --prices all would change their reports"
 	}
 	unknown := slices.DeleteFunc([]string{p.Currency, p.Quote}, func(code string) bool {

@@ -111,7 +111,7 @@ func (c *checker) findRebooked() (all []*evidence, _ error) {
 		days = c.options.days()
 	}
 	err := eachUnnamed(func(e *bookfile.Entry, _ int) {
-		first, last = min(first, journal.Date(e.Date)), max(last, journal.Date(e.Date))
+		first, last = min(first, e.Date), max(last, e.Date)
 		numbered = numbered || e.Counted
 	})
 	if err != nil || last == 0 {
@@ -133,7 +133,7 @@ func (c *checker) findRebooked() (all []*evidence, _ error) {
 	var st journal.Statement
 	err = eachUnnamed(func(e *bookfile.Entry, n int) {
 		c.statement(e, &st)
-		row := entry{date: journal.Date(e.Date), memo: e.Memo, postings: st.Entry.Postings}
+		row := entry{date: e.Date, memo: e.Memo, postings: st.Entry.Postings}
 		traits := c.traits(&row, days)
 		if e.Counted {
 			traits = append(traits, c.numberedTrait(&row, e.ID))
@@ -162,7 +162,7 @@ func (c *checker) dropOtherPeriods(free map[uint64]*entry) error {
 	}
 	first, last := lastDate, journal.Date(0)
 	err := c.file.Each(func(e *bookfile.Entry) error {
-		first, last = min(first, journal.Date(e.Date)), max(last, journal.Date(e.Date))
+		first, last = min(first, e.Date), max(last, e.Date)
 		return nil
 	})
 	maps.DeleteFunc(free, func(_ uint64, e *entry) bool {

@@ -182,7 +182,7 @@ func (c *checker) addMove(
 ) error {
 	m := &bookfile.Entry{
 		Reference: fmt.Sprint(moveStem(s.usedAt), n), Memo: e.Memo, Postings: postings,
-		Date: bookfile.Date(c.books.openDate(journal.Date(e.Date))), DateCell: e.DateCell,
+		Date: c.books.openDate(e.Date), DateCell: e.DateCell,
 	}
 	var st journal.Statement
 	c.statement(m, &st)

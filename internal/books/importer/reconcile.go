@@ -97,7 +97,7 @@ func (c *checker) listRows() (map[*register]listedRows, map[usedAt]string, error
 			return nil
 		}
 		row := OpenItem{
-			Name: "line " + c.lineOf(e.DateCell), Date: journal.Date(e.Date),
+			Name: "line " + c.lineOf(e.DateCell), Date: e.Date,
 			Amount: e.Postings[0].Amount, Memo: strings.Clone(e.Memo),
 		}
 		if found.needsReview() || found.reason == otherPayment {

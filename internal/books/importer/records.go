@@ -148,8 +148,8 @@ func (g *register) clearedBalances() (all []journal.ClearedBalance) {
 	for day := g.through; day >= g.from && len(days) <= monthEndsMax; {
 		days, day = append(days, day), addDays(day, -day.Time().Day())
 	}
-	if b := g.balance; b != nil && b.Through != 0 && journal.Date(b.Through) < g.through {
-		days = append(days, journal.Date(b.Through))
+	if b := g.balance; b != nil && b.Through != 0 && b.Through < g.through {
+		days = append(days, b.Through)
 	}
 	for _, day := range days {
 		all = append(all, journal.ClearedBalance{

@@ -160,7 +160,7 @@ func (k *refundCheck) checkTaken(e *bookfile.Entry, id string, sums bool) error 
 		isNegative := func(t journal.Posting) bool { return t.Amount.Sign() < 0 }
 		if !journal.AllZero(p.taken) && !slices.ContainsFunc(p.taken, isNegative) {
 			st := journal.Statement{Verb: journal.Reverse, Entry: journal.Entry{
-				ReversesID: id, Date: journal.Date(e.Date), Postings: p.taken,
+				ReversesID: id, Date: e.Date, Postings: p.taken,
 			}}
 			k.trials = append(k.trials, refundTrial{st.String(), e.ReversesCell, sums})
 		}

@@ -210,22 +210,22 @@ func (c *checker) readRegisters() error {
 		g := c.registerOf(o.Account, o.Currency)
 		// A late balance does not show where the statement ends, but its stated period does.
 		if _, end := c.file.Period(); o.Late {
-			g.through = journal.Date(min(end, cmp.Or(o.Through, end)))
+			g.through = min(end, cmp.Or(o.Through, end))
 		}
 		if g.uncompared = c.options.uncompared[g.flowKey]; g.uncompared != "" {
 			c.Notes = append(c.Notes, g.uncompared)
 			continue
 		}
-		g.balance, g.closing, g.first = &o, o.Amount, cmp.Or(journal.Date(o.From), g.first)
+		g.balance, g.closing, g.first = &o, o.Amount, cmp.Or(o.From, g.first)
 		if !o.Late {
-			g.last = journal.Date(o.Through)
+			g.last = o.Through
 		}
 	}
 	c.amounts = make([]rowAmount, 0, c.file.Rows()+c.file.Prepended())
 	err := c.eachRow(func(g *register, e *bookfile.Entry, n int) error {
-		date, amount := journal.Date(e.Date), e.Postings[0].Amount
-		g.first, g.last = min(g.first, date), max(g.last, date)
-		c.amounts = append(c.amounts, rowAmount{g, date, amount})
+		amount := e.Postings[0].Amount
+		g.first, g.last = min(g.first, e.Date), max(g.last, e.Date)
+		c.amounts = append(c.amounts, rowAmount{g, e.Date, amount})
 		if !e.IsOpening() {
 			c.Turnovers.add(g.currency, amount)
 		}
@@ -242,7 +242,7 @@ func (c *checker) readRegisters() error {
 		// A file in a bank's own format with both balances states its last day, which the dates of
 		// its rows can exceed.
 		if s := c.lastStatement(); g.balance != nil && s.Opening != nil && s.Closing != nil {
-			g.through = cmp.Or(journal.Date(g.balance.Through), g.last)
+			g.through = cmp.Or(g.balance.Through, g.last)
 		}
 		c.findChain(g)
 		g.from = min(g.from, g.through)
@@ -307,7 +307,7 @@ func (c *checker) loadRegister(g *register) error {
 		return err
 	}
 	from := c.firstDayOf(g)
-	g.lost = !c.books.followsSnapshot(bookfile.Date(from))
+	g.lost = !c.books.followsSnapshot(from)
 	near := selection{
 		from: addDays(g.first, -c.options.days()), to: addDays(g.last, c.options.days()),
 	}
@@ -364,7 +364,7 @@ func (c *checker) loadRegister(g *register) error {
 // for all earlier transfers, however old they are.
 func (c *checker) firstDayOf(g *register) journal.Date {
 	o := c.openings[g.flowKey]
-	if o != nil && o.oldest && c.books.followsSnapshot(bookfile.Date(firstDate)) {
+	if o != nil && o.oldest && c.books.followsSnapshot(firstDate) {
 		return firstDate
 	}
 	return min(g.book.From(), g.first)

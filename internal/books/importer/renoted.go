@@ -49,7 +49,7 @@ func (c *checker) seekByMoney(r *row) {
 	dates := []journal.Date{0}
 	// For a statement without notes, matching compares the row with the dated entries instead.
 	if c.file.Shape != bookfile.Statement || c.file.HasNotes() {
-		dates = append(dates, journal.Date(r.Date))
+		dates = append(dates, r.Date)
 	}
 	sought := renoted{rowAt{r.n, r.DateCell}, !c.lacksID(r.Entry)}
 	for _, date := range dates {

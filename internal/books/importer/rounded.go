@@ -67,7 +67,7 @@ func (c *checker) refuseRounded(chunk []bookfile.Entry, uses map[string][]use) e
 		// its amounts. A column can mix texts and numbers, so such an entry may be a revision of
 		// the row. The memo does not count if inFile has the entry's reference.
 		alike := same || !inFile[s.Reference] && memo == s.entry.Memo && memo != "" &&
-			(entries[at].date == journal.Date(s.entry.Date) ||
+			(entries[at].date == s.entry.Date ||
 				sameChanges(entries[at].postings, st.Entry.Postings, ""))
 		switch {
 		// The entry keeps its id in a tag, so that id is exact, and the entry is no rounded form of

@@ -204,7 +204,7 @@ func (c *checker) refuseRereading(fault error) error {
 			foreign := r.signer != c.client && !r.isOf(s.postings[0].Account)
 			return foreign || c.isClaimed(s.usedAt) || isMove(s.reference) ||
 				isOpening(s.reference) ||
-				c.file.Itemizes(bookfile.Date(s.date), s.postings[0].Change().Neg())
+				c.file.Itemizes(s.date, s.postings[0].Change().Neg())
 		})
 		const otherwise = "import %s read the same file in another way: undo it first, with %s"
 		switch {

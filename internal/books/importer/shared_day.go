@@ -27,11 +27,11 @@ type dayRows struct {
 func (c *checker) rowsOn(g *register, day journal.Date) (dayRows, error) {
 	d := dayRows{opening: g.balance.Amount}
 	err := c.eachRow(func(of *register, e *bookfile.Entry, n int) error {
-		switch date, amount := journal.Date(e.Date), e.Postings[0].Amount; {
+		switch amount := e.Postings[0].Amount; {
 		case of != g || n < c.file.Prepended():
-		case date < day:
+		case e.Date < day:
 			d.opening = plus(d.opening, amount)
-		case date == day:
+		case e.Date == day:
 			d.amounts, d.numbers = append(d.amounts, amount), append(d.numbers, n)
 			d.hasIDs = d.hasIDs || !c.lacksID(e)
 		}

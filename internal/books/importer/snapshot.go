@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/books/bookfile"
+	"juno/internal/command/journal"
 	"juno/internal/query"
 )
 
@@ -14,13 +14,13 @@ import (
 // the ledger begins with a snapshot or its log was shortened. An entry can be dated ahead, so their
 // dates may be later than the snapshot.
 type lostDays struct {
-	through bookfile.Date // some may have this date or a later one
-	before  bookfile.Date // all are earlier; 0 if no such date is known
+	through journal.Date // some may have this date or a later one
+	before  journal.Date // all are earlier; 0 if no such date is known
 }
 
 // followsSnapshot reports whether all entries that are dated on or after a date can be read. If the
 // ledger cannot tell, it reports false.
-func (b *books) followsSnapshot(date bookfile.Date) bool {
+func (b *books) followsSnapshot(date journal.Date) bool {
 	// Ask the ledger only about a date that lies between the two cached bounds.
 	switch {
 	case date <= b.lost.through:
@@ -36,7 +36,7 @@ func (b *books) followsSnapshot(date bookfile.Date) bool {
 // mayLack reports whether a lost entry may have the date or a later one. It asks for the turnover
 // from that date on, as of the last lost entry. If the ledger refuses that report for lack of
 // history, or the report has a turnover, there may be such an entry.
-func (b *books) mayLack(date bookfile.Date) (found bool) {
+func (b *books) mayLack(date journal.Date) (found bool) {
 	first, err := b.firstIn("log")
 	if err != nil || first == 1 {
 		return err != nil
@@ -56,7 +56,7 @@ func (b *books) mayLack(date bookfile.Date) (found bool) {
 	// the history for the day before. The second finds entries that were dated ahead, but reads
 	// every reference.
 	ignore := func([]juno.Value) error { return nil }
-	err = b.each("SELECT 1 FROM balances(?) LIMIT 1", ignore, dayBefore(date))
+	err = b.each("SELECT 1 FROM balances(?) LIMIT 1", ignore, addDays(date, -1).String())
 	if err == nil {
 		err = b.each(fmt.Sprintf("SELECT 1 FROM entry_references WHERE date >= ? AND "+
 			"log_index < %d LIMIT 1", first), note, date.String())

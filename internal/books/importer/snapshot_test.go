@@ -10,7 +10,7 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/books/bookfile"
+	"juno/internal/command/journal"
 	"juno/internal/node"
 	"juno/internal/test/testenv"
 )
@@ -105,7 +105,7 @@ func TestDaysThatARestoredLedgerLacks(t *testing.T) {
 		read := &books{
 			ctx: t.Context(), ledger: ledger, at: restored.Head().Index, rules: juno.RulesAtomic,
 		}
-		for date, want := range map[bookfile.Date]bool{
+		for date, want := range map[journal.Date]bool{
 			20200101: true, 29990109: true, 29990110: false,
 		} {
 			if got := read.mayLack(date); got != want {

@@ -43,7 +43,7 @@ func (p *Plan) statement(e *bookfile.Entry, st *journal.Statement) {
 	}
 	st.Verb = journal.Post
 	st.Entry = journal.Entry{
-		Reference: e.Reference, Date: journal.Date(e.Date), Memo: e.Memo, Tags: tags,
+		Reference: e.Reference, Date: e.Date, Memo: e.Memo, Tags: tags,
 		Postings: postings,
 	}
 	// A refund lists its postings even if it is whole, so that the ledger books the file's amounts

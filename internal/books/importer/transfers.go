@@ -46,8 +46,8 @@ func (c *checker) otherSideHas(e *bookfile.Entry, categorized bool, apart int) (
 		return false, nil
 	}
 	days := rows[rowKind{other.Currency, other.Amount.String(), categorized}]
-	i, _ := slices.BinarySearch(days, addDays(journal.Date(e.Date), -apart))
-	return i < len(days) && daysBetween(journal.Date(e.Date), days[i]) <= apart, nil
+	i, _ := slices.BinarySearch(days, addDays(e.Date, -apart))
+	return i < len(days) && daysBetween(e.Date, days[i]) <= apart, nil
 }
 
 // meetInSuspense sends a row to suspense if the other side of its transfer is there, and reports
@@ -147,7 +147,7 @@ type transferKey struct {
 // row's other account must have posted it, it must have the row's direction, and no row may account
 // for it. Its amount does not count, because a fee may be the very reason why it was not matched.
 func (c *checker) openTransfer(e *bookfile.Entry) *item {
-	own, day := e.Postings[0], ordinalOf(journal.Date(e.Date))
+	own, day := e.Postings[0], ordinalOf(e.Date)
 	g := c.registers[flowKey{own.Account, own.Currency}]
 	if g == nil || c.options.Match == matchNone {
 		return nil
