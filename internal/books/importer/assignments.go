@@ -44,9 +44,7 @@ func (c *checker) checkAssignments() error {
 		return nil
 	}
 	var balances []assignedBalance
-	n := -1
-	err := c.file.Each(func(e *bookfile.Entry) error {
-		n++
+	err := c.eachNumbered(func(e *bookfile.Entry, n int) error {
 		for _, a := range e.Assignments {
 			b := assignedBalance{a.Account, a.Currency, a.Inclusive}
 			if !c.known[n] && !slices.Contains(balances, b) {
@@ -72,9 +70,8 @@ func (c *checker) checkAssignments() error {
 
 // changesOf returns the changes of each balance, in the order of the file.
 func (c *checker) changesOf(balances []assignedBalance) ([][]assignedChange, error) {
-	changes, n := make([][]assignedChange, len(balances)), -1
-	return changes, c.file.Each(func(e *bookfile.Entry) error {
-		n++
+	changes := make([][]assignedChange, len(balances))
+	return changes, c.eachNumbered(func(e *bookfile.Entry, n int) error {
 		for i, b := range balances {
 			change := assignedChange{date: e.Date, cell: e.DateCell, known: c.known[n]}
 			for _, p := range e.Postings {
@@ -174,8 +171,7 @@ func (c *checker) checkAsserted(b assignedBalance, changes []assignedChange) err
 // a snapshot and lacks the balances of earlier days. It returns an error only if the context has
 // ended.
 func (c *checker) noteUncompared(b assignedBalance, what string, cause error) error {
-	c.Notes = append(c.Notes, fmt.Sprintf("the balance %s of %s are not compared with the books: "+
-		"%v", what, b.account, cause))
+	c.note("the balance %s of %s are not compared with the books: %v", what, b.account, cause)
 	return c.books.ctx.Err()
 }
 

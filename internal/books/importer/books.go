@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/rand"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"strconv"
 
@@ -90,6 +89,15 @@ func (b *books) each(query string, visit func([]juno.Value) error, args ...strin
 	return nil
 }
 
+// exists reports whether a query has a row.
+func (b *books) exists(query string, args ...string) (found bool, err error) {
+	err = b.each(query, func([]juno.Value) error {
+		found = true
+		return nil
+	}, args...)
+	return found, err
+}
+
 // inList is the condition on a column that eachIn gives its values.
 const inList = " IN (SELECT value FROM json_each(?))"
 
@@ -166,26 +174,14 @@ func (b *books) load(p purpose) error {
 		return err
 	}
 	b.prefetchBooks()
-	if err := b.findDropped(); err != nil {
+	if err := inTurn(b.findDropped, b.nameStandIn, b.loadRuns, b.loadScales); err != nil {
 		return err
 	}
-	if err := errors.Join(b.nameStandIn(), b.loadRuns()); err != nil {
+	if b.derived, err = b.exists(derivedSQL); err != nil {
 		return err
 	}
-	if err := b.loadScales(); err != nil {
-		return err
-	}
-	err = b.each(derivedSQL, func([]juno.Value) error {
-		b.derived = true
-		return nil
-	})
-	if err != nil {
-		return err
-	}
-	return b.each(referencesSQL, func([]juno.Value) error {
-		b.references = true
-		return nil
-	})
+	b.references, err = b.exists(referencesSQL)
+	return err
 }
 
 // nameStandIn sets b.standIn, the name of an account that exists only in trials, as their counter

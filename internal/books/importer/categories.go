@@ -48,8 +48,7 @@ func (c *checker) reportCategories() {
 			c.Categories = append(c.Categories, Category{name, rows})
 		}
 		if inside := c.categories.inside[i+1]; inside != "" {
-			c.Notes = append(c.Notes, fmt.Sprintf(
-				`%s: %s; \b before a pattern makes it begin a word`, name, inside))
+			c.note(`%s: %s; \b before a pattern makes it begin a word`, name, inside)
 		}
 	}
 }

@@ -175,16 +175,13 @@ func (c *checker) findKnown(progress juno.Progress) error {
 	if err := c.claimAllSimilar(); err != nil {
 		return err
 	}
-	n := 0
-	err := c.inChunks(func(int, int) {}, func(chunk []bookfile.Entry) error {
+	err := c.inChunks(noProgress, func(chunk []bookfile.Entry, n int) error {
 		known := c.known[n:][:len(chunk)]
-		err := c.findSimilar(chunk, n)
-		if err == nil {
-			err = cmp.Or(c.findExported(chunk, known), c.findOtherWordings(chunk, n),
-				c.findOtherReadings(chunk, n), c.giveIDs(chunk, known))
+		if err := c.findSimilar(chunk, n); err != nil {
+			return err
 		}
-		n += len(chunk)
-		return err
+		return cmp.Or(c.findExported(chunk, known), c.findOtherWordings(chunk, n),
+			c.findOtherReadings(chunk, n), c.giveIDs(chunk, known))
 	})
 	if err != nil {
 		return err
@@ -224,10 +221,11 @@ func (c *checker) eachEntry(progress juno.Progress, visit func(*bookfile.Entry) 
 	})
 }
 
-// inChunks is like eachEntry, but visits the entries in chunks that are looked up together.
-func (c *checker) inChunks(progress juno.Progress, visit func([]bookfile.Entry) error) error {
+// inChunks is like eachEntry, but visits the entries in chunks that are looked up together. visit
+// also gets the number of the chunk's first entry.
+func (c *checker) inChunks(progress juno.Progress, visit func([]bookfile.Entry, int) error) error {
 	var chunk []bookfile.Entry
-	size := 0
+	n, size := 0, 0
 	err := c.eachEntry(progress, func(e *bookfile.Entry) error {
 		// The size is an estimate, in which a posting takes 256 bytes.
 		chunk, size = append(chunk, e.Clone()), size+len(e.Memo)+256*len(e.Postings)
@@ -237,15 +235,17 @@ func (c *checker) inChunks(progress juno.Progress, visit func([]bookfile.Entry) 
 		if len(chunk) < chunkEntries && size <= chunkBytes {
 			return nil
 		}
-		full := chunk
-		chunk, size = chunk[:0], 0
-		return visit(full)
+		err := visit(chunk, n)
+		chunk, n, size = chunk[:0], n+len(chunk), 0
+		return err
 	})
 	if err != nil {
 		return err
 	}
-	return visit(chunk)
+	return visit(chunk, n)
 }
+
+func noProgress(int, int) {}
 
 // add counts an entry, and checks it if it is missing.
 func (c *checker) add(e *bookfile.Entry, known bool, st *journal.Statement) error {

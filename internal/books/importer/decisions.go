@@ -21,11 +21,10 @@ type decided struct {
 // ask to post the rows of reversed entries again, it only returns those entries, because that
 // changes which rows are known, and the check must start over.
 func (c *checker) applyDecisions() (reposts map[usedAt]bool, err error) {
-	d, seen, n := c.options.Decisions, map[*decision]bool{}, -1
+	d, seen := c.options.Decisions, map[*decision]bool{}
 	reposts = map[usedAt]bool{}
 	var rows []decided
-	err = c.file.Each(func(e *bookfile.Entry) error {
-		n++
+	err = c.eachNumbered(func(e *bookfile.Entry, n int) error {
 		row := d.byRow[c.rowKey(e, n)]
 		seen[row] = true
 		// The verdict review leaves the row to the table.

@@ -3,8 +3,6 @@ package importer
 import (
 	"cmp"
 	"slices"
-
-	"juno"
 )
 
 // findAmbiguity sets c.ambiguity to the finding of package bookfile that the file may be misread,
@@ -22,10 +20,11 @@ func (c *checker) findAmbiguity() error {
 		return nil
 	}
 	const query = "SELECT 1 FROM accounts WHERE name = ? AND kind = 'liability'"
-	return c.books.each(query, func([]juno.Value) error {
+	isLiability, err := c.books.exists(query, c.account)
+	if isLiability {
 		c.ambiguity = f.LiabilityAmbiguity
-		return nil
-	}, c.account)
+	}
+	return err
 }
 
 // refuseAmbiguity refuses a file that may be misread, unless the import has nothing to write. An
@@ -37,18 +36,15 @@ func (c *checker) refuseAmbiguity() error {
 	if len(c.known) == 0 || slices.Contains(c.known, false) || c.Matched > 0 {
 		return c.ambiguity
 	}
-	c.Notes = append(c.Notes, "all rows are known, but the file may have been misread: "+
-		c.ambiguity.Error())
+	c.note("all rows are known, but the file may have been misread: %v", c.ambiguity)
 	return nil
 }
 
 // hadUnmarkedOut reports whether a standing import has read unmarked amounts as money out.
 func (b *books) hadUnmarkedOut(account string) bool {
-	for _, r := range b.runs {
-		for _, s := range r.statements {
-			if s.UnmarkedOut && s.Account == account && !r.undone {
-				return true
-			}
+	for _, s := range b.standingStatements {
+		if s.UnmarkedOut && s.Account == account {
+			return true
 		}
 	}
 	return false

@@ -219,7 +219,7 @@ func Check(
 	progress juno.Progress,
 ) (*Plan, error) {
 	if progress == nil {
-		progress = func(int, int) {}
+		progress = noProgress
 	}
 	c, err := decideVerdicts(ctx, ledger, file, client, o, progress)
 	if err != nil {

@@ -110,16 +110,9 @@ func (c *checker) refuseBeforeSnapshot(date journal.Date) error {
 	if c.joinable.named {
 		imported = "%"
 	}
-	unread := false
-	err := c.books.each(query, func([]juno.Value) error {
-		unread = true
-		return nil
-	}, imported)
-	if err != nil || !unread {
+	unread, err := c.books.exists(query, imported)
+	if err != nil || !unread || c.books.followsSnapshot(date) {
 		return err
-	}
-	if c.books.followsSnapshot(date) {
-		return nil
 	}
 	return c.joinedError(c.joinable.dates[date], "an entry before the ledger's snapshot")
 }

@@ -167,8 +167,8 @@ func (c *checker) freeStanding(s bookfile.Series, fits func(*candidate) bool) *c
 // findIdentical is the first pass for a chunk. It extends c.known by the chunk's rows, and finds
 // those that the ledger has with the same content: under their own reference, under their payment
 // id, or under another of their identities. It hands the rest to seekEqual.
-func (c *checker) findIdentical(chunk []bookfile.Entry) error {
-	if len(c.known) == 0 && len(chunk) > 0 {
+func (c *checker) findIdentical(chunk []bookfile.Entry, n int) error {
+	if n == 0 && len(chunk) > 0 {
 		c.firstDay = chunk[0].Date
 	}
 	rows, err := c.findByReference(chunk)
@@ -188,7 +188,7 @@ func (c *checker) findIdentical(chunk []bookfile.Entry) error {
 			c.seekEqual(r)
 		}
 	}
-	c.notePaymentIDs(chunk, c.known[len(c.known)-len(chunk):])
+	c.notePaymentIDs(chunk, c.known[n:])
 	return nil
 }
 
@@ -295,10 +295,8 @@ func (c *checker) claimAllSimilar() error {
 	if !c.equals.hasAny() || !slices.Contains(c.open, true) {
 		return nil
 	}
-	n := 0
-	return c.inChunks(func(int, int) {}, func(chunk []bookfile.Entry) error {
+	return c.inChunks(noProgress, func(chunk []bookfile.Entry, n int) error {
 		_, err := c.claimSimilar(chunk, n)
-		n += len(chunk)
 		return err
 	})
 }
@@ -485,6 +483,11 @@ func (t *tally) addCell(cell bookfile.Cell) {
 		t.first = cell
 	}
 	t.count++
+}
+
+// note adds a warning for the user.
+func (p *Plan) note(format string, args ...any) {
+	p.Notes = append(p.Notes, fmt.Sprintf(format, args...))
 }
 
 // noteByContent reports the rows that are known only by their content, and not by an id. entry ends

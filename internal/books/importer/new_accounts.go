@@ -26,15 +26,12 @@ func (c *checker) noteNewAccounts() {
 	if len(c.kindless) == 0 {
 		return
 	}
-	note := func(format string, args ...any) {
-		c.Notes = append(c.Notes, fmt.Sprintf(format, args...))
-	}
 	first, count := c.kindless[0], len(c.kindless)
 	switch {
 	// openStatement opens the accounts of such a payment list as assets, so they will have a kind.
 	case c.file.Transfers && !c.Wallets:
 		if c.file.PaymentRule() == "" {
-			note("new accounts such as %q are opened as assets; if they are customers' wallets, "+
+			c.note("new accounts such as %q are opened as assets; if they are customers' wallets, "+
 				"the file needs --payments wallets", first)
 		}
 		return
@@ -44,14 +41,13 @@ func (c *checker) noteNewAccounts() {
 		if count > 1 {
 			others = fmt.Sprintf(", nor do those of %d more", count-1)
 		}
-		note("the name of the new account %q implies no kind%s: give it one, such as SetAccount "+
+		c.note("the name of the new account %q implies no kind%s: give it one, such as SetAccount "+
 			"%s kind asset, or kind liability for a customer's wallet", first, others,
 			journal.Quote(first))
 	}
 	if c.file.Shape != bookfile.Statement {
-		note("new accounts without a kind have no floor, and can pay any amount (%d of them): "+
+		c.note("new accounts without a kind have no floor, and can pay any amount (%d of them): "+
 			"after the load, give each wallet one, as in SetAccount %s floor 0; "+
-			"docs/develop/MIGRATION.md "+
-			"sets all at once", count, journal.Quote(first))
+			"docs/develop/MIGRATION.md sets all at once", count, journal.Quote(first))
 	}
 }

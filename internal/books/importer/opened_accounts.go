@@ -31,11 +31,9 @@ func (c *checker) findOpened() (map[flowKey]*openedAccount, error) {
 			all[key] = &openedAccount{flowKey: key, from: from, confirmed: confirmed}
 		}
 	}
-	for _, r := range c.books.runs {
-		for _, s := range r.statements {
-			if !r.undone && didAgree(&s) {
-				add(flowKey{s.Account, s.Currency}, s.From, r.lastIndex())
-			}
+	for r, s := range c.books.standingStatements {
+		if didAgree(s) {
+			add(flowKey{s.Account, s.Currency}, s.From, r.lastIndex())
 		}
 	}
 	if !c.books.references {

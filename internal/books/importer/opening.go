@@ -145,12 +145,10 @@ func (c *checker) planOpening(key flowKey, o *opening, balance *bookfile.Opening
 	if len(o.standing) > 0 {
 		s := o.standing[0]
 		same := o.entry.Date <= s.date && s.date <= first && s.ownAmount().Equal(balance.Amount)
-		isThisFile := func(r *run) bool { return r.digest == c.file.Digest && !r.undone }
 		switch {
 		// The file begins earlier, with days that have no rows. Release 0.9.0 dated the opening
 		// entry on the first row, and repeating its import must change nothing.
-		case same && o.entry.Date < s.date && c.books.wasConfirmed(key) &&
-			!slices.ContainsFunc(c.books.runs, isThisFile):
+		case same && o.entry.Date < s.date && c.books.wasConfirmed(key) && !c.isRepeated():
 			o.redated, first = true, o.entry.Date
 		// The file's opening entry is posted already. Later ones are left by an interrupted import.
 		case same:
@@ -271,11 +269,9 @@ func (g *register) linksDownloads() bool {
 // wasConfirmed reports whether the books agreed with a standing statement of a balance when it was
 // imported.
 func (b *books) wasConfirmed(key flowKey) bool {
-	for _, r := range b.runs {
-		for _, s := range r.statements {
-			if !r.undone && (flowKey{s.Account, s.Currency}) == key && didAgree(&s) {
-				return true
-			}
+	for _, s := range b.standingStatements {
+		if (flowKey{s.Account, s.Currency}) == key && didAgree(s) {
+			return true
 		}
 	}
 	return false
@@ -312,15 +308,15 @@ func (c *checker) planWithdrawals() error {
 				why = fmt.Sprintf("; %s is posted, because the books already have %s of earlier "+
 					"transfers", money(p[0].Amount), money(*o.arrived))
 			}
-			c.Notes = append(c.Notes, fmt.Sprintf("the opening balance of %s is %s on %s%s",
-				g.account, money(stated), o.entry.Date, why))
+			c.note("the opening balance of %s is %s on %s%s",
+				g.account, money(stated), o.entry.Date, why)
 		}
 		for _, s := range o.withdrawn {
 			if _, err := c.planWithdrawal(g.flowKey, o, s, "an older statement"); err != nil {
 				return err
 			}
-			c.Notes = append(c.Notes, fmt.Sprintf("the opening entry of %s on %s is taken back, "+
-				"because the file begins earlier", money(s.ownAmount()), s.date))
+			c.note("the opening entry of %s on %s is taken back, "+
+				"because the file begins earlier", money(s.ownAmount()), s.date)
 		}
 	}
 	return nil

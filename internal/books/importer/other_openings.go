@@ -67,11 +67,8 @@ func (c *checker) recheckRepeated() error {
 	// The references before the first record can belong to unrecorded imports.
 	query := fmt.Sprintf("SELECT 1 FROM entry_references WHERE log_index < %d LIMIT 1",
 		c.books.runs[0].index)
-	err := c.books.each(query, func([]juno.Value) error {
-		others = true
-		return nil
-	})
-	for i := 0; others && err == nil && i < len(repeated); i++ {
+	unrecorded, err := c.books.exists(query)
+	for i := 0; (others || unrecorded) && err == nil && i < len(repeated); i++ {
 		err = c.recheck(repeated[i])
 	}
 	return err
@@ -161,9 +158,9 @@ func (c *checker) changeBefore(a *openedAccount) (change juno.Amount, err error)
 		}
 	}
 	if transit.Sign() != 0 {
-		c.Notes = append(c.Notes, fmt.Sprintf("%s that is posted to %s before its opening balance "+
+		c.note("%s that is posted to %s before its opening balance "+
 			"of %s may still be in transit, and is an open item until a statement has it",
-			bookfile.Money(transit, a.currency), a.account, a.from))
+			bookfile.Money(transit, a.currency), a.account, a.from)
 	}
 	return change, nil
 }
@@ -176,9 +173,9 @@ func (c *checker) correctOpening(a *openedAccount, old, change juno.Amount) (err
 	posts := func(p earlierPosting) bool { return p.amount.Sign() != 0 }
 	if a.from <= c.books.closed && !slices.ContainsFunc(a.postings, posts) {
 		if change.Sign() != 0 {
-			c.Notes = append(c.Notes, fmt.Sprintf("the books differ by %s from the opening "+
+			c.note("the books differ by %s from the opening "+
 				"balance of %s on %s, and that day is closed: reconcile that account",
-				bookfile.Money(change, a.currency), a.account, a.from))
+				bookfile.Money(change, a.currency), a.account, a.from)
 		}
 		return nil
 	}
@@ -187,9 +184,9 @@ func (c *checker) correctOpening(a *openedAccount, old, change juno.Amount) (err
 		if old.Sign() == 0 {
 			what = "is posted with"
 		}
-		c.Notes = append(c.Notes, fmt.Sprintf("the opening entry of %s on %s %s %s, so that the "+
+		c.note("the opening entry of %s on %s %s %s, so that the "+
 			"account keeps the bank's balance", a.account, a.from, what,
-			bookfile.Money(amount, a.currency)))
+			bookfile.Money(amount, a.currency))
 	}
 	// An undo may reverse opening entries and withdrawals, which often is all that is needed.
 	standing := c.standingAfterUndo(a)

@@ -34,7 +34,7 @@ func WritePlan(
 	ctx context.Context, ledger Ledger, file *bookfile.File, client string, o Options, w io.Writer,
 ) (v Verdicts, err error) {
 	o.purpose = planning
-	c, err := decideVerdicts(ctx, ledger, file, client, o, func(int, int) {})
+	c, err := decideVerdicts(ctx, ledger, file, client, o, noProgress)
 	if err != nil {
 		return v, err
 	}
@@ -45,10 +45,9 @@ func WritePlan(
 	buffer := bufio.NewWriter(w)
 	// Without the byte order mark, Excel takes the file for Windows-1252.
 	_, _ = buffer.WriteString("\ufeff" + planHeader + "\n") // Flush reports a failure
-	out, open, n := csv.NewWriter(buffer), c.openByAmount(), -1
+	out, open := csv.NewWriter(buffer), c.openByAmount()
 	var escaper spreadsheet.Escaper
-	err = file.Each(func(e *bookfile.Entry) error {
-		n++
+	err = c.eachNumbered(func(e *bookfile.Entry, n int) error {
 		found, p := c.evidenceAbout(n), &e.Postings[0]
 		if found.planned() == verdictPost && e.Date <= c.books.closed {
 			found = &evidence{reason: isClosed, verdict: verdictRefuse}

@@ -70,13 +70,13 @@ func (c *checker) planPrices() error {
 		left[cause] = append(left[cause], p)
 	}
 	for _, cause := range causes {
-		c.Notes = append(c.Notes, fmt.Sprintf("prices that are not set: %d, such as %q; %s",
-			len(left[cause]), priceCommand(left[cause][0]), cause))
+		c.note("prices that are not set: %d, such as %q; %s", len(left[cause]),
+			priceCommand(left[cause][0]), cause)
 	}
 	if len(beside) > 0 {
-		c.Notes = append(c.Notes, fmt.Sprintf("new prices beside rates that were set by hand: %d, "+
+		c.note("new prices beside rates that were set by hand: %d, "+
 			"such as %q; they change converted reports, and --prices none leaves them out",
-			len(beside), beside[0]))
+			len(beside), beside[0])
 	}
 	return nil
 }
@@ -123,11 +123,9 @@ func (c *checker) obstacleToPrices() (string, error) {
 	// Earlier releases left prices out, and repeating their import must change no report. So
 	// without --prices all, a file whose entries are all known sets none if it was imported before,
 	// or if no record of a journal's import shows where the entries came from.
-	isThisFile := func(r *run) bool { return r.digest == c.file.Digest && !r.undone }
 	ofJournal := func(r *run) bool { return r.account == "" }
 	if c.options.Prices != pricesAll && c.Entries > 0 && c.Known == c.Entries &&
-		(slices.ContainsFunc(c.books.runs, isThisFile) ||
-			!slices.ContainsFunc(c.books.runs, ofJournal)) {
+		(c.isRepeated() || !slices.ContainsFunc(c.books.runs, ofJournal)) {
 		return "the file was imported before: give --prices all", nil
 	}
 	// The ledger checks the signer before it looks for the currencies. So a trial with the test

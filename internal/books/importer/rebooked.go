@@ -97,9 +97,7 @@ func (c *checker) findRebooked() (all []*evidence, _ error) {
 	// eachUnnamed visits the missing entries without evidence, if they have no id or the file is a
 	// journal.
 	eachUnnamed := func(visit func(*bookfile.Entry, int)) error {
-		n := -1
-		return c.file.Each(func(e *bookfile.Entry) error {
-			n++
+		return c.eachNumbered(func(e *bookfile.Entry, n int) error {
 			if c.isUnexplained(n) && (isJournal || c.lacksID(e)) {
 				visit(e, n)
 			}

@@ -88,8 +88,7 @@ func (c *checker) planMoves() error {
 	if err = errors.Join(errMoves, errItemized, err); err != nil {
 		return err
 	}
-	n := 0
-	err = c.inChunks(func(int, int) {}, func(chunk []bookfile.Entry) error {
+	err = c.inChunks(noProgress, func(chunk []bookfile.Entry, n int) error {
 		var references []string
 		for i := range chunk {
 			if at, ok := c.entryOf[n+i]; ok {
@@ -113,7 +112,6 @@ func (c *checker) planMoves() error {
 				err = c.planMove(&chunk[i], s, earlier)
 			}
 		}
-		n += len(chunk)
 		return err
 	})
 	c.Notes = append(c.Notes,

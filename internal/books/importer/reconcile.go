@@ -59,7 +59,7 @@ func Reconcile(
 			file.Shape)
 	}
 	o.purpose = reconciling
-	c, err := decideVerdicts(ctx, ledger, file, client, o, func(int, int) {})
+	c, err := decideVerdicts(ctx, ledger, file, client, o, noProgress)
 	if err != nil {
 		return nil, err
 	}

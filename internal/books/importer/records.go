@@ -163,13 +163,11 @@ func (g *register) clearedBalances() (all []journal.ClearedBalance) {
 // isRecorded reports whether the client's last record of a statement with the same account,
 // currency and last day equals s, apart from the flags about reviews.
 func (c *checker) isRecorded(s journal.BankStatement) (same bool) {
-	for _, r := range c.books.runs {
-		for _, old := range r.statements {
-			if r.signer == c.client && !r.undone && old.Account == s.Account &&
-				old.Currency == s.Currency && old.Through == s.Through {
-				old.NewReviewed, old.AllReviewed = s.NewReviewed, s.AllReviewed
-				same = journal.FormatBankStatements(old) == journal.FormatBankStatements(s)
-			}
+	for r, old := range c.books.standingStatements {
+		if r.signer == c.client && old.Account == s.Account && old.Currency == s.Currency &&
+			old.Through == s.Through {
+			s.NewReviewed, s.AllReviewed = old.NewReviewed, old.AllReviewed
+			same = journal.FormatBankStatements(*old) == journal.FormatBankStatements(s)
 		}
 	}
 	return same

@@ -82,11 +82,10 @@ func hasWord(message, name string) bool {
 // cellOf returns a cell of the n-th entry of the file, from 0.
 func (p *Plan) cellOf(n int, pick func(*bookfile.Entry) bookfile.Cell) (bookfile.Cell, error) {
 	var cell bookfile.Cell
-	err := p.file.Each(func(e *bookfile.Entry) error {
-		if n == 0 {
+	err := p.eachNumbered(func(e *bookfile.Entry, at int) error {
+		if at == n {
 			cell = pick(e)
 		}
-		n--
 		return nil
 	})
 	return cell, err

@@ -164,9 +164,7 @@ func (g *register) spans(day journal.Date) bool { return g.first <= day && day <
 
 // eachRow calls visit with every entry of a statement, its register and its number.
 func (c *checker) eachRow(visit func(*register, *bookfile.Entry, int) error) error {
-	n := -1
-	return c.file.Each(func(e *bookfile.Entry) error {
-		n++
+	return c.eachNumbered(func(e *bookfile.Entry, n int) error {
 		return visit(c.registerOf(e.Postings[0].Account, e.Postings[0].Currency), e, n)
 	})
 }

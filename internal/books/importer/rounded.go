@@ -2,6 +2,7 @@ package importer
 
 import (
 	"encoding/json"
+	"maps"
 	"slices"
 	"strings"
 
@@ -145,10 +146,6 @@ func (b *books) findExactIDs(indexes []int64) (
 		tagged[at] = tags[bookfile.IDTag] != ""
 		return err
 	})
-	for at, in := range batches {
-		if !exact[in] {
-			delete(fromTexts, at)
-		}
-	}
+	maps.DeleteFunc(fromTexts, func(at usedAt, _ string) bool { return !exact[batches[at]] })
 	return tagged, fromTexts, err
 }

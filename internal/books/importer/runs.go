@@ -83,6 +83,17 @@ func (b *books) loadRuns() error {
 	return err
 }
 
+// standingStatements yields the statements of the imports that are not undone, oldest first.
+func (b *books) standingStatements(yield func(*run, *journal.BankStatement) bool) {
+	for _, r := range b.runs {
+		for i := range r.statements {
+			if !r.undone && !yield(r, &r.statements[i]) {
+				return
+			}
+		}
+	}
+}
+
 // runAt returns the import that wrote the command at a log index, if actor is that import's signer.
 // Otherwise it returns nil.
 func (b *books) runAt(index int64, actor string) *run {
@@ -99,6 +110,12 @@ func (b *books) runAround(index int64) *run {
 		return nil
 	}
 	return b.batches[n-1].run
+}
+
+// isRepeated reports whether a standing import has read the same file.
+func (c *checker) isRepeated() bool {
+	isThisFile := func(r *run) bool { return r.digest == c.file.Digest && !r.undone }
+	return slices.ContainsFunc(c.books.runs, isThisFile)
 }
 
 // errFirst ends the reading of a file or a query after its first entry.

@@ -26,12 +26,12 @@ func (c *checker) noteSelfPayments(e *bookfile.Entry, postings []journal.Posting
 		// others is what the other accounts pay in this currency, and credits is what this account
 		// receives. own is the part of credits that the others do not supply, which the account
 		// pays to itself.
-		others := plus(totals[f.currency], debits[f].Neg())
-		credits := plus(plus(f.sum, f.before.Neg()), debits[f])
-		own := plus(credits, others.Neg())
+		others := minus(totals[f.currency], debits[f])
+		credits := plus(minus(f.sum, f.before), debits[f])
+		own := minus(credits, others)
 		// lowest is the flow's sum after the others have paid, and the account has been debited
 		// with own.
-		lowest := plus(plus(f.before, others), own.Neg())
+		lowest := minus(plus(f.before, others), own)
 		if own.Sign() > 0 && lowest.Cmp(f.own.sum) < 0 {
 			f.own = extreme{lowest, e.Postings[i].AmountCell}
 		}

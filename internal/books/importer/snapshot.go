@@ -36,18 +36,14 @@ func (b *books) followsSnapshot(date journal.Date) bool {
 // mayLack reports whether a lost entry may have the date or a later one. It asks for the turnover
 // from that date on, as of the last lost entry. If the ledger refuses that report for lack of
 // history, or the report has a turnover, there may be such an entry.
-func (b *books) mayLack(date journal.Date) (found bool) {
+func (b *books) mayLack(date journal.Date) bool {
 	first, err := b.firstIn("log")
 	if err != nil || first == 1 {
 		return err != nil
 	}
-	note := func([]juno.Value) error {
-		found = true
-		return nil
-	}
 	then := books{ctx: b.ctx, ledger: b.ledger, at: juno.Index(first - 1)}
-	err = then.each("SELECT 1 FROM trial_balance_for(?, '9999-12-31') "+
-		"WHERE debits <> 0 OR credits <> 0 LIMIT 1", note, date.String())
+	found, err := then.exists("SELECT 1 FROM trial_balance_for(?, '9999-12-31') "+
+		"WHERE debits <> 0 OR credits <> 0 LIMIT 1", date.String())
 	if err == nil || query.IsMissing(err, query.MissingForReport) {
 		return found || err != nil
 	}
@@ -55,11 +51,10 @@ func (b *books) mayLack(date journal.Date) (found bool) {
 	// report. Fall back to two queries that need little memory. The first fails if the ledger lacks
 	// the history for the day before. The second finds entries that were dated ahead, but reads
 	// every reference.
-	ignore := func([]juno.Value) error { return nil }
-	err = b.each("SELECT 1 FROM balances(?) LIMIT 1", ignore, addDays(date, -1).String())
+	_, err = b.exists("SELECT 1 FROM balances(?) LIMIT 1", addDays(date, -1).String())
 	if err == nil {
-		err = b.each(fmt.Sprintf("SELECT 1 FROM entry_references WHERE date >= ? AND "+
-			"log_index < %d LIMIT 1", first), note, date.String())
+		found, err = b.exists(fmt.Sprintf("SELECT 1 FROM entry_references WHERE date >= ? AND "+
+			"log_index < %d LIMIT 1", first), date.String())
 	}
 	return found || err != nil
 }

@@ -66,12 +66,19 @@ func (p *Plan) command(e *bookfile.Entry, n int, st *journal.Statement) {
 	}
 }
 
-// eachMissingEntry visits each missing entry with its number and the command that posts it.
-func (p *Plan) eachMissingEntry(visit func(int, *bookfile.Entry, *journal.Statement) error) error {
-	var st journal.Statement
+// eachNumbered visits each entry of the file with its number.
+func (p *Plan) eachNumbered(visit func(*bookfile.Entry, int) error) error {
 	n := -1
 	return p.file.Each(func(e *bookfile.Entry) error {
 		n++
+		return visit(e, n)
+	})
+}
+
+// eachMissingEntry visits each missing entry with its number and the command that posts it.
+func (p *Plan) eachMissingEntry(visit func(int, *bookfile.Entry, *journal.Statement) error) error {
+	var st journal.Statement
+	return p.eachNumbered(func(e *bookfile.Entry, n int) error {
 		if p.known[n] {
 			return nil
 		}
@@ -91,10 +98,16 @@ func (p *Plan) openStatement(name string) journal.Statement {
 		// chooseDirection decides the same way for the next import.
 		kind = journal.Asset.String()
 	}
+	st.Account.Kind = kindNamed(kind)
+	return st
+}
+
+// kindNamed returns the kind of accounts with a name such as "asset", or 0 if there is none.
+func kindNamed(name string) journal.Kind {
 	for k := journal.Asset; k <= journal.Expense; k++ {
-		if k.String() == kind {
-			st.Account.Kind = k
+		if k.String() == name {
+			return k
 		}
 	}
-	return st
+	return 0
 }

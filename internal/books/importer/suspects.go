@@ -106,7 +106,7 @@ func (c *checker) noteEach(all []*evidence, what, rest, remedy string) {
 		c.Notes = append(c.Notes, "line "+c.lineOf(e.rows[0].cell)+" "+what+" "+e.claim())
 	}
 	if len(all) > namedRowsMax {
-		c.Notes = append(c.Notes, fmt.Sprintf(rest, len(all)-namedRowsMax))
+		c.note(rest, len(all)-namedRowsMax)
 	}
 	if len(all) > 0 {
 		c.Notes = append(c.Notes, remedy)

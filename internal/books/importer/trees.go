@@ -113,11 +113,7 @@ func (c *checker) readTrees() (map[flowKey]*boundedTree, error) {
 	trees := map[flowKey]*boundedTree{}
 	err := eachIn(c.books, treeBoundsSQL, c.treeRoots(), func(row []juno.Value) error {
 		t := new(boundedTree)
-		for k := journal.Asset; k <= journal.Expense; k++ {
-			if k.String() == row[2].Text {
-				t.bounds.Kind = k
-			}
-		}
+		t.bounds.Kind = kindNamed(row[2].Text)
 		t.bounds.Min, t.bounds.HasMin = amountOf(row[3])
 		t.bounds.Max, t.bounds.HasMax = amountOf(row[4])
 		trees[flowKey{strings.Clone(row[0].Text), strings.Clone(row[1].Text)}] = t

@@ -65,12 +65,6 @@ func firstFree(isTaken func(int) (bool, error)) (free int, err error) {
 	return free, err
 }
 
-// newest returns a new view of the ledger, which reads at the newest index and not at the index of
-// the check.
-func (p *Plan) newest(ctx context.Context) *books {
-	return &books{ctx: ctx, ledger: p.ledger, client: p.client}
-}
-
 // checkTurn returns the refusal that the next batch would get if its turn is taken. Checking first
 // keeps the refused batch out of the log.
 func (p *Plan) checkTurn(ctx context.Context) error {
@@ -80,14 +74,11 @@ func (p *Plan) checkTurn(ctx context.Context) error {
 	if p.tookTurn {
 		return nil
 	}
-	// Ignore an error: the ledger checks the turn anyway.
-	if taken, _ := p.isTaken(p.newest(ctx), p.nextTurn()); !taken {
+	// A new view reads at the newest index, and not at the index of the check. An error is ignored,
+	// because the ledger checks the turn anyway.
+	newest := &books{ctx: ctx, ledger: p.ledger, client: p.client}
+	if taken, _ := p.isTaken(newest, p.nextTurn()); !taken {
 		return nil
 	}
-	return p.overtaken()
-}
-
-// overtaken returns the refusal after which the file is planned again.
-func (p *Plan) overtaken() error {
 	return &refusedError{record, "import " + p.id, juno.CodeID, "another import came first"}
 }

@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -129,12 +130,9 @@ func (u *undoing) planOpenings() error {
 // imported earlier. It becomes the oldest statement, and the transfers precede it as well.
 func (u *undoing) passOn(c *checker, k correction) (err error) {
 	a := &openedAccount{flowKey: k.flowKey, postings: []earlierPosting{{amount: k.amount}}}
-	for _, r := range u.books.runs {
-		for _, s := range r.statements {
-			if !r.undone && r.index < u.run.index && didAgree(&s) &&
-				(flowKey{s.Account, s.Currency}) == k.flowKey && (a.from == 0 || s.From < a.from) {
-				a.from = s.From
-			}
+	for r, s := range u.books.standingStatements {
+		if r.index < u.run.index && didAgree(s) && (flowKey{s.Account, s.Currency}) == k.flowKey {
+			a.from = min(cmp.Or(a.from, s.From), s.From)
 		}
 	}
 	if a.stored, _, err = u.books.loadOpenings(k.flowKey); err != nil {

@@ -110,10 +110,8 @@ func (c *checker) otherUnits() []bookfile.Unit {
 // entry accounts for another row.
 func (c *checker) refuseOtherUnits() error {
 	for _, unit := range c.otherUnits() {
-		n := 0
-		err := c.inChunks(func(int, int) {}, func(chunk []bookfile.Entry) error {
-			n += len(chunk)
-			return c.refuseInUnit(unit, chunk, c.known[n-len(chunk):])
+		err := c.inChunks(noProgress, func(chunk []bookfile.Entry, n int) error {
+			return c.refuseInUnit(unit, chunk, c.known[n:])
 		})
 		if err != nil {
 			return err

@@ -1,8 +1,6 @@
 package importer
 
-import (
-	"fmt"
-)
+import "fmt"
 
 // Detectors are the searches that return evidence that the ledger has a row. Only the table
 // verdicts, or the user's decision, says what becomes of the row. The detectors and their reasons
