@@ -1,6 +1,7 @@
 package bookfile
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strings"
@@ -29,23 +30,20 @@ func (f *File) alignRows() error {
 	// cells that continue their last text.
 	sections, width := map[int]*section{}, len(f.columns)
 	further, shifted := map[int]bool{}, false
-	var r row
-	for i := range f.rows.count() {
-		if err := f.rows.read(i, &r); err != nil {
-			return err
-		}
-		switch {
+	err := f.rows.each(0, func(r *row) error {
+		switch i := r.index; {
 		case slices.Equal(r.cells, f.header):
 			sections[i] = nil
-		case f.isOtherHeader(&r):
-			sections[i] = f.sectionOf(&r)
+		case f.isOtherHeader(r):
+			sections[i] = f.sectionOf(r)
 			shifted = shifted || sections[i] != nil
-		case i >= f.first && len(r.cells) > width && f.hasFurtherTexts(&r):
+		case i >= f.first && len(r.cells) > width && f.hasFurtherTexts(r):
 			further[i] = true
 		}
-	}
-	if !shifted && len(further) == 0 {
 		return nil
+	})
+	if err != nil || !shifted && len(further) == 0 {
+		return err
 	}
 	// A last row that is merely shorter than an overlong row before it was not cut off.
 	f.lastRowCut = f.lastRowCut && int(f.widths[len(f.widths)-1]) < width
@@ -79,20 +77,14 @@ func (f *File) rewriteRows(cellsOf func(*row) ([]string, error)) (err error) {
 	old := f.rows
 	defer func() { err = errors.Join(err, old.reset()) }()
 	f.rows = spool{ctx: old.ctx}
-	var r row
-	for i := range old.count() {
-		if err := old.read(i, &r); err != nil {
-			return err
-		}
-		cells, err := cellsOf(&r)
-		if err == nil {
-			err = f.rows.add(r.line, cells)
-		}
+	err = old.each(0, func(r *row) error {
+		cells, err := cellsOf(r)
 		if err != nil {
 			return err
 		}
-	}
-	return f.rows.finish()
+		return f.rows.add(r.line, cells)
+	})
+	return cmp.Or(err, f.rows.finish())
 }
 
 func (f *File) columnNamed(name string) int {

@@ -1,6 +1,7 @@
 package bookfile
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -34,6 +35,12 @@ type chain struct {
 	through       Date
 	stated        *int // the dated row that states the opening balance, if there is one
 	eitherOrder   bool // the opposite order of the rows fits too, with another opening balance
+}
+
+// chainOf returns the index in f.chains of an account's chain in a currency, or -1.
+func (f *File) chainOf(account, currency string) int {
+	isOwn := func(c chain) bool { return c.account == account && c.currency == currency }
+	return slices.IndexFunc(f.chains, isOwn)
 }
 
 // reading is one hypothesis about how a statement's rows and balances belong together.
@@ -91,13 +98,11 @@ func (f *File) orderRows() error {
 				if err == nil && isByDate(forward, days) && isByDate(backward, days) {
 					f.vetOrder(reading{reverseWithinDays(order, days), owed, feeIncluded, nil})
 				}
-				var wrong *wrongBalance
-				if !errors.As(err, &wrong) {
+				wrong, ok := errors.AsType[*wrongBalance](err)
+				if !ok {
 					return err
 				}
-				if first == nil {
-					first = wrong.error
-				}
+				first = cmp.Or(first, wrong.error)
 			}
 			// It is an open question whether the amounts include the fee only if the file has a fee
 			// column and no net column.

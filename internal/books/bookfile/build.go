@@ -232,12 +232,11 @@ func (b *builder) addPayment(r *row) error {
 	if err != nil {
 		return err
 	}
-	// A target amount replaces what the target receives. It has its own currency if the target
-	// currency column, its cell or its header names one.
+	// A target amount replaces what the target receives.
 	from := m.gross.column
 	if other.present {
-		if received, from = other.Amount, other.column; r.raw(b.at[roleTargetCurrency]) != "" ||
-			other.unit != "" || b.columns[from].unit != "" {
+		received, from = other.Amount, other.column
+		if b.namesTargetCurrency(r, other) {
 			currency, err = b.currency(r, other, roleTargetCurrency)
 		}
 	}
@@ -365,7 +364,7 @@ func (b *builder) finishJournalEntry() error {
 		at := Cell{int(b.indexes[0]), b.key}
 		return b.Errorf(at, "the cell "+causeLongNumber)
 	}
-	if slices.ContainsFunc(b.sums, func(s sum) bool { return s.amount.Sign() != 0 }) {
+	if len(b.sums.open()) > 0 {
 		if err := b.balance(b.entryName()); err != nil {
 			return err
 		}

@@ -164,9 +164,7 @@ func (b *builder) otherAccount(r *row) string {
 	return b.defaultAccount()
 }
 
-func isConversion(kind string) bool {
-	return slices.ContainsFunc(words(kind), func(w string) bool { return conversionWords[fold(w)] })
-}
+func isConversion(kind string) bool { return stems(conversionWords).hasWordOf(kind) }
 
 // ownAccount returns the account that a row of a statement moves, or "" without --account. A cell
 // in the subaccount column selects the account that a rule maps it to, or else one below --account.

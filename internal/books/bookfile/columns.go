@@ -120,12 +120,8 @@ func (c *column) readName(name string) {
 		}
 	}
 	for _, loose := range looseNames {
-		if c.role != roleNone {
-			break
-		}
-		if slices.ContainsFunc(words(name), func(w string) bool { return loose.words[fold(w)] }) {
+		if c.role == roleNone && stems(loose.words).hasWordOf(name) {
 			c.meaning = meaning{loose.role, looseRank}
-			break
 		}
 	}
 }
@@ -186,7 +182,7 @@ func (f *File) assignRoles(header *row) error {
 		default:
 			c.role = roleNone
 		}
-		if c.role >= roleAmount && c.role <= roleBalance {
+		if isMoney(c.role) {
 			f.money = append(f.money, i)
 		}
 	}

@@ -99,6 +99,5 @@ func (f *File) roleFlag(i int, to role) string {
 // optionName returns the name of column i in --columns, and whether that identifies the column.
 func (f *File) optionName(i int) (name string, ok bool) {
 	name = strings.NewReplacer(",", "", "=", "").Replace(f.columns[i].name)
-	twin := slices.IndexFunc(f.columns, func(c column) bool { return sameName(c.name, name) })
-	return name, name != "" && !f.options.positional() && twin == i
+	return name, name != "" && !f.options.positional() && f.columnNamed(name) == i
 }

@@ -316,13 +316,9 @@ func (f *File) findListedBalances() error {
 	byText := map[string]*series{}
 	var texts []string
 	var sum juno.Amount
-	var r row
-	for _, i := range f.order[:min(len(f.order), sampleCells)] {
-		if err := f.rows.read(int(i), &r); err != nil {
-			return err
-		}
-		a, _ := f.signedAmount(&r) // a faulty row is refused when its entry is built
-		text, _, _ := strings.Cut(f.textOf(&r), textSeparator)
+	err := f.rows.eachOf(f.order[:min(len(f.order), sampleCells)], func(r *row) error {
+		a, _ := f.signedAmount(r) // a faulty row is refused when its entry is built
+		text, _, _ := strings.Cut(f.textOf(r), textSeparator)
 		s := byText[text]
 		switch {
 		case s == nil:
@@ -336,7 +332,8 @@ func (f *File) findListedBalances() error {
 		sum = plus(sum, a.Amount)
 		s.amount, s.sum = a.Amount, sum
 		s.rows = append(s.rows, unclearRow{at: r.cell(noColumn), text: text})
-	}
+		return nil
+	})
 	for _, text := range texts {
 		s := byText[text]
 		if text == "" || s.steps < 2 || s.broken {
@@ -355,5 +352,5 @@ func (f *File) findListedBalances() error {
 			text, remedy),
 			ruleAnswer("balance-label", pattern), "balance-rows post")
 	}
-	return nil
+	return err
 }

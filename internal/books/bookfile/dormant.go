@@ -1,7 +1,5 @@
 package bookfile
 
-import "slices"
-
 // adoptDormantBalances starts the chains of a table that has no transactions from its dated opening
 // and closing balances. A month without movements thus opens an account, or is compared with the
 // books, like any other.
@@ -27,9 +25,7 @@ func (f *File) adoptDormantBalances() error {
 			return err
 		}
 		account := f.ownAccount(&r)
-		at := slices.IndexFunc(f.chains, func(c chain) bool {
-			return c.account == account && c.currency == currency
-		})
+		at := f.chainOf(account, currency)
 		if at < 0 {
 			f.chains = append(f.chains, chain{
 				account: account, currency: currency, first: r.index, firstDay: b.Date,

@@ -1,7 +1,6 @@
 package bookfile
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -246,33 +245,34 @@ func newFile(ctx context.Context, options Options) *File {
 // settle calls fill, which must fill the spool, and then decides step by step how to read the rows.
 // It closes the file if a step fails.
 func (f *File) settle(fill func(*File) error) (*File, error) {
-	for _, step := range []func() error{
-		func() error { return fill(f) },
+	err := inTurn(func() error { return fill(f) },
 		f.checkTableOptions, f.finishRows, f.findLayout, f.checkLayout, f.alignRows, f.findExport,
 		f.findPaymentIDs, f.findPlaces, f.classifyRows, f.checkRefundsShape, f.vetReading,
 		f.skipTrailingRows, f.skipNotices, f.readStatementTitle, f.adoptOpeningRows,
 		f.vetBalanceColumn, f.findNamedUnit, f.adoptBalance, f.dateOpenings, f.findContradictions,
-		f.surveyIDs, f.listOtherWordings, f.noteConversionAccount,
-	} {
-		if err := step(); err != nil {
-			return nil, cmp.Or(f.Close(), err)
-		}
+		f.surveyIDs, f.listOtherWordings, f.noteConversionAccount)
+	if err != nil {
+		return nil, cmp.Or(f.Close(), err)
 	}
 	return f, nil
+}
+
+// inTurn runs steps in order until one fails.
+func inTurn(steps ...func() error) error {
+	for _, step := range steps {
+		if err := step(); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // classifyRows decides which rows are posted. If a step fails, an error from checkCells takes
 // precedence. That error is about a workbook's cell whose stored value is not what a spreadsheet
 // shows, which is the likely cause of any other error.
-func (f *File) classifyRows() (err error) {
-	for _, step := range []func() error{
-		f.survey, f.checkSigns, f.adoptColumns, f.settleDatedTotals, f.settleLabels,
-		f.vetNewestRow, f.refuseUnclearRows, f.checkTotals,
-	} {
-		if err = step(); err != nil {
-			break
-		}
-	}
+func (f *File) classifyRows() error {
+	err := inTurn(f.survey, f.checkSigns, f.adoptColumns, f.settleDatedTotals, f.settleLabels,
+		f.vetNewestRow, f.refuseUnclearRows, f.checkTotals)
 	if err != nil {
 		err = cmp.Or(f.unlessBalanced, err)
 	}
@@ -292,7 +292,7 @@ func (f *File) decode(data *io.SectionReader) error {
 	if !isSource {
 		err = cmp.Or(err, refuseOtherFormats(head))
 	}
-	switch f.workbook = bytes.HasPrefix(head, []byte("PK\x03\x04")); {
+	switch f.workbook = isZip(data); {
 	case err != nil || isSource:
 	case f.workbook:
 		err = f.readWorkbook(data)
@@ -353,7 +353,7 @@ func (f *File) Interpretation() [][2]string {
 			used = append(used, roleNames[roleDirection]+" = "+name)
 		case slices.Contains(f.foundTexts, i):
 			used = append(used, roleNames[roleNote]+" = "+name)
-		case c.role >= roleAmount && c.role <= roleBalance:
+		case isMoney(c.role):
 			used = append(used, fmt.Sprintf("%s = %s (decimal %q)", roleNames[c.role], name,
 				markBytes[c.numbers.mark]))
 		case c.role != roleNone:

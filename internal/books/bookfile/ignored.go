@@ -142,10 +142,8 @@ func (f *File) adoptColumns() error {
 	if err := f.profileColumns(); err != nil || f.Exported || len(f.order) == 0 {
 		return err
 	}
-	for _, step := range []func() error{f.findRuleColumns, f.adoptDirection, f.adoptCurrency} {
-		if err := step(); err != nil {
-			return err
-		}
+	if err := inTurn(f.findRuleColumns, f.adoptDirection, f.adoptCurrency); err != nil {
+		return err
 	}
 	f.adoptTexts()
 	return nil
@@ -165,13 +163,9 @@ func (f *File) vetReading() error {
 	if refusal := f.vetDirection(); refusal != nil {
 		return refusal
 	}
-	for _, step := range []func() error{
-		f.vetStatuses, f.vetAmounts, f.vetCurrencies, f.findFeeRows, f.vetCard,
-		f.findContinuations, f.vetAccountColumn, f.vetRefunds,
-	} {
-		if err == nil {
-			err = step()
-		}
+	if err == nil {
+		err = inTurn(f.vetStatuses, f.vetAmounts, f.vetCurrencies, f.findFeeRows, f.vetCard,
+			f.findContinuations, f.vetAccountColumn, f.vetRefunds)
 	}
 	// After an error, the caller never sees f.Ambiguity. But an ignored column or a sign flag that
 	// does not fit may explain the error, so such a finding is returned instead.

@@ -216,8 +216,7 @@ func (f *File) vetRefunds() error {
 // positive amounts. The signs then do not give the direction: the few negative amounts are
 // corrections, not payments.
 func (f *File) vetSigns() error {
-	if f.Shape != Statement || f.hasSideColumn() ||
-		f.isBalanced() {
+	if f.Shape != Statement || f.hasSideColumn() || f.isBalanced() {
 		return nil
 	}
 	for i, c := range f.columns {

@@ -137,10 +137,9 @@ func (f *File) readHeader(head []row, header *row) error {
 		f.columns = append(f.columns, c)
 	}
 	for _, o := range f.options.columns {
-		named := func(c column) bool { return sameName(o.name, c.name) }
 		// Every file takes balance=-, because a balance can also stand beside the table.
 		noBalances := o.role == roleNone && sameName(o.name, roleNames[roleBalance])
-		if !slices.ContainsFunc(f.columns, named) && !noBalances {
+		if f.columnNamed(o.name) == noColumn && !noBalances {
 			return f.fault(header, noColumn, "--columns names %q, which the header lacks", o.name)
 		}
 	}
@@ -189,8 +188,7 @@ func (f *File) placeColumns(head []row, header *row) {
 	}
 	if header != nil {
 		f.first, f.header = header.index+1, slices.Clone(header.cells)
-	}
-	if header == nil {
+	} else {
 		f.first = afterUnknownHeader(head, date, money)
 	}
 	// Without a header, the table begins at the first row that has a date, or that has an amount

@@ -2,7 +2,6 @@ package bookfile
 
 import (
 	"cmp"
-	"slices"
 
 	"juno"
 )
@@ -60,9 +59,7 @@ func (f *File) adoptOpeningRows() error {
 			return err
 		}
 		account := f.ownAccount(&r)
-		at := slices.IndexFunc(f.chains, func(c chain) bool {
-			return c.account == account && c.currency == o.currency
-		})
+		at := f.chainOf(account, o.currency)
 		if at < 0 {
 			at = len(f.chains)
 			f.chains = append(f.chains, chain{

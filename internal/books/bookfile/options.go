@@ -201,10 +201,8 @@ func Switch(value string) (bool, error) {
 }
 
 func oneOf(value string, allowed ...string) (string, error) {
-	for _, a := range allowed {
-		if value == a {
-			return value, nil
-		}
+	if slices.Contains(allowed, value) {
+		return value, nil
 	}
 	return "", fmt.Errorf("want one of %q", allowed)
 }

@@ -47,10 +47,7 @@ func (f *File) profileColumns() error {
 			return nil
 		}
 		for _, i := range open {
-			if i >= len(r.cells) {
-				break
-			}
-			if r.cells[i] != "" {
+			if r.raw(i) != "" {
 				f.columns[i].profile.add(r, i)
 			}
 		}
@@ -59,18 +56,7 @@ func (f *File) profileColumns() error {
 }
 
 // eachRow visits the rows of data.
-func (f *File) eachRow(visit func(*row) error) error {
-	var r row
-	for _, i := range f.order {
-		if err := f.rows.read(int(i), &r); err != nil {
-			return err
-		}
-		if err := visit(&r); err != nil {
-			return err
-		}
-	}
-	return nil
-}
+func (f *File) eachRow(visit func(*row) error) error { return f.rows.eachOf(f.order, visit) }
 
 // add adds a cell of r, which is not empty, to the profile.
 func (p *profile) add(r *row, column int) {

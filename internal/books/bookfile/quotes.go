@@ -12,40 +12,37 @@ func (f *File) checkStrayQuotes() error {
 	if !f.strayQuotes {
 		return nil
 	}
-	var r row
-	var suspects []int
+	var suspects []int32
 	// A suspect row is compared with the narrowest and the widest of the ordinary dated rows, or
 	// else with the header. Joined cells make it too narrow, and a split cell too wide.
 	narrowest, widest := uint16(columnsMax), uint16(0)
-	for i := f.first; i < f.rows.count(); i++ {
-		if err := f.rows.read(i, &r); err != nil {
-			return err
-		}
-		if joined, split := f.strayCells(&r); max(joined, split) >= 0 && len(r.cells) > 1 {
-			suspects = append(suspects, i)
+	err := f.rows.each(f.first, func(r *row) error {
+		if joined, split := f.strayCells(r); max(joined, split) >= 0 && len(r.cells) > 1 {
+			suspects = append(suspects, int32(r.index))
 		} else if slices.ContainsFunc(r.cells, isWrittenDate) && len(r.cells) > 2 {
-			narrowest, widest = min(narrowest, f.widths[i]), max(widest, f.widths[i])
+			narrowest, widest = min(narrowest, f.widths[r.index]), max(widest, f.widths[r.index])
 		}
+		return nil
+	})
+	if err != nil {
+		return err
 	}
 	if widest == 0 && f.header != nil {
 		narrowest, widest = uint16(len(f.header)), uint16(len(f.header))
 	}
-	for _, i := range suspects {
-		if err := f.rows.read(i, &r); err != nil {
-			return err
-		}
+	return f.rows.eachOf(suspects, func(r *row) error {
 		at := noColumn
-		if joined, split := f.strayCells(&r); f.widths[i] < widest {
+		if joined, split := f.strayCells(r); f.widths[r.index] < widest {
 			at = joined
-		} else if f.widths[i] > narrowest {
+		} else if f.widths[r.index] > narrowest {
 			at = split
 		}
 		if at != noColumn {
-			return f.fault(&r, at, "a quotation mark inside a cell is not doubled, and the row "+
+			return f.fault(r, at, "a quotation mark inside a cell is not doubled, and the row "+
 				`has other cells than the rest: write it as ""`)
 		}
-	}
-	return nil
+		return nil
+	})
 }
 
 // strayCells returns the columns in which a stray quotation mark may have had an effect. joined is

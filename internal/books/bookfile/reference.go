@@ -231,13 +231,8 @@ func (h *hasher) content(b *builder) [sha256.Size]byte {
 		}
 	}
 	slices.SortFunc(h.postings, func(p, q Posting) int {
-		if c := strings.Compare(p.Account, q.Account); c != 0 {
-			return c
-		}
-		if c := strings.Compare(p.Currency, q.Currency); c != 0 {
-			return c
-		}
-		return p.Amount.Cmp(q.Amount)
+		return cmp.Or(strings.Compare(p.Account, q.Account),
+			strings.Compare(p.Currency, q.Currency), p.Amount.Cmp(q.Amount))
 	})
 	for _, p := range h.postings {
 		h.text(p.Account)

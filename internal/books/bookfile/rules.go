@@ -237,7 +237,7 @@ func (f *File) findRuleColumns() error {
 			names = append(names, s.column)
 		}
 		for _, name := range slices.DeleteFunc(names, func(n string) bool { return n == "" }) {
-			at := slices.IndexFunc(f.columns, func(c column) bool { return sameName(c.name, name) })
+			at := f.columnNamed(name)
 			if of := slices.Index(roleNames[:], name); at < 0 && of > 0 {
 				at = f.at[of]
 			}

@@ -39,6 +39,11 @@ func (r *row) text(column int) string { return strings.TrimPrefix(r.raw(column),
 
 func (r *row) cell(column int) Cell { return Cell{r.index, column} }
 
+// adjoins reports whether no blank line separates r from the row above, whose cells may span lines.
+func (r *row) adjoins(above *row) bool {
+	return r.line <= above.line+1+strings.Count(strings.Join(above.cells, ""), "\n")
+}
+
 // spool stores decoded rows, in memory or in a temporary file, and reads them in any order. A
 // stored row is its line number, followed by the length and the text of each cell. The numbers have
 // four bytes.
@@ -143,6 +148,34 @@ func (s *spool) read(i int, r *row) error {
 	for data = data[4:]; data != ""; {
 		n := 4 + number32(data)
 		r.cells, data = append(r.cells, data[4:n]), data[n:]
+	}
+	return nil
+}
+
+// each visits the rows from the index first on. The row is reused.
+func (s *spool) each(first int, visit func(*row) error) error {
+	var r row
+	for i := first; i < s.count(); i++ {
+		if err := s.read(i, &r); err != nil {
+			return err
+		}
+		if err := visit(&r); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// eachOf is like each, for the rows with some indexes.
+func (s *spool) eachOf(indexes []int32, visit func(*row) error) error {
+	var r row
+	for _, i := range indexes {
+		if err := s.read(int(i), &r); err != nil {
+			return err
+		}
+		if err := visit(&r); err != nil {
+			return err
+		}
 	}
 	return nil
 }

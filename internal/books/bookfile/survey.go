@@ -120,19 +120,15 @@ func (f *File) noteSkipped(r *row) {
 
 // refuseUnreadData keeps a file whose columns are misplaced from passing as one without rows.
 func (f *File) refuseUnreadData() error {
-	var r row
-	for i := range f.rows.count() {
-		if err := f.rows.read(i, &r); err != nil {
-			return err
-		}
+	return f.rows.each(0, func(r *row) error {
 		at := slices.IndexFunc(r.cells, isWrittenDate)
-		if at >= 0 && len(r.cells) > 2 && f.kinds[i] == textRow &&
-			(i >= f.first || f.header == nil) {
-			return f.fault(&r, at, "no row has a date in column %d: correct --columns",
+		if at >= 0 && len(r.cells) > 2 && f.kinds[r.index] == textRow &&
+			(r.index >= f.first || f.header == nil) {
+			return f.fault(r, at, "no row has a date in column %d: correct --columns",
 				f.at[roleDate]+1)
 		}
-	}
-	return nil
+		return nil
+	})
 }
 
 // cardNumber matches the heading of the rows of one card, such as 4111XXXXXXXX1111.
@@ -351,8 +347,7 @@ func sideOf(cell string) side {
 // it, every payment would be read as a receipt.
 func (f *File) findDirection() {
 	main := f.mainAmount()
-	if f.hasSideColumn() || f.Shape == Payments ||
-		f.columns[f.at[main]].numbers.signed() {
+	if f.hasSideColumn() || f.Shape == Payments || f.columns[f.at[main]].numbers.signed() {
 		return
 	}
 	for i := range f.columns {

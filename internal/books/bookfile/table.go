@@ -55,16 +55,12 @@ func ReadTable(ctx context.Context, content []byte, o TableOptions) (_ *Table, e
 	defer func() { err = errors.Join(err, f.Close()) }()
 	t := &tableReader{File: f, given: o, table: Table{Harmless: map[string]bool{}}}
 	data := io.NewSectionReader(bytes.NewReader(content), 0, int64(len(content)))
-	for _, step := range []func() error{
-		func() error { return t.readRows(data) },
-		func() error { return f.hash(data) },
+	err = inTurn(func() error { return t.readRows(data) }, func() error { return f.hash(data) },
 		f.rows.finish, t.load, t.cutTitle, t.cutHeader, t.cutFooter, f.checkStrayQuotes,
 		t.checkWideRows, t.cutTotals, t.cutUnits, t.checkShortRows, t.fill, t.checkSheet,
-		t.chooseTypes, t.checkTexts,
-	} {
-		if err := step(); err != nil {
-			return nil, err
-		}
+		t.chooseTypes, t.checkTexts)
+	if err != nil {
+		return nil, err
 	}
 	t.removeMarks()
 	t.table.Warnings, t.table.Digest = f.Notes, f.Digest

@@ -98,11 +98,7 @@ func (t *tableReader) headerEvidence(k int) (n int) {
 
 // followsBlank reports whether there is a blank line above row k.
 func (t *tableReader) followsBlank(k int) bool {
-	if k == 0 || k == len(t.data) {
-		return false
-	}
-	above := &t.data[k-1]
-	return t.data[k].line > above.line+1+strings.Count(strings.Join(above.cells, ""), "\n")
+	return k > 0 && k < len(t.data) && !t.data[k].adjoins(&t.data[k-1])
 }
 
 // cellKind says what a cell holds.

@@ -149,9 +149,7 @@ func (t *tableReader) noteCurrencies(i int) {
 	}
 }
 
-func (t *tableReader) holdsMoney(i int) bool {
-	return t.columns[i].role >= roleAmount && t.columns[i].role <= roleBalance
-}
+func (t *tableReader) holdsMoney(i int) bool { return isMoney(t.columns[i].role) }
 
 // holdsIDs reports whether the header of column i suggests ids, which normally stay text. The roles
 // from roleID to roleSubaccount are ids, codes and accounts. Under a header such as "Item", the

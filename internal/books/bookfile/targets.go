@@ -18,6 +18,12 @@ func (f *File) hasTargets() bool {
 // only changes its currency.
 func isExchangeMark(cell string) bool { return fold(cell) == "neutral" || isConversion(cell) }
 
+// namesTargetCurrency reports whether a, the target amount of r, has a currency of its own: in the
+// column of target currencies, in its cell or in its header.
+func (f *File) namesTargetCurrency(r *row, a amount) bool {
+	return r.raw(f.at[roleTargetCurrency]) != "" || a.unit != "" || f.columns[a.column].unit != ""
+}
+
 // readTarget applies the target amount of a statement's row to b.moved, the money that the row
 // moves. For an incoming row it replaces b.moved with the amount that arrived. For an exchange
 // within the account it returns what was bought. For an outgoing payment it does nothing, since the
@@ -34,8 +40,7 @@ func (b *builder) readTarget(r *row) (bought *movement, err error) {
 	}
 	m := &b.moved
 	target.gross.Amount, target.currency = target.gross.Abs(), m.currency
-	// The target has its own currency if a currency column, the cell or the header names one.
-	if r.raw(b.at[roleTargetCurrency])+target.gross.unit+b.columns[target.gross.column].unit != "" {
+	if b.namesTargetCurrency(r, target.gross) {
 		if target.currency, err = b.currency(r, target.gross, roleTargetCurrency); err != nil {
 			return nil, err
 		}

@@ -77,40 +77,31 @@ func (f *File) checkTotals() error {
 	// section has the sums since the last total, and whole the sums of the finished sections. above
 	// lists the totals that precede all rows, which are checked last.
 	section, whole := tallies{}, tallies{}
-	var r row
-	var above []int
+	var above []int32
 	var cells []cellTally
-	for i := f.first; i < f.rows.count(); i++ {
-		if err := f.rows.read(i, &r); err != nil {
-			return err
-		}
-		switch kind := f.kinds[i]; {
+	check := func(r *row) error { return f.withSkipRemedy(r, f.checkTotal(r, whole)) }
+	err := f.rows.each(f.first, func(r *row) (err error) {
+		switch kind := f.kinds[r.index]; {
 		case kind == dataRow || kind == skippedRow:
-			cells = f.tallyRow(&r, cells[:0])
+			cells = f.tallyRow(r, cells[:0])
 			section.add(cells...)
 		case kind == totalRow && len(section)+len(whole) == 0:
-			above = append(above, i)
+			above = append(above, int32(r.index))
 		case kind == totalRow:
 			whole = whole.with(section)
-			if f.checkTotal(&r, section) != nil {
-				if err := f.checkTotal(&r, whole); err != nil {
-					return f.withSkipRemedy(&r, err)
-				}
+			if f.checkTotal(r, section) != nil {
+				err = check(r)
 			}
 			clear(section)
 		}
+		return err
+	})
+	if err != nil {
+		return err
 	}
 	whole = whole.with(section)
-	for _, i := range above {
-		if err := f.rows.read(i, &r); err != nil {
-			return err
-		}
-		if err := f.checkTotal(&r, whole); err != nil {
-			return f.withSkipRemedy(&r, err)
-		}
-	}
 	f.noteChecked("totals")
-	return nil
+	return f.rows.eachOf(above, check)
 }
 
 // withSkipRemedy completes the error of a wrong total, if --balance-rows skip may be what has made

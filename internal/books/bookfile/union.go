@@ -187,7 +187,7 @@ func (u *union) joinBalances(p *part, flows map[*span]flow) error {
 		if s.source != nil {
 			to = max(to, s.source.period.through)
 		}
-		adjoins := !from.Time().After(to.Time().AddDate(0, 0, StatementGapDaysMax))
+		adjoins := from.DaysAfter(to) <= StatementGapDaysMax
 		switch {
 		// The first balance sets the opening balance, and the next one replaces it if it is late.
 		case !s.known || s.late && (adjoins || implied.Equal(s.opening)):

@@ -60,7 +60,7 @@ func (u *union) findWithdrawn(p *part, added []*listed, overlaps bool) {
 		// one of them covers both dates.
 		if other := first[l.undated()]; other != nil && other.date != l.date &&
 			(l.date >= p.from || other.date < l.last.to &&
-				!other.date.Time().After(l.date.Time().AddDate(0, 0, redatedDaysMax))) {
+				other.date.DaysAfter(l.date) <= redatedDaysMax) {
 			u.recordAmbiguity(l.part.Errorf(l.cell, "%s lacks this row, and has its amount and "+
 				"text on %s: remove the row if the bank has changed its date, or else %s", p.name,
 				other.date, hintApart))

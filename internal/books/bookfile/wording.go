@@ -150,13 +150,10 @@ func (f *File) findContinuations() error {
 		if err := cmp.Or(f.rows.read(i-1, &above), f.rows.read(i, &r)); err != nil {
 			return err
 		}
-		// below says that no blank line separates the row from the one above, whose cells may span
-		// lines.
-		below := r.line <= above.line+1+strings.Count(strings.Join(above.cells, ""), "\n")
 		// Below the last row, a text is a footer, unless it adjoins, and earlier rows are continued
 		// or a total follows.
 		isFooter := i > last &&
-			(!below || len(f.continued) == 0 && !slices.Contains(f.kinds[i:], totalRow))
+			(!r.adjoins(&above) || len(f.continued) == 0 && !slices.Contains(f.kinds[i:], totalRow))
 		switch {
 		// A row with a date, with an amount or without a text continues nothing, and nor do the
 		// text rows after it.

@@ -72,18 +72,13 @@ func (f *File) checkCells() error {
 			c.used = append(c.used, i)
 		}
 	}
-	var r row
 	line := 0
-	for i := range f.rows.count() {
-		if err := f.rows.read(i, &r); err != nil {
-			return err
-		}
-		if err := cmp.Or(c.checkBlank(line+1, r.line, i), c.checkLine(&r, f.kinds[i])); err != nil {
-			return err
-		}
+	err := f.rows.each(0, func(r *row) error {
+		above := line
 		line = r.line
-	}
-	return c.checkBlank(line+1, len(f.cells.uncomputed)+1, f.rows.count())
+		return cmp.Or(c.checkBlank(above+1, r.line, r.index), c.checkLine(r, f.kinds[r.index]))
+	})
+	return cmp.Or(err, c.checkBlank(line+1, len(f.cells.uncomputed)+1, f.rows.count()))
 }
 
 // mayBeDirection reports whether findDirection might choose column i if it had a value in every

@@ -86,13 +86,9 @@ func (f *File) findPlaces() error {
 // enough decimal places to be rounded.
 func (f *File) surveyUnits() (units map[string]bool, longFractions bool, _ error) {
 	units = map[string]bool{f.options.currency: true, f.titleCurrency: true}
-	var r row
-	for index := f.first; index < f.rows.count(); index++ {
-		if err := f.rows.read(index, &r); err != nil {
-			return nil, false, err
-		}
+	err := f.rows.each(f.first, func(r *row) error {
 		if slices.Equal(r.cells, f.header) {
-			continue
+			return nil
 		}
 		for _, of := range []role{roleCurrency, roleTargetCurrency} {
 			if unit := r.text(f.at[of]); !units[unit] && labelKind([]string{unit}) == dataRow {
@@ -106,6 +102,7 @@ func (f *File) surveyUnits() (units map[string]bool, longFractions bool, _ error
 				longFractions = longFractions || n.typed && len(fraction) > guardDigits
 			}
 		}
-	}
-	return units, longFractions, nil
+		return nil
+	})
+	return units, longFractions, err
 }
