@@ -145,29 +145,28 @@ func TestReportsGiveTheirItems(t *testing.T) {
 		text.WriteString(pick("title", "", "Open items\n", "Acme Ltd\n\n"))
 		line("region", "supplier", "amount")
 		var want []string
-		var amounts []int
+		grand := pick("total", "", "Grand total", "Summe", "Total due")
 		total, subtotal := 0, pick("subtotal", "", "Subtotal", "Total", "REGION Total")
 		regions := []string{"North", "South", "West"}
 		for _, region := range regions[:rapid.IntRange(1, 3).Draw(r, "n")] {
 			sum := 0
 			for _, amount := range rapid.SliceOfN(rapid.IntRange(-3, 9), 1, 4).Draw(r, "amounts") {
+				// Without a total to confirm the rows, a sum by chance, as in 4, -2, 3, -2, 5, is
+				// refused on purpose. So each amount then exceeds all earlier ones together.
+				if grand+subtotal == "" {
+					amount += 100 << (2 * len(want))
+				}
 				supplier := pick("supplier", "Esso", "Totally Ltd", "Ann")
 				line(region, supplier, amount)
 				want = append(want, fmt.Sprint(region, " ", supplier, " ", amount))
-				sum, amounts = sum+amount, append(amounts, amount)
+				sum += amount
 			}
 			line(strings.ReplaceAll(subtotal, "REGION", region), "", sum)
 			total += sum
 		}
-		grand := pick("total", "", "Grand total", "Summe", "Total due")
 		line(grand, "", total)
 		text.WriteString(pick("footer", "", "Page 1 of 1\n", "\nEnd of report"))
 		got, err := rowsOf(r, text.String(), "")
-		// Without any total, the last row may be one if the others add up to a multiple of it.
-		if last := amounts[len(amounts)-1]; err != nil && grand+subtotal == "" && len(want) > 3 &&
-			last != 0 && (total-last)%last == 0 && strings.Contains(err.Error(), "footer => 0") {
-			return
-		}
 		if got != strings.Join(want, "|") {
 			r.Fatalf("got %q, %v from\n%s", got, err, &text)
 		}
