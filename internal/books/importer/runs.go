@@ -45,9 +45,17 @@ func (r *run) origin() imports.Origin {
 func (r *run) isOf(account string) bool { return imports.Covers(r.account, account) }
 
 // mayShareRows reports whether r may have found some of its known rows among the entries of
-// earlier: it is a later, standing import of another file to the same account.
+// earlier: it is a later, standing import of another file to the same account, and no recorded
+// statement shows that their days are apart.
 func (r *run) mayShareRows(earlier *run) bool {
-	return !r.undone && r.known > 0 && r.account == earlier.account && r.digest != earlier.digest &&
+	near := len(r.statements) == 0 || len(earlier.statements) == 0
+	for _, s := range r.statements {
+		for _, e := range earlier.statements {
+			near = near || s.From <= e.Through && e.From <= s.Through
+		}
+	}
+	return near && !r.undone && r.known > 0 && r.account == earlier.account &&
+		r.digest != earlier.digest &&
 		len(r.batches) > 0 && len(earlier.batches) > 0 && r.batches[0][0] > earlier.batches[0][0]
 }
 

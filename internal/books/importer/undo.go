@@ -241,13 +241,13 @@ func (u *undoing) planUnlinking() error {
 		return err
 	}
 	for _, r := range u.books.runs {
-		switch {
-		case bereft[r.id]:
-			u.Notes = append(u.Notes, fmt.Sprintf("rows of %s are linked with reversed entries: "+
-				"import that file again", r.file))
-		case len(u.entries) > 0 && r.mayShareRows(u.run):
-			u.Notes = append(u.Notes, fmt.Sprintf("%s may have had some of the reversed rows: "+
-				"import that file again", r.file))
+		note := r.file + " may have had some of the reversed rows: import that file again"
+		if bereft[r.id] {
+			note = "rows of " + r.file + " are linked with reversed entries: import that file again"
+		}
+		concerned := bereft[r.id] || len(u.entries) > 0 && r.mayShareRows(u.run)
+		if concerned && !slices.Contains(u.Notes, note) {
+			u.Notes = append(u.Notes, note)
 		}
 	}
 	// A tag command must name the entry's signer. An entry whose signer is hidden keeps its tag.

@@ -181,7 +181,13 @@ func TestUndoNamesAnOverlappingFile(t *testing.T) {
 	b.want(march("02,Tea,-2;10,Rent,-9"), ofBank, "2 added")
 	id := b.last
 	b.want(march("10,Rent,-9;20,Pay,5"), ofBank, "1 added, 1 known")
-	b.undo(id, "may have had some of the reversed rows")
+	b.want(march("10,Rent,-9;20,Pay,5;21,Bus,-1"), ofBank, "1 added, 2 known")
+	b.name = "later.csv"
+	b.want(march("20,Pay,5;21,Bus,-1;22,Tea,-3"), ofBank, "1 added, 2 known")
+	u, err := Undo(t.Context(), signed{b, "bank"}, "bank", id, Options{})
+	if len(u.Notes) != 1 || !strings.Contains(u.Notes[0], "may have had some of the reversed") {
+		t.Errorf("the undo gives %q, %v; want one note about the overlapping file", u.Notes, err)
+	}
 }
 
 func TestAMoveIsReversedWithItsRow(t *testing.T) {
