@@ -14,7 +14,8 @@ type Category struct {
 }
 
 // categories counts the missing and the moved rows of a statement by the rule that chose their
-// other side. The keys are values of bookfile.Entry.Category, which numbers the rules from 1.
+// other side, and under --recategorize also the rows that need no move. The keys are values of
+// bookfile.Entry.Category, which numbers the rules from 1.
 type categories struct {
 	rows   map[int]int
 	inside map[int]string // a note for each rule that matched inside a word

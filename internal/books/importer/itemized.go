@@ -42,6 +42,7 @@ func (c *checker) planItemized() error {
 		postings := slices.Clone(e.Postings)
 		postings[0].Account = bookfile.DefaultCounterAccount
 		moved[total]++
+		c.countCategory(e)
 		return c.addMove(e, total, earlier, len(earlier)+moved[total], postings)
 	})
 	c.noteTally(left, "is not moved to the account of its rule, since the total of its batch may "+

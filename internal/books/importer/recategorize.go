@@ -109,6 +109,7 @@ func (c *checker) planMoves() error {
 			// Leave a transfer alone that the statement of the other account has confirmed.
 			if !linked[s.index] &&
 				!slices.ContainsFunc(earlier, func(m *entry) bool { return linked[m.index] }) {
+				c.countCategory(&chunk[i])
 				err = c.planMove(&chunk[i], s, earlier)
 			}
 		}
@@ -190,7 +191,6 @@ func (c *checker) addMove(
 			return err
 		}
 	}
-	c.countCategory(e)
 	if c.file.IsUncategorized(e) {
 		c.unruled.add(e)
 	}
