@@ -268,9 +268,12 @@ func (f *File) contradiction() error {
 			flag, earlier = Flags(name+" "+value), Flags(name+" "+old)
 		}
 	}
-	// Alone, --unmarked in says that the signs are right as they are written.
-	if g := &r.given; g.unmarked == "in" && g.negation == "" && r.stored.negate {
-		flag, earlier = "--unmarked in", "--negate"
+	// Alone, either option says what the signs mean, so it contradicts the other one.
+	if g := &r.given; g.unmarked != "" && g.negation == "" && r.stored.negate &&
+		r.stored.unmarked != "out" {
+		flag, earlier = "--unmarked "+g.unmarked, "--negate"
+	} else if g.negate && !r.stored.negate && r.stored.unmarked == "out" {
+		flag, earlier = "--negate", "--unmarked out"
 	}
 	for _, value := range slices.Sorted(maps.Keys(r.given.directions)) {
 		if old := r.stored.directions[value]; old != noSide && old != r.given.directions[value] {

@@ -92,9 +92,12 @@ func (f *File) compareSignFlags() error {
 	switch {
 	case out && outgoing != nil && o.minus != minusOut &&
 		(forms.unmarked != nil || incoming == nil):
+		remedy := "leave that flag out, and give --negate"
+		if f.recall != nil {
+			remedy = f.reversal()
+		}
 		report(outgoing, true, "--unmarked out gives amounts without a mark the direction of this "+
-			"one: leave that flag out, and give --negate if this money comes in; or add --minus "+
-			"out if all of them go out")
+			"one: "+remedy+" if this money comes in; or add --minus out if all of them go out")
 	case o.negate && incoming != nil && outgoing == nil && !f.signsGiven:
 		report(incoming, f.isDebtAccount(), "--negate makes this amount go out, against its mark: "+
 			"if only the amounts without a mark go out, give --unmarked out without --negate")

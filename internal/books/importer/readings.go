@@ -103,10 +103,12 @@ func (c *checker) earlierDates(own bookfile.Reading) (last *run, reading bookfil
 	return last, reading
 }
 
-// readings returns the end of a selection that stores the readings of the file, or "".
+// readings returns the end of a selection that stores the readings of the file, or "". A run that
+// only recategorizes stores none, because its record stays when the import of its rows is undone.
 func (p *Plan) readings() string {
 	all := p.file.Readings()
-	if len(all) == 0 {
+	if len(all) == 0 || p.options.Recategorize && !p.options.newReading && p.Matched == 0 &&
+		!slices.Contains(p.known, false) {
 		return ""
 	}
 	text, _ := json.Marshal(all) // texts and numbers always have a JSON form

@@ -341,3 +341,25 @@ func TestAnotherLayoutKeepsTheOrderOfDates(t *testing.T) {
 	b.want(wider, flags+"mdy", "the order mdy, but import "+b.last+" read its file with dmy")
 	b.want(wider, flags+"dmy", "0 added, 1 known")
 }
+
+func TestUndoingAnImportForgetsItsReadingAfterARecategorization(t *testing.T) {
+	b := newShop(t)
+	b.want(march("02,Tea,-2"), ofBank+"; negate", "1 added")
+	id := b.last
+	b.want(march("02,Tea,-2"), ofBank+"; recategorize; match tea -> sales", "1 moved")
+	b.undo(id, "2 reversed")
+	b.want(march("02,Tea,-2"), ofBank+"; negate false", "1 added")
+	b.wantCells(bankSum, "-2")
+}
+
+func TestMessagesNameTheStoredSigns(t *testing.T) {
+	newCard(t).want(cardMarch, ofCardAlone+"; unmarked out", "with --negate:")
+
+	b := newShop(t)
+	b.want(march("02,Tea,2"), ofCardAlone+"; unmarked out", "1 added")
+	refund := march("13,Bus,5;14,Refund,-2")
+	b.want(refund, ofCardAlone+"; negate", "with --unmarked out:")
+	b.want(refund, ofCardAlone, "give --new-reading --currency USD --negate if this money comes in")
+	b.want(refund, ofCardAlone+"; new-reading; negate", "2 added")
+	b.wantCells(cardSum, "-5")
+}
