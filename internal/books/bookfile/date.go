@@ -371,8 +371,11 @@ func (f *File) decideDates() error {
 }
 
 // date returns the date of a row, or 0 if it has none.
-func (f *File) date(r *row) Date {
-	d, ok := f.dates.lex(r.raw(f.at[roleDate]))
+func (f *File) date(r *row) Date { return f.dateIn(r, f.at[roleDate]) }
+
+// dateIn is date for any column.
+func (f *File) dateIn(r *row, column int) Date {
+	d, ok := f.dates.lex(r.raw(column))
 	if !ok {
 		return 0
 	}

@@ -105,6 +105,11 @@ func (p *part) fits(earlier *part) error {
 	case !alike && p.Shape == Statement && p.from <= earlier.to:
 		// Only matching with the books can tell which of their rows are the same payments.
 		cause = fmt.Sprintf("both cover %s, in different formats: %s", p.from, hintApart)
+	case !alike && p.Shape == Statement && dateName(p.roles) != dateName(earlier.roles) &&
+		len(p.dateColumns())+len(earlier.dateColumns()) > 2 &&
+		p.from <= dateOf(earlier.to.Time().AddDate(0, 0, 5)):
+		// A payment of the last few days can be in both files, under different dates.
+		cause = "may date one payment differently: " + hintApart
 	}
 	if cause == "" {
 		return nil

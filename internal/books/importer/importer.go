@@ -281,6 +281,7 @@ func decideVerdicts(
 		if c.reusesIDs && file.TakeIDsForRowNumbers() {
 			return decideVerdicts(ctx, ledger, file, client, o, progress)
 		}
+		c.ambiguity = cmp.Or(c.ambiguity, c.dateQuestion())
 	}
 	// The finding about the file itself is the likely cause of any other fault.
 	if err != nil {
@@ -394,6 +395,7 @@ func newChecker(
 		return nil, cmp.Or(file.Ambiguity, err)
 	}
 	c.prefetchFile()
+	c.findLastReading()
 	return c, inTurn(c.keepClasses, c.checkUnit, c.surveyPayments, c.findAmbiguity)
 }
 

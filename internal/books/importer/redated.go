@@ -2,9 +2,13 @@ package importer
 
 import (
 	"cmp"
+	"errors"
 	"slices"
+	"sort"
 
+	"juno/internal/books/bookfile"
 	"juno/internal/command/imports"
+	"juno/internal/command/journal"
 )
 
 // A bank can change the date of a row between two downloads, as when a card payment moves from the
@@ -33,15 +37,62 @@ func (s *search) pairRedated(b *bucket) {
 
 // mayBeRedated reports whether a new row has the text of another download's row, and one of the two
 // downloads covers both their days. A download can begin or end within a day, so those days count
-// only if the file has a known row, which shows an overlap.
+// only if the file has a known row, which shows an overlap. If a new layout may have other dates,
+// the days show nothing about an overlap, and a near row is enough.
 func (s *search) mayBeRedated(l *line, it *item) bool {
 	row, memo := l.wording(), it.wording()
 	if !slices.Equal(row.Words, memo.Words) && !row.agrees(memo) {
 		return false
+	}
+	if s.c.lastReading != nil && s.isNear(l, it) {
+		return true
 	}
 	coversRow := func(earlier imports.Statement) bool {
 		return earlier.Index == it.By && earlier.From < l.date && l.date < earlier.Through
 	}
 	return s.first < it.Day && it.Day < s.last || s.knownBy != 0 &&
 		(s.spans(it.Day) || s.isNear(l, it) && slices.ContainsFunc(s.book.Statements, coversRow))
+}
+
+// findLastReading sets c.lastReading.
+func (c *checker) findLastReading() {
+	for _, r := range slices.Backward(c.books.runs) {
+		if r.undone || r.account == "" || r.account != c.account {
+			continue
+		}
+		if all := readingsIn(r.recorded); len(all) > 0 {
+			if c.file.Redated(all[0]) != nil {
+				c.lastReading = &all[0]
+			}
+			return
+		}
+	}
+}
+
+// dateQuestion returns the question which date column of a new layout continues the account's
+// dates, or nil. Balances would show a row that is posted twice, so a file with balances gets the
+// question only if some fact favours another column.
+func (c *checker) dateQuestion() error {
+	if c.lastReading == nil {
+		return nil
+	}
+	err := c.file.DateQuestion(*c.lastReading, c.isImportedOn)
+	if q, ok := errors.AsType[*bookfile.Error](err); ok && q.Undecided &&
+		!slices.ContainsFunc(c.registerList, func(g *register) bool { return g.balance == nil }) {
+		return nil
+	}
+	return err
+}
+
+// isImportedOn reports whether the books have an imported row with the amount of row n on a day.
+func (c *checker) isImportedOn(e *bookfile.Entry, n int, date bookfile.Date) bool {
+	own, day := &e.Postings[0], journal.Date(date)
+	items := c.registerOf(own.Account, own.Currency).items
+	at := sort.Search(len(items), func(i int) bool { return items[i].Day >= day })
+	for ; at < len(items) && items[at].Day == day; at++ {
+		if items[at].stated() && items[at].Amount.Equal(own.Amount) {
+			return true
+		}
+	}
+	return date == e.Date && n < len(c.known) && c.known[n]
 }
