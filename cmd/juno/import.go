@@ -119,9 +119,9 @@ func (i *importCall) keep(name string) func(string) error {
 		if name == "match" && value != "all" && value != "none" {
 			return errors.New("want all or none; patterns belong in --rules")
 		}
-		if [2]string{name, value} == openChoice {
-			return errors.New("choose whether the rows in question are transactions, and replace " +
-				"this flag with that answer; without the flag, the import prints the answers again")
+		if value == bookfile.Unknown && slices.Contains(openOptions, name) {
+			return errors.New("replace this flag with your answer; without the flag, the import " +
+				"asks its question again")
 		}
 		i.given = append(i.given, [2]string{name, value})
 		return new(importer.Options).Set(name, value)

@@ -35,9 +35,10 @@ const standInCurrency = "XXX"
 // tenths matches an amount of that currency with one decimal place, and a blank of its padding.
 var tenths = regexp.MustCompile(` ?( -?\d+\.\d) ` + standInCurrency)
 
-// openChoice stands in a printed command for the answers that only the user can choose. The flag
-// refuses this value, so that the command writes nothing if it is pasted unchanged.
-var openChoice = [2]string{"balance-rows", bookfile.Unknown}
+// openOptions can have the value bookfile.Unknown in a printed command, for an answer that only the
+// user can choose. Their flags refuse it, so that the command writes nothing if it is pasted
+// unchanged. The first also stands for the answers that are patterns.
+var openOptions = []string{"balance-rows", "account", "columns", "post-status", "skip-status"}
 
 func (i *importCall) lacksCurrency() bool {
 	return slices.Contains(i.given, [2]string{"currency", bookfile.Unknown})
@@ -73,7 +74,9 @@ func (i *importCall) recall(q *bookfile.Error) string {
 	for _, line := range last.Options {
 		name, _, _ := strings.Cut(line, " ")
 		at := slices.IndexFunc(q.Answers, func(answer string) bool {
-			return answer == line || answer == name+" "+bookfile.Unknown
+			// A file of charges fits both options for the signs, but its successor may not.
+			return answer == line || answer == name+" "+bookfile.Unknown ||
+				answer == "unmarked out" && line == "negate true"
 		})
 		if at >= 0 && !slices.Contains(i.given, [2]string{"new-reading", "true"}) {
 			q.Answers = slices.Insert(slices.Delete(q.Answers, at, at+1), 0, line)
@@ -189,17 +192,19 @@ func (i *importCall) listQuestions(
 	return fmt.Errorf("%w%s", refusal, b.String())
 }
 
-// leaveOpen replaces the assumed answers to some questions with openChoice. It returns the text
-// that lists the answers to choose from, or "" if there is no such question.
+// leaveOpen replaces the assumed answers to some questions with bookfile.Unknown. It returns the
+// text that lists the answers to choose from, or "" if there is no such question.
 func (i *importCall) leaveOpen(questions []*bookfile.Error) (text string) {
 	for _, q := range questions {
 		i.given = slices.DeleteFunc(i.given, func(f [2]string) bool {
 			return f[0]+" "+f[1] == q.Answers[0]
 		})
-		i.given = append(i.given, openChoice)
-		text += fmt.Sprintf("Only you can tell whether line %s is a transaction. Replace %s with "+
+		option, _, _ := strings.Cut(q.Answers[0], " ")
+		option = openOptions[max(0, slices.Index(openOptions, option))]
+		i.given = append(i.given, [2]string{option, bookfile.Unknown})
+		text += fmt.Sprintf("Only you can answer the question about line %s. Replace %s with "+
 			"your answer (the first was assumed above):\n", printable(q.LineInFile()),
-			bookfile.Flags(openChoice[0]+" "+openChoice[1]))
+			bookfile.Flags(option+" "+bookfile.Unknown))
 		for _, answer := range q.Answers {
 			text += "  " + printable(bookfile.Flags(answer)) + "\n"
 		}

@@ -96,7 +96,7 @@ func (f *File) resolveUnit(unit string) resolved {
 		return resolved{
 			family: family, cause: fmt.Sprintf("the symbol %s does not say which "+
 				"currency it is: give --currency, such as --currency %s", unit, family[1]),
-			answer: "currency " + family[1],
+			answer: "currency " + Unknown,
 		}
 	case hasSymbol(given) || f.namedSymbol != "" && f.namedSymbol != key:
 		return resolved{family: family, cause: fmt.Sprintf("the symbol %s is not that of %s: "+

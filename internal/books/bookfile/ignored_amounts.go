@@ -392,7 +392,7 @@ func (f *File) findFeeRows() error {
 			// If the amounts do not include the fee, the file does not show whether it was paid
 			// once or twice, so the user must say.
 			if !f.feeIncluded && !f.columns[f.at[roleFee]].given {
-				return Ask(f.Errorf(Cell{paid.index, f.at[roleFee]},
+				return askUndecided(f.Errorf(Cell{paid.index, f.at[roleFee]},
 					"a row nearby is this fee too: give %s if it was paid once, or %s if twice",
 					f.roleFlag(f.at[roleFee], roleNone), f.roleFlag(f.at[roleFee], roleFee)),
 					f.roleAnswer(f.at[roleFee], roleNone), f.roleAnswer(f.at[roleFee], roleFee))

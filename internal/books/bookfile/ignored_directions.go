@@ -202,7 +202,7 @@ func (f *File) vetRefunds() error {
 	for _, v := range f.columns[f.at[roleStatus]].profile.values {
 		_, decided := f.options.statuses[fold(v.text)]
 		if refundStems.in(v.text) && f.statusOf(v.text) == postedStatus && !decided {
-			f.recordAmbiguity(Ask(f.Errorf(Cell{v.row, f.at[roleStatus]},
+			f.recordAmbiguity(askUndecided(f.Errorf(Cell{v.row, f.at[roleStatus]},
 				"the row would be posted in full, and no row pays it back: add a line "+
 					"\"post-status %.40s\" to --rules if the refund is booked separately, or else "+
 					"\"skip-status %.40[1]s\"", v.text),

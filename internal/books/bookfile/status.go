@@ -71,7 +71,7 @@ func (f *File) statusKind(r *row) (rowKind, error) {
 		return skippedRow, nil
 	}
 	name := strings.Join(words(cell), " ")
-	return dataRow, Ask(f.fault(r, f.at[roleStatus], "unknown status: add a line "+
+	return dataRow, askUndecided(f.fault(r, f.at[roleStatus], "unknown status: add a line "+
 		"\"post-status %.40s\" or \"skip-status %.40[1]s\" to --rules, or ignore the column "+
 		"with %[2]s", name, f.roleFlag(f.at[roleStatus], roleNone)),
 		"post-status "+name, "skip-status "+name)

@@ -467,7 +467,7 @@ func (f *File) decideShape(keys *keySurvey) error {
 	case f.has(roleSubaccount) && !given:
 		return Ask(f.Errorf(at, "name the parent of the subaccounts with --account, such as "+
 			"--account assets"),
-			"account assets")
+			"account "+Unknown)
 	case f.has(roleDebitAccount) && f.has(roleCreditAccount):
 		f.Shape = Payments
 		f.drop(roleSource, roleTarget)
@@ -492,11 +492,11 @@ func (f *File) decideShape(keys *keySurvey) error {
 				"of one account: name that account with --account, such as --account assets:bank",
 			f.unusedColumns(), f.ColumnsFlag("NAME=source,NAME=target"),
 			f.ColumnsFlag("NAME=entry,NAME=account")),
-			"account assets:bank")
+			"account "+Unknown)
 	case !given:
 		return Ask(f.Errorf(at, "the file is a statement of one account: name that account with "+
 			"--account, such as --account assets:bank"),
-			"account assets:bank")
+			"account "+Unknown)
 	// --account is given, but the rows are not grouped and name several accounts. Without a running
 	// balance to confirm that they move one account, the user must say what the column means.
 	case keys.accounts && !f.has(roleBalance) && !f.columns[f.at[roleAccount]].given:
@@ -504,8 +504,8 @@ func (f *File) decideShape(keys *keySurvey) error {
 		as := func(role string) string {
 			return f.options.columnsWith(f.columns[at.column].name + "=" + role)
 		}
-		return Ask(f.Errorf(at, "the column names several accounts: leave out --account to read a "+
-			"journal, or give --columns %q or %q, or %q if they are your own",
+		return askUndecided(f.Errorf(at, "the column names several accounts: leave out --account "+
+			"to read a journal, or give --columns %q or %q, or %q if they are your own",
 			as("counter-account"), as("-"), as("subaccount")),
 			f.roleAnswer(at.column, roleCounterAccount), f.roleAnswer(at.column, roleNone),
 			f.roleAnswer(at.column, roleSubaccount))

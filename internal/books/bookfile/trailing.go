@@ -28,7 +28,7 @@ func (f *File) skipTrailingRows() error {
 			case f.isConfirmed(c, &r), f.isNotice(&r):
 			// If most rows lack a balance, the column may hold no running balance at all.
 			case len(c.trailing) > c.balances && f.statusOf("pending") == pendingStatus:
-				f.recordAmbiguity(Ask(f.fault(&r, f.at[roleBalance],
+				f.recordAmbiguity(askUndecided(f.fault(&r, f.at[roleBalance],
 					`the rows from this one on have no running balance: add "post-status `+
 						`pending" to --rules if they are booked, or "skip-status pending" to `+
 						`leave them to a later download`),
