@@ -85,8 +85,8 @@ func (c *checker) dateQuestion() error {
 }
 
 // isImportedOn reports whether the books have an imported row with the amount of row n on a day.
-func (c *checker) isImportedOn(e *bookfile.Entry, n int, date bookfile.Date) bool {
-	own, day := &e.Postings[0], journal.Date(date)
+func (c *checker) isImportedOn(e *bookfile.Entry, n int, day journal.Date) bool {
+	own := &e.Postings[0]
 	items := c.registerOf(own.Account, own.Currency).items
 	at := sort.Search(len(items), func(i int) bool { return items[i].Day >= day })
 	for ; at < len(items) && items[at].Day == day; at++ {
@@ -94,5 +94,5 @@ func (c *checker) isImportedOn(e *bookfile.Entry, n int, date bookfile.Date) boo
 			return true
 		}
 	}
-	return date == e.Date && n < len(c.known) && c.known[n]
+	return day == e.Date && n < len(c.known) && c.known[n]
 }
