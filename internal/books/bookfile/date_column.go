@@ -48,6 +48,10 @@ func (f *File) Redated(earlier Reading) *File {
 // DateQuestion asks which column continues the dates of an earlier reading. isImported says whether
 // the books have a row of an earlier import with the amount of entry n on a day. The result is nil
 // if the columns never differ, or if the books have the most rows under the dates in use.
+//
+// earlier is empty if the account's imports have stored no reading. The layout is then probably the
+// old one, so only more rows under another column raise the question. They do not decide it,
+// because the fares of two days can be equal.
 func (f *File) DateQuestion(
 	earlier Reading, isImported func(e *Entry, n int, day Date) bool,
 ) error {
@@ -93,14 +97,14 @@ func (f *File) DateQuestion(
 	for _, i := range columns {
 		answers = append(answers, p.roleAnswer(i, roleDate))
 	}
-	ask := Ask
-	if imported[columns[0]] == imported[columns[1]] {
-		ask = askUndecided
-	} else if columns[0] == own {
+	ask, tied := Ask, imported[columns[0]] == imported[columns[1]]
+	switch isUnread := earlier.Layout == ""; {
+	case columns[0] == own && (isUnread || !tied):
 		return nil
+	case isUnread || tied:
+		ask = askUndecided
 	}
-	return ask(p.Errorf(Cell{max(p.first-1, 0), noColumn}, "the layout is new, and has several "+
-		"date columns: say which of them continues the dates of the account's earlier imports, "+
-		"with %s or %s", p.roleFlag(columns[0], roleDate), p.roleFlag(columns[1], roleDate)),
-		answers...)
+	return ask(p.Errorf(Cell{max(p.first-1, 0), noColumn}, "the file has several date columns: "+
+		"say which of them continues the dates of the account's earlier imports, with %s or %s",
+		p.roleFlag(columns[0], roleDate), p.roleFlag(columns[1], roleDate)), answers...)
 }

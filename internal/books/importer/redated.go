@@ -54,18 +54,20 @@ func (s *search) mayBeRedated(l *line, it *item) bool {
 		(s.spans(it.Day) || s.isNear(l, it) && slices.ContainsFunc(s.book.Statements, coversRow))
 }
 
-// findLastReading sets c.lastReading.
+// findLastReading sets c.lastReading and c.lacksReading.
 func (c *checker) findLastReading() {
 	for _, r := range slices.Backward(c.books.runs) {
 		if r.undone || r.account == "" || r.account != c.account {
 			continue
 		}
 		if all := readingsIn(r.recorded); len(all) > 0 {
+			c.lacksReading = false
 			if c.file.Redated(all[0]) != nil {
 				c.lastReading = &all[0]
 			}
 			return
 		}
+		c.lacksReading = true
 	}
 }
 
@@ -73,10 +75,10 @@ func (c *checker) findLastReading() {
 // dates, or nil. Balances would show a row that is posted twice, so a file with balances gets the
 // question only if some fact favours another column.
 func (c *checker) dateQuestion() error {
-	if c.lastReading == nil {
+	if c.lastReading == nil && !c.lacksReading {
 		return nil
 	}
-	err := c.file.DateQuestion(*c.lastReading, c.isImportedOn)
+	err := c.file.DateQuestion(*cmp.Or(c.lastReading, new(bookfile.Reading)), c.isImportedOn)
 	if q, ok := errors.AsType[*bookfile.Error](err); ok && q.Undecided &&
 		!slices.ContainsFunc(c.registerList, func(g *register) bool { return g.balance == nil }) {
 		return nil
