@@ -10,12 +10,13 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/testcluster/servers"
 )
 
 var released = flag.String("released", "", "a directory with juno and juno-comet of a release")
 
-// TestRollingUpgrade replaces the program of one node at a time under load, and takes one back.
-// It then upgrades that node again, and raises the rules version. The release creates the ledger.
+// TestRollingUpgrade replaces the program of one node at a time under load, and takes the first
+// one back for a while. It then raises the rules version. The release creates the ledger.
 func TestRollingUpgrade(t *testing.T) {
 	if *released == "" {
 		t.Skip("only with -released: make compat-engines")
@@ -31,25 +32,41 @@ func TestRollingUpgrade(t *testing.T) {
 	w.client = w.connect("bank")
 	stop := w.startWorkers()
 	defer stop()
-	for i, program := range []string{os.Args[0], os.Args[0], os.Args[0], os.Args[0], old} {
-		id := juno.NodeID(i%validators + 1)
+	request := juno.RequestID(1)
+	restart := func(id juno.NodeID, program string) {
 		w.Stop(id)
 		w.awaitPayments(10)
 		w.program = program
 		w.Start(id)
+	}
+	// Until the third node is upgraded, its reads need the heartbeats of the release.
+	checkReads := func(id juno.NodeID) {
+		request++
+		name := fmt.Sprint("stage", request)
+		w.call(t.Context(), w.client, request, "CreateAccount "+name)
+		w.wantAccountAt(id, name)
+	}
+	for i, program := range []string{os.Args[0], old, os.Args[0], os.Args[0]} {
+		id := juno.NodeID(max(1, i-1))
+		restart(id, program)
 		w.juno("status", "--connect", w.dir, "--wait", "2m")
 		w.awaitPayments(30)
-		// Until the third node is upgraded, its reads need the heartbeats of the release.
-		if name := fmt.Sprint("stage", i); program != old {
-			w.call(t.Context(), w.client, juno.RequestID(2+i), "CreateAccount "+name)
-			w.wantAccountAt(id, name)
+		if program != old {
+			checkReads(id)
 		}
 	}
 	w.awaitOutput("not upgraded", "upgrade", "--connect", w.dir)
-	w.Stop(1)
-	w.program = os.Args[0]
-	w.Start(1)
+	// The release's CometBFT computes the time of a block differently. So the last node exits when
+	// three others agree on a block of theirs, and the payments must go on without it.
+	restart(3, os.Args[0])
+	for w.Nodes[3].Running() {
+		w.awaitPayments(10)
+	}
+	servers.Kill(w.Processes, 4)
+	restart(4, os.Args[0])
 	w.juno("status", "--connect", w.dir, "--wait", "2m")
+	checkReads(3)
+	checkReads(4)
 	w.juno("upgrade", "--connect", w.dir)
 	w.awaitPayments(30)
 	w.awaitOutput(fmt.Sprint("rules ", juno.RulesVersion()), "shell", "--connect", w.dir, "--as",
