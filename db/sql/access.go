@@ -31,7 +31,7 @@ var accessOf = declare(map[access]string{
 		account_statement pending_entries pending_postings prices assertions imports import_links
 		balance_sheet_by income_statement_by trial_balance_for account_changes pending_changes
 		open_items balance balance_currency fixed hopper restatements closing_postings conversions
-		account_kind account_tags callers`,
+		account_kind account_tags callers currency_scale`,
 	accessPublic: `generate_series tables columns json_each json_tree
 		index_at last_index sha256 ed25519_verify regexp like like_case glob instr is_like
 		is_not_like is_ilike is_not_ilike mask_index batch_end ||`,
