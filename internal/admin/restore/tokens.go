@@ -10,7 +10,9 @@ import (
 	"juno/internal/archive/objects"
 	"juno/internal/archive/outage"
 	"juno/internal/archive/tail"
+	"juno/internal/directory/lineage"
 	"juno/internal/recovery/salvage"
+	"juno/internal/recovery/takeover"
 	"juno/internal/sys/vfs"
 )
 
@@ -67,6 +69,11 @@ func (r *run) archiveOfSource(ctx context.Context) ([]objects.Store, error) {
 	}
 	place, g := r.history.Earlier[0], r.dir.Genesis
 	if has, err := outage.HasFiles(ctx, place, g); !has {
+		// An archive has no files before its first round, and so no revocations either.
+		k, damage := lineage.ReadKnown(vfs.OS{}, r.dir.Path)
+		if err == nil && damage == nil && !k.Seen && !takeover.IsBound(vfs.OS{}, r.dir.Path) {
+			return nil, nil
+		}
 		err = outage.Explain(place, g, err)
 		if err != nil && (r.result.Voters > 1 || outage.IsGivenUp(vfs.OS{}, r.dir.Path, place)) {
 			return nil, nil
