@@ -390,3 +390,27 @@ func TestPromotionOfAStandbyWithAnOutdatedKey(t *testing.T) {
 	s.run("promote", "north")
 	s.run("shell", "north", "--as", "alice", "-c", "SELECT 1")
 }
+
+// Only a primary knows that its archive has had no round yet. A backup from that time cannot tell
+// an archive that is still empty from one that is not mounted.
+func TestSandboxBeforeTheFirstRound(t *testing.T) {
+	testenv.Slow(t)
+	s := newSite(t)
+	s.create("east")
+	s.must(os.WriteFile(s.path("east/juno.conf"), []byte("archive = "+s.path("vault")), 0o600))
+	s.run("backup", "east", "early")
+	s.run("restore", "east", "rewound", "--to=2")
+	s.run("restore", "rewound", "first", "--sandbox")
+
+	s.writeTokens("old.tokens", "app", "leaked")
+	s.writeTokens("tokens", "app", "leaked")
+	east := s.serve("gateway", "east", "--archive=vault", "--tokens", "tokens")
+	s.storeRevocation("token", "leaked", "revoke", "--tokens", "tokens", "--dir", "east")
+	s.must(east.Stop())
+	s.must(os.Rename(s.path("vault"), s.path("unmounted")))
+	s.fails(1, "a revoked token might work again.* Is it mounted", "restore", "early", "second",
+		"--sandbox")
+	s.must(os.Rename(s.path("unmounted"), s.path("vault")))
+	s.run("restore", "early", "second", "--sandbox")
+	s.wantRevoked(s.serve("gateway", "second", "--tokens", "old.tokens"), "leaked")
+}

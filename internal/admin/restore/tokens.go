@@ -10,6 +10,7 @@ import (
 	"juno/internal/archive/objects"
 	"juno/internal/archive/outage"
 	"juno/internal/archive/tail"
+	"juno/internal/directory/copymark"
 	"juno/internal/directory/lineage"
 	"juno/internal/recovery/salvage"
 	"juno/internal/recovery/takeover"
@@ -69,9 +70,7 @@ func (r *run) archiveOfSource(ctx context.Context) ([]objects.Store, error) {
 	}
 	place, g := r.history.Earlier[0], r.dir.Genesis
 	if has, err := outage.HasFiles(ctx, place, g); !has {
-		// An archive has no files before its first round, and so no revocations either.
-		k, damage := lineage.ReadKnown(vfs.OS{}, r.dir.Path)
-		if err == nil && damage == nil && !k.Seen && !takeover.IsBound(vfs.OS{}, r.dir.Path) {
+		if err == nil && precedesArchive(r.dir.Path) {
 			return nil, nil
 		}
 		err = outage.Explain(place, g, err)
@@ -83,6 +82,16 @@ func (r *run) archiveOfSource(ctx context.Context) ([]objects.Store, error) {
 	}
 	store, err := archivefile.Open(place)
 	return []objects.Store{store}, err
+}
+
+// precedesArchive reports whether a directory knows that its archive has had no round, and so has
+// no revocations for it. A backup cannot know that, because its original has gone on. A rewound
+// copy has taken its revocations along, and follows no archive.
+func precedesArchive(dir string) bool {
+	fsys := vfs.OS{}
+	k, damage := lineage.ReadKnown(fsys, dir)
+	return damage == nil && !k.Seen && !takeover.IsBound(fsys, dir) &&
+		(!copymark.IsSet(fsys, dir) || copymark.Read(fsys, dir).Rewound)
 }
 
 // listsTokens reports whether an archive shows a list of tokens, which may be unreadable.

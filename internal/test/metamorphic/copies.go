@@ -80,6 +80,11 @@ func (w *world) restoreCommand(n *instance, to string) []string {
 		source = n.path
 	case "backup":
 		w.juno("backup", n.path, source)
+		if _, err := os.Stat(w.archivePath()); err != nil && tiered && !w.isCluster() {
+			// A backup cannot tell an archive without a round from one that is not mounted.
+			w.certify()
+			w.juno("archive", n.path, "--to", w.archivePath())
+		}
 	case "export":
 		whole := tiered || n.Dropped() == 0
 		w.juno("snapshot", "export", n.path, source, fmt.Sprint("--whole=", whole),
