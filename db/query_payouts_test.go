@@ -105,3 +105,17 @@ func TestPayoutChecksKeepRows(t *testing.T) {
 		}
 	}
 }
+
+// A limited reader's transfers are checked too, with the decimal places of their currency.
+func TestLimitedReaderPaysOut(t *testing.T) {
+	w := newWorld(t, 1, 0)
+	for shares, want := range map[string]bool{"0.5": false, "0.9": true} {
+		text := sqlquery.AsPayout("SELECT 'pool', payee, amount * "+shares+", currency "+
+			"FROM postings, (VALUES ('a'), ('b')) v (payee)",
+			"source", "target", "amount", "currency")
+		got, ok := w.whole(w.reader(t, true), juno.Query{Text: text})
+		if !ok || strings.Contains(got, "more than its amount") != want {
+			t.Errorf("two shares of %s: want a warning: %t, got %s", shares, want, got)
+		}
+	}
+}

@@ -51,10 +51,8 @@ func fixedFunc(c *caller, a arguments, o *result) error {
 // currencyScaleFunc is the number of decimal places of a currency, which the check of a payout
 // needs. It is NULL if they are not fixed, and for an unknown currency, which the write refuses.
 func currencyScaleFunc(c *caller, a arguments, o *result) error {
-	if c.run.scales == nil {
-		if err := c.run.readScales(); err != nil {
-			return err
-		}
+	if err := c.run.readScales(); err != nil {
+		return err
 	}
 	o.null()
 	if scale, known := c.run.scales[a[0].Text]; known && scale != ScaleNone {
@@ -65,10 +63,8 @@ func currencyScaleFunc(c *caller, a arguments, o *result) error {
 
 // scaleOf returns the number of decimal places of a currency, or ScaleNone if that is not fixed.
 func (r *run) scaleOf(currency string) (int8, error) {
-	if r.scales == nil {
-		if err := r.readScales(); err != nil {
-			return 0, err
-		}
+	if err := r.readScales(); err != nil {
+		return 0, err
 	}
 	scale, known := r.scales[currency]
 	if !known {
@@ -77,7 +73,11 @@ func (r *run) scaleOf(currency string) (int8, error) {
 	return scale, nil
 }
 
+// readScales fills in the scales of a run, once.
 func (r *run) readScales() error {
+	if r.scales != nil {
+		return nil
+	}
 	r.scales = map[string]int8{}
 	return r.eachCurrency(func(row *CurrencyRow) { r.scales[strings.Clone(row.Name)] = row.Scale })
 }

@@ -86,14 +86,16 @@ var currencyScale = &types.Signature{
 // countUses returns a call of the aggregate useCounter. done is for the warning, as in "is paid".
 // sorted is false for a window function, which cannot have an order of its own.
 func (r *resolver) countUses(done string, u use, p payment, sorted bool) value {
-	signature := r.signature(fmt.Sprint("count uses ", done, sorted), func() *types.Signature {
+	counter := useCounter{done: done, sorted: sorted, hasPayer: p.payer.Op != tree.OpConst}
+	name := fmt.Sprint("count uses ", done, sorted, counter.hasPayer)
+	signature := r.signature(name, func() *types.Signature {
 		return &types.Signature{
 			Name: "count_uses", Result: types.Bool, Flags: types.TakesNull,
-			Aggregate: func() types.Aggregator { return &useCounter{done: done, sorted: sorted} },
+			Aggregate: func() types.Aggregator { return new(counter) },
 		}
 	})
 	args := []value{plain(u.key), plain(u.part), plain(u.whole), p.payee, p.side}
-	if p.payer.Op != tree.OpConst {
+	if counter.hasPayer {
 		args = append(args, p.payer, p.currency, apply(currencyScale, types.Int8, -1, p.currency),
 			plain(u.currency), plain(u.rows), plain(u.digest))
 	}
@@ -113,7 +115,9 @@ type useCounter struct {
 	done string
 	// sorted says that the uses of one row for one payee arrive together, so that the earlier ones
 	// can be forgotten. The executor's sort can spill to disk, which a map cannot.
-	sorted        bool
+	sorted bool
+	// hasPayer says that the uses are transfers. Step then also gets the arguments of exceedsWhole.
+	hasPayer      bool
 	parts, wholes useSet
 }
 
@@ -161,7 +165,7 @@ func (u *useCounter) Step(c *types.Call, args []types.Value) error {
 	if isRepeat {
 		u.warn(c, key.Text, side, u.done+repeatedAdvice)
 	}
-	if err != nil || isRepeat || len(args) == 5 {
+	if err != nil || isRepeat || !u.hasPayer {
 		return err
 	}
 	exceeds, err := u.exceedsWhole(c, key.Text, part, whole, args[5:])
