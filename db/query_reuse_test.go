@@ -5,10 +5,12 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"strings"
+	"sync"
 	"testing"
 
 	"juno"
 	sqlquery "juno/internal/query"
+	"juno/internal/test/testenv"
 )
 
 // reusedStatements have an account in $1 and $2, and a number in $3. Each has an operator that
@@ -39,7 +41,23 @@ var reusedStatements = []string{
 // Closures that have served other arguments, readers and moments give the rows, the error and the
 // warnings of new ones. A comment makes a text new to the cache of plans.
 func TestStatementsRunAgain(t *testing.T) {
-	w, random := newWorld(t, 1, 0), rand.New(rand.NewPCG(1, 2))
+	newWorld(t, 1, 0).runAgain(t, 1)
+}
+
+// A compiled statement serves one run at a time, whichever goroutine has had it before.
+func TestStatementsRunAgainAtOnce(t *testing.T) {
+	testenv.Slow(t)
+	w := newWorld(t, 1, 0)
+	var group sync.WaitGroup
+	for seed := range uint64(4) {
+		group.Go(func() { w.runAgain(t, seed) })
+	}
+	group.Wait()
+}
+
+// runAgain runs each of reusedStatements many times, and compares it with a new compilation.
+func (w *world) runAgain(t *testing.T, seed uint64) {
+	random := rand.New(rand.NewPCG(seed, 2))
 	readers := []context.Context{t.Context(), t.Context(), w.reader(t, false), w.reader(t, true)}
 	names := append(append([]string{"nobody"}, insideAccounts...), w.outside...)
 	name := func() juno.Value {
@@ -64,9 +82,10 @@ func TestStatementsRunAgain(t *testing.T) {
 			number := juno.Value{Kind: juno.Integer, Integer: random.Int64N(12)}
 			q.Args = []juno.Arg{{Value: name()}, {Value: name()}, {Value: number}}
 			got, ok := w.whole(ctx, q)
-			q.Text += fmt.Sprint(" -- ", i)
+			q.Text += fmt.Sprint(" -- ", seed, i)
 			if want, _ := w.whole(ctx, q); got != want {
-				t.Fatalf("%s\nwith %v gives\n%s\nwant\n%s", q.Text, q.Args, got, want)
+				t.Errorf("%s\nwith %v gives\n%s\nwant\n%s", q.Text, q.Args, got, want)
+				return
 			} else if ok {
 				answered++
 			}
