@@ -37,7 +37,7 @@ func allNumbers(t *testing.T) (all []number) {
 	return append(all, parseNumber(t, next))
 }
 
-// The numbers rise, the changelog has each, and the manual names the commit of each release.
+// The numbers rise, and the changelog has each, with the commit of each release.
 func TestReleaseNumbers(t *testing.T) {
 	all := allNumbers(t)
 	changelog, err := os.ReadFile(filepath.Join(moduleRoot, "CHANGELOG.md"))
@@ -51,13 +51,11 @@ func TestReleaseNumbers(t *testing.T) {
 			t.Errorf("CHANGELOG.md has neither a section nor a row for release %v", n)
 		}
 	}
-	page := readLines(t, filepath.Join(moduleRoot, "docs/operate/UPGRADING.md"))
 	for r, n := range releasedNumbers {
-		isRow := func(line string) bool {
-			return strings.HasPrefix(line, "| ["+n+"]") && strings.Contains(line, string(r))
-		}
-		if !slices.ContainsFunc(page, isRow) {
-			t.Errorf("docs/operate/UPGRADING.md has no row for release %s with commit %s", n, r)
+		_, section, _ := strings.Cut(string(changelog), "\n## "+n+"\n")
+		section, _, _ = strings.Cut(section, "\n## ")
+		if !strings.Contains(section, string(r)) {
+			t.Errorf("CHANGELOG.md does not name the commit %s of release %s", r, n)
 		}
 	}
 }
