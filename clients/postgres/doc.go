@@ -13,7 +13,7 @@
 // For example, it lists tables, passes parameters and cancels a statement. A check prints the
 // names, types and values that the client received as one line of JSON. The same program runs on
 // both servers, and the lines have to be equal, except for the differences that
-// differences_test.go lists with their reasons. The table in docs/reference/POSTGRES.md is
+// differences_test.go lists with their reasons. The table in docs/internals/TESTING.md is
 // generated from the results and that list.
 //
 // The data that pg_dump writes has to restore into PostgreSQL with the same rows, and Django's

@@ -11,9 +11,10 @@ import (
 	"testing"
 )
 
-var writeFlag = flag.Bool("write", false, "write the table of docs/reference/POSTGRES.md anew")
+var writeFlag = flag.Bool("write", false, "write the tables of docs/internals/TESTING.md anew")
 
-var page = filepath.Join("..", "..", "docs", "reference", "POSTGRES.md")
+// page has the tables of results.
+var page = filepath.Join("..", "..", "docs", "internals", "TESTING.md")
 
 // A table of the page is between two marks. The first has the name of the table.
 const (
@@ -75,9 +76,9 @@ func comparePage(t *testing.T, name, now string) {
 	}
 }
 
-// The models on the page are those of the tested programs.
+// The models in the manual are those of the tested programs.
 func TestPageModels(t *testing.T) {
-	text, err := os.ReadFile(page)
+	text, err := os.ReadFile(filepath.Join("..", "..", "docs", "reference", "POSTGRES.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
