@@ -26,7 +26,6 @@ import (
 // --with.
 type terms struct {
 	cosign.Sender
-	others   string // names or key ids of the cosigners
 	signOnly string // write the command to this file
 	// with is the file of a command that is to be signed or submitted.
 	with     string
@@ -39,8 +38,11 @@ type terms struct {
 }
 
 func (t *terms) flags(set *flag.FlagSet) {
-	set.StringVar(&t.others, "cosign", "",
-		"cosign the commands as these clients, `a,b` (names or key ids)")
+	set.Func("cosign", "cosign the commands as these clients, `a,b` (names or key ids)",
+		func(list string) error {
+			t.Cosigners = append(t.Cosigners, words(list)...)
+			return nil
+		})
 	set.Uint64Var(&t.Gas, "gas", 0, "gas limit of a program; 0 is the ledger's default")
 	set.StringVar(&t.signOnly, "sign-only", "",
 		"write the signed command to this `file` for the cosigners, without submitting it")
@@ -158,7 +160,6 @@ func (t *terms) begin(
 		fmt.Fprintf(c.Err, "warning: --gas %d is above the maximum; the limit is %d\n", t.Gas,
 			cost.ProgramMax)
 	}
-	t.Cosigners = words(t.others)
 	// signs is true if the flags ask for a command with cosigners, a gas limit or a file. ends is
 	// true if they ask to end a deal.
 	signs := t.Needed() || t.signOnly != "" || t.with != ""

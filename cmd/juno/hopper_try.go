@@ -140,12 +140,11 @@ func (r *repl) submit(ctx context.Context, c *script.Command) (err error) {
 		}
 		err = errors.Join(err, closing)
 	}()
-	var others []string
+	t := &terms{}
 	for _, s := range c.Signers[1:] {
-		others = append(others, s.Client)
+		t.Cosigners = append(t.Cosigners, s.Client)
 	}
 	text := texts{c.Text}
-	t := &terms{others: strings.Join(others, ",")}
 	if _, err := t.begin(ctx, r.console, r.path, d.Identity().Client, &text); err != nil {
 		return err
 	}
