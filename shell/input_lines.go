@@ -5,6 +5,7 @@ import (
 	"io"
 	"regexp"
 	"strings"
+	"sync"
 	"unicode/utf8"
 
 	"juno"
@@ -94,7 +95,7 @@ func (q *quoteState) scan(text string, kind syntaxKind) bool {
 			q.closer = rest[:1]
 		// A dollar sign may begin PostgreSQL's $tag$…$tag$ string.
 		case c == '$' && kind == syntaxSQL && !wordEnd.MatchString(before):
-			q.closer, q.escapes = dollarTag.FindString(rest), false
+			q.closer, q.escapes = dollarTag().FindString(rest), false
 			step = max(1, len(q.closer))
 		case c == '(':
 			q.depth++
@@ -109,7 +110,9 @@ func (q *quoteState) scan(text string, kind syntaxKind) bool {
 func (q *quoteState) quoted() bool { return strings.ContainsAny(q.closer, `"'$`) }
 
 var (
-	dollarTag    = regexp.MustCompile(`^\$([\pL_][\pL\w]*)?\$`)
+	dollarTag = sync.OnceValue(func() *regexp.Regexp {
+		return regexp.MustCompile(`^\$([\pL_][\pL\w]*)?\$`)
+	})
 	escapePrefix = regexp.MustCompile(`\b[Ee]$`)
 	wordEnd      = regexp.MustCompile(`\w$`)
 )

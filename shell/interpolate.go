@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"juno"
 	"juno/internal/sql/parse"
@@ -30,7 +31,9 @@ var (
 	digitCode = regexp.MustCompile(`^(\d[\w:.@-]*|\d{4}-\d\d-\d\d[ T][\d:.+Z-]+)$`)
 	// leadingName matches the first word of a value. The second group is not empty if that word
 	// begins a function call or a typed literal, as in now() or date '2026-03-31'.
-	leadingName = regexp.MustCompile(`^([\pL_][\pL\w]*)([\w.\s]*[('])?`)
+	leadingName = sync.OnceValue(func() *regexp.Regexp {
+		return regexp.MustCompile(`^([\pL_][\pL\w]*)([\w.\s]*[('])?`)
+	})
 )
 
 // interpolate returns a statement with the values of its variables written into it. A variable that
@@ -129,7 +132,7 @@ func (r reference) number(value string) (string, error) {
 // isUnknownName reports whether a value begins with a name that means nothing in a statement, as
 // alice and inv-17 do. psql has no meaning for such a value, so it can only be a text.
 func (s *session) isUnknownName(value string, r reference, tokens []parse.Token) bool {
-	m := leadingName.FindStringSubmatch(value)
+	m := leadingName().FindStringSubmatch(value)
 	if m == nil || m[2] != "" {
 		return false
 	}
@@ -188,7 +191,7 @@ func (b *bindings) checkCommand(text string) error {
 		return nil
 	}
 	var quotes quoteState
-	for _, m := range mention.FindAllStringSubmatchIndex(text, -1) {
+	for _, m := range mention().FindAllStringSubmatchIndex(text, -1) {
 		colon, name := m[3], strings.Trim(text[m[4]:m[5]], `'"`)
 		quotes.scan(text[:colon], syntaxJournal)
 		_, isSet := b.named[name]

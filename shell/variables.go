@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"juno"
 	"juno/internal/query"
@@ -64,7 +65,9 @@ func variables() []*backslashCommand {
 
 // mention matches :name, :'name' and :"name", with the character before them. The colon in
 // assets:bank or in a cast begins no variable.
-var mention = regexp.MustCompile(`(^|[^\pL\pN_:]):('\w+'|"\w+"|\w+)`)
+var mention = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`(^|[^\pL\pN_:]):('\w+'|"\w+"|\w+)`)
+})
 
 // replace calls with for each variable that a text mentions, and puts the result in its place. A
 // name without a value stays as it is. If inSQL is true, so do strings and comments.
@@ -72,7 +75,7 @@ func (b *bindings) replace(text string, inSQL bool, with func(name string) strin
 	var out strings.Builder
 	var quotes quoteState
 	done := 0
-	for _, m := range mention.FindAllStringSubmatchIndex(text, -1) {
+	for _, m := range mention().FindAllStringSubmatchIndex(text, -1) {
 		colon, name := m[3], strings.Trim(text[m[4]:m[5]], `'"`)
 		quotes.scan(text[:colon], syntaxSQL)
 		if _, isSet := b.named[name]; isSet && (!inSQL || quotes.closer == "") {

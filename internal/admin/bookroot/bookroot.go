@@ -17,6 +17,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"juno"
 	"juno/datadir"
@@ -34,7 +35,9 @@ const (
 )
 
 // namePattern needs no escaping in a URL or a cookie, and fits PostgreSQL's names of databases.
-var namePattern = regexp.MustCompile(`^[A-Za-z0-9_][A-Za-z0-9_.-]{0,62}$`)
+var namePattern = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`^[A-Za-z0-9_][A-Za-z0-9_.-]{0,62}$`)
+})
 
 // ErrName describes the names that IsName accepts, except that IsName also refuses a leading dot.
 var ErrName = errors.New("the name of a book has up to 63 of the characters A-Z a-z 0-9 _ . -, " +
@@ -44,7 +47,7 @@ var ErrName = errors.New("the name of a book has up to 63 of the characters A-Z 
 var ErrEmpty = errors.New("has no books")
 
 // IsName reports whether a text is a valid name for a book.
-func IsName(name string) bool { return namePattern.MatchString(name) }
+func IsName(name string) bool { return namePattern().MatchString(name) }
 
 // Book is one subdirectory of a root, such as tenants/north.
 type Book struct {

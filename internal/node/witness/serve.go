@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"regexp"
 	"strings"
+	"sync"
 
 	"juno"
 	"juno/verify"
@@ -48,7 +49,7 @@ func (w *Witness) Handler(log *slog.Logger) http.Handler {
 	})
 	// ServeMux refuses this route as a pattern: it would overlap with the one above.
 	return http.HandlerFunc(func(out http.ResponseWriter, r *http.Request) {
-		match := monitorRoute.FindStringSubmatch(r.URL.Path)
+		match := monitorRoute().FindStringSubmatch(r.URL.Path)
 		if match == nil || r.Method != http.MethodGet && r.Method != http.MethodHead {
 			mux.ServeHTTP(out, r)
 			return
@@ -58,7 +59,9 @@ func (w *Witness) Handler(log *slog.Logger) http.Handler {
 	})
 }
 
-var monitorRoute = regexp.MustCompile(`^/([0-9a-f]{64})/checkpoint$`)
+var monitorRoute = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`^/([0-9a-f]{64})/checkpoint$`)
+})
 
 // serveHead answers with the checkpoint of a log that was cosigned last.
 func (w *Witness) serveHead(out http.ResponseWriter, log *slog.Logger, origin juno.Hash) {

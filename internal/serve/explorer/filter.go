@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 	"unicode/utf8"
 
@@ -303,7 +304,9 @@ func (r *report) readForm(v *visit, params []string) (first error) {
 
 // typedAmount is a decimal number, with thousands separators as pages show them or without. A
 // decimal comma, as in 12,50, is not taken for a separator.
-var typedAmount = regexp.MustCompile(`^(\d{1,38}|[1-9]\d{0,2}(,\d{3}){1,12})(\.\d{1,38})?$`)
+var typedAmount = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`^(\d{1,38}|[1-9]\d{0,2}(,\d{3}){1,12})(\.\d{1,38})?$`)
+})
 
 // checkFilter validates a field, and returns its value in the form that statements use.
 func checkFilter(f *filterField) (string, error) {
@@ -323,7 +326,7 @@ func checkFilter(f *filterField) (string, error) {
 			return "", wrong("%s: %s is not a date such as 2026-01-31", f.Label, juno.Clean(value))
 		}
 	case f.Name == paramMin || f.Name == paramMax:
-		if value = strings.TrimSpace(value); !typedAmount.MatchString(value) {
+		if value = strings.TrimSpace(value); !typedAmount().MatchString(value) {
 			return "", wrong("%s: %s is not an amount such as 1250.50, without a sign", f.Label,
 				juno.Clean(value))
 		}

@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"juno/internal/sql/native"
@@ -24,13 +25,19 @@ const (
 // These match roughly what SQLite can read: a time that is not a number, a modifier such as
 // '+1 day', and a layout of strftime.
 var (
-	timeForm = regexp.MustCompile(
-		`^(?i:now|subsec(ond)?|` + clockForm + `|-?\d{4}-\d\d-\d\d[\sT]*(` + clockForm + `)?)$`)
-	modifierForm = regexp.MustCompile(`^(?i:ceiling|floor|localtime|utc|subsec(ond)?|` +
-		`(start|end) of (day|month|year)|weekday +[+-]?[0-6](\.0*)? *|` +
-		`[+-]?` + decimalForm + `\s+(second|minute|hour|day|month|year)s?|[+-]?` + clockForm +
-		`|[+-]\d{4,5}-(0\d|1[01])-([0-2]\d|30)(\s` + clockForm + `)?)$`)
-	layoutForm = regexp.MustCompile(`^([^%]|%[defFGgHIjJklmMpPRsSTuUVwWY%])*$`)
+	timeForm = sync.OnceValue(func() *regexp.Regexp {
+		return regexp.MustCompile(
+			`^(?i:now|subsec(ond)?|` + clockForm + `|-?\d{4}-\d\d-\d\d[\sT]*(` + clockForm + `)?)$`)
+	})
+	modifierForm = sync.OnceValue(func() *regexp.Regexp {
+		return regexp.MustCompile(`^(?i:ceiling|floor|localtime|utc|subsec(ond)?|` +
+			`(start|end) of (day|month|year)|weekday +[+-]?[0-6](\.0*)? *|` +
+			`[+-]?` + decimalForm + `\s+(second|minute|hour|day|month|year)s?|[+-]?` + clockForm +
+			`|[+-]\d{4,5}-(0\d|1[01])-([0-2]\d|30)(\s` + clockForm + `)?)$`)
+	})
+	layoutForm = sync.OnceValue(func() *regexp.Regexp {
+		return regexp.MustCompile(`^([^%]|%[defFGgHIjJklmMpPRsSTuUVwWY%])*$`)
+	})
 )
 
 // The Julian days of the years 1 to 9999.
@@ -54,7 +61,7 @@ var (
 		isClockTime,
 	}
 	firstModifier = &clockArgument{"modifier", modifierHint, func(v types.Value, _ string) bool {
-		return isUnitModifier(v.Text) || modifierForm.MatchString(v.Text)
+		return isUnitModifier(v.Text) || modifierForm().MatchString(v.Text)
 	}}
 	laterModifier = &clockArgument{"later modifier", modifierHint, matching(modifierForm)}
 	clockLayout   = &clockArgument{
@@ -63,8 +70,8 @@ var (
 	}
 )
 
-func matching(form *regexp.Regexp) func(types.Value, string) bool {
-	return func(v types.Value, _ string) bool { return form.MatchString(v.Text) }
+func matching(form func() *regexp.Regexp) func(types.Value, string) bool {
+	return func(v types.Value, _ string) bool { return form().MatchString(v.Text) }
 }
 
 // isUnitModifier reports whether a modifier gives the unit of a number. Such a modifier must
@@ -98,7 +105,7 @@ func isClockTime(v types.Value, modifier string) bool {
 		d, isNumber := parseNumber(v.Text)
 		if !isNumber {
 			return modifier != "unixepoch" && modifier != "julianday" &&
-				timeForm.MatchString(v.Text) && hasItsDay(v.Text, modifier)
+				timeForm().MatchString(v.Text) && hasItsDay(v.Text, modifier)
 		}
 		n = d.Float64()
 	}
