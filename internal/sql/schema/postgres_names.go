@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"juno/internal/sql/pgsystem"
 )
@@ -15,18 +16,22 @@ import (
 //go:embed postgres_functions.txt
 var functionsText string
 
+// argumentCounts has the rest of each line of functionsText, by the name with which it begins.
+var argumentCounts = sync.OnceValue(func() map[string]string {
+	all := make(map[string]string, strings.Count(functionsText, "\n"))
+	for line := range strings.Lines(functionsText) {
+		name, counts, _ := strings.Cut(line, " ")
+		all[name] = counts
+	}
+	return all
+})
+
 // PostgresHasFunction reports whether PostgreSQL has a function or operator with so many arguments.
 func PostgresHasFunction(name string, args int) bool {
-	for line := range strings.Lines(functionsText) {
-		own, counts, _ := strings.Cut(line, " ")
-		if own != name {
-			continue
-		}
-		for count := range strings.FieldsSeq(counts) {
-			least, variadic := strings.CutSuffix(count, "+")
-			if n, _ := strconv.Atoi(least); n == args || variadic && n < args {
-				return true
-			}
+	for count := range strings.FieldsSeq(argumentCounts()[name]) {
+		least, variadic := strings.CutSuffix(count, "+")
+		if n, _ := strconv.Atoi(least); n == args || variadic && n < args {
+			return true
 		}
 	}
 	return false
