@@ -315,7 +315,7 @@ func (b *bindings) cutArgument(text string) (arg argument, rest string, err erro
 	if strings.HasPrefix(text, "|") {
 		return arg, rest, errors.New("the shell sends no output to a program; pipe its own output")
 	}
-	for _, m := range mention.FindAllStringSubmatch(arg.text, -1) {
+	for _, m := range mention().FindAllStringSubmatch(arg.text, -1) {
 		name := strings.Trim(m[2], `'"`)
 		v, isSet := b.named[name]
 		if !isSet && juno.CheckArgName(name) == nil {

@@ -202,7 +202,7 @@ func parseBindings(text string) ([]binding, error) {
 		}
 		target, rest := cutTarget(text)
 		// psql would replace the variable.
-		if m := mention.FindStringSubmatch(rest); m != nil && strings.HasPrefix(rest, ":") {
+		if m := mention().FindStringSubmatch(rest); m != nil && strings.HasPrefix(rest, ":") {
 			return nil, fmt.Errorf(`\bind takes no variable; write %s in the statement, or put `+
 				"the value in quotes", m[0])
 		}

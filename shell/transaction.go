@@ -134,9 +134,10 @@ func (s *session) submit(
 
 // read starts a query, which in a transaction sees its snapshot and its writes.
 func (s *session) read(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	traits := transaction.TraitsOf(q.Text)
 	// Timed fixes the times that functions such as now() return. Its last argument is false because
 	// an implicit transaction of the shell begins only with its first write.
-	ctx = s.txn.Timed(ctx, q, false)
+	ctx = s.txn.Timed(ctx, traits, q.Args, false)
 	// With juno.as_of, a query reads the past and not the transaction's snapshot. In a failed
 	// transaction it goes on to Read, which refuses it.
 	if s.asOf.index != 0 && s.txn.State() != transaction.Failed {
@@ -149,7 +150,7 @@ func (s *session) read(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if s.cosigned() && s.txn.Isolation() == transaction.RepeatableRead {
 		s.txn.Lock()
 	}
-	q, err := s.txn.Read(ctx, q)
+	q, err := s.txn.Read(ctx, q, traits)
 	if err != nil {
 		return nil, err
 	}

@@ -97,15 +97,18 @@ var (
 // MayReadClock reports whether the text of a query or of an argument names the current time, or
 // converts to a time. Unless they read uncommitted writes, other queries need no clock, and can be
 // sent in the form that nodes of every release accept.
-func MayReadClock(q juno.Query) bool {
-	return namesClock(q.Text) || slices.ContainsFunc(q.Args, func(a juno.Arg) bool {
-		return a.Value.Kind == juno.Text && namesClock(a.Value.Text)
+func MayReadClock(q juno.Query) bool { return NamesClock(q.Text) || ArgsNameClock(q.Args) }
+
+// ArgsNameClock reports whether NamesClock is true for the text of an argument.
+func ArgsNameClock(args []juno.Arg) bool {
+	return slices.ContainsFunc(args, func(a juno.Arg) bool {
+		return a.Value.Kind == juno.Text && NamesClock(a.Value.Text)
 	})
 }
 
-// namesClock reports whether a text has one of clockWords, or one of timeTypes as a function or
+// NamesClock reports whether a text has one of clockWords, or one of timeTypes as a function or
 // in a cast. It does not parse the text, so words in literals and comments count too.
-func namesClock(text string) bool {
+func NamesClock(text string) bool {
 	for start, end := 0, 0; start < len(text); start = end + 1 {
 		end = start
 		for end < len(text) && isWordByte(text[end]) {

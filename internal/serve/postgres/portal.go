@@ -277,11 +277,10 @@ func (s *session) answering(p *portal, f func() error) error {
 // (see answer). It then repeats a query of the ledger at the same log entry and with the same
 // clock, so that now() keeps its value. A query of the catalog returns the rows of its first run.
 func (s *session) asking(p *portal) func(context.Context) (rows, error) {
-	text, args := p.of.query, p.args
+	text, args, given := p.of.query, p.args, juno.Args(p.args...)
 	// The last argument says whether the statement shares an implicit transaction with others, and
 	// thus the time of that transaction.
-	clock := query.ClockFrom(s.tx.Timed(s.context(),
-		juno.Query{Text: text, Args: juno.Args(args...)},
+	clock := query.ClockFrom(s.tx.Timed(s.context(), p.of.traits, given,
 		s.implicit.several && s.mode() != transaction.Immediate))
 	if p.of.statement.Catalog {
 		q := catalog.Query{Text: text, Types: p.of.statement.Types, Args: args}
@@ -306,7 +305,7 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 			return new(*kept), nil
 		}
 	}
-	q := juno.Query{Text: text, Args: juno.Args(args...), At: s.settings.asOf}
+	q := juno.Query{Text: text, Args: given, At: s.settings.asOf}
 	// Whole makes a result that would lack entries an error; see partial.go.
 	q.Whole = s.settings.get(settingPartial) != "on"
 	// ran says that the query has run before. Only its first run locks rows, or warns.
@@ -359,10 +358,10 @@ func (s *session) readInTransaction(ctx context.Context, of *prepared, q juno.Qu
 	read juno.Query, err error,
 ) {
 	if s.tx.State() == transaction.Idle && !of.statement.Locking {
-		return s.tx.Read(ctx, q)
+		return s.tx.Read(ctx, q, of.traits)
 	}
 	err = s.parsingAgain(of.parsed, func() (err error) {
-		read, err = s.tx.Read(ctx, q)
+		read, err = s.tx.Read(ctx, q, of.traits)
 		return err
 	})
 	return read, err

@@ -9,6 +9,7 @@ import (
 	"juno/internal/query"
 	"juno/internal/sql/dialect"
 	"juno/internal/sql/resolve"
+	"juno/internal/write/transaction"
 )
 
 // texts caches parsed statements for the sessions, because programs repeat their statements. When
@@ -77,6 +78,8 @@ type parsed struct {
 	statement *dialect.Statement
 	shift     int // how many bytes the settings have added before the client's text
 	memory    int // how much it takes to parse the statement
+	// traits describe statement.Text for the transaction.
+	traits transaction.Traits
 }
 
 const (
@@ -149,6 +152,7 @@ func (t *texts) read(key textKey, meter *parserMeter) (parsed, error) {
 		if err != nil {
 			return p, err
 		}
+		p.traits = transaction.TraitsOf(p.statement.Text)
 	}
 	size := len(key.text) + max(p.shift, 0) + p.statement.Size()
 	t.mu.Lock()

@@ -16,7 +16,7 @@ const amountsSQL = "SELECT name, currency, status, balance, available, pending_c
 	"FROM accounts WHERE name IN ('a', 'b', 'd', 'new')"
 
 func (b *bank) read(text string) string {
-	q := must(b.session.Read(b.t.Context(), juno.Query{Text: text}))
+	q := must(b.session.Read(b.t.Context(), juno.Query{Text: text}, TraitsOf(text)))
 	rows, _, err := b.session.ask(b.t.Context(), q)
 	var cells []string
 	for _, row := range must(rows, err) {

@@ -24,8 +24,11 @@ func wallClock() juno.Millis { return juno.Millis(time.Now().UnixMilli()) }
 // Timed returns the context for a query, with the time of the statement and, in a block, the time
 // of the transaction. It returns ctx unchanged if the query needs neither. implicit says that the
 // statement is part of a larger transaction although no block is open.
-func (s *Session) Timed(ctx context.Context, q juno.Query, implicit bool) context.Context {
-	if !query.MayReadClock(q) && s.buffer.count == 0 { // buffered writes show the time too
+func (s *Session) Timed(
+	ctx context.Context, of Traits, args []juno.Arg, implicit bool,
+) context.Context {
+	// Buffered writes show the time too.
+	if !of.namesClock && !query.ArgsNameClock(args) && s.buffer.count == 0 {
 		return ctx
 	}
 	c := query.Clock{Statement: wallClock()}

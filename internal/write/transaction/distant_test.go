@@ -166,7 +166,7 @@ func (c *contended) begin(t *testing.T, reads int) *Session {
 	s.snapshot = 1
 	c.bank, c.head = &bank{t: t, session: s}, 2
 	for range reads {
-		must(s.Read(t.Context(), juno.Query{Text: unnamedRead}))
+		must(s.Read(t.Context(), juno.Query{Text: unnamedRead}, Traits{}))
 	}
 	return s
 }

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strings"
 
 	"juno"
 	"juno/internal/access/scope"
@@ -30,12 +29,6 @@ func (s *Session) Lock() { s.locked = s.state != Idle }
 
 // LeftUnlocked reports whether the last Read has asked for locks that it could not take.
 func (s *Session) LeftUnlocked() bool { return s.leftUnlocked }
-
-// mayLock is false for most queries without FOR UPDATE or FOR SHARE, and saves parsing them.
-func mayLock(q juno.Query) bool {
-	text := strings.ToLower(q.Text)
-	return strings.Contains(text, "update") || strings.Contains(text, "share")
-}
 
 // lockRows locks the keys of a locking read, which is a query with FOR UPDATE or FOR SHARE. It
 // returns the query to run. If COMMIT should check a different query, it also returns that query's

@@ -71,7 +71,7 @@ func (b *bank) paid() string {
 	q := must(b.session.Read(b.t.Context(), juno.Query{
 		Text: "SELECT group_concat(target || '=' || amount, ' ') FROM transfers " +
 			"WHERE source IN ('a', 'c')",
-	}))
+	}, Traits{}))
 	rows, _, err := b.session.ask(b.t.Context(), q)
 	return must(rows, err)[0][0].Text
 }

@@ -37,7 +37,7 @@ func (s *Session) Snapshot(ctx context.Context) (juno.Index, error) {
 
 // Read returns a query as the session must run it: in a block, at the snapshot and with the
 // buffered writes. A locking read first waits for its locks. ctx must come from Timed.
-func (s *Session) Read(ctx context.Context, q juno.Query) (_ juno.Query, err error) {
+func (s *Session) Read(ctx context.Context, q juno.Query, of Traits) (_ juno.Query, err error) {
 	if s.state == Failed {
 		return q, ErrAborted
 	}
@@ -47,7 +47,7 @@ func (s *Session) Read(ctx context.Context, q juno.Query) (_ juno.Query, err err
 		return q, err
 	}
 	var parsed *reach.Query
-	if s.level.fixed() || s.locked || s.buffer.count > 0 || mayLock(q) {
+	if s.level.fixed() || s.locked || s.buffer.count > 0 || of.mayLock {
 		parsed = s.parse(ctx, q)
 	}
 	// checked is the text of the query that COMMIT checks, if that is not the one that runs.

@@ -93,7 +93,7 @@ func TestQueryOfOtherKeysExecutesNothing(t *testing.T) {
 		c.steps = 0
 		rows, _, err := c.session.ask(t.Context(), must(c.session.Read(t.Context(), juno.Query{
 			Text: "SELECT state FROM pending_entries WHERE reference = '" + reference + "'",
-		})))
+		}, Traits{})))
 		if len(rows) != 1 || err != nil || steps != (c.steps > 0) {
 			t.Errorf("%s: %d rows after %d steps: %v", reference, len(rows), c.steps, err)
 		}
@@ -123,7 +123,7 @@ func TestWriteBetweenCheckAndCommit(t *testing.T) {
 		b.session = New(overtaken{b, other}, new(Coordinator))
 		b.session.Begin(Serializable)
 		must(b.session.Read(t.Context(),
-			juno.Query{Text: "SELECT 1 FROM transfers WHERE reference = 'x'"}))
+			juno.Query{Text: "SELECT 1 FROM transfers WHERE reference = 'x'"}, Traits{}))
 		b.call(pay, false)
 		before := b.Ledger.Head().Index
 		o, err := b.session.Commit(t.Context())

@@ -150,8 +150,9 @@ func (s *Session) fill(ctx context.Context, st *Statement) ([]query.Note, error)
 	if err := checkNotes(st.Write, st.Notes); err != nil || st.Rows == nil {
 		return nil, err
 	}
-	ctx = s.Timed(ctx, *st.Rows, false)
-	q, err := s.Read(ctx, *st.Rows)
+	traits := TraitsOf(st.Rows.Text)
+	ctx = s.Timed(ctx, traits, st.Rows.Args, false)
+	q, err := s.Read(ctx, *st.Rows, traits)
 	if err != nil {
 		return nil, err
 	}
