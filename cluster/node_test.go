@@ -225,10 +225,18 @@ func (v *memValidator) TruncateTo(index juno.Index) {
 	}
 	v.at = v.at[:index]
 }
-func (v *memValidator) Halted() (bool, uint64)        { return false, 0 }
-func (v *memValidator) Committed(juno.Index)          {}
-func (v *memValidator) Keyring() *juno.Keyring        { return v.ring }
-func (v *memValidator) Highest(string) juno.RequestID { return 0 }
+func (v *memValidator) Halted() (bool, uint64) { return false, 0 }
+func (v *memValidator) Committed(juno.Index)   {}
+func (v *memValidator) Keyring() *juno.Keyring { return v.ring }
+
+func (v *memValidator) Highest(client string) (highest juno.RequestID) {
+	for _, k := range v.at {
+		if signer, known := v.ring.Lookup(k.key); known && signer.Subject == client {
+			highest = max(highest, k.request)
+		}
+	}
+	return highest
+}
 
 func (v *memValidator) Lookup(client string, r juno.RequestID) (juno.Index, bool) {
 	for _, k := range v.ring.Current(client, 1) {

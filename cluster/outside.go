@@ -18,15 +18,6 @@ func (n *Node) Key(id juno.KeyID) (juno.KeyRecord, bool) {
 	return n.admission.ring.Load().Lookup(id)
 }
 
-// Highest returns the highest request number of a client that is in the log, committed or not.
-func (n *Node) Highest(client string) (highest juno.RequestID, err error) {
-	err = n.call(func() error {
-		highest = n.validator.Highest(client)
-		return nil
-	})
-	return highest, err
-}
-
 // Flush waits until the writer has finished its queued writes and has synced the commit certificate
 // that it was deferring.
 func (n *Node) Flush(ctx context.Context) error {

@@ -97,7 +97,7 @@ func (l *Ledger) Alive(ctx context.Context) error {
 	answered := make(chan error, 1)
 	// This goroutine ends when the node stops, at the latest.
 	go func() {
-		_, err := l.node.Highest("")
+		_, err := l.node.Highest("") // only the loop can answer for a client without requests
 		answered <- err
 	}()
 	select {
