@@ -172,6 +172,7 @@ func (b *book) newGateway(tokens *tokenFile) *gateway.Gateway {
 		o.CheckKey = b.checkSigner
 	}
 	o.Parquet, o.QueryReceipt = b.parquet, backend.Guard(b.backend).QueryReceipt
+	o.QueryOrdered = b.orderer()
 	if b.options.Postgres != "" {
 		o.Postgres = b.traffic.Report
 	}
@@ -198,6 +199,7 @@ func (b *book) newSessions(config *tls.Config) *postgres.Server {
 		Warn:     b.warn,
 
 		BeforeMessage: b.tokens.checkAge,
+		QueryOrdered:  b.orderer(),
 		RequireTLS:    b.options.Cert != "" && !b.options.Plaintext,
 		Transactions:  string(b.options.Transactions),
 	})

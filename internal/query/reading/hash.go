@@ -31,6 +31,12 @@ func Asked(text string, rowsMax int, at juno.Index, args []juno.Arg) juno.Hash {
 	return sha256.Sum256(AppendArgs(AppendQuestion([]byte(questionTag), text, rowsMax, at), args))
 }
 
+// Marker returns the command that represents a question in the log, given the hash from Asked. The
+// ledger has no command for a query, so it observes an account that is named after the hash.
+// Normally no such account exists, and all nodes refuse the command alike. Refused or not, it gets
+// an index and changes no account.
+func Marker(asked juno.Hash) string { return "ObserveAccount query-" + asked.String() }
+
 // AppendArgs appends the arguments of a query: their number (uvarint), then for each its name
 // (text, empty for a positional one), its kind (1) and its value. The value has one byte for a
 // boolean, eight for an index or a time (milliseconds since 1970), and is otherwise encoded as in a

@@ -42,6 +42,9 @@ type Options struct {
 	Parquet func(ctx context.Context, w io.Writer, rows juno.Rows) error
 	// QueryReceipt proves the result of a statement. If it is nil, such receipts are not offered.
 	QueryReceipt func(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error)
+	// QueryOrdered, if not nil, records a query in the log and runs it at that entry. It gives
+	// ReadOrdered to a ledger that is no Cluster.
+	QueryOrdered func(ctx context.Context, q juno.Query) (juno.Rows, error)
 	// Hosts are the gateway's host names, besides IP addresses and localhost. If it is empty, a
 	// gateway with tokens accepts every name. One without tokens accepts only loopback names.
 	Hosts []string
@@ -338,10 +341,16 @@ func (g *Gateway) choose(r *http.Request) (*http.Request, error) {
 		view := cluster.Reading(how)
 		return r.WithContext(context.WithValue(r.Context(), readingKey{}, view)), nil
 	// A single node of a cluster serves read=quorum by first catching up; see prepareReplica.
-	case how == ReadQuorum && g.replica() != nil:
-	case how != ReadLocal:
-		return r, bad("This gateway has the answers of one node only",
-			"juno gateway --connect asks several.")
+	case how != ReadOrdered:
+	case g.options.QueryOrdered == nil:
+		return r, bad("read=ordered writes to the log, and this server cannot do that",
+			"Ask a node that runs with --sign-as, or leave out the parameter read.")
+	default:
+		if err := g.admitReading(r, how); err != nil {
+			return r, err
+		}
+		view := orderedReplica{g.ledger, g.options.QueryOrdered}
+		return r.WithContext(context.WithValue(r.Context(), readingKey{}, view)), nil
 	}
 	return r, nil
 }

@@ -1,6 +1,7 @@
 package gateway
 
 import (
+	"context"
 	"net/http"
 
 	"juno"
@@ -18,6 +19,17 @@ func (g *Gateway) replica() Ledger {
 		return nil
 	}
 	return g.ledger
+}
+
+// orderedReplica is a single node whose queries are ordered reads.
+type orderedReplica struct {
+	Ledger
+	query func(context.Context, juno.Query) (juno.Rows, error)
+}
+
+// Query implements Ledger.
+func (l orderedReplica) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	return l.query(ctx, q)
 }
 
 // prepareReplica prepares a request to a gateway that serves a single node. A read waits until the

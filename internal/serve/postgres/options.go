@@ -5,6 +5,8 @@ import (
 	"crypto/tls"
 	"net"
 	"time"
+
+	"juno"
 )
 
 // Options configure a server. The zero value lets whoever connects read, so it suits only programs
@@ -20,6 +22,9 @@ type Options struct {
 	// CheckKey, if not nil, returns why the key of Sign cannot be used now. It signs nothing,
 	// because a person may have to confirm each signature.
 	CheckKey func(ctx context.Context) error
+	// QueryOrdered, if not nil, records a query in the log and runs it at that entry. It gives
+	// ReadOrdered to a ledger that is no Cluster.
+	QueryOrdered func(ctx context.Context, q juno.Query) (juno.Rows, error)
 	// Transactions is the setting juno.transactions that sessions begin with: "strict" (default)
 	// or "immediate". With any other value every connection is refused.
 	Transactions string

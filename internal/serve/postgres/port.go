@@ -69,8 +69,8 @@ const (
 	// also requires that f+1 nodes have signed it, where f nodes may be faulty, but it reads
 	// node-local data, such as the table nodes, as ReadLocal does.
 	ReadQuorum Reading = "quorum"
-	// ReadOrdered is ReadQuorum, and a Cluster also records the query's hash in the log, unless the
-	// query sets At.
+	// ReadOrdered is ReadQuorum, and also records the query's hash in the log, unless the query
+	// sets At. On a single node that needs Options.QueryOrdered.
 	ReadOrdered Reading = "ordered"
 )
 

@@ -23,21 +23,22 @@ func (s *session) checkReading(how Reading) error {
 		return fail("42501", "juno.read = ordered adds entries to the log, and user %q "+
 			"may only read", s.parameters["user"]).advise("For most questions quorum does.")
 	}
-	// A Cluster offers all levels. A single node offers local reads, and quorum reads through the
+	// A Cluster offers all levels. A single node offers local reads, and the others through the
 	// type confirmed.
-	if _, several := s.server.ledger.(Cluster); several || how != ReadOrdered {
+	_, several := s.server.ledger.(Cluster)
+	if several || how != ReadOrdered || s.server.options.QueryOrdered != nil {
 		return nil
 	}
-	// It can provide ordered reads only if the ledger has no other node, so that it is a quorum by
-	// itself.
+	// A node that cannot write provides ordered reads only if the ledger has no other node, so that
+	// it is a quorum by itself.
 	rows, err := s.server.ledger.Query(s.context(), juno.Query{Text: "SELECT count(*) FROM nodes"})
 	if err != nil {
 		return err
 	}
 	defer rows.Close()
 	if row, ok := rows.Next(); ok && row[0].Integer > 1 {
-		return fail("0A000", "juno.read = %s: this server reads only its own node", how).
-			advise("Connect to juno gateway --connect, which asks several nodes.")
+		return fail("0A000", "juno.read = ordered writes to the log, and this server cannot").
+			advise("Connect to a node that runs with --sign-as. For most questions quorum does.")
 	}
 	return rows.Err()
 }
@@ -51,7 +52,11 @@ func (s *session) confirm(ctx context.Context) (err error) {
 }
 
 // confirmed is a single node that confirms with a quorum that it is up to date before it reads.
-type confirmed struct{ Ledger }
+type confirmed struct {
+	Ledger
+	// ordered, if not nil, runs the queries; see Options.QueryOrdered.
+	ordered func(context.Context, juno.Query) (juno.Rows, error)
+}
 
 // Query implements Ledger. A query at an earlier entry that the node already has needs no
 // confirmation, because that entry cannot change.
@@ -60,6 +65,9 @@ func (l confirmed) Query(ctx context.Context, q juno.Query) (_ juno.Rows, err er
 		if ctx, err = l.Confirm(ctx); err != nil {
 			return nil, err
 		}
+	}
+	if l.ordered != nil {
+		return l.ordered(ctx, q)
 	}
 	return l.Ledger.Query(ctx, q)
 }

@@ -358,10 +358,13 @@ func (s *session) ledger() Ledger {
 	if cluster, several := s.server.ledger.(Cluster); several {
 		return cluster.Reading(Reading(s.settings.get(settingRead)))
 	}
-	if Reading(s.settings.get(settingRead)) != ReadLocal {
-		return confirmed{s.server.ledger}
+	switch Reading(s.settings.get(settingRead)) {
+	case ReadLocal:
+		return s.server.ledger
+	case ReadOrdered:
+		return confirmed{s.server.ledger, s.server.options.QueryOrdered}
 	}
-	return s.server.ledger
+	return confirmed{Ledger: s.server.ledger}
 }
 
 // at returns the log index at which statements read, or 0 for the newest entry.

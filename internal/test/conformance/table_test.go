@@ -75,9 +75,6 @@ var (
 	noSQLWrites = exception{"go", unsupported, "Go has methods for writes, and no INSERT"}
 	noInsert    = exception{"go", "0", "Go has sent no INSERT"}
 	silentCall  = exception{"postgres", "applied", "CALL returns no row, unlike INSERT"}
-	oneNode     = exception{
-		"embedded/http", invalid, "without --connect, a gateway serves no ordered reads",
-	}
 	twoReadings = exception{"http go", "invalid E-SYNTAX", "the error has a code"}
 	noCSV       = exception{"go", unsupported, "Go returns values"}
 )
@@ -249,7 +246,7 @@ var generalCases = []testCase{
 		funded,
 		command(pay("", 7), "applied"),
 		{request: request{query: received, level: "quorum"}, want: "7"},
-		{request{query: received, level: "ordered"}, "7", []exception{oneNode}},
+		{request: request{query: received, level: "ordered"}, want: "7"},
 		// A local read may be stale, so it asks for what every node has always had.
 		{request: request{query: "SELECT min(log_index) FROM log", level: "local"}, want: "1"},
 		{
