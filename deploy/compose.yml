@@ -1,6 +1,8 @@
 # A cluster of four on one machine, to try it out: docker compose -f deploy/compose.yml up
-#   http://localhost:7180  the ledger; docker compose -f deploy/compose.yml logs init has the token
+#   http://localhost:7180  the ledger at node1, which computes the rows alone; reads cost least here
+#   http://localhost:7181  the ledger at a gateway, which compares the rows of several nodes
 #   http://localhost:9090  Prometheus      http://localhost:3000  Grafana
+# docker compose -f deploy/compose.yml logs init shows the token for the ledger.
 # Real nodes belong on machines of their own, each with nothing but its own directory.
 name: juno
 
@@ -27,6 +29,7 @@ services:
   node1:
     <<: *juno
     command: [server, town/node1, *flags, *tokens, *plaintext]
+    ports: ["127.0.0.1:7180:7180"]
   node2:
     <<: *juno
     command: [server, town/node2, *flags, *tokens, *plaintext]
@@ -40,7 +43,7 @@ services:
   gateway:
     <<: *juno
     command: [gateway, --connect=town, "--listen=0.0.0.0:7180", *tokens, *plaintext]
-    ports: ["127.0.0.1:7180:7180"]
+    ports: ["127.0.0.1:7181:7180"]
 
   prometheus:
     image: docker.io/prom/prometheus:v3.5.0

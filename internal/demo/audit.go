@@ -105,6 +105,9 @@ func (d *clusterRun) reopen(ctx context.Context) error {
 	fmt.Fprintf(d.Out, "\nThe %d nodes run again, until you leave. Another terminal can join:\n",
 		len(d.nodes))
 	fmt.Fprintf(d.Out, "juno shell --connect %s; juno status --connect %s\n", d.path, d.path)
+	fmt.Fprintln(d.Out, "The ports below compare the rows of several nodes. An application reads "+
+		"faster at a node of\nits own, which it then trusts: see --gateway and --pg in "+
+		"juno help server.")
 	// The HTTP and PostgreSQL servers get a connection of their own, which follows the newest
 	// entry. The shell's connection does not.
 	served, err := backend.Connect(ctx, d.backendOptions(), d.path, "")

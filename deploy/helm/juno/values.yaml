@@ -32,7 +32,8 @@ pair: { enabled: false, promoteAfter: 15s }
 plaintext: false
 
 # A Secret whose key "tokens" has the line of the token with which Prometheus reads the nodes'
-# metrics. The nodes accept no other token. With it, they use the certificate of gateway.tlsSecret.
+# metrics. With it, the nodes use the certificate of gateway.tlsSecret. Only those of gateway.nodes
+# accept the applications' tokens.
 nodeTokensSecret: ""
 
 # The pods of the nodes. Each value is written as in a pod or a container.
@@ -57,6 +58,11 @@ extraContainers: []
 
 # The gateway of the whole cluster. Its genesis and key come from the Secret <release>-clients.
 gateway:
+  # The numbers of the nodes that serve applications themselves, at <release>-nodeN. They take signAs,
+  # postgres, tlsSecret and extraArgs from here. Their reads cost least, and an application trusts
+  # the node that answers.
+  nodes: []
+  # Runs gateways that keep no ledger, at <release>-gateway. They compare the rows of several nodes.
   enabled: true
   replicas: 1
   strategy: {} # by default, a new pod is ready before an old one stops

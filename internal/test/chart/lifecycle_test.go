@@ -43,6 +43,15 @@ func TestInstallAndUpdate(t *testing.T) {
 	n.must(conn.Close(t.Context()))
 	n.writes++
 
+	url = strings.Replace(url, n.address(gateway.name, "postgres"),
+		n.address(nodePod(3), "postgres"), 1)
+	conn, err = pgconn.Connect(t.Context(), url+"verify-full")
+	n.must(err)
+	n.must(conn.Exec(t.Context(), "INSERT INTO accounts (name) VALUES ('at node 3')").Close())
+	n.must(conn.Close(t.Context()))
+	n.writes++
+	n.wantServingNode(4)
+
 	metrics := n.node(1).main.LivenessProbe
 	metrics.HTTPGet.Path = "/metrics"
 	n.contains(metrics.HTTPGet.Scheme, "HTTPS")
@@ -128,6 +137,7 @@ func TestOneLostVolume(t *testing.T) {
 	n.rollGateways()
 	n.node(1).delete() // the quorum now needs the recovered node
 	n.wantWrites()
+	n.wantServingNode(3)
 }
 
 func TestFourLostVolumes(t *testing.T) {

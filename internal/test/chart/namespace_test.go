@@ -145,3 +145,20 @@ func (n *namespace) wantWrites() {
 			fmt.Sprintf(`"%d accounts"`, n.writes))
 	}
 }
+
+// wantServingNode opens an account at a node with the application's token, and requires all
+// earlier ones.
+func (n *namespace) wantServingNode(number int) {
+	n.Helper()
+	p := n.node(number)
+	post := func(path, body string) string {
+		target := p.main.LivenessProbe
+		target.HTTPGet.Path = path
+		return p.send(target, n.token, body)
+	}
+	n.writes++
+	n.contains(post("/v1/accounts", fmt.Sprintf(`{"name":"a%d"}`, n.writes)), "applied")
+	n.contains(post("/v1/query?read=ordered",
+		`{"sql":"SELECT count(*) || ' accounts' FROM accounts WHERE name LIKE 'a%'"}`),
+		fmt.Sprintf(`"%d accounts"`, n.writes))
+}

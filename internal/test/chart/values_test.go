@@ -35,6 +35,8 @@ func TestValues(t *testing.T) {
 		`"juno/part":"node","team":"books"`)
 	w.contains(gateway, "/juno:0.5.0", `"juno/part":"gateway","team":"books"`)
 	w.contains(objects["Service/town-gateway"].json, "LoadBalancer", "internal", `"port":7132`)
+	w.contains(objects["Service/town-node3"].json, `"port":7132`)
+	w.refused(template+"-f values.yaml --set 'gateway.nodes={5}'", "there is no node 5")
 	w.contains(objects["PodDisruptionBudget/town-nodes"].json, `"maxUnavailable":2`)
 	w.contains(objects["PodDisruptionBudget/town-gateway"].json, `"maxUnavailable":1`)
 }
@@ -48,7 +50,7 @@ func TestArchiveValues(t *testing.T) {
 		`"env":[{"name":"JUNO_ARCHIVE","value":"s3://books/town"}]`)
 	// helm upgrade --reuse-values leaves the value out.
 	objects = w.render(chartPath, "-f values.yaml --set archive=null")
-	w.contains(objects["StatefulSet/town-node4"].json, `"--log-format=json"]`)
+	w.contains(objects["StatefulSet/town-node1"].json, `"--log-format=json"]`)
 	w.refused(template+"-f values.yaml --set archive.every=10s", "needs archive.location")
 	w.refused(template+"-f values.yaml -f archive.yaml --set 'env[0].name=JUNO_ARCHIVE'",
 		"remove it from env")

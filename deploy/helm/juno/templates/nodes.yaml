@@ -2,8 +2,9 @@
 {{- $root := . }}
 {{- $archive := .Values.archive | default dict }}
 {{- $env := .Values.env | default list }}
-{{- $tokens := .Values.nodeTokensSecret }}
-{{- $tls := and $tokens .Values.gateway.tlsSecret }}
+{{- $gateway := .Values.gateway }}
+{{- $serving := $gateway.nodes | default list | toStrings }}
+{{- range $serving }}{{ if or (lt (int .) 1) (gt (int .) (int $root.Values.nodes)) }}{{ fail (print "gateway.nodes: there is no node " .) }}{{ end }}{{ end }}
 {{- if and $archive.every (not $archive.location) }}{{ fail "archive.every needs archive.location" }}{{ end }}
 {{- /* The variable overrides the setting that --archive has stored in a volume, so the location can change. */}}
 {{- with $archive.location }}
@@ -13,6 +14,12 @@
 {{- range $number := untilStep 1 (int (add1 .Values.nodes)) 1 }}
 {{- $name := printf "%s-node%d" $root.Release.Name $number }}
 {{- $pod := dict "root" $root "values" $root.Values "labels" (dict "juno/node" $name "juno/part" "node") }}
+{{- /* A node that serves applications has the tokens, the flags and the key of the gateway. */}}
+{{- $serves := has (toString $number) $serving }}
+{{- $signs := and $serves $gateway.signAs }}
+{{- $postgres := and $serves $gateway.postgres }}
+{{- $tokens := ternary (print $root.Release.Name "-tokens") $root.Values.nodeTokensSecret $serves }}
+{{- $tls := and $tokens $gateway.tlsSecret }}
 ---
 # Others reach the node before it is ready: they bring it up to date.
 apiVersion: v1
@@ -27,6 +34,9 @@ spec:
   ports:
     - { name: juno, port: 7101 }
     - { name: http, port: 7180 }
+    {{- if $postgres }}
+    - { name: postgres, port: 7132 }
+    {{- end }}
 ---
 # One for each node, because each has its own address in the membership.
 apiVersion: apps/v1
@@ -63,6 +73,15 @@ spec:
             - { name: data, mountPath: /var/lib/juno }
             - { name: scripts, mountPath: /scripts, readOnly: true }
             - { name: tmp, mountPath: /tmp }
+        {{- if $signs }}
+        # The key comes from the Secret at each start, because a recovered volume lacks it.
+        - name: key
+          {{- include "juno.container" $pod | nindent 10 }}
+          command: [tar, -xf, /secret/clients.tar, -C, node, {{ printf "keys/%s.key" $signs | quote }}]
+          volumeMounts:
+            - { name: data, mountPath: /var/lib/juno }
+            - { name: secret, mountPath: /secret, readOnly: true }
+        {{- end }}
         {{- with $root.Values.extraInitContainers }}{{ toYaml . | nindent 8 }}{{ end }}
       containers:
         - name: juno
@@ -72,7 +91,11 @@ spec:
             - node
             - --listen=0.0.0.0:7101
             - --gateway=0.0.0.0:7180
-            {{- if $tokens }}
+            {{- if $serves }}
+            - --tokens=/tokens/tokens
+            {{- include "juno.gatewayArgs" (dict "root" $root "values" $gateway) | indent 12 }}
+            {{- with $gateway.extraArgs }}{{ toYaml . | nindent 12 }}{{ end }}
+            {{- else if $tokens }}
             - --tokens=/tokens/tokens
             {{- include "juno.tlsArgs" $pod | indent 12 }}
             {{- else }}
@@ -92,6 +115,9 @@ spec:
           ports:
             - { name: juno, containerPort: 7101 }
             - { name: http, containerPort: 7180 }
+            {{- if $postgres }}
+            - { name: postgres, containerPort: 7132 }
+            {{- end }}
           # The disruption budget counts ready pods, so a voter that does not vote must not be one.
           {{- include "juno.probes" (dict "checks" "writes,vote" "scheme" (empty $tls | ternary "HTTP" "HTTPS")) | nindent 10 }}
           volumeMounts:
@@ -107,6 +133,9 @@ spec:
         {{- with $root.Values.extraContainers }}{{ toYaml . | nindent 8 }}{{ end }}
       volumes:
         - { name: scripts, configMap: { name: {{ $root.Release.Name }}-scripts } }
+        {{- if $signs }}
+        - { name: secret, secret: { secretName: {{ $root.Release.Name }}-clients } }
+        {{- end }}
         {{- with $tokens }}
         - { name: tokens, secret: { secretName: {{ quote . }} } }
         {{- end }}
