@@ -29,34 +29,35 @@ func (f *File) dateColumns() []int {
 	return all
 }
 
-// Redated returns the file, or its first part, that has a new layout whose date column has another
-// name than in an earlier reading. It returns nil if there is none, or if the user has chosen
-// among several date columns.
+// Redated returns the statement, or its first part, whose date column may be another than in an
+// earlier reading. That reading is empty if its import has stored none. The result is nil if the
+// layout or the column's name is the same, or if the user has chosen among several date columns.
 func (f *File) Redated(earlier Reading) *File {
 	for _, p := range f.parts {
 		if p.Redated(earlier) != nil {
 			return p.File
 		}
 	}
-	if f.parts != nil || f.recall != nil || dateName(f.roles) == dateName(earlier.Roles) ||
+	if f.parts != nil || f.Shape != Statement || f.layout == earlier.Layout ||
+		earlier.Layout != "" && dateName(f.roles) == dateName(earlier.Roles) ||
 		f.columns[f.at[roleDate]].given && len(f.dateColumns()) > 1 {
 		return nil
 	}
 	return f
 }
 
-// DateQuestion asks which column continues the dates of an earlier reading. isImported says whether
-// the books have a row of an earlier import with the amount of entry n on a day. The result is nil
-// if the columns never differ, or if the books have the most rows under the dates in use.
+// DateQuestion asks which column of a new layout continues the dates of the account's last reading.
+// isImported says whether the books have a row of an earlier import with the amount of entry n on a
+// day. The result is nil if the columns never differ, or if the books have the most rows under the
+// dates in use.
 //
-// earlier is empty if the account's imports have stored no reading. The layout is then probably the
-// old one, so only more rows under another column raise the question. They do not decide it,
-// because the fares of two days can be equal.
-func (f *File) DateQuestion(
-	earlier Reading, isImported func(e *Entry, n int, day Date) bool,
-) error {
+// If the account's imports have stored no reading, the layout is probably the old one. So only more
+// rows under another column raise the question. They do not decide it, because the fares of two
+// days can be equal.
+func (f *File) DateQuestion(isImported func(e *Entry, n int, day Date) bool) error {
+	earlier := f.options.lastReading
 	p := f.Redated(earlier)
-	if p == nil || len(p.dateColumns()) == 1 {
+	if p == nil || p.recall != nil || len(p.dateColumns()) == 1 {
 		return nil
 	}
 	// imported has the columns that differ from the one in use, and that one. It counts the

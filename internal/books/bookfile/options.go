@@ -29,8 +29,9 @@ type Options struct {
 	Scales func() (map[string]int, error)
 
 	// Readings, if not nil, returns the stored readings of an account, newest first.
-	Readings   func(account string) ([]Reading, error)
-	newReading bool // the file is read without them
+	Readings    func(account string) ([]Reading, error)
+	newReading  bool    // the file is read without them
+	lastReading Reading // the newest of them; empty if there is none
 
 	account, counterAccount, feeAccount, conversionAccount string
 

@@ -25,7 +25,8 @@ type Reading struct {
 	Options []string `json:"options,omitempty"`
 	// Roles has the roles of the columns by their names, or by their numbers if they have none.
 	// They are not applied, because a role that the user gives has other effects than one from a
-	// name. They only show whether a later --columns contradicts the reading.
+	// name. They only show whether a later --columns contradicts the reading, and whether a later
+	// layout has another date column.
 	Roles map[string]string `json:"roles,omitempty"`
 	// Direction is the number of the column whose values have shown it to be the direction, or 0.
 	Direction int `json:"direction,omitempty"`
@@ -131,13 +132,16 @@ func Flags(lines ...string) string {
 func openStored(ctx context.Context, o Options, fill func(*File) error) (*File, error) {
 	var readings []Reading
 	var err error
-	if o.Readings != nil && o.account != "" && !o.newReading {
+	if o.Readings != nil && o.account != "" {
 		if readings, err = o.Readings(o.account); err != nil {
 			return nil, err
 		}
 	}
-	for _, reading := range readings {
-		r := &recall{Reading: reading, given: o}
+	if len(readings) > 0 {
+		o.lastReading = readings[0]
+	}
+	for i := 0; i < len(readings) && !o.newReading; i++ {
+		r := &recall{Reading: readings[i], given: o}
 		merged, ok := r.merge()
 		// A bank that has changed to UTF-8 keeps its header, and the old encoding would garble its
 		// texts without an error. So a stored encoding applies only to a text that is not UTF-8.
@@ -146,8 +150,8 @@ func openStored(ctx context.Context, o Options, fill func(*File) error) (*File, 
 			attempts = []Options{merged, merged}
 			attempts[0].encoding = nil
 		}
-		for i := 0; ok && i < len(attempts); i++ {
-			f := newFile(ctx, attempts[i])
+		for n := 0; ok && n < len(attempts); n++ {
+			f := newFile(ctx, attempts[n])
 			f.recall = r
 			file, err := f.settle(fill)
 			if f.layout == r.Layout {
@@ -334,18 +338,17 @@ func (f *File) Readings() (all []Reading) {
 			}
 		}
 	}
-	o, r := f.initial, Reading{Layout: f.layout, NoAccount: f.Account() == ""}
+	o, r := f.initial, Reading{Layout: f.layout, NoAccount: f.Account() == "", Roles: f.roles}
 	if d := &f.dates; d.differ != [orders]*int{} {
 		r.DateOrder = orderNames[d.order]
 		r.Proven = d.firstBad[dmy] != nil || d.firstBad[mdy] != nil || d.usual[d.order]
 	}
 	switch {
-	case f.parts != nil, r.NoAccount && r.DateOrder == "":
+	case f.parts != nil, f.Shape != Statement && r.DateOrder == "":
 		return all
 	case r.NoAccount:
 		return []Reading{r}
 	}
-	r.Roles = f.roles
 	f.learn(&o)
 	if f.recall != nil {
 		r.Direction, r.Roles = f.recall.Direction, united(f.roles, f.recall.Roles)

@@ -44,10 +44,7 @@ func (u *union) findWithdrawn(p *part, added []*listed, overlaps bool) {
 	// first has the first new row with each amount and text.
 	first := map[undatedRow]*listed{}
 	for _, l := range slices.Backward(added) {
-		amounts[l.amount] = true
-		if overlaps {
-			first[l.undated()] = l
-		}
+		amounts[l.amount], first[l.undated()] = true, l
 		if l.derived {
 			texts[l.text] = true
 		}
@@ -57,10 +54,12 @@ func (u *union) findWithdrawn(p *part, added []*listed, overlaps bool) {
 			continue
 		}
 		// The bank may have given the row another date. That shows if the downloads overlap, and
-		// one of them covers both dates.
-		if other := first[l.undated()]; other != nil && other.date != l.date &&
-			(l.date >= p.from || other.date < l.last.to &&
-				other.date.DaysAfter(l.date) <= redatedDaysMax) {
+		// one of them covers both dates. With another date column, a near date is enough.
+		other := first[l.undated()]
+		near := other != nil && other.date.DaysAfter(l.date) <= redatedDaysMax
+		if other != nil && other.date != l.date &&
+			(near && dateName(p.roles) != dateName(l.part.roles) ||
+				overlaps && (l.date >= p.from || other.date < l.last.to && near)) {
 			u.recordAmbiguity(l.part.Errorf(l.cell, "%s lacks this row, and has its amount and "+
 				"text on %s: remove the row if the bank has changed its date, or else %s", p.name,
 				other.date, hintApart))

@@ -71,10 +71,6 @@ type checker struct {
 	unsearched bool              // a bounded search has stopped early
 	// ambiguity is the finding that the file may be misread, which refuses its missing rows.
 	ambiguity error
-	// lastReading is the account's last stored reading, if the file may date its rows otherwise.
-	lastReading *bookfile.Reading
-	// lacksReading says that the account has imports, but only of releases that stored no reading.
-	lacksReading bool
 	// openings has what the import does about the opening entry of each balance.
 	openings map[flowKey]*opening
 	// earlier has the postings of moves and reversals, and earliest is the first date of a missing

@@ -49,8 +49,40 @@ func TestARowThatANewLayoutDatesOtherwiseIsDoubtful(t *testing.T) {
 	b.wantCells(bankSum, "-473")
 }
 
+const (
+	postedHotel = "Post Date,Text,Amount\n2025-03-23,Hotel,-412\n2025-04-04,Software,-60\n"
+	postedMay   = "Post Date,Text,Amount\n2025-05-04,Software,-60\n"
+)
+
+// What counts is the layout of the import that has the equal row, and not the account's last one.
+func TestARedatedRowIsDoubtfulInAnyOrderOfFiles(t *testing.T) {
+	for _, files := range [][3]string{
+		{oneDate, postedMay, postedHotel},
+		{postedMay, oneDate, postedHotel},
+		{postedHotel, "Date,Text,Amount\n2025-01-03,Tea,-3\n", oneDate},
+	} {
+		b := newShop(t)
+		b.want(files[0], ofBank, " added, 0 known")
+		b.want(files[1], ofBank, " added, 0 known")
+		b.want(files[2], ofBank, "--match all")
+		b.want(files[2], ofBank+"; match all", "1 added, 1 known")
+	}
+}
+
+func TestAStatementThatNamesItsAccountHasALayoutToo(t *testing.T) {
+	const header = "Date,Account,Other,Text,Amount\n"
+	const options = "create; columns Other=counter-account"
+	b := newShop(t)
+	b.want(header+"21/03/2025,assets:bank,expenses:bus,Fare,-3\n", options, "1 added")
+	b.want(header+"22/03/2025,assets:bank,expenses:bus,Fare,-3\n", options, "1 added")
+	b.want("Post "+header+"23/03/2025,assets:bank,expenses:bus,Fare,-3\n", options, "--match all")
+}
+
 func TestNearFilesWithOtherDateColumnsAreImportedApart(t *testing.T) {
 	b := newShop(t)
 	b.want("-- a.csv\n"+oneDate+"-- b.csv\n"+twoDates+hotel+software, ofBank, "one after the other")
 	b.want("-- a.csv\n"+oneDate+"-- b.csv\n"+twoDates+software, ofBank, "3 added")
+	b = newShop(t)
+	b.want("-- a.csv\n"+oneDate+"-- b.csv\n"+postedHotel, ofBank, "one after the other")
+	b.want("-- a.csv\n"+oneDate+"-- b.csv\n"+postedMay, ofBank, "3 added")
 }

@@ -395,7 +395,6 @@ func newChecker(
 		return nil, cmp.Or(file.Ambiguity, err)
 	}
 	c.prefetchFile()
-	c.findLastReading()
 	return c, inTurn(c.keepClasses, c.checkUnit, c.surveyPayments, c.findAmbiguity)
 }
 

@@ -44,7 +44,7 @@ func (s *search) mayBeRedated(l *line, it *item) bool {
 	if !slices.Equal(row.Words, memo.Words) && !row.agrees(memo) {
 		return false
 	}
-	if s.c.lastReading != nil && s.isNear(l, it) {
+	if s.isNear(l, it) && s.c.mayDateOtherwise(l, it) {
 		return true
 	}
 	coversRow := func(earlier imports.Statement) bool {
@@ -54,31 +54,30 @@ func (s *search) mayBeRedated(l *line, it *item) bool {
 		(s.spans(it.Day) || s.isNear(l, it) && slices.ContainsFunc(s.book.Statements, coversRow))
 }
 
-// findLastReading sets c.lastReading and c.lacksReading.
-func (c *checker) findLastReading() {
-	for _, r := range slices.Backward(c.books.runs) {
-		if r.undone || r.account == "" || r.account != c.account {
-			continue
-		}
-		if all := readingsIn(r.recorded); len(all) > 0 {
-			c.lacksReading = false
-			if c.file.Redated(all[0]) != nil {
-				c.lastReading = &all[0]
-			}
-			return
-		}
-		c.lacksReading = true
+// mayDateOtherwise reports whether the import that has an item may have taken its dates from
+// another column than the file does. An earlier release has stored no reading, so its column is
+// unknown. The layout has then rarely changed, and two different ids are taken for two payments.
+func (c *checker) mayDateOtherwise(l *line, it *item) bool {
+	var readings []bookfile.Reading
+	if r := c.books.runAround(it.By + 1); r != nil {
+		readings = readingsIn(r.recorded)
 	}
+	if len(readings) == 0 && (l.id == "" || bookfile.IsDerived(it.Reference)) {
+		readings = []bookfile.Reading{{}}
+	}
+	return slices.ContainsFunc(readings, func(r bookfile.Reading) bool {
+		return c.file.Redated(r) != nil
+	})
 }
 
 // dateQuestion returns the question which date column of a new layout continues the account's
 // dates, or nil. Balances would show a row that is posted twice, so a file with balances gets the
 // question only if some fact favours another column.
 func (c *checker) dateQuestion() error {
-	if c.lastReading == nil && !c.lacksReading {
+	if !slices.ContainsFunc(c.books.runs, func(r *run) bool { return r.isOf(c.account) }) {
 		return nil
 	}
-	err := c.file.DateQuestion(*cmp.Or(c.lastReading, new(bookfile.Reading)), c.isImportedOn)
+	err := c.file.DateQuestion(c.isImportedOn)
 	if q, ok := errors.AsType[*bookfile.Error](err); ok && q.Undecided &&
 		!slices.ContainsFunc(c.registerList, func(g *register) bool { return g.balance == nil }) {
 		return nil

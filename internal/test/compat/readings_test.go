@@ -41,4 +41,19 @@ func TestANewLayoutAfterImportsOfTheLastRelease(t *testing.T) {
 		twoDates+hotel+software)
 	now.refuses(t, "--columns '?'", args...)
 	adds(append(args, "--columns", "Transaction Date=date"))
+
+	// A single date column may have been renamed, which looks exactly like a second night.
+	const (
+		march = "Transaction Date,Text,Amount\n2025-03-03,Tea,-3\n2025-03-22,Hotel,-412\n"
+		april = "Post Date,Text,Amount\n2025-03-23,Hotel,-412\n2025-04-04,Software,-60\n"
+	)
+	args = begin(march, april)
+	now.refuses(t, "--match all", args...)
+	adds(append(args, "--match", "all"))
+	args = begin(march, "Transaction Date,Text,Amount\n2025-03-23,Hotel,-412\n")
+	now.refuses(t, "--match none", args...)
+	adds(append(args, "--match", "none"))
+	// Two ids are two payments.
+	const withIDs = "ID,Date,Text,Amount\n"
+	adds(begin(withIDs+"a7,2025-03-22,Hotel,-412\n", withIDs+"a8,2025-03-23,Hotel,-412\n"))
 }
