@@ -1,5 +1,7 @@
 package bookfile
 
+import "slices"
+
 // adoptDormantBalances starts the chains of a table that has no transactions from its dated opening
 // and closing balances. A month without movements thus opens an account, or is compared with the
 // books, like any other.
@@ -49,18 +51,12 @@ func (f *File) adoptDormantBalances() error {
 // datedBalanceRows returns the rows that state a booked opening or closing balance with its date.
 func (f *File) datedBalanceRows() (rows []row, err error) {
 	names := map[rowKind]map[string]bool{openingRow: openingWords, closingRow: closingWords}
-	for i, kind := range f.kinds {
-		if names[kind] == nil {
-			continue
+	err = f.rows.eachOf(f.rowsOf(openingRow, closingRow), func(r *row) error {
+		b, ok := f.balanceOfRow(r)
+		if ok && b.Date != 0 && namesBookedBalance(r.cells, names[f.kinds[r.index]]) {
+			rows = append(rows, row{index: r.index, line: r.line, cells: slices.Clone(r.cells)})
 		}
-		var r row
-		if err := f.rows.read(i, &r); err != nil {
-			return nil, err
-		}
-		b, ok := f.balanceOfRow(&r)
-		if ok && b.Date != 0 && namesBookedBalance(r.cells, names[kind]) {
-			rows = append(rows, r)
-		}
-	}
-	return rows, nil
+		return nil
+	})
+	return rows, err
 }

@@ -144,17 +144,24 @@ func (f *File) misreadings(r *row) (all []func(*row)) {
 	if len(optional) > 1 {
 		set(typedMark+"0", optional...)
 	}
-	// Each bit of subset selects one of those columns to be emptied. To bound the number of
-	// subsets, the fourth bit selects all further columns too.
+	for _, empty := range subsets(optional) {
+		set("", empty...)
+	}
+	return all
+}
+
+// subsets returns the subsets of a list, apart from the empty one. To bound their number, the
+// elements from the fourth on are chosen only together.
+func subsets[T any](list []T) (all [][]T) {
 	const combined = 4
-	for subset := 1; subset < 1<<min(len(optional), combined); subset++ {
-		var empty []int
-		for at, i := range optional {
-			if subset>>min(at, combined-1)&1 != 0 {
-				empty = append(empty, i)
+	for bits := 1; bits < 1<<min(len(list), combined); bits++ {
+		var chosen []T
+		for at, x := range list {
+			if bits>>min(at, combined-1)&1 != 0 {
+				chosen = append(chosen, x)
 			}
 		}
-		set("", empty...)
+		all = append(all, chosen)
 	}
 	return all
 }

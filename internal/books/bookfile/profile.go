@@ -58,6 +58,16 @@ func (f *File) profileColumns() error {
 // eachRow visits the rows of data.
 func (f *File) eachRow(visit func(*row) error) error { return f.rows.eachOf(f.order, visit) }
 
+// rowsOf returns the indexes of the rows of some kinds, in the order of the file.
+func (f *File) rowsOf(kinds ...rowKind) (indexes []int32) {
+	for i, kind := range f.kinds {
+		if slices.Contains(kinds, kind) {
+			indexes = append(indexes, int32(i))
+		}
+	}
+	return indexes
+}
+
 // add adds a cell of r, which is not empty, to the profile.
 func (p *profile) add(r *row, column int) {
 	text := r.text(column)

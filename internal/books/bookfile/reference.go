@@ -119,24 +119,17 @@ func (f *File) surveyIDs() error {
 
 // listSkippedIDs fills f.SkippedIDs. posted reports whether a posted row has a reference.
 func (f *File) listSkippedIDs(posted func(reference string) bool) error {
-	var r row
-	for i, kind := range f.kinds {
-		if kind != skippedRow {
-			continue
-		}
-		if err := f.rows.read(i, &r); err != nil {
-			return err
-		}
+	return f.rows.eachOf(f.rowsOf(skippedRow), func(r *row) error {
 		b := builder{File: f, id: r.text(f.idColumn())}
-		account := cmp.Or(f.ownAccount(&r), accountName(r.text(f.at[roleAccount])))
+		account := cmp.Or(f.ownAccount(r), accountName(r.text(f.at[roleAccount])))
 		b.entry.Postings = []Posting{{Account: account}}
 		if reference := b.idReference(); b.id != "" && !posted(reference) {
 			failed := f.has(roleStatus) &&
 				f.statusIn(f.at[roleStatus], r.text(f.at[roleStatus])) == failedStatus
 			f.SkippedIDs = append(f.SkippedIDs, SkippedID{r.line, strings.Clone(reference), failed})
 		}
-	}
-	return nil
+		return nil
+	})
 }
 
 // TakeIDsForRowNumbers makes ids that count up from 0 or 1 give no references, and reports whether

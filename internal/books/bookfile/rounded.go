@@ -114,21 +114,13 @@ func (f *File) round(r *row, cells []string) {
 // the first few are tried in every combination. Only the reference of the first occurrence is
 // returned: a ledger that has any occurrence has the first.
 func (b *builder) roundedForms(h *hasher) (forms []Rounded, err error) {
-	const combined = 4
 	if b.Exported {
 		return nil, nil
 	}
 	if looksRounded(b.id) {
 		forms = append(forms, Rounded{Reference: strings.Clone(b.idReference()), Unchanged: true})
 	}
-	// Each bit of set selects one long cell. The fourth bit selects all further cells too.
-	for set := 1; set < 1<<min(len(b.long), combined); set++ {
-		var cells []string
-		for at, cell := range b.long {
-			if set>>min(at, combined-1)&1 != 0 {
-				cells = append(cells, cell)
-			}
-		}
+	for _, cells := range subsets(b.long) {
 		round := func(r *row) { b.round(r, cells) }
 		err := b.buildRows(b.indexes, round, func(other *builder) error {
 			if content := h.content(other); content != h.content(b) || other.id != b.id {

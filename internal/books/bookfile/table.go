@@ -47,14 +47,14 @@ func ReadTable(ctx context.Context, content []byte, o TableOptions) (_ *Table, e
 	if err := refuseOtherFormats(content); err != nil {
 		return nil, err
 	}
+	data := io.NewSectionReader(bytes.NewReader(content), 0, int64(len(content)))
 	f := &File{options: o.shared, rows: spool{ctx: ctx}, headWidths: map[int]int{}}
-	f.options.inSQL, f.workbook = true, bytes.HasPrefix(content, []byte("PK\x03\x04"))
+	f.options.inSQL, f.workbook = true, isZip(data)
 	for r := range f.at {
 		f.at[r] = noColumn
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
 	t := &tableReader{File: f, given: o, table: Table{Harmless: map[string]bool{}}}
-	data := io.NewSectionReader(bytes.NewReader(content), 0, int64(len(content)))
 	err = inTurn(func() error { return t.readRows(data) }, func() error { return f.hash(data) },
 		f.rows.finish, t.load, t.cutTitle, t.cutHeader, t.cutFooter, f.checkStrayQuotes,
 		t.checkWideRows, t.cutTotals, t.cutUnits, t.checkShortRows, t.fill, t.checkSheet,

@@ -235,6 +235,24 @@ func (b *books) statementsAt(indexes []int64) (map[string]entry, error) {
 	return entries, r.end(err)
 }
 
+// tagSQL returns the expression for the value of an entry's tag, in the table journal.
+func tagSQL(key string) string { return `tags->>'$."` + key + `"'` }
+
+// tagValues returns the values of a tag among the entries that the log has for some days.
+func (b *books) tagValues(key string, from, to journal.Date) (map[usedAt]juno.Value, error) {
+	first, err := b.firstHeld()
+	if err != nil {
+		return nil, err
+	}
+	values := map[usedAt]juno.Value{}
+	query := fmt.Sprintf("SELECT log_index, reference, %s FROM journal WHERE date BETWEEN ? AND ? "+
+		"AND log_index >= %d AND tags IS NOT NULL", tagSQL(key), first)
+	return values, b.each(query, func(row []juno.Value) error {
+		values[usedAt{row[0].Integer, row[1].Text}] = row[2]
+		return nil
+	}, from.String(), to.String())
+}
+
 // eachStored visits the entries of the state that meet a condition on entry_references.
 func (b *books) eachStored(where string, visit func(*entry), args ...string) error {
 	return b.each(storedWhere+where, readStored(visit), args...)

@@ -135,7 +135,7 @@ func (c *checker) indexDays(from, to journal.Date, first int64) error {
 	var all []described
 	idColumn := "''" // reading tags is slow, and only a derived reference needs its id from them
 	if c.books.derived {
-		idColumn = "tags->>'" + bookfile.IDTag + "'"
+		idColumn = tagSQL(bookfile.IDTag)
 	}
 	query := fmt.Sprintf("SELECT log_index, reference, date, memo, %s, reverses FROM journal "+
 		"WHERE date BETWEEN ? AND ? AND log_index >= %d AND reference IS NOT NULL", idColumn, first)

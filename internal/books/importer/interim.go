@@ -1,11 +1,11 @@
 package importer
 
 import (
-	"fmt"
 	"slices"
 
 	"juno"
 	"juno/internal/books/bookfile"
+	"juno/internal/books/bookfile/bankfile"
 	"juno/internal/command/imports"
 	"juno/internal/command/journal"
 )
@@ -54,14 +54,15 @@ func (s *search) pairValueDates(lines []*line) (err error) {
 		return l.statement == nil || l.statement.Interim == (l.valueDate != 0)
 	})
 	buckets := s.buckets(lines)
-	var valued map[usedAt]journal.Date
+	var valued map[usedAt]juno.Value
 	if len(buckets) > 0 && s.c.lastStatement().Interim {
-		valued, err = s.loadValueDates()
+		valued, err = s.c.books.tagValues(bankfile.ValueDateTag,
+			addDays(s.first, -s.days), addDays(s.last, s.days))
 	}
 	for _, b := range buckets {
 		byDay, byValueDate := queues[journal.Date]{}, queues[journal.Date]{}
 		for _, it := range b.items {
-			if day := valued[it.claimKey()]; it.stated() {
+			if day := dateOf(valued[it.claimKey()]); it.stated() {
 				byDay[it.Day] = append(byDay[it.Day], it)
 				byValueDate[day] = append(byValueDate[day], it)
 			}
@@ -80,23 +81,6 @@ func (s *search) pairValueDates(lines []*line) (err error) {
 		}
 	}
 	return err
-}
-
-// loadValueDates returns the value dates of the entries near the days of the file.
-func (s *search) loadValueDates() (map[usedAt]journal.Date, error) {
-	first, err := s.c.books.firstHeld()
-	if err != nil {
-		return nil, err
-	}
-	all := map[usedAt]journal.Date{}
-	query := fmt.Sprintf(`SELECT log_index, reference, tags->>'$."value-date"' FROM journal `+
-		"WHERE date BETWEEN ? AND ? AND log_index >= %d", first)
-	return all, s.c.books.each(query, func(row []juno.Value) error {
-		if day := dateOf(row[2]); day != 0 {
-			all[usedAt{row[0].Integer, row[1].Text}] = day
-		}
-		return nil
-	}, addDays(s.first, -s.days).String(), addDays(s.last, s.days).String())
 }
 
 // isReported reports whether a line and all its items are counterparts on the same day. A sum of

@@ -1,7 +1,6 @@
 package importer
 
 import (
-	"fmt"
 	"hash/maphash"
 	"maps"
 	"slices"
@@ -39,21 +38,6 @@ func (c *checker) numberedTrait(s *entry, number string) uint64 {
 		h.accounts[1] = s.postings[1].Account
 	}
 	return maphash.Comparable(c.seed, h)
-}
-
-// rowNumbers returns the row numbers that the entries of some days have in their tags.
-func (b *books) rowNumbers(from, to journal.Date) (map[usedAt]string, error) {
-	first, err := b.firstHeld()
-	if err != nil {
-		return nil, err
-	}
-	numbers := map[usedAt]string{}
-	query := fmt.Sprintf("SELECT log_index, reference, tags->>'%s' FROM journal WHERE date "+
-		"BETWEEN ? AND ? AND log_index >= %d AND tags IS NOT NULL", bookfile.RowTag, first)
-	return numbers, b.each(query, func(row []juno.Value) error {
-		numbers[usedAt{row[0].Integer, row[1].Text}] = row[2].Text
-		return nil
-	}, from.String(), to.String())
 }
 
 // traits returns the hashes of the properties that a correction of an entry may leave unchanged.
@@ -115,9 +99,9 @@ func (c *checker) findRebooked() (all []*evidence, _ error) {
 	if err != nil || last == 0 {
 		return nil, err
 	}
-	var numbers map[usedAt]string
+	var numbers map[usedAt]juno.Value
 	if numbered {
-		if numbers, err = c.books.rowNumbers(first, last); err != nil {
+		if numbers, err = c.books.tagValues(bookfile.RowTag, first, last); err != nil {
 			return nil, err
 		}
 	}
@@ -171,9 +155,9 @@ func (c *checker) dropOtherPeriods(free map[uint64]*entry) error {
 }
 
 // freeTraits returns the imported entries of some days that no entry of the file has claimed, by
-// their traits. numbers is the result of rowNumbers, or nil.
+// their traits. numbers has the row numbers in their tags, or is nil.
 func (c *checker) freeTraits(
-	from, to journal.Date, numbers map[usedAt]string,
+	from, to journal.Date, numbers map[usedAt]juno.Value,
 ) (map[uint64]*entry, error) {
 	free := map[uint64]*entry{}
 	return free, c.books.eachEntry(selection{from: from, to: to}, func(e *entry) {
@@ -184,7 +168,7 @@ func (c *checker) freeTraits(
 		for _, trait := range c.traits(e, 0) {
 			free[trait] = e
 		}
-		if number := numbers[e.usedAt]; number != "" {
+		if number := numbers[e.usedAt].Text; number != "" {
 			free[c.numberedTrait(e, number)] = e
 		}
 		e.postings, e.leads = nil, false // to save memory

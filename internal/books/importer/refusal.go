@@ -40,7 +40,13 @@ func (p *Plan) explain(err error) error {
 	case refused.entry < 0:
 		return fmt.Errorf("%.300s: %w", refused.text, err)
 	}
-	cell, err := p.cellOf(refused.entry, refused.cell)
+	var cell bookfile.Cell
+	err = p.eachNumbered(func(e *bookfile.Entry, n int) error {
+		if n == refused.entry {
+			cell = refused.cell(e)
+		}
+		return nil
+	})
 	if err != nil {
 		return errors.Join(refused, err)
 	}
@@ -79,35 +85,18 @@ func hasWord(message, name string) bool {
 	return strings.Contains(" "+strings.ReplaceAll(message, `"`, " ")+" ", " "+name+" ")
 }
 
-// cellOf returns a cell of the n-th entry of the file, from 0.
-func (p *Plan) cellOf(n int, pick func(*bookfile.Entry) bookfile.Cell) (bookfile.Cell, error) {
-	var cell bookfile.Cell
-	err := p.eachNumbered(func(e *bookfile.Entry, at int) error {
-		if at == n {
-			cell = pick(e)
+// lineOfMissing returns the line of the missing entry that follows a number of missing entries. It
+// returns "" if there is none, or if the file cannot be read.
+func (p *Plan) lineOfMissing(after int) (line string) {
+	_ = p.eachNumbered(func(e *bookfile.Entry, n int) error {
+		if n < len(p.known) && !p.known[n] {
+			if after--; after == -1 {
+				line = p.lineOf(e.DateCell)
+			}
 		}
 		return nil
 	})
-	return cell, err
-}
-
-// lineOfMissing returns the line of the missing entry that follows a number of missing entries. It
-// returns "" if there is none, or if the file cannot be read.
-func (p *Plan) lineOfMissing(after int) string {
-	for n, known := range p.known {
-		if known {
-			continue
-		}
-		if after--; after >= 0 {
-			continue
-		}
-		cell, err := p.cellOf(n, func(e *bookfile.Entry) bookfile.Cell { return e.DateCell })
-		if err == nil {
-			return p.lineOf(cell)
-		}
-		break
-	}
-	return ""
+	return line
 }
 
 // lineOf returns the line of a cell, such as "7", or "7 of may.csv" among several files. It is

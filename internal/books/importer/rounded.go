@@ -1,7 +1,6 @@
 package importer
 
 import (
-	"encoding/json"
 	"maps"
 	"slices"
 	"strings"
@@ -131,20 +130,14 @@ func (b *books) findExactIDs(indexes []int64) (
 	}
 	tagged, fromTexts = map[usedAt]bool{}, map[usedAt]string{}
 	batches, exact := map[usedAt]batch{}, map[batch]bool{}
-	const query = "SELECT log_index, reference, tags, actor, committed_at, memo FROM journal " +
-		"WHERE log_index"
+	query := "SELECT log_index, reference, " + tagSQL(bookfile.IDTag) +
+		", actor, committed_at, memo FROM journal WHERE log_index"
 	err = b.eachHeld(query, near, func(row []juno.Value) error {
 		at, in := usedAt{row[0].Integer, row[1].Text}, batch{row[3].Text, row[4].Plain()}
 		id := at.reference[strings.LastIndexByte(at.reference, '/')+1:]
 		batches[at], exact[in] = in, exact[in] || bookfile.Round(id) != id
-		fromTexts[at] = row[5].Text
-		if row[2].Kind == juno.Null {
-			return nil
-		}
-		var tags map[string]string
-		err := json.Unmarshal([]byte(row[2].Text), &tags)
-		tagged[at] = tags[bookfile.IDTag] != ""
-		return err
+		tagged[at], fromTexts[at] = row[2].Text != "", row[5].Text
+		return nil
 	})
 	maps.DeleteFunc(fromTexts, func(at usedAt, _ string) bool { return !exact[batches[at]] })
 	return tagged, fromTexts, err
