@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 )
 
 // parseDirections reads the list of --directions, such as "O=out,I=in".
@@ -290,15 +291,18 @@ func hasKeyword(text string, keywords map[string]bool) bool {
 }
 
 // mark matches a value that is too short to be a word.
-var mark = regexp.MustCompile(`^(\p{Lu}{1,2}|\p{Ll}|-1|[+<>])$`)
+var mark = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`^(\p{Lu}{1,2}|\p{Ll}|-1|[+<>])$`)
+})
 
 // digitMark matches a number that banks use as a direction.
 var digitMark = regexp.MustCompile(`^[0-2]$`)
 
 // isMark reports whether v, a value of the column, may stand for a direction.
 func (c *column) isMark(v value) bool {
-	return mark.MatchString(v.text) || digitMark.MatchString(v.text) && !measureStems.in(c.name) &&
-		(!identifierStems.in(c.name) || codeStems.in(c.name))
+	return mark().MatchString(v.text) ||
+		digitMark.MatchString(v.text) && !measureStems.in(c.name) &&
+			(!identifierStems.in(c.name) || codeStems.in(c.name))
 }
 
 // unknownMark looks for directions in an unknown notation: c has two values that look like marks,

@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"golang.org/x/text/unicode/norm"
 
@@ -157,7 +158,9 @@ func splitUnquoted(text string, mark byte) (parts []string) {
 var (
 	comparison  = regexp.MustCompile(`^(?i:amount) *(<=|>=|<|>|=) *(-?\d+(?:\.\d+)?)$`)
 	comparisons = map[string][]int{"<": {-1}, "<=": {-1, 0}, "=": {0}, ">=": {0, 1}, ">": {1}}
-	shareNumber = regexp.MustCompile(`^(\d{1,18}(?:\.\d{1,18})?)(%|/(\d{1,18}(?:\.\d{1,18})?))?$`)
+	shareNumber = sync.OnceValue(func() *regexp.Regexp {
+		return regexp.MustCompile(`^(\d{1,18}(?:\.\d{1,18})?)(%|/(\d{1,18}(?:\.\d{1,18})?))?$`)
+	})
 )
 
 // parseCondition reads COLUMN ~ PATTERN, a comparison such as amount < -9.99, or the words in and
@@ -192,7 +195,7 @@ func parseShare(text string) (s share, err error) {
 	if s.account, err = accountOption(unquote(sides[0])); err != nil {
 		return s, err
 	}
-	match := shareNumber.FindStringSubmatch(sides[1])
+	match := shareNumber().FindStringSubmatch(sides[1])
 	if match == nil {
 		s.column = unquote(sides[1])
 		return s, nil
