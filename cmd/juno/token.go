@@ -26,7 +26,7 @@ var tokenVerb = cli.Verb{
   juno token ops read --monitor >> tokens
   juno token signup read --manage >> operators
   juno token auditor read --until 2031-03-31 >> tokens
-  juno token alice revoke --tokens tokens --dir books
+  juno token alice revoke --tokens tokens --dir books       only for a gateway with --archive
   juno gateway books --listen 0.0.0.0:7180 --tokens tokens --tls-cert juno.crt --tls-key juno.key
 
 The token is printed once, on standard error. Standard output gets the line for the tokens file,
@@ -38,9 +38,9 @@ A submit token pays, holds, refunds and opens plain accounts, but has no operato
 admin token has the whole authority of the gateway's client, such as to issue money, force a payment
 or close the books. On a ledger with rules before version 8, submit is like admin.
 
-To revoke a token, delete its line. If the ledger has a standby, use revoke on the primary instead.
-It stores the revocation in the archive, waits about 30 seconds, and exits with 0 only when the
-token works nowhere. It may be repeated. It turns the token's lines into comments. --dir is the
+To revoke a token, delete its line. If the gateway runs with --archive, use revoke on the primary
+instead. It stores the revocation in the archive, waits about 30 seconds, and exits with 0 only when
+the token works nowhere. It may be repeated. It turns the token's lines into comments. --dir is the
 ledger's directory, unless the file is in there.
 
 With --accounts, the token sees and debits only the accounts with that name and those below it: shop

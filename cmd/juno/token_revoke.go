@@ -33,7 +33,8 @@ type revocation struct {
 // failover can undo that.
 func (t *tokenFlags) revoke(ctx context.Context, c cli.Console) error {
 	if t.file == "" {
-		return cli.Usagef("revoke needs --tokens FILE")
+		return cli.Usagef("revoke needs --tokens FILE. If the gateway runs without --archive, " +
+			"delete the token's line instead")
 	}
 	tokens, err := os.ReadFile(t.file)
 	if err != nil {
