@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/db/effects"
+	"juno/db/internal/store"
 	"juno/db/state"
 	"juno/internal/command/journal"
 )
@@ -90,6 +91,8 @@ type decoder struct {
 	// rules is a rules version that the ledger has had at least, since the entry rulesFrom.
 	rules     uint8
 	rulesFrom juno.Index
+	// sharedTo is the last entry for which the decoder may use the shared caches, or 0.
+	sharedTo juno.Index
 }
 
 func (l *Ledger) newDecoder(d depth) *decoder {
@@ -99,6 +102,9 @@ func (l *Ledger) newDecoder(d depth) *decoder {
 func (v *View) newDecoder(d depth) *decoder {
 	decoder := v.l.newDecoder(d)
 	decoder.moves.Transit = v.transit
+	if committed := min(v.at, v.l.committedMax); v.mayShare(committed) {
+		decoder.sharedTo = committed
+	}
 	return decoder
 }
 
@@ -214,6 +220,11 @@ func (d *decoder) readChain(ctx context.Context, from, to juno.Index) ([]decoded
 func (d *decoder) results(from, to juno.Index) (map[juno.Index]juno.Result, error) {
 	if d.depth < depthResult {
 		return nil, nil
+	}
+	if to == from+1 && store.BlockStart(store.BlockOf(from)+1) <= d.sharedTo {
+		if lacks, err := d.l.shared.results.lacks(d.l.store, from); lacks || err != nil {
+			return nil, err
+		}
 	}
 	return d.l.store.CountedResults(from, to, d.countResult)
 }
