@@ -242,7 +242,11 @@ func TestCompareFindsForgedBlocks(t *testing.T) {
 	if _, err := forger.Scan(t.Context(), columns.Transfers, 1, l.Applied()+1, 1000); err != nil {
 		t.Fatal(err)
 	}
-	if f := compared(t, o); f.OK || f.FirstBad != 1 || !strings.Contains(f.Detail, "column block") {
-		t.Errorf("%+v", f)
+	// The replay's own blocks have another size, or the same.
+	for _, o := range []Options{o, w.smallBlocks(o.Dir, 16)} {
+		f := compared(t, o)
+		if f.OK || f.FirstBad != 1 || !strings.Contains(f.Detail, "column block") {
+			t.Errorf("%+v", f)
+		}
 	}
 }
