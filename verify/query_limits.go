@@ -17,7 +17,8 @@ var (
 	unclearToken = regexp.MustCompile("(?s)^(?:[`[$]$|[eE]'|[uU]&|/\\*.*/\\*|--.*\\r.)")
 )
 
-// ledgerTables are the tables and functions that read the ledger.
+// ledgerTables are the tables and functions that read the ledger. A test of package db/sql
+// generates this list and the lists of the libraries.
 var ledgerTables = strings.Fields(`
 	account_changes account_statement accounts accounts_history assertions balance balance_sheet
 	balance_sheet_by balances commands currencies diffs entry_references events guards import_links

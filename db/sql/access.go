@@ -15,48 +15,39 @@ import (
 type access uint8
 
 const (
-	// accessUndeclared is the access of a name that accessOf does not list. A limited reader is
-	// refused, and a test fails.
+	// accessUndeclared is the access of a table or a function that declares none. A limited reader
+	// is refused, and a test fails.
 	accessUndeclared access = iota
 	accessRefused
 	accessFiltered // it reads the ledger through a View alone
 	accessPublic   // it reads positions of the log, the schema, or nothing of the ledger
 )
 
-// accessOf returns the declared access of a table or a native function.
-var accessOf = declare(map[access]string{
-	accessFiltered: `accounts accounts_history currencies transfers postings commands log keys
-		nodes settings trial_balance modules functions operations events diffs trial journal
-		journal_tags entry_references statement balances balance_sheet income_statement
-		account_statement pending_entries pending_postings prices assertions imports import_links
-		balance_sheet_by income_statement_by trial_balance_for account_changes pending_changes
-		open_items balance balance_currency fixed hopper restatements closing_postings conversions
-		account_kind account_tags callers currency_scale`,
-	accessPublic: `generate_series tables columns json_each json_tree
-		index_at last_index sha256 ed25519_verify regexp like like_case glob instr is_like
-		is_not_like is_ilike is_not_ilike mask_index batch_end ||`,
-	accessRefused: scope.Refused,
-})
+// filteredFunctions and publicFunctions declare the access of native functions. A table declares
+// its access in its tableInfo.
+const (
+	filteredFunctions = `balance balance_currency fixed hopper account_kind account_tags
+		currency_scale`
+	publicFunctions = `index_at last_index sha256 ed25519_verify regexp like like_case glob instr
+		is_like is_not_like is_ilike is_not_ilike mask_index batch_end ||`
+)
 
-// declare turns lists of names, separated by spaces, into a function that looks up one name.
-func declare(names map[access]string) func(string) access {
+// functionAccess has the access of each function in those lists.
+var functionAccess = func() map[string]access {
 	byName := map[string]access{}
-	for a, list := range names { // order: each has its own names
-		for _, name := range strings.Fields(list) {
-			byName[name] = a
-		}
+	for name := range strings.FieldsSeq(filteredFunctions) {
+		byName[name] = accessFiltered
 	}
-	return func(name string) access {
-		if isContractTable(name) {
-			return accessFiltered
-		}
-		return byName[name]
+	for name := range strings.FieldsSeq(publicFunctions) {
+		byName[name] = accessPublic
 	}
-}
+	return byName
+}()
 
-// admit refuses a table or a function that the reader of the statement may not use.
-func (r *run) admit(name string) error {
-	if !r.limited || accessOf(name) >= accessFiltered {
+// admit refuses a table or a function with some access if the reader of the statement may not use
+// it.
+func (r *run) admit(name string, a access) error {
+	if !r.limited || a >= accessFiltered {
 		return nil
 	}
 	return scope.Forbid(name)

@@ -57,7 +57,7 @@ func (r *run) Native(name string) types.Scalar {
 	if f == nil {
 		return r.liteFunction(name)
 	}
-	c, out, refusal := &caller{run: r}, &result{}, r.admit(name)
+	c, out, refusal := &caller{run: r}, &result{}, r.admit(name, functionAccess[name])
 	return func(call *types.Call, args []types.Value) (none types.Value, _ error) {
 		if refusal != nil {
 			return none, refusal

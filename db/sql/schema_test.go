@@ -14,7 +14,10 @@ import (
 	"juno/internal/sql/types"
 )
 
-var writeSchema = flag.Bool("write-schema", false, "regenerate internal/sql/schema/ledger.txt")
+var writeSchema = flag.Bool("write-schema", false,
+	"regenerate internal/sql/schema/ledger.txt, and the lists of tables in other packages")
+
+const regenerate = "go test ./db/sql -run Schema -write-schema"
 
 // TestSchemaFile keeps what the resolver knows of the tables equal to their implementations.
 func TestSchemaFile(t *testing.T) {
@@ -34,7 +37,20 @@ func TestSchemaFile(t *testing.T) {
 		}
 	}
 	if got, err := os.ReadFile(path); err != nil || string(got) != want.String() {
-		t.Fatalf("%s is outdated (%v): go test ./db/sql -run SchemaFile -write-schema", path, err)
+		t.Fatalf("%s is outdated (%v): %s", path, err, regenerate)
+	}
+}
+
+func TestTablesDeclareOnlyTheirOwnColumns(t *testing.T) {
+	for _, table := range catalog() {
+		for name := range strings.FieldsSeq(strings.Join([]string{
+			table.notNull, table.historic, table.historicIfLimited, table.rare, table.sparse,
+			table.costly,
+		}, " ")) {
+			if table.column(name) < 0 {
+				t.Errorf("%s has no column %s", table.name, name)
+			}
+		}
 	}
 }
 

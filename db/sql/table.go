@@ -15,7 +15,8 @@ import (
 // read; AS OF sets it.
 const asOfColumn = "as_of"
 
-// tableInfo is one table: what the resolver knows of it, and how a cursor on it is opened.
+// tableInfo declares one table: what the resolver knows of it, who may read it, and how a cursor on
+// it is opened. A field of type string that lists columns separates their names by spaces.
 type tableInfo struct {
 	name, doc string
 	usage     string // for a table-valued function: how it is called
@@ -44,6 +45,26 @@ type tableInfo struct {
 	pagesByKey bool
 	// indexesTags is set if the index of tags narrows a scan by the column tags.
 	indexesTags bool
+	// access is what the table gives to a limited reader.
+	access access
+	// exactWithoutHistory is set if the rows do not depend on the entries before a snapshot, except
+	// where the statement records a lack (run.lack and run.lackCell), and except for the columns of
+	// historic. For a limited reader, the columns of historicIfLimited depend on them too.
+	exactWithoutHistory         bool
+	historic, historicIfLimited string
+	// notNull lists the columns that are declared NOT NULL, besides the key columns.
+	notNull string
+	// nullInKey is set if a visible column of the key can be NULL, as the currency of an account
+	// that never held any money is.
+	nullInKey bool
+	// rare is a column in which few rows have a value. A view can find those rows without reading
+	// the others, so IS NOT NULL on that column narrows a scan (scan.rare).
+	rare string
+	// sparse lists the columns that are NULL in most rows, and that column blocks can filter.
+	sparse string
+	// cheap and long set execute.Table.Cheap and Long. A foreign table is always cheap, and a table
+	// of the log is always long.
+	cheap, long bool
 	// described is what the executor knows of it.
 	described *execute.Table
 }
@@ -118,7 +139,7 @@ type scan struct {
 	none                 bool // the conditions contradict each other
 	low, high            bool // whether a condition bounds the log from below, and from above
 	ofLog                bool // the rows are of entries of the log
-	rare                 bool // only rows with a value in the column of rareColumns are wanted
+	rare                 bool // only rows with a value in the column tableInfo.rare are wanted
 	cut                  bool // some entries that are asked for are not held
 	needs                needs
 	page                 *execute.Page // may be nil
@@ -284,6 +305,16 @@ func (t *tableInfo) column(name string) int {
 	return -1
 }
 
+// isListed reports whether a list of names, separated by spaces, has a name.
+func isListed(list, name string) bool {
+	for listed := range strings.FieldsSeq(list) {
+		if listed == name {
+			return true
+		}
+	}
+	return false
+}
+
 // ofLog reports whether the rows are in the order of the log. They then come from log entries, and
 // so only from the entries that are held.
 func (t *tableInfo) ofLog() bool { return len(t.order) > 0 && t.order[0] == "log_index" }
@@ -330,7 +361,7 @@ func (t *tableInfo) info() juno.TableInfo {
 		info.Usage = t.usage
 	}
 	info.Key, info.Unique = t.keys()
-	notNull := append(strings.Fields(filled[t.name]), info.Key...)
+	notNull := append(strings.Fields(t.notNull), info.Key...)
 	for _, c := range t.columns {
 		if !c.hidden {
 			info.Columns = append(info.Columns, juno.ColumnInfo{
@@ -342,35 +373,8 @@ func (t *tableInfo) info() juno.TableInfo {
 	return info
 }
 
-// filled lists, by table, the columns that info declares NOT NULL, besides the key columns.
-var filled = map[string]string{
-	"accounts":         "name balance pending_debits pending_credits",
-	"accounts_history": "name balance delta log_index committed_at",
-	"transfers":        "currency amount committed_at date entry payment_id",
-	"postings":         "currency amount committed_at date entry",
-	"journal":          "date committed_at",
-	"journal_tags":     "value",
-	"entry_references": "log_index digest",
-	"pending_entries":  "state scheduled committed_at",
-	"pending_postings": "state amount captured released",
-	"pending_changes": "event reference state scheduled amount delta captured released " +
-		"placed_index committed_at",
-	"prices":          "rate",
-	"assertions":      "asserted actual holds",
-	"imports":         "id added matched known recategorized committed_at",
-	"import_links":    "import_id date amount currency log_index entry entry_date",
-	"account_changes": "account committed_at",
-	"restatements":    "change subject last_day committed_at closed_through",
-	"commands":        "committed_at",
-	"callers":         "committed_at",
-	"log":             "committed_at",
-	"operations":      "committed_at",
-	"events":          "committed_at",
-	"diffs":           "committed_at",
-}
-
-// keys returns the visible columns that identify a row. For accounts they are returned as unique
-// rather than as a key: an account that never held any money has a NULL currency.
+// keys returns the visible columns that identify a row. They are returned as unique rather than as
+// a key if one of them can be NULL.
 func (t *tableInfo) keys() (key, unique []string) {
 	if t.key == "" {
 		return nil, nil
@@ -392,7 +396,7 @@ func (t *tableInfo) keys() (key, unique []string) {
 			key = append(key, c)
 		}
 	}
-	if t.name == "accounts" || t.name == "accounts_history" {
+	if t.nullInKey {
 		return nil, key
 	}
 	return key, nil

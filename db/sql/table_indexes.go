@@ -8,15 +8,6 @@ import (
 	"juno/internal/sql/tree"
 )
 
-// rareColumns names, for some tables, the one column in which few rows have a value. A view can
-// find those rows without reading the others, so IS NOT NULL on that column narrows a scan
-// (scan.rare).
-var rareColumns = map[string]string{"journal": "reversed_by", "commands": "cosigners"}
-
-// linkColumns are the columns of journal that name another entry, and that column blocks can
-// filter. Most rows have NULL in them.
-var linkColumns = []string{"reverses", "reversed_by", "reverses_reference", "captures_reference"}
-
 // selectivities estimates how many rows an equality leaves, for each push that has an index.
 var selectivities = map[push]execute.Selectivity{
 	pushIndex: execute.FewRows, pushTime: execute.FewRows, pushName: execute.FewRows,
@@ -31,8 +22,8 @@ var selectivities = map[push]execute.Selectivity{
 func (t *tableInfo) describe() *tableInfo {
 	d := &execute.Table{
 		Handle: t, Backward: t.backward, Position: -1, Computed: t.computed, Omits: t.omitted,
-		Cheap: t.foreign || t.name == "generate_series", KeepsTies: t.keepsTies,
-		Derived: t.reorders, Long: t.ofLog() || t.name == "entry_references",
+		Cheap: t.foreign || t.cheap, KeepsTies: t.keepsTies,
+		Derived: t.reorders, Long: t.ofLog() || t.long,
 	}
 	for _, name := range t.order {
 		d.Order = append(d.Order, t.column(name))
@@ -51,7 +42,7 @@ func (t *tableInfo) describe() *tableInfo {
 			Required:        t.name == "trial" && (c.push == pushAccount || c.push == pushClient),
 			Historic:        slices.Contains(changeColumns, c.name),
 			Costly:          c.needs&(needEntry|needDetails) != 0,
-			Sparse:          t.name == "journal" && slices.Contains(linkColumns, c.name),
+			Sparse:          isListed(t.sparse, c.name),
 			KeepsTableOrder: c.push == pushParty || c.push == pushState || c.push == pushPlaced,
 		}
 		column.Pages = c.push == pushReference && t.takesPrefix(i) || c.push == pushPlaced ||
@@ -77,7 +68,7 @@ func (t *tableInfo) describe() *tableInfo {
 // and '|' is execute.EitherEquals.
 func (t *tableInfo) operators(column int) string {
 	switch c := &t.columns[column]; {
-	case c.name == rareColumns[t.name]:
+	case c.name == t.rare:
 		return string(execute.NotNull)
 	case c.name == "tags" && t.indexesTags:
 		return string(execute.HasTag)

@@ -102,6 +102,8 @@ func accountsTable() *tableInfo {
 		key:   accountKeyColumn + ", as_of",
 		order: []string{"name", "currency"}, unique: [][]string{{"name", "currency"}},
 		costly: "owner_key", pagesByKey: true,
+		access: accessFiltered, exactWithoutHistory: true, nullInKey: true,
+		notNull: "name balance pending_debits pending_credits",
 	}, fields,
 		func(v View, s *scan) (Cursor[AccountRow], error) {
 			scan := AccountScan{
@@ -169,6 +171,8 @@ func accountChangesTable() *tableInfo {
 		name: "accounts_history", doc: "every change of every balance, one row each",
 		key: accountKeyColumn + ", log_index, as_of", order: []string{"log_index"},
 		backward: true, reorders: true,
+		access: accessFiltered, exactWithoutHistory: true, nullInKey: true,
+		notNull: "name balance delta log_index committed_at",
 	}, fields, func(v View, s *scan) (Cursor[row], error) {
 		changes := AccountChangeScan{Range: s.Range, Name: s.name, Currency: s.currency}
 		own, ok := v.(changesView)
@@ -203,6 +207,7 @@ func currenciesTable() *tableInfo {
 	return table(tableInfo{
 		name: "currencies", doc: "what balances are counted in",
 		key: "name, as_of", order: []string{"name"},
+		access: accessFiltered, exactWithoutHistory: true,
 	}, []field[row]{
 		f("name", kindText, pushNone, "name of the currency",
 			func(o *result, r *row) { o.string(r.Name) }),
@@ -231,6 +236,8 @@ func transfersTable() *tableInfo {
 		name: "transfers", doc: "every movement of money from one account to another",
 		key: "log_index, op, as_of", order: []string{"log_index", "op"}, backward: true,
 		unique: [][]string{{paymentIDColumn}},
+		access: accessFiltered, exactWithoutHistory: true,
+		notNull: "currency amount committed_at date entry payment_id",
 	}, []field[row]{
 		f("transfer_id", kindText, pushTransfer, "name of the transfer",
 			func(o *result, r *row) { o.transferID(r.LogIndex, r.Op) }),
@@ -287,6 +294,8 @@ func postingsTable() *tableInfo {
 		key:   "log_index, op, side, account, as_of",
 		order: []string{"log_index", "op"}, backward: true,
 		costly: "balance_after",
+		access: accessFiltered, exactWithoutHistory: true,
+		notNull: "currency amount committed_at date entry",
 	}, []field[row]{
 		f("log_index", kindIndex, pushIndex, "entry that made the posting",
 			func(o *result, r *row) { o.index(r.LogIndex) }),
@@ -334,7 +343,8 @@ func settingsTable() *tableInfo {
 	type row = SettingRow
 	return table(tableInfo{
 		name: "settings", doc: "settings of the ledger", key: "name, as_of",
-		order: []string{"name"},
+		order:  []string{"name"},
+		access: accessFiltered, exactWithoutHistory: true,
 	}, []field[row]{
 		f("name", kindText, pushNone, "name of the setting",
 			func(o *result, r *row) { o.string(r.Name) }),
@@ -361,6 +371,8 @@ func commandsTable() *tableInfo {
 		key: "log_index, as_of", order: []string{"log_index"}, backward: true,
 		unique:   [][]string{{"log_index"}, {"client", "request_id"}},
 		evidence: true,
+		access:   accessFiltered, exactWithoutHistory: true, rare: "cosigners",
+		notNull: "committed_at",
 	}, []field[row]{
 		f("log_index", kindIndex, pushIndex, "entry that holds the command",
 			func(o *result, r *row) { o.index(r.LogIndex) }),

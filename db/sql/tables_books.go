@@ -19,7 +19,8 @@ func balancesTable() *tableInfo {
 			"an account and those below it",
 		order: []string{"account", "currency"},
 		// This key has a hidden column, the date, so Tables reports no key.
-		key: "account, currency, argument1, as_of",
+		key:    "account, currency, argument1, as_of",
+		access: accessFiltered,
 	}, []field[row]{
 		f("account", kindText, pushName, "name of the account",
 			func(o *result, r *row) { o.string(r.Account) }),
@@ -95,7 +96,8 @@ func balanceSheetTable() *tableInfo {
 	return reportTable(tableInfo{
 		name: "balance_sheet", usage: "balance_sheet(date [, currency [, year_start]])",
 		args: [2]int{1, 3}, takes: []kind{kindDate, kindText, kindDate},
-		doc: "assets, liabilities and equity at the end of an accounting date, with subtotals",
+		doc:    "assets, liabilities and equity at the end of an accounting date, with subtotals",
+		access: accessFiltered,
 	}, lineFields(), func(r *report) ([]books.Line, error) {
 		date, errDate := r.dateArgument("balance_sheet", 0, false)
 		start, err := r.dateArgument("balance_sheet", 2, true)
@@ -117,7 +119,8 @@ func incomeStatementTable() *tableInfo {
 	return reportTable(tableInfo{
 		name: "income_statement", usage: "income_statement(from, to [, currency])",
 		args: [2]int{2, 3}, takes: []kind{kindDate, kindDate, kindText},
-		doc: "income and expenses of the accounting dates from and to inclusive, with subtotals",
+		doc:    "income and expenses of the accounting dates from and to inclusive, with subtotals",
+		access: accessFiltered,
 	}, lineFields(), func(r *report) ([]books.Line, error) {
 		from, to, err := r.period("income_statement", 0, false)
 		if err != nil {
@@ -136,7 +139,8 @@ func accountStatementTable() *tableInfo {
 	return streamTable(tableInfo{
 		name: "account_statement", usage: "account_statement(account [, from [, to]])",
 		args: [2]int{1, 3}, takes: []kind{kindText, kindDate, kindDate},
-		doc: "an account and those below it by accounting date, from and to inclusive",
+		doc:    "an account and those below it by accounting date, from and to inclusive",
+		access: accessFiltered,
 	}, []field[row]{
 		f("date", kindDate, pushNone, "accounting date",
 			func(o *result, r *row) { o.text(r.Date) }),

@@ -14,6 +14,7 @@ func callersTable() *tableInfo {
 		name: "callers", doc: "every command that names its caller, or the limits of that caller",
 		key: "log_index, as_of", order: []string{"log_index"}, backward: true,
 		unique: [][]string{{"log_index"}}, evidence: true,
+		access: accessFiltered, exactWithoutHistory: true, notNull: "committed_at",
 	}, []field[row]{
 		f("log_index", kindIndex, pushIndex, "entry that holds the command",
 			func(o *result, r *row) { o.index(r.LogIndex) }),

@@ -13,6 +13,7 @@ func fieldChangesTable() *tableInfo {
 		name: "account_changes", doc: "every change of an account's settings, one row per field",
 		key: "log_index, step, field, as_of", order: []string{"log_index", "step"},
 		backward: true,
+		access:   accessFiltered, notNull: "account committed_at",
 	}, []field[row]{
 		f("account", kindText, pushAccount, "name of the account",
 			func(o *result, r *row) { o.string(r.Account) }),

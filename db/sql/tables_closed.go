@@ -10,6 +10,7 @@ func restatementsTable() *tableInfo {
 	return table(tableInfo{
 		name: "restatements", doc: "changes that alter the reports of a period after its close",
 		key: "log_index, step, as_of", order: []string{"log_index", "step"},
+		access: accessFiltered, notNull: "change subject last_day committed_at closed_through",
 	}, []field[row]{
 		f("log_index", kindIndex, pushIndex, "entry that made the change",
 			func(o *result, r *row) { o.index(r.LogIndex) }),
@@ -73,8 +74,9 @@ func closingPostingsTable() *tableInfo {
 	type row = books.ClosingPosting
 	return reportTable(tableInfo{
 		name: "closing_postings", usage: "closing_postings(from, to)", args: [2]int{2, 2},
-		takes: []kind{kindDate, kindDate},
-		doc:   "the postings of closing entries, which the income statement leaves out",
+		takes:  []kind{kindDate, kindDate},
+		doc:    "the postings of closing entries, which the income statement leaves out",
+		access: accessFiltered,
 	}, []field[row]{
 		f("log_index", kindIndex, pushNone, "log entry of the posting",
 			func(o *result, r *row) { o.index(r.LogIndex) }),

@@ -12,6 +12,8 @@ func modulesTable() *tableInfo {
 	return table(tableInfo{
 		name: "modules", doc: "every version of every module of contracts",
 		key: "name, version, as_of", order: []string{"name", "version"},
+		access: accessFiltered, exactWithoutHistory: true,
+		historic: "deployed_by deployed_index deployed_at",
 	}, []field[row]{
 		f("name", kindText, pushNone, "name of the module",
 			func(o *result, r *row) { o.string(r.Name) }),
@@ -48,7 +50,8 @@ func programFunctionsTable() *tableInfo {
 	type row = FunctionRow
 	return table(tableInfo{
 		name: "functions", doc: "what programs can call: functions of modules and of the language",
-		key: "name, as_of",
+		key:    "name, as_of",
+		access: accessFiltered, exactWithoutHistory: true,
 	}, []field[row]{
 		f("name", kindText, pushNone, "as a program writes it",
 			func(o *result, r *row) { o.string(r.Name) }),
@@ -64,7 +67,8 @@ func guardsTable() *tableInfo {
 	type row = GuardRow
 	return table(tableInfo{
 		name: "guards", doc: "guards that have a name", key: "name, as_of",
-		order: []string{"name"},
+		order:  []string{"name"},
+		access: accessRefused, exactWithoutHistory: true,
 	}, []field[row]{
 		f("name", kindText, pushNone, "name of the guard",
 			func(o *result, r *row) { o.string(r.Name) }),
@@ -96,6 +100,7 @@ func operationsTable() *tableInfo {
 	return table(tableInfo{
 		name: "operations", doc: "everything that commands did, in order",
 		key: "log_index, op, as_of", order: []string{"log_index", "op"}, backward: true,
+		access: accessFiltered, exactWithoutHistory: true, notNull: "committed_at",
 	}, operationFields(
 		f("kind", kindText, pushNone, "transfer, debit, credit, put, event, deploy, …",
 			func(o *result, r *row) { o.text(r.Kind) }),
@@ -119,6 +124,7 @@ func eventsTable() *tableInfo {
 	return table(tableInfo{
 		name: "events", doc: "what contracts tell those who read the ledger",
 		key: "log_index, op, as_of", order: []string{"log_index", "op"}, backward: true,
+		access: accessFiltered, exactWithoutHistory: true, notNull: "committed_at",
 	}, operationFields(
 		f("name", kindText, pushNone, "name of the event",
 			func(o *result, r *row) { o.text(r.Name) }),
@@ -131,6 +137,7 @@ func diffsTable() *tableInfo {
 	return table(tableInfo{
 		name: "diffs", doc: "what each command changed: one row for each balance, record, …",
 		key: "log_index, item, as_of", order: []string{"log_index"}, backward: true,
+		access: accessFiltered, notNull: "committed_at",
 	}, []field[row]{
 		f("log_index", kindIndex, pushIndex, "entry that holds the command",
 			func(o *result, r *row) { o.index(r.LogIndex) }),
@@ -173,6 +180,7 @@ func contractTable(t *ContractTable, name string) *tableInfo {
 	return table(tableInfo{
 		name: name, doc: "table " + t.Table + " of module " + t.Module,
 		key: `"key", as_of`, order: []string{"key"},
+		access: accessFiltered, exactWithoutHistory: true,
 	}, fields, func(v View, s *scan) (Cursor[row], error) {
 		key := func(r *row) string { return r.Key }
 		return byPrefix(s, key, func(from string) (Cursor[row], error) {
@@ -213,7 +221,3 @@ func kindOf(k juno.ValueKind) kind {
 	}
 	return kindText
 }
-
-// isContractTable reports whether a name can belong to a table of a contract, which is
-// "module.table".
-func isContractTable(name string) bool { return strings.Contains(name, ".") }

@@ -10,8 +10,9 @@ func conversionsTable() *tableInfo {
 	type row = books.ConversionRow
 	return reportTable(tableInfo{
 		name: "conversions", usage: "conversions(from, to, currency)", args: [2]int{3, 3},
-		takes: []kind{kindDate, kindDate, kindText},
-		doc:   "the exchanges of currencies in a converted income statement, and the open sides",
+		takes:  []kind{kindDate, kindDate, kindText},
+		doc:    "the exchanges of currencies in a converted income statement, and the open sides",
+		access: accessFiltered,
 	}, []field[row]{
 		f("status", kindText, pushNone, "paired, open, complete or capital",
 			func(o *result, r *row) { o.string(r.Status) }),

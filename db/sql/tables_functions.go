@@ -50,7 +50,9 @@ func verifyTable(name string, k VerifyKind, args [2]int, usage, doc string) *tab
 		f("detail", kindText, pushNone, "the rest",
 			func(o *result, r *row) { o.text(r.Detail) }),
 	}
-	t := tableInfo{name: name, doc: doc, usage: usage, args: args, local: true}
+	t := tableInfo{
+		name: name, doc: doc, usage: usage, args: args, local: true, access: accessRefused,
+	}
 	return functionTable(t, fields, func(r *run, s *scan) (Cursor[row], error) {
 		request, err := verifyRequest(r, k, s.arguments)
 		if err != nil {
@@ -149,6 +151,7 @@ func seriesTable() *tableInfo {
 	return functionTable(tableInfo{
 		name: "generate_series", doc: "the integers from start to stop",
 		usage: "generate_series(start [, stop [, step]])", args: [2]int{1, 3},
+		access: accessPublic, exactWithoutHistory: true, cheap: true,
 	}, []field[series]{
 		f("value", kindInteger, pushNone, "the integer",
 			func(o *result, r *series) { o.integer(r.value) }),
@@ -188,17 +191,19 @@ func (l *inMemory[R]) Close() {}
 
 func tablesTable() *tableInfo {
 	type row = juno.TableInfo
-	return functionTable(tableInfo{name: "tables", doc: "the tables that can be queried"},
-		[]field[row]{
-			f("name", kindText, pushNone, "name of the table",
-				func(o *result, r *row) { o.string(r.Name) }),
-			f("usage", kindText, pushNone, "arguments of a table-valued function",
-				func(o *result, r *row) { o.text(r.Usage) }),
-			f("doc", kindText, pushNone, "what it holds",
-				func(o *result, r *row) { o.string(r.Doc) }),
-		}, func(r *run, _ *scan) (Cursor[row], error) {
-			return r.tables()
-		})
+	return functionTable(tableInfo{
+		name: "tables", doc: "the tables that can be queried",
+		access: accessPublic, exactWithoutHistory: true,
+	}, []field[row]{
+		f("name", kindText, pushNone, "name of the table",
+			func(o *result, r *row) { o.string(r.Name) }),
+		f("usage", kindText, pushNone, "arguments of a table-valued function",
+			func(o *result, r *row) { o.text(r.Usage) }),
+		f("doc", kindText, pushNone, "what it holds",
+			func(o *result, r *row) { o.string(r.Doc) }),
+	}, func(r *run, _ *scan) (Cursor[row], error) {
+		return r.tables()
+	})
 }
 
 // columnRow is a row of the table columns.
@@ -209,7 +214,10 @@ type columnRow struct {
 
 func columnsTable() *tableInfo {
 	type row = columnRow
-	return functionTable(tableInfo{name: "columns", doc: "their columns"}, []field[row]{
+	return functionTable(tableInfo{
+		name: "columns", doc: "their columns",
+		access: accessPublic, exactWithoutHistory: true,
+	}, []field[row]{
 		f("table_name", kindText, pushNone, "name of the table",
 			func(o *result, r *row) { o.string(r.table) }),
 		f("name", kindText, pushNone, "name of the column",

@@ -55,6 +55,7 @@ func importsTable() *tableInfo {
 	return table(tableInfo{
 		name: "imports", doc: "runs of juno import, as their signers have recorded them",
 		key: "log_index, as_of", unique: [][]string{{"log_index"}},
+		access: accessFiltered, notNull: "id added matched known recategorized committed_at",
 	}, []field[row]{
 		first("id", kindText, "what juno import --undo takes",
 			func(o *result, r *record) { o.string(r.ID) }),
@@ -128,6 +129,8 @@ func importLinksTable() *tableInfo {
 	return table(tableInfo{
 		name: "import_links", doc: "rows of statements that juno import has matched with entries",
 		key: "linked_index, link, as_of", unique: [][]string{{"linked_index", "link"}},
+		access:  accessFiltered,
+		notNull: "import_id date amount currency log_index entry entry_date",
 	}, []field[row]{
 		f("import_id", kindText, pushNone, "id of the import",
 			func(o *result, r *row) { o.string(r.of.ID) }),

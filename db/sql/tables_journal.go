@@ -93,13 +93,19 @@ func dateField[R any](get func(*R) (string, juno.Millis)) field[R] {
 
 const tagsDoc = "its tags as a JSON object; NULL: it has none"
 
+// journalInfo declares the table journal, without its columns.
+var journalInfo = tableInfo{
+	name: "journal", doc: "journal entries, one row each; postings has their lines",
+	key: "log_index, entry, as_of", order: []string{"log_index", "entry"}, backward: true,
+	unique: [][]string{{"log_index", "entry"}}, costly: "reversed_by", indexesTags: true,
+	access: accessFiltered, exactWithoutHistory: true, rare: "reversed_by",
+	sparse:  "reverses reversed_by reverses_reference captures_reference",
+	notNull: "date committed_at",
+}
+
 func journalTable() *tableInfo {
 	type row = books.Entry
-	t := table(tableInfo{
-		name: "journal", doc: "journal entries, one row each; postings has their lines",
-		key: "log_index, entry, as_of", order: []string{"log_index", "entry"}, backward: true,
-		unique: [][]string{{"log_index", "entry"}}, costly: "reversed_by", indexesTags: true,
-	}, []field[row]{
+	t := table(journalInfo, []field[row]{
 		f("log_index", kindIndex, pushIndex, "log entry that holds it",
 			func(o *result, r *row) { o.index(r.LogIndex) }),
 		f("actor", kindText, pushNone, "who signed the command",
@@ -209,6 +215,7 @@ func journalTagsTable() *tableInfo {
 		name: "journal_tags", doc: "the tags of journal entries, indexed by key and value",
 		key: `log_index, entry, "key", as_of`, order: []string{"log_index", "entry"},
 		backward: true, keepsTies: true,
+		access: accessFiltered, exactWithoutHistory: true, notNull: "value",
 	}, []field[row]{
 		f("log_index", kindIndex, pushIndex, "log entry that holds the journal entry",
 			func(o *result, r *row) { o.index(r.LogIndex) }),
@@ -236,6 +243,8 @@ func referencesTable() *tableInfo {
 		name: "entry_references", doc: "every reference that a client has used, from the state",
 		key: "reference, actor, as_of", order: []string{"reference", "actor"},
 		unique: [][]string{{"reference", "actor"}}, pagesByKey: true,
+		access: accessFiltered, exactWithoutHistory: true, long: true, historicIfLimited: "digest",
+		notNull: "log_index digest",
 	}, []field[row]{
 		f("actor", kindText, pushNone, "client whose reference it is",
 			func(o *result, r *row) { o.string(r.Actor) }),

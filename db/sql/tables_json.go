@@ -26,10 +26,12 @@ func jsonTables() []*tableInfo {
 	each := &tableInfo{
 		name: "json_each", doc: "the elements of a JSON value", foreign: true,
 		usage: "json_each(json [, path])", args: [2]int{1, 2}, columns: columns,
+		access: accessPublic,
 	}
 	tree := &tableInfo{
 		name: "json_tree", doc: "a JSON value and everything in it", foreign: true,
 		usage: "json_tree(json [, path])", args: [2]int{1, 2}, columns: columns,
+		access: accessPublic,
 	}
 	return []*tableInfo{each, tree}
 }

@@ -10,6 +10,7 @@ func logTable() *tableInfo {
 		name: "log", doc: "the hash-chained log, one row per entry", key: "log_index, as_of",
 		order: []string{"log_index"}, backward: true, unique: [][]string{{"log_index"}},
 		evidence: true,
+		access:   accessFiltered, exactWithoutHistory: true, notNull: "committed_at",
 	}, []field[row]{
 		f("log_index", kindIndex, pushIndex, "place in the log, from 1",
 			func(o *result, r *row) { o.index(r.LogIndex) }),
@@ -68,6 +69,7 @@ func proofsTable() *tableInfo {
 		name:  "proofs", doc: "which node attested which stretch of the log",
 		key:   "log_index, node, key_id, covers_from, as_of",
 		order: []string{"log_index"}, backward: true,
+		access: accessRefused,
 	}, []field[row]{
 		f("log_index", kindIndex, pushIndex, "last entry that is attested",
 			func(o *result, r *row) { o.index(r.LogIndex) }),
@@ -91,6 +93,7 @@ func keysTable() *tableInfo {
 	return table(tableInfo{
 		name: "keys", doc: "every key that ever was valid, and where in the log",
 		key: "key_id, as_of", order: []string{"key_id"},
+		access: accessFiltered, exactWithoutHistory: true,
 	}, []field[row]{
 		f("key_id", kindText, pushNone, "short name of the key",
 			func(o *result, r *row) { o.keyIDAlways(r.KeyID) }),
@@ -116,6 +119,7 @@ func nodesTable() *tableInfo {
 	return table(tableInfo{
 		local: true,
 		name:  "nodes", doc: "the cluster's members as this node sees them",
+		access: accessFiltered, exactWithoutHistory: true,
 	}, []field[row]{
 		f("node", kindText, pushNone, "name", func(o *result, r *row) { nodeText(o, r.Node) }),
 		f("address", kindText, pushNone, "where it listens",
@@ -148,7 +152,8 @@ func snapshotsTable() *tableInfo {
 	return table(tableInfo{
 		local: true,
 		name:  "snapshots", doc: "the snapshots on this node's disk",
-		order: []string{"snapshot_index"},
+		order:  []string{"snapshot_index"},
+		access: accessRefused, exactWithoutHistory: true,
 	}, []field[row]{
 		f("snapshot_index", kindIndex, pushNone, "log index it shows",
 			func(o *result, r *row) { o.index(r.Index) }),
@@ -169,6 +174,7 @@ func evidenceTable() *tableInfo {
 	return table(tableInfo{
 		local: true,
 		name:  "evidence", doc: "proofs of misbehaviour: two signed statements side by side",
+		access: accessRefused, exactWithoutHistory: true,
 	}, []field[row]{
 		f("evidence_id", kindText, pushNone, "name of the record",
 			func(o *result, r *row) { o.text(r.EvidenceID) }),
@@ -192,6 +198,7 @@ func deniedTable() *tableInfo {
 	return table(tableInfo{
 		local: true,
 		name:  "denied", doc: "commands refused before they reached the log",
+		access: accessRefused, exactWithoutHistory: true,
 	}, []field[row]{
 		f("at", kindInstant, pushNone, "when", func(o *result, r *row) { o.time(r.At) }),
 		f("client", kindText, pushNone, "who sent it",

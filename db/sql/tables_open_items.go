@@ -8,8 +8,9 @@ func openItemsTable() *tableInfo {
 	type row = books.OpenItem
 	return reportTable(tableInfo{
 		name: "open_items", usage: "open_items(account, date)", args: [2]int{2, 2},
-		takes: []kind{kindText, kindDate},
-		doc:   "entries of a bank account that no statement has cleared by the end of a date",
+		takes:  []kind{kindText, kindDate},
+		doc:    "entries of a bank account that no statement has cleared by the end of a date",
+		access: accessFiltered,
 	}, []field[row]{
 		f("date", kindDate, pushNone, "accounting date",
 			func(o *result, r *row) { o.string(r.Date.String()) }),

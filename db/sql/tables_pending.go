@@ -81,6 +81,7 @@ func pendingEntriesTable() *tableInfo {
 		name: "pending_entries", doc: "entries that reserve money, also after their end",
 		key: pendingKey + ", as_of", order: []string{"reference"},
 		unique: [][]string{{"reference", "actor"}},
+		access: accessFiltered, exactWithoutHistory: true, notNull: "state scheduled committed_at",
 	}, append(fields, pendingAmountFields(func(r *row) books.PendingPosting {
 		// The amount columns show the only debit, or else the only credit. If Payment returns
 		// neither, as with several postings on both sides, the columns are NULL.
@@ -168,6 +169,8 @@ func pendingPostingsTable() *tableInfo {
 	return table(tableInfo{
 		name: "pending_postings", doc: "the debits and credits of pending entries",
 		key: pendingKey + ", account, side, currency, as_of", order: []string{"reference"},
+		access: accessFiltered, exactWithoutHistory: true,
+		notNull: "state amount captured released",
 	}, fields, func(v View, s *scan) (Cursor[row], error) {
 		entries, err := openPending(v, s)
 		return &pendingPostingRows{Cursor: entries}, err
@@ -187,6 +190,9 @@ func pendingChangesTable() *tableInfo {
 		name: "pending_changes", doc: "every change of a pending entry, one row per posting",
 		key:   "log_index, entry, account, side, currency, as_of",
 		order: []string{"log_index", "entry"}, backward: true,
+		access: accessFiltered, exactWithoutHistory: true,
+		notNull: "event reference state scheduled amount delta captured released " +
+			"placed_index committed_at",
 	}, []field[row]{
 		f("log_index", kindIndex, pushIndex, "log entry that made the change",
 			func(o *result, r *row) { o.index(r.LogIndex) }),

@@ -24,7 +24,7 @@ func periodsTable(name, doc string, sheet bool) *tableInfo {
 	}
 	return streamTable(tableInfo{
 		name: name, usage: name + "(unit, from, to [, currency])", args: [2]int{3, 4},
-		takes: []kind{kindText, kindDate, kindDate, kindText}, doc: doc,
+		takes: []kind{kindText, kindDate, kindDate, kindText}, doc: doc, access: accessFiltered,
 	}, fields, func(r *report) (Cursor[row], error) {
 		columns, err := r.columns(name)
 		if err != nil {
@@ -65,8 +65,9 @@ func trialBalanceForTable() *tableInfo {
 	type row = books.Turnover
 	return reportTable(tableInfo{
 		name: "trial_balance_for", usage: "trial_balance_for(from, to)", args: [2]int{2, 2},
-		takes: []kind{kindDate, kindDate},
-		doc:   "opening balance, debits, credits and closing balance of a period, inclusive",
+		takes:  []kind{kindDate, kindDate},
+		doc:    "opening balance, debits, credits and closing balance of a period, inclusive",
+		access: accessFiltered,
 	}, []field[row]{
 		f("account", kindText, pushNone, "name of the account",
 			func(o *result, r *row) { o.string(r.Account) }),

@@ -20,6 +20,7 @@ func trialBalanceTable() *tableInfo {
 		key: accountKeyColumn + ", as_of", order: []string{"account", "currency"},
 		pagesByKey: true,
 		unique:     [][]string{{"account", "currency"}},
+		access:     accessFiltered,
 	}, []field[row]{
 		f("currency", kindText, pushCurrency, "what the balance is in",
 			func(o *result, r *row) { o.text(r.Currency) }),
@@ -103,8 +104,9 @@ func statementTable() *tableInfo {
 	}
 	return functionTable(tableInfo{
 		name: "statement", usage: "statement(account [, from [, to]])", args: [2]int{1, 3},
-		doc:   "an account from its opening to its closing balance; from and to: index or time",
-		takes: []kind{kindText, kindMoment, kindMoment},
+		doc:    "an account from its opening to its closing balance; from and to: index or time",
+		takes:  []kind{kindText, kindMoment, kindMoment},
+		access: accessFiltered,
 	}, []field[row]{
 		f("committed_at", kindInstant, pushNone, "commit time of the entry",
 			func(o *result, r *row) { o.time(r.time) }),

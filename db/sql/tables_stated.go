@@ -9,6 +9,7 @@ func pricesTable() *tableInfo {
 		name: "prices", doc: "exchange rates, the newest of each pair and day",
 		key: "base, quote, date, as_of", order: []string{"base", "quote", "date"},
 		unique: [][]string{{"base", "quote", "date"}},
+		access: accessFiltered, notNull: "rate",
 	}, []field[row]{
 		f("date", kindDate, pushNone, "first day on which it applies",
 			func(o *result, r *row) { o.string(r.Date.String()) }),
@@ -40,6 +41,7 @@ func assertionsTable() *tableInfo {
 		name: "assertions", doc: "asserted balances, and whether they still hold",
 		key: "date, account, currency, as_of", order: []string{"date", "account", "currency"},
 		unique: [][]string{{"date", "account", "currency"}},
+		access: accessFiltered, notNull: "asserted actual holds",
 	}, []field[row]{
 		f("date", kindDate, pushDate, "accounting date at whose end the balance is asserted",
 			func(o *result, r *row) { o.string(r.Date.String()) }),

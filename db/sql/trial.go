@@ -18,7 +18,8 @@ func trialTable() *tableInfo {
 	type row = trialRow
 	return table(tableInfo{
 		name: "trial", doc: "what a command would do: EXPLAIN CALL command [AS client, …]",
-		key: "command, signers, as_of, line",
+		key:    "command, signers, as_of, line",
+		access: accessFiltered, exactWithoutHistory: true,
 	}, []field[row]{
 		f("what", kindText, pushNone, "status, value, gas, operation, change, …",
 			func(o *result, r *row) { o.text(r.What) }),
