@@ -45,6 +45,7 @@ type diskUse struct {
 	Disk     // nil: everything stays in memory
 	bytesMax int64
 	inMemory atomic.Int64 // see execute.Host.InUse
+	kept     keptCells
 
 	mu        sync.Mutex // guards what follows
 	bytes     int64

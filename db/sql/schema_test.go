@@ -45,7 +45,7 @@ func TestTablesDeclareOnlyTheirOwnColumns(t *testing.T) {
 	for _, table := range catalog() {
 		for name := range strings.FieldsSeq(strings.Join([]string{
 			table.notNull, table.historic, table.historicIfLimited, table.rare, table.sparse,
-			table.costly,
+			table.costly, table.unkept,
 		}, " ")) {
 			if table.column(name) < 0 {
 				t.Errorf("%s has no column %s", table.name, name)

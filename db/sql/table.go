@@ -65,6 +65,11 @@ type tableInfo struct {
 	// cheap and long set execute.Table.Cheap and Long. A foreign table is always cheap, and a table
 	// of the log is always long.
 	cheap, long bool
+	// kept is set for a table of the log whose cells are kept for later scans (kept.go). The rows
+	// of an entry must not depend on the moment or on the range that is read. unkept lists the
+	// columns that do, and those that only copy the log.
+	kept   bool
+	unkept string
 	// described is what the executor knows of it.
 	described *execute.Table
 }

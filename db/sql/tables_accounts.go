@@ -173,6 +173,7 @@ func accountChangesTable() *tableInfo {
 		backward: true, reorders: true,
 		access: accessFiltered, exactWithoutHistory: true, nullInKey: true,
 		notNull: "name balance delta log_index committed_at",
+		kept:    true, unkept: "balance_minor",
 	}, fields, func(v View, s *scan) (Cursor[row], error) {
 		changes := AccountChangeScan{Range: s.Range, Name: s.name, Currency: s.currency}
 		own, ok := v.(changesView)
@@ -373,6 +374,7 @@ func commandsTable() *tableInfo {
 		evidence: true,
 		access:   accessFiltered, exactWithoutHistory: true, rare: "cosigners",
 		notNull: "committed_at",
+		kept:    true, unkept: "body",
 	}, []field[row]{
 		f("log_index", kindIndex, pushIndex, "entry that holds the command",
 			func(o *result, r *row) { o.index(r.LogIndex) }),

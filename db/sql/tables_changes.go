@@ -14,6 +14,7 @@ func fieldChangesTable() *tableInfo {
 		key: "log_index, step, field, as_of", order: []string{"log_index", "step"},
 		backward: true,
 		access:   accessFiltered, notNull: "account committed_at",
+		kept: true,
 	}, []field[row]{
 		f("account", kindText, pushAccount, "name of the account",
 			func(o *result, r *row) { o.string(r.Account) }),

@@ -101,6 +101,7 @@ func operationsTable() *tableInfo {
 		name: "operations", doc: "everything that commands did, in order",
 		key: "log_index, op, as_of", order: []string{"log_index", "op"}, backward: true,
 		access: accessFiltered, exactWithoutHistory: true, notNull: "committed_at",
+		kept: true,
 	}, operationFields(
 		f("kind", kindText, pushNone, "transfer, debit, credit, put, event, deploy, …",
 			func(o *result, r *row) { o.text(r.Kind) }),
@@ -125,6 +126,7 @@ func eventsTable() *tableInfo {
 		name: "events", doc: "what contracts tell those who read the ledger",
 		key: "log_index, op, as_of", order: []string{"log_index", "op"}, backward: true,
 		access: accessFiltered, exactWithoutHistory: true, notNull: "committed_at",
+		kept: true,
 	}, operationFields(
 		f("name", kindText, pushNone, "name of the event",
 			func(o *result, r *row) { o.text(r.Name) }),
@@ -138,6 +140,7 @@ func diffsTable() *tableInfo {
 		name: "diffs", doc: "what each command changed: one row for each balance, record, …",
 		key: "log_index, item, as_of", order: []string{"log_index"}, backward: true,
 		access: accessFiltered, notNull: "committed_at",
+		kept: true,
 	}, []field[row]{
 		f("log_index", kindIndex, pushIndex, "entry that holds the command",
 			func(o *result, r *row) { o.index(r.LogIndex) }),

@@ -11,6 +11,7 @@ func logTable() *tableInfo {
 		order: []string{"log_index"}, backward: true, unique: [][]string{{"log_index"}},
 		evidence: true,
 		access:   accessFiltered, exactWithoutHistory: true, notNull: "committed_at",
+		kept: true, unkept: "payload",
 	}, []field[row]{
 		f("log_index", kindIndex, pushIndex, "place in the log, from 1",
 			func(o *result, r *row) { o.index(r.LogIndex) }),

@@ -193,6 +193,7 @@ func pendingChangesTable() *tableInfo {
 		access: accessFiltered, exactWithoutHistory: true,
 		notNull: "event reference state scheduled amount delta captured released " +
 			"placed_index committed_at",
+		kept: true,
 	}, []field[row]{
 		f("log_index", kindIndex, pushIndex, "log entry that made the change",
 			func(o *result, r *row) { o.index(r.LogIndex) }),

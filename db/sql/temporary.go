@@ -20,8 +20,16 @@ type temporaryFile struct {
 // TemporaryFile implements execute.Database.
 func (r *run) TemporaryFile() execute.File { return &temporaryFile{run: r} }
 
-// Append implements execute.File.
+// Append implements execute.File. The kept cells give way to a statement that needs their space.
 func (f *temporaryFile) Append(b []byte) error {
+	err := f.append(b)
+	if err != nil && f.run.disk.kept.drop() {
+		return f.append(b)
+	}
+	return err
+}
+
+func (f *temporaryFile) append(b []byte) error {
 	r := f.run
 	if r.disk.Disk == nil {
 		return errors.ErrUnsupported

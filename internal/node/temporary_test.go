@@ -108,3 +108,55 @@ func TestATemporaryFileThatKeepsItsName(t *testing.T) {
 		}
 	}
 }
+
+// The cells that repeated scans keep end with their state. A full disk stops neither the scans nor
+// payments.
+func TestKeptCellsEndWithTheirState(t *testing.T) {
+	testenv.Slow(t)
+	const text = "SELECT count(*), sum(log_index * length(after)), max(item) FROM diffs"
+	l, path := ledgerWithTables(t)
+	for range 3 {
+		submitTexts(t, l, "operator", juno.Batch, pay(750)...)
+	}
+	if err := l.Close(); err != nil {
+		t.Fatal(err)
+	}
+	disk := vfs.NewFault(vfs.OS{})
+	var written atomic.Int64
+	var full atomic.Bool
+	disk.Before(func(op vfs.Op) error {
+		switch temporary := filepath.Dir(op.Name) == filepath.Join(path, "tmp"); {
+		case temporary && op.Kind == vfs.OpWrite && full.Load():
+			return vfs.ErrNoSpace
+		case temporary && op.Kind == vfs.OpWrite:
+			written.Add(1)
+		}
+		return nil
+	})
+	l = openOn(t, path, disk)
+	t.Cleanup(func() { _ = l.Close() })
+	want := query(t, l, text)
+	check := func(when string, writes bool) {
+		t.Helper()
+		got := query(t, l, text)
+		if n := written.Swap(0); got != want || n > 0 != writes {
+			t.Errorf("%s: got %s with %d writes, want %s", when, got, n, want)
+		}
+	}
+	check("the second scan", true)
+	check("the third scan", false)
+
+	spoilFiles(t, filepath.Join(l.statePath(), "*.sst"), "zero")
+	l.damage.notify = func(string, bool) {}
+	if r := scrubDerived(t, l); r.Repaired != 1 {
+		t.Fatalf("%+v", r)
+	}
+	check("the first scan of the new state", false)
+	full.Store(true)
+	check("on a full disk", false)
+	must(t, l, "operator", "transfer(b->a, 1%1)")
+	want = query(t, l, text)
+	full.Store(false)
+	check("with space again", true)
+	check("at last", false)
+}
