@@ -89,7 +89,7 @@ func (s *session) call(c command) error {
 }
 
 func (s *session) rows(text string) ([]string, error) {
-	q, err := s.Read(s.w.ctx, juno.Query{Text: text})
+	q, err := s.Read(s.w.ctx, juno.Query{Text: text}, txn.TraitsOf(text))
 	if err != nil {
 		return nil, err
 	}
