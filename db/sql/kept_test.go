@@ -12,8 +12,11 @@ import (
 
 func TestKeptCellsAreReadBack(t *testing.T) {
 	values := []types.Value{
-		{}, types.Int(0), types.Str(""), types.Str(""), types.Int(math.MinInt64),
-		types.Int(math.MaxInt64), types.Int(math.MaxInt64), {}, types.Str(strings.Repeat("é", 200)),
+		{},
+		types.Int(0), types.Str(""), types.Str(""), types.Int(math.MinInt64),
+		types.Int(math.MaxInt64), types.Int(math.MaxInt64),
+		{},
+		types.Str(strings.Repeat("é", 200)),
 		types.Int(-1), types.Str("\x00"), types.Str("\x00"),
 	}
 	var e cellEncoder
