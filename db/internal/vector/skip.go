@@ -35,9 +35,17 @@ func (o readOrder) nth(i, n int) int {
 	return i
 }
 
-// blocksAlone is how many blocks the first worker reads alone if its sink can skip blocks. Another
-// worker would read blocks of its own before it could skip any.
-const blocksAlone = 3
+// rowsAlone returns how many rows the first worker reads alone if its sink can skip blocks. Another
+// worker would read blocks of its own before it could skip any. The measure is the largest block,
+// because single payments leave many small ones at the end of the log.
+func rowsAlone(scan columns.Scan) int {
+	const blocksAlone = 3
+	largest := 0
+	for block := range scan.Blocks() {
+		largest = max(largest, scan.Summary(block).Rows)
+	}
+	return blocksAlone * largest
+}
 
 // extremeGroups is the sink of a Groups fragment that can skip blocks. All its aggregates are a min
 // or a max of a counted column, without FILTER, so a summary bounds the values that a block offers.
