@@ -1,6 +1,7 @@
 package datadir
 
 import (
+	"sync"
 	"testing"
 
 	"juno"
@@ -56,5 +57,30 @@ func TestArchived(t *testing.T) {
 	}
 	if a, err := d.Archived(); err != nil || a != note {
 		t.Errorf("a damaged file was not written again: %v, %v", a, err)
+	}
+}
+
+// A node and juno archive both write the record, and share no lock.
+func TestArchivedHasSeveralWriters(t *testing.T) {
+	d := create(t, vfs.NewMem())
+	before, _ := d.fsys.List(d.Path)
+	var group sync.WaitGroup
+	for writer := range juno.Index(4) {
+		group.Go(func() {
+			for i := range juno.Index(2000) {
+				err := d.SetArchived(Archived{After: writer, To: juno.Pos{Index: 10 + i}})
+				if err == nil {
+					_, err = d.Archived()
+				}
+				if err != nil {
+					t.Error(err)
+					return
+				}
+			}
+		})
+	}
+	group.Wait()
+	if after, _ := d.fsys.List(d.Path); len(after) != len(before)+1 {
+		t.Errorf("the directory had %v, and has %v", before, after)
 	}
 }
