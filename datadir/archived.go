@@ -4,10 +4,10 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"math/rand/v2"
 	"path/filepath"
 
 	"juno"
+	"juno/internal/directory/controlfile"
 	"juno/internal/sys/vfs"
 )
 
@@ -64,20 +64,9 @@ func (d *Directory) SetArchived(a Archived) error {
 	if known, err := d.Archived(); err == nil && known == a {
 		return nil
 	}
-	// The node and juno archive may write at the same time, so each needs a temporary file of its
-	// own. Either record is true.
-	path := filepath.Join(d.Path, archivedName)
-	own := fmt.Sprintf("%s.%d", path, rand.Uint64())
-	err := vfs.WriteFile(d.fsys, own, d.formatArchived(a))
-	if err == nil {
-		err = d.fsys.Rename(own, path)
-	}
-	if err == nil {
-		err = d.fsys.SyncDir(d.Path)
-	}
+	// The node and juno archive may write at the same time. Either record is true.
+	err := controlfile.Replace(d.fsys, filepath.Join(d.Path, archivedName), d.formatArchived(a))
 	if err != nil {
-		// A full disk must not leave a file for each attempt.
-		_, _ = d.fsys.Remove(own), d.fsys.Remove(own+".tmp")
 		return fmt.Errorf("note what is archived: %w", err)
 	}
 	return nil

@@ -136,7 +136,7 @@ func WriteJSON(fsys vfs.FS, path string, value any) error {
 	if len(body) > len("{") {
 		body = append(body, ',')
 	}
-	return vfs.WriteFile(fsys, path, jsonSyntax.seal(body))
+	return Replace(fsys, path, jsonSyntax.seal(body))
 }
 
 // ReadWords returns the words of a control file that valid accepts, or none if the file is absent.
@@ -167,5 +167,5 @@ func WriteWords(fsys vfs.FS, path string, words []string) error {
 	for _, word := range words {
 		body = append(append(body, word...), ' ')
 	}
-	return vfs.WriteFile(fsys, path, wordsSyntax.seal(body))
+	return Replace(fsys, path, wordsSyntax.seal(body))
 }

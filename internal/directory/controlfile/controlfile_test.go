@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"juno/internal/sys/vfs"
@@ -136,4 +137,31 @@ func FuzzRead(f *testing.F) {
 			t.Fatalf("wrote %v, and read %v, %v", first, again, err)
 		}
 	})
+}
+
+// A node and juno archive both write files such as the coverage, and share no lock.
+func TestSeveralWritersNeverDamageAFile(t *testing.T) {
+	fsys := vfs.NewMem()
+	if err := fsys.MkdirAll("/ledger"); err != nil {
+		t.Fatal(err)
+	}
+	var group sync.WaitGroup
+	for range 4 {
+		group.Go(func() {
+			for i := range 2000 {
+				err := WriteJSON(fsys, "/ledger/notes", notes{Proven: i})
+				if err == nil {
+					_, err = ReadJSON[notes](fsys, "/ledger/notes", 1<<10)
+				}
+				if err != nil {
+					t.Error(err)
+					return
+				}
+			}
+		})
+	}
+	group.Wait()
+	if names, _ := fsys.List("/ledger"); !slices.Equal(names, []string{"notes"}) {
+		t.Errorf("the directory has %v", names)
+	}
 }

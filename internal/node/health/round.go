@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/directory/controlfile"
 	"juno/internal/sys/vfs"
 )
 
@@ -57,7 +58,7 @@ func (j Job) Record(fsys vfs.FS, dir string, r Round) error {
 	if err != nil {
 		return err
 	}
-	return vfs.WriteFile(fsys, filepath.Join(dir, string(j)), append(b, '\n'))
+	return controlfile.Replace(fsys, filepath.Join(dir, string(j)), append(b, '\n'))
 }
 
 // RoundFacts describes the last cosignature if the node has witnesses, and the last archive
