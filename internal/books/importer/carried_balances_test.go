@@ -100,6 +100,18 @@ func TestCarriedBalancesAreAskedAboutOnce(t *testing.T) {
 	}
 }
 
+// Nothing in an account's only file tells an opening balance under an unknown label from a deposit.
+// The books are right all the same, because both are posted alike until a rule names an account.
+func TestAFirstOpeningRowIsPostedAlikeUnderAnyLabel(t *testing.T) {
+	for _, label := range []string{"Opening balance", "Devir"} {
+		b := newShop(t)
+		b.want(march("01,"+label+",1000;13,Rent,-400"), ofBank, "2 added")
+		b.wantCells("SELECT date, account, side FROM postings WHERE amount = 1000 ORDER BY account",
+			"2025-03-01 assets:bank D 2025-03-01 suspense C")
+		b.wantOn("31", "600")
+	}
+}
+
 func TestClosingBalancesOfMonthsThatAreImportedTogether(t *testing.T) {
 	ways := waysToImport(monthsFromMarch("01,Devir,,1000;13,Rent,400,;19,Sale,,250;28,Son,850,",
 		"01,Devir,,850;13,Rent,400,;19,Sale,,250;28,Son,700,"))
