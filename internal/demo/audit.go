@@ -6,8 +6,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-
-	"juno/internal/serve/backend"
 )
 
 // audit queries balances at past entries, and proves an entry to somebody who has nothing but the
@@ -92,30 +90,4 @@ func (d *clusterRun) tamper(ctx context.Context) error {
 	n := d.nodes[len(d.nodes)-1]
 	d.say("One bit flipped in a copy of %s", n.id)
 	return d.flip(ctx, n.path, n.path+"-tampered")
-}
-
-// reopen starts the nodes again and ends in the shell.
-func (d *clusterRun) reopen(ctx context.Context) error {
-	if err := d.startAll(ctx); err != nil {
-		return errors.Join(err, d.dead())
-	}
-	if _, err := d.leader(ctx); err != nil {
-		return err
-	}
-	fmt.Fprintf(d.Out, "\nThe %d nodes run again, until you leave. Another terminal can join:\n",
-		len(d.nodes))
-	fmt.Fprintf(d.Out, "juno shell --connect %s; juno status --connect %s\n", d.path, d.path)
-	fmt.Fprintln(d.Out, "The ports below compare the rows of several nodes. An application reads "+
-		"faster at a node of\nits own, which it then trusts: see --gateway and --pg in "+
-		"juno help server.")
-	// The HTTP and PostgreSQL servers get a connection of their own, which follows the newest
-	// entry. The shell's connection does not.
-	served, err := backend.Connect(ctx, d.backendOptions(), d.path, "")
-	if err == nil {
-		served.Track()
-		err = d.open(ctx, d.shell, served)
-		served.Close()
-	}
-	d.disconnect()
-	return errors.Join(err, d.stopAll())
 }

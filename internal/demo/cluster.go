@@ -109,7 +109,7 @@ func (d *clusterRun) create(ctx context.Context) error {
 		d.nodes = append(d.nodes, &member{id: id, path: filepath.Join(d.path, id.String())})
 	}
 	started := time.Now()
-	if err := d.startAll(ctx); err != nil {
+	if err := d.start(ctx, d.nodes); err != nil {
 		return err
 	}
 	leader, err := d.leader(ctx)
@@ -124,9 +124,9 @@ func (d *clusterRun) create(ctx context.Context) error {
 	return nil
 }
 
-// startAll starts all nodes and connects to them.
-func (d *clusterRun) startAll(ctx context.Context) (err error) {
-	for _, n := range d.nodes {
+// start starts the processes of some nodes, and connects to the cluster.
+func (d *clusterRun) start(ctx context.Context, nodes []*member) (err error) {
+	for _, n := range nodes {
 		if err := n.start(); err != nil {
 			return err
 		}

@@ -7,7 +7,8 @@
 //
 // By default the ledger is a cluster of four processes of juno server on this machine, with one
 // client in this process. With --alone it is one directory without a server, and the process that
-// is killed is a writer in that directory. The demo stops these processes when it ends.
+// is killed is a writer in that directory. The demo stops these processes when it ends. While the
+// shell of a cluster is open, the first node runs in this process and serves the ports.
 //
 // The cluster tolerates f faulty nodes, here one, so any f+1 nodes include a correct one. A quorum
 // is three of the four. An entry is one record of the ledger's log. Each payment has a request
