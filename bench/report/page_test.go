@@ -32,6 +32,7 @@ func TestPartsAreKept(t *testing.T) {
 	err := s.measure(t.Context(), &printed, []part{
 		giving("queries", refused, "juno/worst", 1, 31, 2), giving("pages", nil, "juno/failed", 0),
 		giving("datasets", nil, "juno/write", 3), giving("history", nil, "juno/export", 4),
+		giving("wallet", nil, "juno/wallet-large/cpu", 5),
 	})
 	if !errors.Is(err, refused) {
 		t.Errorf("got %v, want the error of the part", err)
@@ -51,7 +52,7 @@ func TestPartsAreKept(t *testing.T) {
 		"9.00 % of the node's", "above 10 ms | 31.0 |", "; 0 failed", "; – failed",
 		"|---|--:|--:|--:|\n| `juno verify` of a whole export | – | 4.00 | – |\n|",
 		"`queries` (0.0) **with a failure**", "| not measured | `comet` |",
-		"### Datasets",
+		"### Datasets", "|\n| One node | 20,000 | – | 5.00 |\n|",
 	} {
 		if !strings.Contains(string(text), want) {
 			t.Errorf("no %q in\n%s", want, text)

@@ -41,6 +41,9 @@ var parts = []part{
 	{Name: "postgres", Minutes: 1.5, measure: results(step{
 		goTest + "-run TestSpeedPayments$ ./clients/postgres -speed OUT", "-runs 1",
 	}, step{goTest + "-run TestSpeedTransactions$ ./clients/postgres -speed OUT", "-runs 1"})},
+	{Name: "wallet", Minutes: 2.5, measure: results(step{
+		goTest + "-run TestSpeedWallet$ ./clients/postgres -speed OUT", "-runs 1",
+	})},
 	{Name: "import", Minutes: 2.5, measure: results(step{
 		goTest + "-run TestSpeed$ ./internal/books/importer -juno JUNO -speed OUT",
 		"-paired 200 -largest 400 -rounds 1",

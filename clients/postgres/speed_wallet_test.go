@@ -78,7 +78,7 @@ func walletMix(name string, wallets int, hold, capture string) measure {
 // large books do not fit into Juno's caches.
 func TestSpeedWallet(t *testing.T) {
 	if *speedFlag == "" {
-		t.Skip("only with -speed")
+		t.Skip("only with -speed: make bench PARTS=wallet")
 	}
 	const small, large = 1000, 20_000
 	alternate(t, postgresWallets(t, "wallet", small),
