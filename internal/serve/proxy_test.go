@@ -142,7 +142,7 @@ func TestAccessLog(t *testing.T) {
 	bearer := "Authorization: Bearer " + secret("ann")
 	w.forward(200, "/livez", "")
 	w.forward(401, "/", "")
-	w.forward(200, "/v1/entries?follow=1&token="+secret("ann"), "", bearer)
+	w.forward(400, "/v1/entries?follow=1&token="+secret("ann"), "", bearer)
 	w.wantLogged("read|token=ann|address=192.0.2.1|path=/v1/entries?follow=1&token=[token]")
 	w.forward(200, "/v1/query", `{"sql":"SELECT :a","args":{"a":"b"}}`, "X-User: ann")
 	w.wantLogged(`read|token=ann|port=http|sql=SELECT :a|args=a="b"`)

@@ -161,7 +161,8 @@ func newBalanceJSON(b *juno.Balance, funds *juno.Funds) balanceJSON {
 
 // balances is GET /v1/balances[?account=NAME][&date=DATE][&after=NAME].
 func (g *Gateway) balances(w http.ResponseWriter, r *http.Request) error {
-	given, at, err := readParameters(r, "account", "date", "after")
+	given := r.URL.Query()
+	at, err := indexOf(given.Get("at"), 0)
 	if err != nil {
 		return err
 	}

@@ -83,7 +83,8 @@ func TestFeedOfPendingEntries(t *testing.T) {
 					Journal, Pending json.RawMessage
 				}
 				must(t, json.Unmarshal([]byte(line), &e))
-				path := fmt.Sprint("/v1/entries/", e.Index, "?", query)
+				form := strings.TrimPrefix(query, "limit=99") // one entry has no limit
+				path := fmt.Sprint("/v1/entries/", e.Index, "?", form)
 				if alone := s.ask("GET", path, "", bearer+"secret").Body.String(); alone != line {
 					t.Errorf("%s is %s, the feed has %s", path, alone, line)
 				}

@@ -261,6 +261,9 @@ func (g *Gateway) route(r route) http.Handler {
 			err = out.memory.reserveHeader(request)
 		}
 		if err == nil {
+			err = checkReadParameters(request, &r)
+		}
+		if err == nil {
 			request, err = g.choose(request)
 		}
 		// A gateway on a single node may first have to catch up, or warn that the node is stale.

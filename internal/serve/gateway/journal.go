@@ -206,7 +206,8 @@ type postedJSON struct {
 
 // lookup is GET /v1/journal?reference=R[&client=C].
 func (g *Gateway) lookup(w http.ResponseWriter, r *http.Request) error {
-	given, at, err := readParameters(r, "reference", "client")
+	given := r.URL.Query()
+	at, err := indexOf(given.Get("at"), 0)
 	if err != nil {
 		return err
 	}

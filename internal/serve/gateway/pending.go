@@ -195,7 +195,8 @@ type pendingPostingJSON struct {
 
 // lookupPending is GET /v1/pending?reference=R[&client=C].
 func (g *Gateway) lookupPending(w http.ResponseWriter, r *http.Request) error {
-	given, at, err := readParameters(r, "reference", "client")
+	given := r.URL.Query()
+	at, err := indexOf(given.Get("at"), 0)
 	if err != nil {
 		return err
 	}

@@ -63,8 +63,6 @@ func (g *Gateway) prepareReplica(
 			return r, nil
 		}
 		entry = ""
-	case "GET /v1/head", "GET /v1/keys/{key}", "GET /v1/requests/{client}/{number}":
-		entry = "" // These routes ignore the parameter at.
 	case "GET /v1/entries/{index}", "GET /v1/entries/{index}/receipt":
 		entry = r.PathValue("index")
 	}

@@ -5,15 +5,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"net/http"
-	"net/url"
 	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
-
-	"juno"
 )
 
 // This file decodes the input of the typed routes. They refuse input that could be read in two
@@ -183,28 +179,4 @@ func (w *strictWalk) members(field string, object bool) error {
 	}
 	w.rest = w.rest[1:]
 	return nil
-}
-
-// readParameters returns the parameters of a typed read, and the value of at. It refuses a
-// parameter that is repeated, empty (except after), or not one of names, at and read. A misspelled
-// or empty filter would otherwise select everything.
-func readParameters(r *http.Request, names ...string) (url.Values, juno.Index, error) {
-	names = append(names, "at", "read")
-	given, err := url.ParseQuery(r.URL.RawQuery)
-	if err != nil {
-		return nil, 0, bad("The parameters cannot be read: "+err.Error(), "Percent-encode values.")
-	}
-	for _, name := range slices.Sorted(maps.Keys(given)) {
-		switch values := given[name]; {
-		case !slices.Contains(names, name):
-			return nil, 0, bad("There is no parameter "+clip(name), strings.Join(names, ", "))
-		case len(values) > 1:
-			return nil, 0, bad("The parameter "+name+" is given twice", "")
-		// An empty after is allowed, and asks for the first page.
-		case values[0] == "" && name != "after":
-			return nil, 0, bad("The parameter "+name+" is empty", "Give a value, or leave it out.")
-		}
-	}
-	at, err := indexOf(given.Get("at"), 0)
-	return given, at, err
 }

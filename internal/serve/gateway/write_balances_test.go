@@ -151,7 +151,7 @@ func TestTheParameterBalances(t *testing.T) {
 		s.expect("POST /v1/journal?"+query, body, 400, "balances: want 1 or 0")
 		s.expect("POST /v1/batches?"+query, `{"entries":[`+body+`]}`, 400, "want 1 or 0")
 		s.expect("POST /v1/commands?"+query, `{"text":"(now)"}`, 400, "want 1 or 0")
-		s.expect("GET /v1/entries?"+query, "", 400, "want 1 or 0")
+		s.expect("GET /v1/entries?"+query, "", 400, "balances")
 	}
 	s.expect("POST /v1/journal?balances=1&reference=r", body, 400, "no parameters")
 	if got := s.ledger.Head(); got != head {
