@@ -15,6 +15,9 @@ type keptWrites struct {
 	// replaced has the committed value that each write replaced, by key, so that such a change can
 	// be detected.
 	replaced map[string][]byte
+	// tried has the writes of the commands after the last call of Keep, which the transaction may
+	// still drop. Before is the committed value of each element.
+	tried []Write
 }
 
 // errOutdated tells the caller to rehearse all commands again.
@@ -23,31 +26,65 @@ var errOutdated = &juno.QueryError{
 }
 
 // Resume makes the rehearsal continue after the writes that Keep has returned, and takes ownership
-// of them. It must be called before the first command. As after Add, nothing proves that those
-// writes still have funds, so the ceilings of hidden accounts are not checked.
-func (h *Rehearsal) Resume(kept View) {
+// of them. If withTried is set, they include the writes that KeepTried has added. It must be called
+// before the first command. As after Add, nothing proves that those writes still have funds, so the
+// ceilings of hidden accounts are not checked.
+func (h *Rehearsal) Resume(kept View, withTried bool) {
 	k := kept.(*keptWrites)
-	k.base, h.state.base, h.first.ceilings = h.state.base, k, h.first.scope
+	if withTried {
+		k.adopt(k.tried)
+	}
+	k.base, k.tried, h.state.base, h.first.ceilings = h.state.base, nil, k, h.first.scope
 }
 
-// Keep returns the writes of the commands so far and their size in bytes, for Resume in a later
-// rehearsal. Later commands do not change them, but another call of Keep does.
-func (h *Rehearsal) Keep() (kept View, size int, _ error) {
+// Keep returns the writes of the commands so far, for Resume in a later rehearsal. Later commands
+// do not change them.
+func (h *Rehearsal) Keep() (kept View, _ error) {
 	k, resumed := h.state.base.(*keptWrites)
 	if !resumed {
-		k = &keptWrites{newOverlay(h.state.base), make(map[string][]byte)}
+		k = &keptWrites{overlay: newOverlay(h.state.base), replaced: make(map[string][]byte)}
 	}
-	for key, e := range h.state.byKey { // order: each by itself
+	writes, err := k.overCommitted(h.state)
+	if err != nil {
+		return nil, err
+	}
+	k.adopt(writes)
+	*h.state = *newOverlay(k)
+	return k, nil
+}
+
+// KeepTried adds the writes of the commands since Keep to its result, as a part that Resume can
+// leave out. It must be the last call of the rehearsal, and returns the size of both in bytes.
+func (h *Rehearsal) KeepTried() (size int, err error) {
+	k := h.state.base.(*keptWrites)
+	k.tried, err = k.overCommitted(h.state)
+	size = k.bytes + h.state.bytes
+	for _, w := range k.tried {
+		size += len(w.Before)
+	}
+	return size, err
+}
+
+// overCommitted returns the elements of an overlay as writes that replace the committed values.
+func (k *keptWrites) overCommitted(o *overlay) ([]Write, error) {
+	writes := make([]Write, 0, len(o.byKey))
+	for _, e := range o.byKey { // order: each by itself
 		committed, err := k.base.Get(e.Key)
 		if err != nil {
-			return nil, 0, err
+			return nil, err
 		}
-		k.bytes += len(committed) - len(k.replaced[key])
-		k.replaced[key] = bytes.Clone(committed)
-		k.put([]Write{{Key: e.Key, After: e.Value}})
+		writes = append(writes, Write{Key: e.Key, Before: bytes.Clone(committed), After: e.Value})
 	}
-	*h.state = *newOverlay(k)
-	return k, k.bytes, nil
+	return writes, nil
+}
+
+// adopt adds writes from overCommitted to the kept ones.
+func (k *keptWrites) adopt(writes []Write) {
+	for _, w := range writes {
+		k.bytes += len(w.Before) - len(k.replaced[string(w.Key)])
+		k.replaced[string(w.Key)] = w.Before
+	}
+	k.put(writes)
 }
 
 // Get implements View.

@@ -33,6 +33,14 @@ func (w *Writes) Kept(r *Report, at juno.Index) juno.Hash {
 	return sha256.Sum256(juno.AppendU64(w.encode(r), uint64(at)))
 }
 
+// KeptWithTried is like Kept, but includes the writes of the reported steps. A node has them only
+// if it has refused none of those steps.
+func (w *Writes) KeptWithTried(r *Report, at juno.Index) juno.Hash {
+	all := *r
+	all.From = len(w.Steps)
+	return w.Kept(&all, at)
+}
+
 // stateNotKept is the SQLSTATE no_active_sql_transaction_for_branch_transaction.
 const stateNotKept = "25005"
 

@@ -29,10 +29,10 @@ type Report struct {
 	Keys bool
 	// Sums, which needs Keys, adds to each row the step's net changes of totals; see Sum.
 	Sums bool
-	// Keep, which needs Keys, asks the nodes to keep the writes of the steps before From, so
-	// that a later trial need not execute them again. After, which needs Keep, names kept
-	// writes that precede all steps (see Writes.Kept), or is zero. A node that lacks them
-	// returns ErrNotKept.
+	// Keep, which needs Keys, asks the nodes to keep the writes of the steps, so that a later trial
+	// need not execute them again. After, which needs Keep, names kept writes that precede all
+	// steps (see Writes.Kept and Writes.KeptWithTried), or is zero. A node that lacks them returns
+	// ErrNotKept.
 	Keep  bool
 	After juno.Hash
 }

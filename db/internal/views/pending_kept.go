@@ -39,6 +39,10 @@ type keptWrites struct {
 	writes       state.View     // nil before the first trial
 	steps, bytes int            // the number of steps executed, and the entry's memory
 	machine      *state.Machine // has already checked the modules in loaded
+	// triedName names the writes including the steps that the trial has reported, and tried counts
+	// those steps. The name is zero if one of them was refused.
+	triedName keptName
+	tried     int
 	// loaded has the length of each module that machine has read, as View.loaded does.
 	loaded map[string]int
 	expiry *time.Timer
@@ -55,7 +59,9 @@ type keptCache struct {
 func (c *keptCache) take(name keptName) *keptWrites {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	i := slices.IndexFunc(c.entries, func(k *keptWrites) bool { return k.name == name })
+	i := slices.IndexFunc(c.entries, func(k *keptWrites) bool {
+		return k.name == name || k.triedName == name
+	})
 	if i < 0 {
 		return nil
 	}

@@ -14,8 +14,8 @@ import (
 // r.States, it reports the states of accounts instead.
 //
 // A long transaction avoids executing those steps again. If r.Keep is set, Report may leave the
-// writes of the steps before r.From in keptCache. A later trial continues from them by naming them
-// in r.After.
+// writes of the steps in keptCache. A later trial continues after the steps before r.From, or after
+// all of them, by naming those writes in r.After.
 func (v *View) Report(w *sqlquery.Writes, r *sqlquery.Report, add func([]string) error) error {
 	if r.States {
 		return v.states(w.Client, r, add)
@@ -24,32 +24,43 @@ func (v *View) Report(w *sqlquery.Writes, r *sqlquery.Report, add func([]string)
 	if err != nil {
 		return err
 	}
-	earlier := &keptWrites{}
+	earlier, withTried := &keptWrites{}, false
 	if r.After != (juno.Hash{}) {
-		earlier = kept.take(keptName{v.l, r.After, v.trialReader()})
-		if earlier == nil {
+		name := keptName{v.l, r.After, v.trialReader()}
+		if earlier = kept.take(name); earlier == nil {
 			return sqlquery.ErrNotKept
 		}
 		v.machine, v.loaded, log.earlier = earlier.machine, earlier.loaded, earlier.steps
+		if withTried = name == earlier.triedName; withTried {
+			log.earlier += earlier.tried
+		}
 	}
-	next := &keptWrites{steps: earlier.steps + r.From}
+	next := &keptWrites{steps: log.earlier + r.From, tried: len(log.steps) - r.From}
+	allApplied := false
 	err = v.rehearse(log, func(run *stepRun) (err error) {
 		if earlier.writes != nil {
-			run.Resume(earlier.writes)
+			run.Resume(earlier.writes, withTried)
 		}
 		for i, more := 0, true; i < len(log.steps) && more && err == nil; i++ {
 			if r.Keep && i == r.From {
-				next.writes, next.bytes, err = run.Keep()
+				next.writes, err = run.Keep()
 			}
 			if err == nil {
 				more, err = run.report(i, r, add)
 			}
+		}
+		allApplied = !run.refused
+		if err == nil && next.writes != nil {
+			next.bytes, err = run.KeepTried()
 		}
 		return err
 	})
 	// More steps than fit an atomic batch could not be committed, and are not kept.
 	if err == nil && next.writes != nil && next.steps <= juno.AtomicCommandsMax {
 		next.name = keptName{v.l, w.Kept(r, v.at), v.trialReader()}
+		if allApplied && next.steps+next.tried <= juno.AtomicCommandsMax {
+			next.triedName = keptName{v.l, w.KeptWithTried(r, v.at), v.trialReader()}
+		}
 		// The cache entry takes over the state machine, so that modules are not checked again.
 		next.machine, next.loaded, v.machine, v.loaded = v.machine, v.loaded, nil, nil
 		kept.put(next)
@@ -66,6 +77,7 @@ func (r *stepRun) report(i int, of *sqlquery.Report, add func([]string) error) (
 		sums, err = r.sums()
 	}
 	applied := result.Status == juno.StatusOK
+	r.refused = r.refused || !applied
 	// An applied step needs no row if it precedes the reported steps. Nor does it if it has the
 	// plain result, unless the caller wants the keys of the state that each step has used.
 	if err != nil || applied && (i < of.From || result == store.Accepted && !of.Keys) {

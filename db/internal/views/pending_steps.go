@@ -26,6 +26,8 @@ type stepRun struct {
 	// totals holds the last amounts that stepRun.sums has seen of each element. They must be kept
 	// here, because a later write overwrites the bytes of an earlier one.
 	totals map[string]totals
+	// refused says that the method report has met a refusal.
+	refused bool
 }
 
 // rehearse calls run to execute the steps of a log right after the view.

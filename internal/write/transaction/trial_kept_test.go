@@ -60,7 +60,8 @@ func TestKeptWritesFollowOtherPayments(t *testing.T) {
 	// Of 100 + 21 USD, 10 + 20 + 30 are captured or pending.
 	c.wantRefusal(`Post debit "a" 61.01 USD, credit "b" 61.01 USD`, "23514")
 	c.call(`Post debit "a" 61 USD, credit "b" 61 USD`, false)
-	if c.steps > 2*22 {
+	// Only the captures are executed again, since their trials add a precondition to their texts.
+	if c.steps > 22+10 {
 		t.Errorf("22 statements have executed %d commands", c.steps)
 	}
 	must(c.session.Commit(t.Context()))
@@ -73,7 +74,9 @@ func TestKeptWritesAreMadeAgain(t *testing.T) {
 	c.do(`Capture "old" amount 4 USD keep`)
 	c.wantRefusal(`Capture "old" amount 6 USD keep`, "23514")
 
-	c.session.buffer.summary.kept.name[0]++ // as after a restart of the node
+	k := &c.session.buffer.summary.kept
+	k.name[0]++ // as after a restart of the node
+	k.withTried[0]++
 	c.wantRefusal(`Void "h0"`, "55000")
 
 	must(0, c.session.Savepoint("s", 0))
@@ -83,6 +86,28 @@ func TestKeptWritesAreMadeAgain(t *testing.T) {
 	c.call(`Capture "h1"`, false)
 	must(c.session.Commit(t.Context()))
 	if paid := c.paid(); paid != "b=4 b=1 b=1" {
+		t.Errorf("paid %s", paid)
+	}
+}
+
+// A tried step that the transaction does not take must leave nothing in the kept writes.
+func TestKeptWritesLeaveOutDroppedSteps(t *testing.T) {
+	c := longTransaction(t)
+	// Of 100 USD, 10 + 20 are pending. The statement fails after its first command has applied.
+	const rest = `Post ref "rest" pending debit "a" 70 USD, credit "b" 70 USD`
+	must(0, c.session.Savepoint("s", 0))
+	st := Statement{Write: &juno.Write{Texts: []string{rest, `Void "none"`}}, Mode: Strict}
+	if _, err := c.session.Write(t.Context(), st); err == nil {
+		t.Fatal("a missing entry was voided")
+	}
+	must(0, c.session.RollbackTo("s"))
+	c.call(rest, false)
+	must(0, c.session.RollbackTo("s"))
+	c.call(rest, false)
+	c.call(`Capture "rest"`, false)
+	c.wantRefusal(`Post debit "a" 0.01 USD, credit "b" 0.01 USD`, "23514")
+	must(c.session.Commit(t.Context()))
+	if paid := c.paid(); paid != "b=70" {
 		t.Errorf("paid %s", paid)
 	}
 }
