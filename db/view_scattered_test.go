@@ -10,7 +10,7 @@ import (
 	"juno"
 )
 
-// Single entries keep their results, whether or not the bits of their blocks are known yet.
+// Reads of a few entries get their results, whether or not the bits of their blocks are known yet.
 func TestScatteredReadsFindEveryResult(t *testing.T) {
 	w := treeWriter()
 	w.text(`Open "shop"`)
@@ -29,9 +29,11 @@ func TestScatteredReadsFindEveryResult(t *testing.T) {
 			t.Fatalf("%.200s: %v", all, err)
 		}
 		for _, i := range rand.New(rand.NewSource(1)).Perm(int(l.Applied())) {
-			got, _ := outcome(t.Context(), e, juno.Query{Text: fmt.Sprint(rows, "= ", i+1)})
-			if !strings.HasPrefix(got, want[i]) {
-				t.Fatalf("%q, want %q", got, want[i])
+			end := min(i+1+i%4, int(l.Applied()))
+			text := fmt.Sprint(rows, "BETWEEN ", i+1, " AND ", end)
+			got, _ := outcome(t.Context(), e, juno.Query{Text: text})
+			if !strings.HasPrefix(got, strings.Join(want[i:end], "")) {
+				t.Fatalf("%q, want %q", got, want[i:end])
 			}
 		}
 	}

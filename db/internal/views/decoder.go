@@ -221,8 +221,10 @@ func (d *decoder) results(from, to juno.Index) (map[juno.Index]juno.Result, erro
 	if d.depth < depthResult {
 		return nil, nil
 	}
-	if to == from+1 && store.BlockStart(store.BlockOf(from)+1) <= d.sharedTo {
-		if lacks, err := d.l.shared.results.lacks(d.l.store, from); lacks || err != nil {
+	// A few entries cost a lookup of their results as one does.
+	end := store.BlockStart(store.BlockOf(from) + 1)
+	if to <= min(from+PointCost, end) && end <= d.sharedTo {
+		if lacks, err := d.l.shared.results.lacks(d.l.store, from, to); lacks || err != nil {
 			return nil, err
 		}
 	}

@@ -33,19 +33,19 @@ type resultBlock struct {
 	bits    store.ResultBits
 }
 
-// lacks reports whether an entry is known to have no stored result. All entries of its block must
-// be committed and projected.
-func (c *resultCache) lacks(s *store.Store, index juno.Index) (bool, error) {
+// lacks reports whether the entries [from, to) are known to have no stored results. They must be in
+// one block, all of whose entries are committed and projected.
+func (c *resultCache) lacks(s *store.Store, from, to juno.Index) (bool, error) {
 	all := c.Load()
 	if all == nil {
 		all = new(resultBlocks)
 		c.Store(all, int64(unsafe.Sizeof(*all)))
 	}
-	number := store.BlockOf(index)
+	number := store.BlockOf(from)
 	place, lookups := &all[number%resultBlocksMax], 0
 	if known := place.Load(); known != nil && known.number == number {
 		if lookups = known.lookups; lookups > lookupsPerBits {
-			return !known.bits.Has(index), nil
+			return !known.bits.Any(from, to), nil
 		}
 	}
 	next := &resultBlock{number: number, lookups: lookups + 1}
@@ -58,5 +58,5 @@ func (c *resultCache) lacks(s *store.Store, index juno.Index) (bool, error) {
 	if place.Swap(next) == nil {
 		c.Grow(all, int64(unsafe.Sizeof(*next)))
 	}
-	return next.lookups > lookupsPerBits && !next.bits.Has(index), nil
+	return next.lookups > lookupsPerBits && !next.bits.Any(from, to), nil
 }
