@@ -321,6 +321,22 @@ func (h history) proofFrom(index juno.Index) (*juno.QuorumCertificate, error) {
 type headers struct {
 	history
 	err error
+	// ahead has the headers from the entry from on, if readAhead was called.
+	from  juno.Index
+	ahead []juno.EntryHeader
+}
+
+// readAhead reads the headers of the entries [from, to) in one pass. Each entry by itself would
+// cost a read of its whole block of the log.
+func (h *headers) readAhead(from, to juno.Index) error {
+	h.from, h.ahead = from, nil
+	for e, err := range h.Entries(from, max(from, to)) {
+		if err != nil {
+			return err
+		}
+		h.ahead = append(h.ahead, e.Header())
+	}
+	return nil
 }
 
 // HashAt implements juno.History.
@@ -331,6 +347,9 @@ func (h *headers) HashAt(index juno.Index) (juno.Hash, bool) {
 
 // HeaderAt implements juno.History.
 func (h *headers) HeaderAt(index juno.Index) (juno.EntryHeader, bool) {
+	if h.from <= index && index < h.from+juno.Index(len(h.ahead)) {
+		return h.ahead[index-h.from], true
+	}
 	e, err := h.Entry(index)
 	return e.Header(), h.note(err)
 }

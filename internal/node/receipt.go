@@ -91,6 +91,10 @@ func (p *prover) receipt(ctx context.Context, index juno.Index) (*juno.Receipt, 
 		epochs = epochs[:min(len(epochs), int(c.Term.Epoch()))]
 	}
 	log := &headers{history: h}
+	// The rest of an atomic batch can lie between the entry and its certificate.
+	if err := log.readAhead(index+1, min(c.Pos.Index, index+juno.AtomicCommandsMax)); err != nil {
+		return nil, err
+	}
 	r, err := juno.NewReceipt(p.dir.Genesis, epochs, log, e, c, signer.Public)
 	if err != nil {
 		return nil, cmp.Or(log.err, err)
