@@ -200,13 +200,17 @@ func (l *life) addWithReversals(rest []lifeEvent) {
 	seen := map[place]bool{}
 	for len(rest) > 0 {
 		n := min(len(rest), reversedPerQuery)
-		reversed, indexes, from := map[place]bool{}, []string{}, rest[0].index
-		for _, e := range rest[:n] {
+		reversed, from := map[place]bool{}, rest[0].index
+		// The indexes are arguments, so that the nodes need no new plan for each lookup.
+		indexes, marks := make([]juno.Value, n), make([]string, n)
+		for i, e := range rest[:n] {
 			reversed[e.place], reversed[place{e.index, wholeGroup}] = true, true
-			indexes, from = append(indexes, fmt.Sprint(e.index)), min(from, e.index)
+			indexes[i], marks[i] = juno.IntegerValue(e.index), fmt.Sprint("?", i+2)
+			from = min(from, e.index)
 		}
 		l.events, rest = append(l.events, rest[:n]...), rest[n:]
-		for _, e := range l.entries(from, "j.reverses IN ("+strings.Join(indexes, ", ")+")") {
+		where := "j.reverses IN (" + strings.Join(marks, ", ") + ")"
+		for _, e := range l.entries(from, where, indexes...) {
 			if reversed[e.reverses] && !seen[e.place] {
 				seen[e.place], rest = true, append(rest, e)
 			}
