@@ -2,11 +2,11 @@ package shell
 
 import (
 	"cmp"
-	"regexp"
 	"strings"
 
 	"juno"
 	"juno/internal/query"
+	"juno/internal/text/lazy"
 )
 
 // codeNames maps the error codes of docs/reference/COMMANDS.md to short names, which a terminal
@@ -84,11 +84,11 @@ var plainWords = strings.NewReplacer(
 	"no verb of this ledger, and no contract, which stands in", "not a command, or a program in",
 )
 
-var refusalCode = regexp.MustCompile(`E(-[A-Z0-9]+)+`)
+var refusalCode = lazy.Regexp(`E(-[A-Z0-9]+)+`)
 
 // advice returns a further line for the text of a refusal, or "".
 func advice(refusal string) string {
-	code := juno.Code(refusalCode.FindString(refusal))
+	code := juno.Code(refusalCode().FindString(refusal))
 	if text := cmp.Or(advices[code], query.Caution(code, refusal)); text != "" {
 		return "\nhint: " + text
 	}

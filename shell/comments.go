@@ -2,16 +2,16 @@ package shell
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
 
 	"juno"
 	"juno/internal/command/syntax"
+	"juno/internal/text/lazy"
 )
 
 // trailingComment matches text that looks like a comment after an unquoted name. It does not match
 // "flat #3", which is a plausible name.
-var trailingComment = regexp.MustCompile(`[ \t](--|/\*|//|#([^0-9]|$))|(--|#)[ \t]`)
+var trailingComment = lazy.Regexp(`[ \t](--|/\*|//|#([^0-9]|$))|(--|#)[ \t]`)
 
 const quotedMarkHint = "in quotes, " + juno.CodeMark + " is text; Post and INSERT take any memo"
 
@@ -52,7 +52,7 @@ func checkComments(command string) error {
 	}
 	for _, verb := range []string{juno.VerbCreateAccount, juno.VerbObserve} {
 		name, found := strings.CutPrefix(command, verb)
-		if found && strings.TrimLeft(name, " \t") != name && trailingComment.MatchString(name) &&
+		if found && strings.TrimLeft(name, " \t") != name && trailingComment().MatchString(name) &&
 			!strings.HasPrefix(strings.TrimLeft(name, " \t"), `"`) {
 			return fmt.Errorf("%q: the comment would become part of the name; put it on a line of "+
 				"its own, after --, or write the name in double quotes", clip(command))

@@ -160,7 +160,7 @@ type completer struct {
 func (c *completer) complete(earlier, text string) completion {
 	// command is the input without a leading \gas or CALL, which a journal command may follow.
 	command := strings.TrimPrefix(strings.TrimLeft(earlier+"\n"+text, juno.Blanks), `\gas `)
-	command = command[len(callPrefix.FindString(command)):]
+	command = command[len(callPrefix().FindString(command)):]
 	switch {
 	case strings.HasPrefix(text, `\`) && (earlier != "" || !isJournal(command)):
 		return c.backslash(text)

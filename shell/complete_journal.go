@@ -1,12 +1,12 @@
 package shell
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"juno"
 	"juno/internal/command/syntax"
+	"juno/internal/text/lazy"
 )
 
 // journalClauses has the keywords of the clauses that Tab offers for a journal command.
@@ -62,7 +62,7 @@ var beforeAccount = []string{"debit", "credit", "SetAccount", "Assert", "expect"
 var beforeDate = []string{"date", "on"}
 
 // journalToken matches a quoted text, whose closing quote is a submatch, a delimiter, or a word.
-var journalToken = regexp.MustCompile(
+var journalToken = lazy.Regexp(
 	`(?s)"(?:[^"\\]|\\.?)*("?)|'(?:[^']|'')*('?)|[,;{}]|[^\s",;{}]+`)
 
 // isJournal reports whether a text is a journal command whose verb is complete.
@@ -77,7 +77,7 @@ func isJournal(text string) bool {
 func (c *completer) journal(text string, skip int) completion {
 	var tokens []string
 	verb, start := "", len(text)
-	for _, m := range journalToken.FindAllStringSubmatchIndex(text, -1) {
+	for _, m := range journalToken().FindAllStringSubmatchIndex(text, -1) {
 		token := text[m[0]:m[1]]
 		// A quoted text is finished by its closing quote, which is submatch 1 or 2, and a delimiter
 		// is always finished. An unfinished token at the end of the text is the word to complete.

@@ -4,10 +4,11 @@ import (
 	"bytes"
 	"fmt"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
+
+	"juno/internal/text/lazy"
 )
 
 // echo is the writer to which the line editor prints. After printing the whole line, the editor
@@ -37,15 +38,15 @@ const erasing = "\x1b[J\x1b[2K"
 const tabColumns = 4
 
 // backwards matches the editor's movement back at the end of a write.
-var backwards = regexp.MustCompile(`(?:\x08|\x1b\[A\r\x1b\[[0-9]+C)+$`)
+var backwards = lazy.Regexp(`(?:\x08|\x1b\[A\r\x1b\[[0-9]+C)+$`)
 
 // sgr matches the escape sequences for colours, which take no column.
-var sgr = regexp.MustCompile(`\x1b\[[0-9;]*m`)
+var sgr = lazy.Regexp(`\x1b\[[0-9;]*m`)
 
 func (e *echo) setPrompt(prompt string) {
 	e.mutex.Lock()
 	defer e.mutex.Unlock()
-	e.prompt = textWidth(sgr.ReplaceAllString(prompt, ""))
+	e.prompt = textWidth(sgr().ReplaceAllString(prompt, ""))
 }
 
 // painted records the line that the next write prints, and the position of the cursor in it.
@@ -96,7 +97,7 @@ func (e *echo) Write(b []byte) (int, error) {
 		out = []byte(strings.Repeat("\x1b[A", e.cursor/e.width()) + "\r\x1b[J")
 	} else if e.behind && bytes.IndexByte(b, '\b') >= 0 {
 		e.behind = false
-		out = append(backwards.ReplaceAll(b, nil), e.back()...)
+		out = append(backwards().ReplaceAll(b, nil), e.back()...)
 	}
 	if _, err := e.w.Write(out); err != nil {
 		return 0, err

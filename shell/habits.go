@@ -6,13 +6,13 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
-	"regexp"
 	"slices"
 	"strings"
 
 	"juno/internal/command/syntax"
 
 	"juno/internal/sys/home"
+	"juno/internal/text/lazy"
 )
 
 // This file has the commands that people know from psql and sqlite3.
@@ -77,7 +77,7 @@ func (s *session) dot(ctx context.Context, u unit) error {
 }
 
 // sendMark matches \g, \gx and \gset at the end of a line, and the argument after them.
-var sendMark = regexp.MustCompile(`\\(gx|gset|g)(?:\s+([^\s'";]+|:?'[^']+'))?\s*;?\s*$`)
+var sendMark = lazy.Regexp(`\\(gx|gset|g)(?:\s+([^\s'";]+|:?'[^']+'))?\s*;?\s*$`)
 
 // The commands that end a query in place of a semicolon.
 const (
@@ -98,7 +98,7 @@ func (a *assembler) cutSendMark(line string) (string, sending) {
 	if !strings.Contains(line, `\g`) || a.program {
 		return line, sending{}
 	}
-	m := sendMark.FindStringSubmatch(line)
+	m := sendMark().FindStringSubmatch(line)
 	if m == nil {
 		return line, sending{}
 	}

@@ -216,8 +216,8 @@ func (a *assembler) first(text string, more bool) ([]unit, int, error) {
 	case verb != "", a.reader.Detect(line).Command:
 		return a.command(line, more)
 	// MySQL's SHOW TABLES and DESCRIBE are run as the dot commands that do the same.
-	case describing.MatchString(line):
-		found := describing.FindStringSubmatch(line)
+	case describing().MatchString(line):
+		found := describing().FindStringSubmatch(line)
 		u.kind, u.text = unitDot, ".tables"
 		if found[1] != "" {
 			u.text = ".schema " + found[1]

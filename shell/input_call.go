@@ -2,21 +2,21 @@ package shell
 
 import (
 	"errors"
-	"regexp"
 	"strings"
 
 	"juno"
 	"juno/internal/command/journal"
 	"juno/internal/command/syntax"
+	"juno/internal/text/lazy"
 )
 
 // callPrefix matches the words before the command of a CALL or of its dry run.
-var callPrefix = regexp.MustCompile(`^(?i:explain\s+)?(?i:call)\s+`)
+var callPrefix = lazy.Regexp(`^(?i:explain\s+)?(?i:call)\s+`)
 
 // withCalledVerb capitalizes the name of a journal command after CALL, as the ledger spells it.
 // Only then does Text.Split know that the semicolons in a group do not end the statement.
 func withCalledVerb(text string) string {
-	prefix := callPrefix.FindString(text)
+	prefix := callPrefix().FindString(text)
 	verb := syntax.RelaxedVerb(text[len(prefix):])
 	rest := text[len(prefix)+len(verb):]
 	line, _, _ := strings.Cut(text[len(prefix):], "\n")
@@ -30,7 +30,7 @@ func withCalledVerb(text string) string {
 // respelledCall returns a CALL with its command in the ledger's spelling. A CALL that is valid as
 // it is, and any other statement, is returned unchanged.
 func (s *session) respelledCall(text string) (string, error) {
-	prefix := callPrefix.FindString(text)
+	prefix := callPrefix().FindString(text)
 	if prefix == "" {
 		return text, nil
 	}

@@ -37,7 +37,7 @@ func (a *assembler) continuedBy(line string) bool {
 	// A line that begins a shell command, a comment other than --, another file (with its byte
 	// order mark) or another ledger command ends the waiting command.
 	case strings.IndexAny(line, "\\;#/\ufeff") == 0, isBulk(line), isDot(line),
-		verb != "", describing.MatchString(line), a.isCommand(line):
+		verb != "", describing().MatchString(line), a.isCommand(line):
 		return false
 	}
 	return strings.HasPrefix(line, "--") || !syntax.BeginsSQL(line)

@@ -3,12 +3,11 @@ package shell
 import (
 	"fmt"
 	"io"
-	"regexp"
 	"strings"
-	"sync"
 	"unicode/utf8"
 
 	"juno"
+	"juno/internal/text/lazy"
 	"juno/internal/text/textfile"
 )
 
@@ -90,11 +89,11 @@ func (q *quoteState) scan(text string, kind syntaxKind) bool {
 			// In a new string, a backslash escapes in double quotes outside SQL, and in E'…'.
 			if !strings.HasSuffix(before, rest[:1]) {
 				q.escapes = c == '"' && kind != syntaxSQL ||
-					c == '\'' && escapePrefix.MatchString(before)
+					c == '\'' && escapePrefix().MatchString(before)
 			}
 			q.closer = rest[:1]
 		// A dollar sign may begin PostgreSQL's $tag$…$tag$ string.
-		case c == '$' && kind == syntaxSQL && !wordEnd.MatchString(before):
+		case c == '$' && kind == syntaxSQL && !wordEnd().MatchString(before):
 			q.closer, q.escapes = dollarTag().FindString(rest), false
 			step = max(1, len(q.closer))
 		case c == '(':
@@ -110,9 +109,7 @@ func (q *quoteState) scan(text string, kind syntaxKind) bool {
 func (q *quoteState) quoted() bool { return strings.ContainsAny(q.closer, `"'$`) }
 
 var (
-	dollarTag = sync.OnceValue(func() *regexp.Regexp {
-		return regexp.MustCompile(`^\$([\pL_][\pL\w]*)?\$`)
-	})
-	escapePrefix = regexp.MustCompile(`\b[Ee]$`)
-	wordEnd      = regexp.MustCompile(`\w$`)
+	dollarTag    = lazy.Regexp(`^\$([\pL_][\pL\w]*)?\$`)
+	escapePrefix = lazy.Regexp(`\b[Ee]$`)
+	wordEnd      = lazy.Regexp(`\w$`)
 )

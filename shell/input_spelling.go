@@ -1,7 +1,6 @@
 package shell
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -9,6 +8,7 @@ import (
 	"juno/internal/command"
 	"juno/internal/command/journal"
 	"juno/internal/command/syntax"
+	"juno/internal/text/lazy"
 )
 
 // Commands may be typed in the style of SQL, with keywords in any case and single quotes. Package
@@ -84,5 +84,5 @@ func (a *assembler) respelled(line string) (string, error) {
 }
 
 // describing matches MySQL's SHOW TABLES, and its DESCRIBE with the table as a submatch.
-var describing = regexp.MustCompile(
+var describing = lazy.Regexp(
 	`^(?i:show\s+tables|desc(?:ribe)?\s+([\w.-]+))\s*(?:;|--.*|$)`)

@@ -2,15 +2,14 @@ package shell
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
-	"sync"
 
 	"juno"
 	"juno/internal/sql/parse"
 	"juno/internal/sql/types"
 	"juno/internal/sql/writes"
+	"juno/internal/text/lazy"
 )
 
 // psql pastes the value of a bare :name into a statement, whatever it contains. The shell pastes
@@ -20,20 +19,18 @@ import (
 var (
 	// numeral matches every number of SQL, and plainNumeral those that PostgreSQL prints as they
 	// are written, unless they are a negative zero.
-	numeral      = regexp.MustCompile(`^[+-]?(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?$`)
-	plainNumeral = regexp.MustCompile(`^-?(0|[1-9]\d*)(\.\d+)?$`)
-	leadingZero  = regexp.MustCompile(`^[+-]?0\d`)
+	numeral      = lazy.Regexp(`^[+-]?(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?$`)
+	plainNumeral = lazy.Regexp(`^-?(0|[1-9]\d*)(\.\d+)?$`)
+	leadingZero  = lazy.Regexp(`^[+-]?0\d`)
 	// nullOrString and boolean match the other literals.
-	nullOrString = regexp.MustCompile(`^((?i:null)|'([^']|'')*')$`)
-	boolean      = regexp.MustCompile(`^(?i:true|false)$`)
+	nullOrString = lazy.Regexp(`^((?i:null)|'([^']|'')*')$`)
+	boolean      = lazy.Regexp(`^(?i:true|false)$`)
 	// digitCode matches a date, a time or an id that begins with a digit, such as 2026-03-31. psql
 	// would subtract its parts.
-	digitCode = regexp.MustCompile(`^(\d[\w:.@-]*|\d{4}-\d\d-\d\d[ T][\d:.+Z-]+)$`)
+	digitCode = lazy.Regexp(`^(\d[\w:.@-]*|\d{4}-\d\d-\d\d[ T][\d:.+Z-]+)$`)
 	// leadingName matches the first word of a value. The second group is not empty if that word
 	// begins a function call or a typed literal, as in now() or date '2026-03-31'.
-	leadingName = sync.OnceValue(func() *regexp.Regexp {
-		return regexp.MustCompile(`^([\pL_][\pL\w]*)([\w.\s]*[('])?`)
-	})
+	leadingName = lazy.Regexp(`^([\pL_][\pL\w]*)([\w.\s]*[('])?`)
 )
 
 // interpolate returns a statement with the values of its variables written into it. A variable that
@@ -43,10 +40,10 @@ func (s *session) interpolate(text string) (string, error) {
 		return text, nil
 	}
 	if writes.IsCommand(text) {
-		return text, s.bindings.checkCommand(text[len(callPrefix.FindString(text)):])
+		return text, s.bindings.checkCommand(text[len(callPrefix().FindString(text)):])
 	}
 	// Only the lexer of the dialect juno finds the parameters of a journal command.
-	dialect, isCall := juno.DialectJuno, callPrefix.MatchString(text)
+	dialect, isCall := juno.DialectJuno, callPrefix().MatchString(text)
 	if folded, err := s.withSettings(text); err == nil && !isCall {
 		dialect = folded.Settings().Dialect
 	}
@@ -88,12 +85,12 @@ func (s *session) literal(r reference, tokens []parse.Token) (string, error) {
 	}
 	value := strings.TrimSpace(v.Text)
 	switch {
-	case nullOrString.MatchString(value), boolean.MatchString(value) && r.slot != slotField:
+	case nullOrString().MatchString(value), boolean().MatchString(value) && r.slot != slotField:
 		return value, nil
 	case r.slot == slotField:
-	case numeral.MatchString(value):
+	case numeral().MatchString(value):
 		return r.number(value)
-	case digitCode.MatchString(value) && r.takesCode:
+	case digitCode().MatchString(value) && r.takesCode:
 	case !s.isUnknownName(value, r, tokens):
 		return "", r.refuse(r.asTextHint(), "is %q, which psql would read as SQL; "+
 			"only a literal can replace :%s", clip(v.Text), r.name)
@@ -105,7 +102,7 @@ func (s *session) literal(r reference, tokens []parse.Token) (string, error) {
 // it is a number in a slot that gives it no type. As texts, 100 would be less than 9.
 func (r reference) argumentLiteral(value string) (string, error) {
 	switch {
-	case r.slot == slotField || r.inCall || !numeral.MatchString(value):
+	case r.slot == slotField || r.inCall || !numeral().MatchString(value):
 		return "", nil
 	case r.slot == slotOpen:
 		return r.number(value)
@@ -118,11 +115,11 @@ func (r reference) argumentLiteral(value string) (string, error) {
 // means the same as the number does in psql, and also fits an account that is named 4400.
 func (r reference) number(value string) (string, error) {
 	isNegativeZero := value[0] == '-' && strings.Trim(value, "-0.") == ""
-	isPlain := plainNumeral.MatchString(value) && !isNegativeZero
+	isPlain := plainNumeral().MatchString(value) && !isNegativeZero
 	switch {
 	case r.slot == slotEqual, r.slot == slotCopied && isPlain:
 		return quoted(value, '\''), nil
-	case leadingZero.MatchString(value):
+	case leadingZero().MatchString(value):
 		return "", r.refuse(fmt.Sprintf("write :'%s' for the text, or :'%[1]s'::numeric for the "+
 			"number", r.name), "is %s, which would lose its leading zeros as a number", clip(value))
 	}

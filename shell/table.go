@@ -2,12 +2,12 @@ package shell
 
 import (
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"juno"
+	"juno/internal/text/lazy"
 )
 
 // Limits of a table.
@@ -47,7 +47,7 @@ type tableColumn struct {
 }
 
 // dateOrTime matches a cell that is a date, or a time with its date.
-var dateOrTime = regexp.MustCompile(`^\d{4}-\d\d-\d\d([T ]\d\d:\d\d[\d:.Z+-]*)?$`)
+var dateOrTime = lazy.Regexp(`^\d{4}-\d\d-\d\d([T ]\d\d:\d\d[\d:.Z+-]*)?$`)
 
 // tableCell is one value of the sample.
 type tableCell struct {
@@ -148,7 +148,7 @@ func (t *tablePrinter) flow() error {
 	for _, row := range t.sample {
 		for i, c := range row {
 			widest[i] = max(widest[i], textWidth(c.text))
-			if dateOrTime.MatchString(c.text) {
+			if dateOrTime().MatchString(c.text) {
 				t.columns[i].times = max(t.columns[i].times, len(c.text))
 			}
 		}
@@ -289,7 +289,7 @@ func (t *tablePrinter) print(cells []tableCell) error {
 	t.line = t.line[:0]
 	for i, c := range cells {
 		text := c.text
-		if t.look.width > 0 && !t.columns[i].right && !dateOrTime.MatchString(text) {
+		if t.look.width > 0 && !t.columns[i].right && !dateOrTime().MatchString(text) {
 			text = cut(text, t.columns[i].width)
 		}
 		w := textWidth(text)

@@ -3,21 +3,21 @@ package shell
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"strings"
 
 	"juno"
+	"juno/internal/text/lazy"
 )
 
 // valuePart matches the next part of an argument of \set or \echo, as psql reads it: a string, a
 // text in double quotes, a variable, or else one character or a cast.
-var valuePart = regexp.MustCompile(`^(?s:'(?:[^'\\]|''|\\.)*'|"[^"]*"|:'\w+'|:"\w+"|:\w+|::|.)`)
+var valuePart = lazy.Regexp(`^(?s:'(?:[^'\\]|''|\\.)*'|"[^"]*"|:'\w+'|:"\w+"|:\w+|::|.)`)
 
 // splitValues splits the arguments of \set or \echo as psql does. Adjacent parts form one argument,
 // double quotes stay in it, and :'name' adds a value with its quotes. stored is true for \set.
 func (b *bindings) splitValues(text string, stored bool) (values []string, _ error) {
 	for last := " "; text != ""; {
-		part := valuePart.FindString(text)
+		part := valuePart().FindString(text)
 		text = text[len(part):]
 		if strings.TrimSpace(part) == "" {
 			last = " "
@@ -73,7 +73,7 @@ func (b *bindings) valueOf(part string, inWord, stored bool) (string, error) {
 }
 
 var (
-	escape = regexp.MustCompile(`''|\\(?s:.)`)
+	escape = lazy.Regexp(`''|\\(?s:.)`)
 	// escapedTexts has the values of the matches of escape that the shell accepts.
 	escapedTexts = map[string]string{
 		`''`: "'", `\'`: "'", `\\`: `\`, `\n`: "\n", `\t`: "\t", `\r`: "\r",
@@ -83,7 +83,7 @@ var (
 // unescaped returns the value of a string, which is given without its quotes. It refuses psql's
 // rarer escapes, which are more likely a part of a path.
 func unescaped(text string) (value string, err error) {
-	value = escape.ReplaceAllStringFunc(text, func(found string) string {
+	value = escape().ReplaceAllStringFunc(text, func(found string) string {
 		if escapedTexts[found] == "" {
 			err = fmt.Errorf(`psql would read %s as an escape; write \\ for a backslash`, found)
 		}

@@ -5,14 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
 
 	"juno"
 	"juno/internal/query"
+	"juno/internal/text/lazy"
 	"juno/internal/write/transaction"
 )
 
@@ -65,9 +64,7 @@ func variables() []*backslashCommand {
 
 // mention matches :name, :'name' and :"name", with the character before them. The colon in
 // assets:bank or in a cast begins no variable.
-var mention = sync.OnceValue(func() *regexp.Regexp {
-	return regexp.MustCompile(`(^|[^\pL\pN_:]):('\w+'|"\w+"|\w+)`)
-})
+var mention = lazy.Regexp(`(^|[^\pL\pN_:]):('\w+'|"\w+"|\w+)`)
 
 // replace calls with for each variable that a text mentions, and puts the result in its place. A
 // name without a value stays as it is. If inSQL is true, so do strings and comments.
@@ -237,7 +234,7 @@ func (s *session) storeRow(
 // in the dialect postgres, whose trailing zeros count. Any other value keeps its type.
 func (s *session) storedCell(name string, v juno.Value, column juno.ValueKind) binding {
 	isPadded := v.Kind == juno.Exact && s.sql.Dialect == juno.DialectPostgres &&
-		numeral.MatchString(v.Text)
+		numeral().MatchString(v.Text)
 	if isPadded || v.Kind == juno.Text && column != juno.Instant {
 		return binding{name: name, value: textValue(strings.Clone(v.Text)), origin: fromScript}
 	}

@@ -28,18 +28,18 @@ var neutralWords = keywords(`balance, bal, running, run, book, booked, booking, 
 // isNeutral reports whether words say nothing about the kind of a balance.
 func isNeutral(words []string) bool {
 	return !slices.ContainsFunc(words, func(word string) bool {
-		return !isDigit(word[0]) && !neutralWords[fold(word)] && !asOfWords[word] &&
-			months[word] == 0 && !isKnownUnit(word)
+		return !isDigit(word[0]) && !neutralWords()[fold(word)] && !asOfWords()[word] &&
+			months()[word] == 0 && !isKnownUnit(word)
 	})
 }
 
 // namesBookedBalance reports whether a cell is one of the given names with nothing but neutral
 // words after it, as "Kontostand vom 31.01.2026" is.
-func namesBookedBalance(cells []string, names map[string]bool) bool {
+func namesBookedBalance(cells []string, names wordSet) bool {
 	return slices.ContainsFunc(cells, func(cell string) bool {
 		all := words(cell)
 		for n := min(len(all), 3); n > 0; n-- {
-			if names[fold(strings.Join(all[:n], ""))] {
+			if names()[fold(strings.Join(all[:n], ""))] {
 				return isNeutral(all[n:])
 			}
 		}
@@ -49,7 +49,7 @@ func namesBookedBalance(cells []string, names map[string]bool) bool {
 
 // isBookedColumn reports whether the name of a balance column says that it is the booked balance.
 func isBookedColumn(name string) bool {
-	return meanings[fold(name)].role == roleBalance || isNeutral(words(splitCamelCase(name)))
+	return meanings()[fold(name)].role == roleBalance || isNeutral(words(splitCamelCase(name)))
 }
 
 // vetBalanceColumn marks the chains as unproven if their balances come from a column that may be

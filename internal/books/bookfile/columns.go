@@ -39,7 +39,7 @@ func parseColumns(list string) (options []columnOption, err error) {
 			o.role = role(at)
 		} else if at := slices.Index(taggingNames[:], item); at > 0 {
 			o.tagging = tagging(at)
-		} else if o.role = meanings[fold(item)].role; o.role == roleNone && item != "" {
+		} else if o.role = meanings()[fold(item)].role; o.role == roleNone && item != "" {
 			return nil, fmt.Errorf("%q is none of %s, tag, tags", item,
 				strings.Join(roleNames[:], ", "))
 		}
@@ -94,7 +94,7 @@ func (f *File) nameColumn(name string) column {
 // name, then shorter forms of it, and finally single keywords in it.
 func (c *column) readName(name string) {
 	name = strings.ReplaceAll(plain(name), "#", " no ")
-	c.meaning = meanings[fold(name)]
+	c.meaning = meanings()[fold(name)]
 	// "Betrag (€)", "Amount in EUR" and "created_utc" are known names with a qualifier.
 	parts := strings.FieldsFunc(name, func(r rune) bool {
 		return strings.ContainsRune(" _()[]", r)
@@ -116,7 +116,7 @@ func (c *column) readName(name string) {
 	bare, _, _ := strings.Cut(name, "(")
 	for _, other := range []string{short, strings.TrimSuffix(short, " in"), bare} {
 		if c.role == roleNone {
-			c.meaning = meanings[fold(other)]
+			c.meaning = meanings()[fold(other)]
 		}
 	}
 	for _, loose := range looseNames {
@@ -209,7 +209,7 @@ func (f *File) readQualifiers() {
 		case feeStems.in(qualifier):
 			c.meaning = meaning{roleFee, looseRank}
 		case foreignStems.in(qualifier) && !strings.Contains(fold(qualifier), "local"),
-			taxStems[fold(qualifier)], partStems.in(qualifier):
+			taxStems()[fold(qualifier)], partStems.in(qualifier):
 			c.role = roleNone
 		}
 	}

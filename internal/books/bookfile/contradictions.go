@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/text/lazy"
 )
 
 // The amounts of a statement can be read without an error and still be wrong: card issuers write
@@ -81,9 +82,9 @@ func (f *File) marksOf(i int) map[string]side {
 		// In a column that is not free text, further words count as marks, such as "Purchase".
 		switch {
 		case s != noSide || c.role >= rolePayee:
-		case moreOutWords[word] || purchaseWords[word]:
+		case moreOutWords()[word] || purchaseWords()[word]:
 			s = debitSide
-		case moreInWords[word]:
+		case moreInWords()[word]:
 			s = creditSide
 		}
 		marks[v.text], seen[s] = s, true
@@ -219,12 +220,12 @@ func (f *File) isInCredit(c *chain) bool {
 }
 
 // repaymentText matches how a card's issuer describes money that it has received.
-var repaymentText = regexp.MustCompile(`(?i)^(?:(?:online|mobile|internet|autopay|automatic) )?` +
+var repaymentText = lazy.Regexp(`(?i)^(?:(?:online|mobile|internet|autopay|automatic) )?` +
 	`(?:payment\W+(?:received|thank)|thank you for your payment|ihre zahlung|zahlung erhalten|` +
 	`paiement\W+(?:reçu|merci)|pago recibido|su pago|pagamento recebido|betaling ontvangen)`)
 
 // refundText matches how a card's issuer describes money that a merchant has returned.
-var refundText = regexp.MustCompile(
+var refundText = lazy.Regexp(
 	`(?i)refund|\breturn\b|cashback|erstattung|gutschrift|remboursement|reembolso|rimborso`)
 
 // compareRepayments reports a file in which all rows that speak of a received payment go out. A
@@ -248,7 +249,7 @@ func (f *File) compareRepayments() error {
 	// is neither a repayment nor a refund, so it is an ordinary purchase.
 	agrees, spends := false, false
 	err := f.eachRow(func(r *row) error {
-		text := f.cellWith(r, repaymentText)
+		text := f.cellWith(r, repaymentText())
 		if text == nil && spends {
 			return nil
 		}
@@ -259,7 +260,7 @@ func (f *File) compareRepayments() error {
 		case text != nil:
 			repayment = cmp.Or(repayment, text)
 		default:
-			text = f.cellWith(r, refundText)
+			text = f.cellWith(r, refundText())
 			refund, spends = cmp.Or(refund, text), text == nil
 		}
 		return nil

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"juno"
 	"juno/internal/command/iso4217"
@@ -11,7 +12,7 @@ import (
 
 // symbols maps a symbol to the currencies that it can mean. The first is the default; "", written ?
 // below, means that there is no default.
-var symbols = func() map[string][]string {
+var symbols = sync.OnceValue(func() map[string][]string {
 	all := map[string][]string{}
 	for item := range strings.SplitSeq(`€ EUR; EURO EUR; EUROS EUR; £ GBP EGP GIP FKP SHP;
 		$ ? USD CAD AUD NZD MXN SGD HKD TWD ARS CLP COP UYU BRL DOP JMD TTD BSD BBD BZD XCD FJD NAD;
@@ -26,7 +27,7 @@ var symbols = func() map[string][]string {
 		all[codes[0]] = codes[1:]
 	}
 	return all
-}()
+})
 
 // minorUnits maps the units in which share prices are quoted, which are hundredths of a currency,
 // to codes of their own. Only its case tells GBp, for pence, from the currency GBP.
@@ -44,7 +45,7 @@ func unitKey(unit string) string {
 // isKnownUnit reports whether a word is a currency's symbol or its ISO 4217 code.
 func isKnownUnit(word string) bool {
 	key := unitKey(word)
-	if symbols[key] != nil {
+	if symbols()[key] != nil {
 		return true
 	}
 	_, ok := iso4217.Places(key)
@@ -74,7 +75,7 @@ func (f *File) resolveUnit(unit string) resolved {
 	if code := f.options.symbols[key]; code != "" {
 		return resolved{code: code}
 	}
-	family := symbols[key]
+	family := symbols()[key]
 	if given == "" {
 		given = f.titleCurrency
 	}
@@ -108,7 +109,7 @@ func (f *File) resolveUnit(unit string) resolved {
 
 // hasSymbol reports whether symbols lists a symbol for a currency.
 func hasSymbol(code string) bool {
-	for _, family := range symbols {
+	for _, family := range symbols() {
 		if slices.Contains(family, code) {
 			return true
 		}

@@ -2,14 +2,15 @@ package bookfile
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 	"unicode"
 
 	"juno/internal/command/journal"
+	"juno/internal/text/lazy"
 )
 
 // Date is the ledger's type for a day without a zone: the decimal number YYYYMMDD.
@@ -70,7 +71,7 @@ func lexDate(cell string) (d dateText, ok bool) {
 		return lexDigits(whole)
 	}
 	// YYYYMMDD can be followed by a time.
-	if len(s) > 8 && allDigits(s[:8]) && (isTime(s[8:]) || zonedStamp.MatchString(s[8:])) {
+	if len(s) > 8 && allDigits(s[:8]) && (isTime(s[8:]) || zonedStamp().MatchString(s[8:])) {
 		return lexDigits(s[:8])
 	}
 	var numbers [3]string
@@ -86,9 +87,9 @@ func lexDate(cell string) (d dateText, ok bool) {
 		case token == ".":
 			dots++
 		case len(token) == 1 && strings.Contains(" /-,'", token):
-		case months[fold(token)] > 0 && (month == 0 || n == 0): // "mar." is also a weekday
-			month, monthAt = months[fold(token)], n
-		case !dateFillers[fold(token)]:
+		case months()[fold(token)] > 0 && (month == 0 || n == 0): // "mar." is also a weekday
+			month, monthAt = months()[fold(token)], n
+		case !dateFillers()[fold(token)]:
 			return d, false
 		}
 	}
@@ -115,11 +116,11 @@ func tokenEnd(s string) int {
 
 // timeOfDay matches what may follow a date: a point, a zone, or a time such as " at 9.30" or
 // "T09:30:00Z".
-var timeOfDay = regexp.MustCompile(`^(?:\.?|Z|[+-]\d\d:\d\d|` +
+var timeOfDay = lazy.Regexp(`^(?:\.?|Z|[+-]\d\d:\d\d|` +
 	`(?:T|,? +|,? +(?:at|um|à|om|-) +|:)\d\d?[:.h]?\d\d[^;|\t,]*(?:,\d+)?)$`)
 
 // zonedStamp matches what follows the day in a time of OFX, such as 20091224120000[0:GMT].
-var zonedStamp = regexp.MustCompile(`^(?:\d{4}|\d{6}(?:\.\d+)?)?\[[+-]?[\d.]+(?::\w+)?\]$`)
+var zonedStamp = lazy.Regexp(`^(?:\d{4}|\d{6}(?:\.\d+)?)?\[[+-]?[\d.]+(?::\w+)?\]$`)
 
 // isTime reports whether s, the text after a date, is empty or may be a time. The first two tests
 // are shortcuts for common forms.
@@ -132,7 +133,7 @@ func isTime(s string) bool {
 		allDigits(s[4:6]) && !strings.ContainsAny(s, ";|\t,") {
 		return true
 	}
-	return s == "" || timeOfDay.MatchString(s)
+	return s == "" || timeOfDay().MatchString(s)
 }
 
 // lexDigits reads a date without separators.
@@ -202,7 +203,7 @@ func dayOf(year, month, day string) Date {
 	return newDate(y, m, d)
 }
 
-var months = func() map[string]int {
+var months = sync.OnceValue(func() map[string]int {
 	all := map[string]int{}
 	for i, names := range [...]string{
 		"jan january januar jänner jän janvier janv enero ene januari",
@@ -223,7 +224,7 @@ var months = func() map[string]int {
 		}
 	}
 	return all
-}()
+})
 
 // dateFillers are the words that lexDate skips: ordinal suffixes, prepositions and weekdays.
 var dateFillers = keywords(`st, nd, rd, th, er, of, de, del, den, le,

@@ -50,7 +50,7 @@ func (f *File) adoptDormantBalances() error {
 
 // datedBalanceRows returns the rows that state a booked opening or closing balance with its date.
 func (f *File) datedBalanceRows() (rows []row, err error) {
-	names := map[rowKind]map[string]bool{openingRow: openingWords, closingRow: closingWords}
+	names := map[rowKind]wordSet{openingRow: openingWords, closingRow: closingWords}
 	err = f.rows.eachOf(f.rowsOf(openingRow, closingRow), func(r *row) error {
 		b, ok := f.balanceOfRow(r)
 		if ok && b.Date != 0 && namesBookedBalance(r.cells, names[f.kinds[r.index]]) {

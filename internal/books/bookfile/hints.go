@@ -81,7 +81,7 @@ var (
 	spendingWords = keywords(`expenses, expenditure, spend, spending, ausgaben`)
 	answerWords   = keywords(`y, n, j, no, ja, si, yes, true, false`)
 	// opposedWords are pairs of kinds of row that go in opposite directions.
-	opposedWords = [][2]map[string]bool{
+	opposedWords = [][2]wordSet{
 		{
 			keywords(`refund, refunds, return, returns, reversal, chargeback, erstattung,
 				rückerstattung, storno, remboursement, reembolso, devolución`),

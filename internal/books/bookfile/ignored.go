@@ -108,7 +108,7 @@ func (f *File) vetAccountColumn() error {
 		case slices.Contains(name, "account") && slices.Contains(name, "id"):
 			remedy += ", or --columns with the roles account and entry in place of --account for " +
 				"a table of postings"
-		case !ownAccountNames[fold(c.name)] || c.profile.filled < len(f.order)-len(f.labels):
+		case !ownAccountNames()[fold(c.name)] || c.profile.filled < len(f.order)-len(f.labels):
 			continue
 		}
 		f.recordAmbiguity(f.refuseIgnored(at, "the column may name several accounts, but all rows "+

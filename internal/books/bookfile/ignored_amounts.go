@@ -268,7 +268,7 @@ func (v *amountVetting) isForeign(r *row, m *movement, n *numbers) bool {
 // means reports whether a code or a symbol can stand for a currency.
 func means(unit, code string) bool {
 	key := unitKey(unit)
-	return code != "" && (key == code || slices.Contains(symbols[key], code))
+	return code != "" && (key == code || slices.Contains(symbols()[key], code))
 }
 
 // verdict reports the column that most likely changes an amount, if there is one.

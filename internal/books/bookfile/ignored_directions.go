@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
-	"sync"
+
+	"juno/internal/text/lazy"
 )
 
 // parseDirections reads the list of --directions, such as "O=out,I=in".
@@ -37,7 +37,7 @@ func (f *File) direction(cell string) side {
 			return debitSide
 		}
 		// K is a credit in many languages, and money out in Hungarian. So it yields to a sign.
-		if main := f.at[f.mainAmount()]; kreditWords[fold(cell)] &&
+		if main := f.at[f.mainAmount()]; kreditWords()[fold(cell)] &&
 			(fold(cell) != "k" || main == noColumn || !f.columns[main].numbers.signed()) {
 			return creditSide
 		}
@@ -115,10 +115,10 @@ func (f *File) adoptDirection() error {
 }
 
 // letterPair matches a name such as D/K or +/-.
-var letterPair = regexp.MustCompile(`^\pL{1,2} ?[/|-] ?\pL{1,2}$|^\+ ?/ ?-$`)
+var letterPair = lazy.Regexp(`^\pL{1,2} ?[/|-] ?\pL{1,2}$|^\+ ?/ ?-$`)
 
 func isDirectionName(name string) bool {
-	return letterPair.MatchString(name) || directionStems.in(name) && !identifierStems.in(name)
+	return letterPair().MatchString(name) || directionStems.in(name) && !identifierStems.in(name)
 }
 
 // vetDirection refuses unsigned amounts beside a column that may say which way they go. A column
@@ -174,7 +174,7 @@ func (f *File) vetDirection() error {
 		if halfMarked || c.role < rolePayee && !identifierStems.in(c.name) &&
 			!placeStems.in(c.name) &&
 			(len(values) == 2 && len(f.order) > 2 && len(values[0].text+values[1].text) <= 24 ||
-				spendingWords[fold(values[0].text)] && f.unsignedSide() == creditSide) {
+				spendingWords()[fold(values[0].text)] && f.unsignedSide() == creditSide) {
 			twoValued = append(twoValued, f.columnName(i))
 		}
 	}
@@ -263,8 +263,8 @@ func (f *File) contraryValue(c *column) int {
 		weak := len(word) < 2 && !(letters && (len(values) == 2 && word != "" ||
 			word == "d" || isDirectionName(c.name)))
 		// A category such as "Expenses" is evidence only as one of two values.
-		spends := spendingWords[word] && len(values) == 2 && f.unsignedSide() == creditSide
-		return contrary[word] || spends || s != noSide && s != f.unsignedSide() && !weak
+		spends := spendingWords()[word] && len(values) == 2 && f.unsignedSide() == creditSide
+		return contrary()[word] || spends || s != noSide && s != f.unsignedSide() && !weak
 	})
 	if at >= 0 || c.role >= rolePayee || f.isBalanced() {
 		return at
@@ -283,25 +283,23 @@ func (f *File) contraryValue(c *column) int {
 
 // hasKeyword reports whether text has at most three words, one of which is in keywords. The word
 // debit in "debit card" does not count, as it is no direction.
-func hasKeyword(text string, keywords map[string]bool) bool {
+func hasKeyword(text string, keywords wordSet) bool {
 	all := words(text)
 	return len(all) <= 3 && slices.ContainsFunc(all, func(w string) bool {
-		return keywords[fold(w)] && (sideOf(w) == noSide || !slices.Contains(all, "card"))
+		return keywords()[fold(w)] && (sideOf(w) == noSide || !slices.Contains(all, "card"))
 	})
 }
 
 // mark matches a value that is too short to be a word.
-var mark = sync.OnceValue(func() *regexp.Regexp {
-	return regexp.MustCompile(`^(\p{Lu}{1,2}|\p{Ll}|-1|[+<>])$`)
-})
+var mark = lazy.Regexp(`^(\p{Lu}{1,2}|\p{Ll}|-1|[+<>])$`)
 
 // digitMark matches a number that banks use as a direction.
-var digitMark = regexp.MustCompile(`^[0-2]$`)
+var digitMark = lazy.Regexp(`^[0-2]$`)
 
 // isMark reports whether v, a value of the column, may stand for a direction.
 func (c *column) isMark(v value) bool {
 	return mark().MatchString(v.text) ||
-		digitMark.MatchString(v.text) && !measureStems.in(c.name) &&
+		digitMark().MatchString(v.text) && !measureStems.in(c.name) &&
 			(!identifierStems.in(c.name) || codeStems.in(c.name))
 }
 
@@ -331,8 +329,8 @@ func (f *File) unknownMark(c *column) int {
 		return 0
 	}
 	// Short pairs such as two countries, or Y and N, are no directions.
-	if len(values) < 2 || placeStems.in(c.name) || answerWords[fold(values[0].text)] &&
-		answerWords[fold(values[1].text)] {
+	if len(values) < 2 || placeStems.in(c.name) || answerWords()[fold(values[0].text)] &&
+		answerWords()[fold(values[1].text)] {
 		return -1
 	}
 	// Both values must look like marks, except that -1 is suspect by itself.

@@ -1,11 +1,11 @@
 package bookfile
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"juno"
+	"juno/internal/text/lazy"
 )
 
 // This file recognizes the CSV that Ledger, hledger and Beancount write.
@@ -41,7 +41,7 @@ var beancountAmounts = keywords("number, position, units position, weight")
 // such a header, it adds the role of the amount column to the option columns.
 func (f *File) findBeancountHeader(head []row) *row {
 	first := &head[0]
-	at := slices.IndexFunc(first.cells, func(s string) bool { return beancountAmounts[fold(s)] })
+	at := slices.IndexFunc(first.cells, func(s string) bool { return beancountAmounts()[fold(s)] })
 	if at < 0 || !slices.Contains(first.cells, "date") || !slices.Contains(first.cells, "account") {
 		return nil
 	}
@@ -51,7 +51,7 @@ func (f *File) findBeancountHeader(head []row) *row {
 }
 
 // commentTag matches a tag in a comment of hledger, such as "project: garden".
-var commentTag = regexp.MustCompile(`([^\s,:]+):[ \t]*([^,\n]*)`)
+var commentTag = lazy.Regexp(`([^\s,:]+):[ \t]*([^,\n]*)`)
 
 // commentTagsMax leaves some of an entry's 32 tags for its other texts.
 const commentTagsMax = 20
@@ -69,7 +69,7 @@ func (b *builder) tagComments() {
 	const valueBytesMax = 256
 	first := len(b.entry.Tags)
 	for _, comment := range b.comments {
-		for _, match := range commentTag.FindAllStringSubmatch(comment, -1) {
+		for _, match := range commentTag().FindAllStringSubmatch(comment, -1) {
 			name, value := match[1], strings.TrimSpace(match[2])
 			taken := slices.ContainsFunc(b.entry.Tags, func(t Tag) bool { return t.Name == name })
 			// A value that begins with // is the rest of a URL, such as https://example.com.

@@ -33,7 +33,7 @@ var customaryKinds = byName(map[string]string{
 func byName(lists map[string]string) map[string]string {
 	all := map[string]string{}
 	for kind, names := range lists {
-		for name := range keywords(names) {
+		for name := range keywords(names)() {
 			all[name] = kind
 		}
 	}

@@ -3,6 +3,7 @@ package bookfile
 import (
 	"slices"
 	"strings"
+	"sync"
 
 	"juno"
 )
@@ -12,17 +13,17 @@ import (
 
 // labelStarts holds the first three letters of every name that balanceName accepts. It rules out
 // most texts before they are folded, which is slow.
-var labelStarts = func() map[[3]byte]bool {
+var labelStarts = sync.OnceValue(func() map[[3]byte]bool {
 	all := map[[3]byte]bool{}
-	for _, names := range []map[string]bool{
+	for _, names := range []wordSet{
 		openingWords, closingWords, dayBalanceWords, balanceWords,
 	} {
-		for name := range names {
+		for name := range names() {
 			all[[3]byte{name[0], name[1], name[2]}] = true
 		}
 	}
 	return all
-}()
+})
 
 // label is a text that names an opening or a closing balance.
 type label struct {
@@ -52,22 +53,22 @@ func (f *File) balanceLabel(r *row) (label, bool) {
 func balanceName(s string) (kind rowKind, daily bool) {
 	// Setting the bit of ' ' makes an ASCII letter lower case.
 	if len(s) < 3 || len(s) > 80 || isDigit(s[0]) ||
-		isASCII(s[:3]) && !labelStarts[[3]byte{s[0] | ' ', s[1] | ' ', s[2] | ' '}] {
+		isASCII(s[:3]) && !labelStarts()[[3]byte{s[0] | ' ', s[1] | ' ', s[2] | ' '}] {
 		return dataRow, false
 	}
 	all := words(s)
 	// The name has up to three words. The next word, if there is one, must begin with a digit, name
 	// a month, or be a word such as "as" in "as of".
 	for n := min(len(all), 3); n > 0; n-- {
-		if n < len(all) && !isDigit(all[n][0]) && !asOfWords[all[n]] && months[all[n]] == 0 {
+		if n < len(all) && !isDigit(all[n][0]) && !asOfWords()[all[n]] && months()[all[n]] == 0 {
 			continue
 		}
 		switch name := fold(strings.Join(all[:n], "")); {
-		case openingWords[name]:
+		case openingWords()[name]:
 			return openingRow, false
-		case closingWords[name], dayBalanceWords[name]:
-			return closingRow, dayBalanceWords[name]
-		case balanceWords[name]:
+		case closingWords()[name], dayBalanceWords()[name]:
+			return closingRow, dayBalanceWords()[name]
+		case balanceWords()[name]:
 			return textRow, false
 		}
 	}

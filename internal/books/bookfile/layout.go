@@ -162,7 +162,7 @@ func (f *File) readHeader(head []row, header *row) error {
 	return nil
 }
 
-func isAnswer(cell string) bool { return answerWords[fold(cell)] || fold(cell) == "nein" }
+func isAnswer(cell string) bool { return answerWords()[fold(cell)] || fold(cell) == "nein" }
 
 // isUnitsRow reports whether r has no digit, as a header or a row of units below it.
 func isUnitsRow(r *row) bool {
@@ -372,9 +372,9 @@ func (f *File) readTitle(title []row) {
 			f.kinds[i] = kind
 		}
 		// The currency is in a row such as "Currency, EUR". It must be a code, and not a symbol.
-		label := meanings[fold(r.text(0))]
+		label := meanings()[fold(r.text(0))]
 		if len(r.cells) == 2 && label.role == roleCurrency && len(r.text(1)) == 3 &&
-			isKnownUnit(r.text(1)) && symbols[unitKey(r.text(1))] == nil {
+			isKnownUnit(r.text(1)) && symbols()[unitKey(r.text(1))] == nil {
 			f.titleCurrency = strings.Clone(unitKey(r.text(1)))
 		}
 	}

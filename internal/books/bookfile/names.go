@@ -1,6 +1,9 @@
 package bookfile
 
-import "strings"
+import (
+	"strings"
+	"sync"
+)
 
 // role is what a column means. The order of the roles matters, because the code tests ranges of
 // them. Gross and net are an amount before and after its fee. The target amount and its currency
@@ -147,7 +150,7 @@ type meaning struct {
 
 // meanings maps each folded name in headerNames to its role, with its position in the list as the
 // rank.
-var meanings = func() map[string]meaning {
+var meanings = sync.OnceValue(func() map[string]meaning {
 	all := map[string]meaning{}
 	for r, list := range headerNames {
 		for rank, name := range strings.Split(list, ",") {
@@ -157,7 +160,7 @@ var meanings = func() map[string]meaning {
 		}
 	}
 	return all
-}()
+})
 
 // looseRank is the rank of a name that only contains a keyword, such as "Billing amount".
 const looseRank = 1000
@@ -166,7 +169,7 @@ const looseRank = 1000
 // roleNone keeps a name such as "Credit card number" or "Tax amount" from getting a later role.
 var looseNames = []struct {
 	role  role
-	words map[string]bool
+	words wordSet
 }{
 	{roleDate, keywords("date, datum, fecha")},
 	{roleNone, keywords(`account, card, number, no, id, limit, type, tax, vat, original, foreign,

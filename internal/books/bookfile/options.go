@@ -18,6 +18,7 @@ import (
 	"golang.org/x/text/encoding"
 
 	"juno"
+	"juno/internal/text/lazy"
 )
 
 // Options supply what a file does not say about itself. The zero value detects everything.
@@ -279,7 +280,7 @@ func ReadRules(path string, set func(name, value string) error) error {
 }
 
 // lateComment matches a # that begins a word outside quotation marks.
-var lateComment = regexp.MustCompile(`^(?:(?:[^"]|"[^"]*")*\s)?#`)
+var lateComment = lazy.Regexp(`^(?:(?:[^"]|"[^"]*")*\s)?#`)
 
 // refuseComment refuses a line of a rules file with a comment after its value, which would
 // otherwise become part of a name. Patterns and the names of columns may contain a #.
@@ -288,7 +289,7 @@ func refuseComment(name, value string) error {
 		_, value, _ = strings.Cut(value, "->")
 	}
 	free := []string{"columns", "skip", "skip-undated", "balance-label", "payment-label"}
-	if slices.Contains(free, name) || !lateComment.MatchString(value) {
+	if slices.Contains(free, name) || !lateComment().MatchString(value) {
 		return nil
 	}
 	return errors.New("a comment needs a line of its own, and a name with # needs quotation marks")

@@ -101,7 +101,7 @@ func (p *profile) sample(cell string) {
 		p.numbers++
 		p.cents, p.fine = p.cents || n.unit != "", p.fine || places > 3
 	// A symbol in ASCII, such as R or KR, is too easily something else.
-	case len(cell) == 3 && isKnownUnit(cell), symbols[unitKey(cell)] != nil && !isASCII(cell):
+	case len(cell) == 3 && isKnownUnit(cell), symbols()[unitKey(cell)] != nil && !isASCII(cell):
 		p.codes++
 	case isProse(cell):
 		p.prose++
@@ -139,10 +139,10 @@ func (p *profile) holdsCurrencies() bool { return p.codes > 0 && p.codes == p.sa
 // stems is a set of word stems by which the names of some kind of column are recognized. A short
 // stem must be a whole word of the name; a long one can be part of a compound, as in
 // Transaktionsbeschreibung.
-type stems map[string]bool
+type stems wordSet
 
 func (s stems) hasWordOf(name string) bool {
-	return slices.ContainsFunc(words(name), func(w string) bool { return s[fold(w)] })
+	return slices.ContainsFunc(words(name), func(w string) bool { return s()[fold(w)] })
 }
 
 // in reports whether name has one of the stems.
@@ -152,7 +152,7 @@ func (s stems) in(name string) bool {
 		return true
 	}
 	whole := fold(name)
-	for stem := range s {
+	for stem := range s() {
 		if len(stem) >= compoundMin && strings.Contains(whole, stem) {
 			return true
 		}

@@ -7,9 +7,10 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
+
+	"juno/internal/text/lazy"
 )
 
 // One statement often does not show how it must be read: a card's month with one charge and one
@@ -105,7 +106,7 @@ func (o *Options) lines() (all []string) {
 	return all
 }
 
-var plainWord = regexp.MustCompile(`^[\w%+=:,./-]+$`)
+var plainWord = lazy.Regexp(`^[\w%+=:,./-]+$`)
 
 // Flags spells lines of a rules file as the flags of a command line, quoted for a shell.
 func Flags(lines ...string) string {
@@ -117,7 +118,7 @@ func Flags(lines ...string) string {
 			words = append(words, "--"+name)
 		case value == "true" || value == "false":
 			words = append(words, "--"+name+"="+value)
-		case plainWord.MatchString(value):
+		case plainWord().MatchString(value):
 			words = append(words, "--"+name+" "+value)
 		default:
 			words = append(words, "--"+name+" '"+strings.ReplaceAll(value, "'", `'\''`)+"'")
@@ -231,7 +232,7 @@ func (f *File) nameLayout(words ...string) {
 	h := sha256.New()
 	fmt.Fprintf(h, "%q %q %d", f.options.account, f.separator, len(words))
 	for _, word := range words {
-		fmt.Fprintf(h, "%q", digitRun.ReplaceAllString(fold(word), ""))
+		fmt.Fprintf(h, "%q", digitRun().ReplaceAllString(fold(word), ""))
 	}
 	f.layout = fmt.Sprintf("%x", h.Sum(nil)[:8])
 }

@@ -1,9 +1,10 @@
 package bookfile
 
 import (
-	"regexp"
 	"slices"
 	"strings"
+
+	"juno/internal/text/lazy"
 )
 
 // Two overlapping exports that were joined into one file list some payments twice. This file finds
@@ -66,14 +67,14 @@ func (b *builder) repeatedPostings() error {
 }
 
 // exponentID matches a long id that a spreadsheet has taken for a number, such as 8.12346E+17.
-var exponentID = regexp.MustCompile(`^\d(?:[.,]\d+)?[Ee]\+\d+$`)
+var exponentID = lazy.Regexp(`^\d(?:[.,]\d+)?[Ee]\+\d+$`)
 
 // roundedID returns an error if an id of the current entry has lost its last digits. The ledger may
 // have the payment under its real id.
 func (b *builder) roundedID() error {
 	cells := [...]Cell{b.entry.ReferenceCell, b.entry.PaymentIDCell}
 	for i, id := range [...]string{b.id, b.entry.PaymentID} {
-		if strings.Contains(id, "+") && !b.Exported && exponentID.MatchString(id) {
+		if strings.Contains(id, "+") && !b.Exported && exponentID().MatchString(id) {
 			return b.Errorf(cells[i], "a spreadsheet has rounded this id: export the file again, "+
 				"or give %s to identify rows by their content",
 				b.roleFlag(cells[i].column, roleNone))

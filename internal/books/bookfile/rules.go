@@ -8,11 +8,11 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"sync"
 
 	"golang.org/x/text/unicode/norm"
 
 	"juno"
+	"juno/internal/text/lazy"
 )
 
 // rule chooses the counter accounts for the rows of a statement that meet all its conditions. It is
@@ -156,11 +156,9 @@ func splitUnquoted(text string, mark byte) (parts []string) {
 }
 
 var (
-	comparison  = regexp.MustCompile(`^(?i:amount) *(<=|>=|<|>|=) *(-?\d+(?:\.\d+)?)$`)
+	comparison  = lazy.Regexp(`^(?i:amount) *(<=|>=|<|>|=) *(-?\d+(?:\.\d+)?)$`)
 	comparisons = map[string][]int{"<": {-1}, "<=": {-1, 0}, "=": {0}, ">=": {0, 1}, ">": {1}}
-	shareNumber = sync.OnceValue(func() *regexp.Regexp {
-		return regexp.MustCompile(`^(\d{1,18}(?:\.\d{1,18})?)(%|/(\d{1,18}(?:\.\d{1,18})?))?$`)
-	})
+	shareNumber = lazy.Regexp(`^(\d{1,18}(?:\.\d{1,18})?)(%|/(\d{1,18}(?:\.\d{1,18})?))?$`)
 )
 
 // parseCondition reads COLUMN ~ PATTERN, a comparison such as amount < -9.99, or the words in and
@@ -175,7 +173,7 @@ func parseCondition(text string) (c condition, err error) {
 		return c, err
 	}
 	text = cmp.Or(map[string]string{"in": "amount > 0", "out": "amount < 0"}[text], text)
-	match := comparison.FindStringSubmatch(text)
+	match := comparison().FindStringSubmatch(text)
 	if match == nil {
 		return c, fmt.Errorf("%q is no condition: want COLUMN ~ PATTERN, in, out, or one such as "+
 			`amount < -9.99; in a pattern, write \sand\s`, text)

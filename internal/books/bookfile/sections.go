@@ -33,12 +33,12 @@ func headingStatus(r *row) status {
 	all := words(texts[0])
 	// A heading can count its rows, as in "Pending transactions (2)".
 	rest := slices.DeleteFunc(slices.Clone(all), func(word string) bool {
-		return headingWords[fold(word)] || allDigits(word)
+		return headingWords()[fold(word)] || allDigits(word)
 	})
 	switch name := fold(strings.Join(rest, "")); {
-	case pendingWords[name], pendingHeadings[name]:
+	case pendingWords()[name], pendingHeadings()[name]:
 		return pendingStatus
-	case postedWords[name], postedHeadings[name],
+	case postedWords()[name], postedHeadings()[name],
 		name == "" && slices.ContainsFunc(all, func(w string) bool { return !allDigits(w) }):
 		return postedStatus
 	}

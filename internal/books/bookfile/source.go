@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -14,6 +13,7 @@ import (
 	"juno"
 	"juno/internal/books/bookfile/bankfile"
 	"juno/internal/books/bookfile/plaintext"
+	"juno/internal/text/lazy"
 )
 
 // A source is a file that is not a table, such as an OFX statement or a Ledger journal. It is
@@ -119,7 +119,7 @@ func isZip(data *io.SectionReader) bool {
 }
 
 // defaultEncoding matches what programs declare when they do not know.
-var defaultEncoding = regexp.MustCompile(`(?i)utf|ascii`)
+var defaultEncoding = lazy.Regexp(`(?i)utf|ascii`)
 
 // loadText decodes a file, and subtracts its size from *left, the bytes that the limit still
 // allows. declared is the encoding that the file names for itself, or "". Banks declare one
@@ -133,7 +133,7 @@ func (f *File) loadText(data *io.SectionReader, declared string, left *int64) (s
 	t := f.options.textOf(data)
 	text, err := t.readAll()
 	named := cmp.Or(f.options.encodingName, nameOfEncoding(nil)) != nameOfEncoding(nil)
-	if err != nil && !named && !defaultEncoding.MatchString(declared) {
+	if err != nil && !named && !defaultEncoding().MatchString(declared) {
 		t.encoding, _ = namedEncoding(declared) // an unknown name gives the same error again
 		text, err = t.readAll()
 	}

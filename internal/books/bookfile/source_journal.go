@@ -9,13 +9,13 @@ import (
 	"math/big"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"juno"
 	"juno/internal/books/bookfile/plaintext"
+	"juno/internal/text/lazy"
 )
 
 // journalFields are the columns of hledger print -O csv, so that a journal gives the same
@@ -110,7 +110,7 @@ func (f *File) loadIncluded(root *os.Root, name string, left *int64) (string, er
 // not taken for symbols. It also records the decimal places that the export declares.
 func (f *File) adoptCurrencies(j *plaintext.Journal) {
 	codes := map[string]string{}
-	for symbol := range symbols {
+	for symbol := range symbols() {
 		if juno.ValidCurrency(symbol) {
 			codes[symbol] = symbol
 		}
@@ -243,7 +243,7 @@ func decodeExportedPosting(p *plaintext.Posting) {
 	}
 }
 
-var escaped = regexp.MustCompile(`%[[:xdigit:]]{2}`)
+var escaped = lazy.Regexp(`%[[:xdigit:]]{2}`)
 
 // unescape decodes the percent escapes with which an export writes characters that the journal
 // format cannot hold.
@@ -251,7 +251,7 @@ func unescape(text string) string {
 	if !strings.Contains(text, "%") {
 		return text
 	}
-	return escaped.ReplaceAllStringFunc(text, func(code string) string {
+	return escaped().ReplaceAllStringFunc(text, func(code string) string {
 		b, _ := hex.DecodeString(code[1:])
 		return string(b)
 	})

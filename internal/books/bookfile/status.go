@@ -20,11 +20,11 @@ func (f *File) statusOf(cell string) status {
 	switch {
 	case given && !posted:
 		return failedStatus
-	case given, word == "", postedWords[word]: // hledger's marks * and ! fold to nothing
+	case given, word == "", postedWords()[word]: // hledger's marks * and ! fold to nothing
 		return postedStatus
-	case pendingWords[word]:
+	case pendingWords()[word]:
 		return pendingStatus
-	case failedWords[word]:
+	case failedWords()[word]:
 		return failedStatus
 	}
 	return unknownStatus
@@ -39,17 +39,17 @@ var trueWords, falseWords = keywords("true, yes, y, 1"), keywords("false, no, n,
 func (f *File) statusIn(column int, cell string) status {
 	word, name := fold(cell), strings.TrimPrefix(fold(f.columns[column].name), "is")
 	switch _, given := f.options.statuses[word]; {
-	case given || !pendingWords[name]:
-	case trueWords[word]:
+	case given || !pendingWords()[name]:
+	case trueWords()[word]:
 		return pendingStatus
-	case falseWords[word]:
+	case falseWords()[word]:
 		return postedStatus
 	}
 	return f.statusOf(cell)
 }
 
 // isPending reports a cell that stands for the date of a row that is not booked yet.
-func isPending(cell string) bool { return len(cell) < 32 && pendingWords[fold(cell)] }
+func isPending(cell string) bool { return len(cell) < 32 && pendingWords()[fold(cell)] }
 
 // statusKind says whether a row of data is posted or skipped.
 func (f *File) statusKind(r *row) (rowKind, error) {
@@ -84,7 +84,7 @@ var ambiguousStatusNames = keywords("state, estado, état, info")
 // vetStatusColumn takes the role from a column with an ambiguous name if none of its first values
 // is a status.
 func (f *File) vetStatusColumn() error {
-	if !f.has(roleStatus) || !ambiguousStatusNames[fold(f.columns[f.at[roleStatus]].name)] {
+	if !f.has(roleStatus) || !ambiguousStatusNames()[fold(f.columns[f.at[roleStatus]].name)] {
 		return nil
 	}
 	var r row

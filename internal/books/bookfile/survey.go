@@ -4,10 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"hash/maphash"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
+
+	"juno/internal/text/lazy"
 )
 
 // rowKind says what a row of a file is.
@@ -132,7 +133,7 @@ func (f *File) refuseUnreadData() error {
 }
 
 // cardNumber matches the heading of the rows of one card, such as 4111XXXXXXXX1111.
-var cardNumber = regexp.MustCompile(`^\d{4}(?:[ -]?[\dXx*•]){11,15}(?:$|\s)|^\d{4,6} ?[Xx*•]{4}`)
+var cardNumber = lazy.Regexp(`^\d{4}(?:[ -]?[\dXx*•]){11,15}(?:$|\s)|^\d{4,6} ?[Xx*•]{4}`)
 
 // classify returns the kind of a row below the header. A row that may be data with a faulty date
 // counts as data, so that it is refused and not lost.
@@ -151,7 +152,7 @@ func (f *File) classify(r *row) (rowKind, error) {
 	switch {
 	case f.skipsRow(r):
 		return skippedRow, nil
-	case !dated && !money && cardNumber.MatchString(r.text(f.at[roleDate])):
+	case !dated && !money && cardNumber().MatchString(r.text(f.at[roleDate])):
 		return textRow, nil
 	case dated && money:
 	case money && isPending(date):
@@ -162,7 +163,7 @@ func (f *File) classify(r *row) (rowKind, error) {
 			return kind, nil
 		}
 	// A further posting of a journal's entry need not repeat the date.
-	case date == "" && account != "" && money && !totalWords[fold(account)]:
+	case date == "" && account != "" && money && !totalWords()[fold(account)]:
 	// A date cell that begins with a digit is probably a faulty date, unless the row is only a
 	// remark such as "12 transactions".
 	case date != "" && isDigit(r.text(f.at[roleDate])[0]) && (money || len(r.cells) > 2 ||
@@ -227,24 +228,25 @@ func labelKind(cells []string) rowKind {
 		all := words(cell)
 		for n := min(len(all), 3); n > 0; n-- {
 			switch start := fold(strings.Join(all[:n], "")); {
-			case dayBalanceWords[start]:
+			case dayBalanceWords()[start]:
 				return textRow
-			case openingWords[start]:
+			case openingWords()[start]:
 				return openingRow
-			case closingWords[start]:
+			case closingWords()[start]:
 				return closingRow
-			case balanceWords[start] && (n == len(all) || isDigit(all[n][0]) || asOfWords[all[n]]):
+			case balanceWords()[start] && (n == len(all) || isDigit(all[n][0]) ||
+				asOfWords()[all[n]]):
 				return textRow
 			}
 		}
-		if len(all) > 1 && totalPrefixes[all[0]] {
+		if len(all) > 1 && totalPrefixes()[all[0]] {
 			all = all[1:]
 		}
-		if slices.ContainsFunc(all, func(w string) bool { return countWords[w] }) &&
-			(totalWords[all[0]] || countWords[all[0]]) {
+		if slices.ContainsFunc(all, func(w string) bool { return countWords()[w] }) &&
+			(totalWords()[all[0]] || countWords()[all[0]]) {
 			return textRow
 		}
-		if len(all) > 0 && totalWords[all[0]] {
+		if len(all) > 0 && totalWords()[all[0]] {
 			return totalRow
 		}
 	}
@@ -263,7 +265,7 @@ func (f *File) surveyData(r *row) error {
 }
 
 // timeAlone matches a time without a date. Excel saves 2026-11-25 20:42:42.401 as 42:42.4.
-var timeAlone = regexp.MustCompile(`^\d\d?(:\d\d){1,2}([.,]\d+)?$`)
+var timeAlone = lazy.Regexp(`^\d\d?(:\d\d){1,2}([.,]\d+)?$`)
 
 // isUndated reports whether a row's date cell holds no date.
 func (f *File) isUndated(r *row) bool {
@@ -283,7 +285,7 @@ func (f *File) surveyRow(r *row) error {
 	cell := r.raw(f.at[roleDate])
 	if d, ok := f.dates.lex(cell); ok {
 		f.dates.survey(d, r.index)
-	} else if timeAlone.MatchString(cell) {
+	} else if timeAlone().MatchString(cell) {
 		return f.fault(r, f.at[roleDate], "not a date; a spreadsheet may have kept only the time: "+
 			"export the file again, and do not save it in a spreadsheet%s",
 			f.roleHint(f.at[roleDate]))
@@ -335,9 +337,9 @@ func (f *File) roleHint(i int) string {
 // sideOf returns the side that a cell of a direction column names.
 func sideOf(cell string) side {
 	switch word := fold(cell); {
-	case outWords[word] || plain(cell) == "-":
+	case outWords()[word] || plain(cell) == "-":
 		return debitSide
-	case inWords[word] || cell == "+":
+	case inWords()[word] || cell == "+":
 		return creditSide
 	}
 	return noSide

@@ -76,7 +76,7 @@ func (t *tableReader) load() error {
 			return err
 		}
 		declaration := i == 0 && strings.HasPrefix(strings.ToLower(r.raw(0)), "sep=")
-		fence := len(r.cells) == 1 && codeFence.MatchString(r.cells[0])
+		fence := len(r.cells) == 1 && codeFence().MatchString(r.cells[0])
 		if !declaration && !fence && !t.given.leavesOut(r.line) {
 			t.data = append(t.data, r)
 		}

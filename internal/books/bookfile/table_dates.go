@@ -2,13 +2,14 @@ package bookfile
 
 import (
 	"cmp"
-	"regexp"
 	"strings"
 	"time"
+
+	"juno/internal/text/lazy"
 )
 
 // clockSuffix matches the time of day after a date, with AM or PM and with a zone.
-var clockSuffix = regexp.MustCompile(
+var clockSuffix = lazy.Regexp(
 	`[ T](\d\d?:\d\d)(:\d\d(?:[.,]\d+)?)? ?([AP]M)?(?:UHR)? ?(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)?$`)
 
 const midnight = "00:00:00"
@@ -19,7 +20,7 @@ func lexClock(cell string) (clock, zone string, ok bool) {
 	if !strings.Contains(cell, ":") {
 		return midnight, "", true
 	}
-	m := clockSuffix.FindStringSubmatch(strings.ToUpper(plain(cell)))
+	m := clockSuffix().FindStringSubmatch(strings.ToUpper(plain(cell)))
 	if m == nil {
 		return "", "", false
 	}

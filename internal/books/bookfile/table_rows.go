@@ -1,10 +1,11 @@
 package bookfile
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
+
+	"juno/internal/text/lazy"
 )
 
 // This file leaves out the rows of a Table that are plainly no data, and refuses the rows whose
@@ -12,9 +13,9 @@ import (
 
 var (
 	// codeFence matches the lines around a table that was copied from Markdown.
-	codeFence = regexp.MustCompile("^```\\w*$")
+	codeFence = lazy.Regexp("^```\\w*$")
 	// footerText matches what programs write below a table, such as "(3 rows)".
-	footerText = regexp.MustCompile(`(?i)^(# |\W*\d+ (rows?|records?|entries|transactions)\W*$|` +
+	footerText = lazy.Regexp(`(?i)^(# |\W*\d+ (rows?|records?|entries|transactions)\W*$|` +
 		`\W*end of (the )?(report|file|list|data|statement)|page \d|seite \d|(source|note):|` +
 		`(report )?(printed|generated|exported|created|erstellt|gedruckt|stand)\b.*(\d|\bby\b))`)
 )
@@ -119,7 +120,7 @@ func (t *tableReader) isRemark(k int) bool {
 		return strings.HasSuffix(text, ":")
 	case len(r.cells) > 1:
 		return false
-	case footerText.MatchString(text),
+	case footerText().MatchString(text),
 		labelKind(r.cells) != dataRow && strings.ContainsFunc(text, unicode.IsDigit):
 		return true
 	}

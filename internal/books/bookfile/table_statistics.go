@@ -17,14 +17,14 @@ var (
 )
 
 // namesStatistic reports whether the first cell of an undated row begins with one of some labels.
-func namesStatistic(r *row, labels map[string]bool) bool {
+func namesStatistic(r *row, labels wordSet) bool {
 	at := slices.IndexFunc(r.cells, func(cell string) bool { return cell != "" })
 	if at < 0 || slices.ContainsFunc(r.cells, isWrittenDate) {
 		return false
 	}
 	all := words(r.cells[at])
 	for n := range min(len(all), 2) {
-		if labels[fold(strings.Join(all[:n+1], ""))] {
+		if labels()[fold(strings.Join(all[:n+1], ""))] {
 			return true
 		}
 	}

@@ -3,11 +3,12 @@ package bookfile
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"unicode"
+
+	"juno/internal/text/lazy"
 )
 
 // A column of a Table is a number or a date only if all of its cells are, and if the conversion
@@ -24,19 +25,19 @@ const (
 )
 
 // idHeader matches the folded last word of a header over ids, such as "Invoice no.".
-var idHeader = regexp.MustCompile(`^(id|no|n|num|ref|invoice|rechnung|facture|factura|factuur|` +
+var idHeader = lazy.Regexp(`^(id|no|n|num|ref|invoice|rechnung|facture|factura|factuur|` +
 	`order|account|zip|plz|iban|phone|.*(nr|nummer|number|numero|code|konto|reference|referenz))$`)
 
 // documentHeader matches a header, such as "Invoice", that can stand over ids as well as over
 // amounts.
-var documentHeader = regexp.MustCompile(
+var documentHeader = lazy.Regexp(
 	`(invoice|rechnung|facture|factura|factuur|order|on account|\b(a ?|s)konto)$`)
 
 // outlineHeader matches the folded header over numbers such as 1.9 and 1.10.
-var outlineHeader = regexp.MustCompile(`^(pos|position|item|line|section|version)$`)
+var outlineHeader = lazy.Regexp(`^(pos|position|item|line|section|version)$`)
 
 // amountForm matches a number with cents or with groups of thousands.
-var amountForm = regexp.MustCompile(`\d[.,]\d\d?\D*$|^\D*\d{1,3}([.,]\d{3})+\D*$`)
+var amountForm = lazy.Regexp(`\d[.,]\d\d?\D*$|^\D*\d{1,3}([.,]\d{3})+\D*$`)
 
 // chooseTypes decides the type of each column, and converts its cells.
 func (t *tableReader) chooseTypes() error {
@@ -76,7 +77,7 @@ func (t *tableReader) chooseType(i int) error {
 	case t.given.numerics.has(c.Name):
 		return t.forceNumbers(i)
 	case t.given.isText(c.Name):
-	case document && !dated && t.hasCell(i, amountForm.MatchString):
+	case document && !dated && t.hasCell(i, amountForm().MatchString):
 		c.Type = t.surveyNumbers(i)
 		if c.Type == typeNumeric {
 			t.note("column %s is read as amounts; if it has ids, give text => '%s'",
@@ -117,7 +118,8 @@ func (t *tableReader) hasCell(i int, test func(string) bool) bool {
 // namesDocument reports whether the header of column i, such as "Invoice", suggests ids but can
 // stand over amounts too.
 func (t *tableReader) namesDocument(i int) bool {
-	return t.holdsIDs(i) && documentHeader.MatchString(strings.Join(words(t.columns[i].name), " "))
+	return t.holdsIDs(i) &&
+		documentHeader().MatchString(strings.Join(words(t.columns[i].name), " "))
 }
 
 // noteLostZeros warns of a column of references that are numbers without leading zeros, since a
@@ -159,12 +161,12 @@ func (t *tableReader) holdsIDs(i int) bool {
 	if t.holdsMoney(i) || c.role == roleDate {
 		return false
 	}
-	if outlineHeader.MatchString(fold(c.name)) {
+	if outlineHeader().MatchString(fold(c.name)) {
 		return t.hasCell(i, func(cell string) bool { return strings.Contains(cell, ".") })
 	}
 	name := words(strings.ReplaceAll(c.name, "#", " no"))
 	return c.role >= roleID && c.role <= roleSubaccount ||
-		len(name) > 0 && idHeader.MatchString(fold(name[len(name)-1]))
+		len(name) > 0 && idHeader().MatchString(fold(name[len(name)-1]))
 }
 
 // coverage says how many cells of a column have a form.

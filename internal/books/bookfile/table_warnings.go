@@ -1,9 +1,10 @@
 package bookfile
 
 import (
-	"regexp"
 	"slices"
 	"strings"
+
+	"juno/internal/text/lazy"
 )
 
 // This file finds the text columns over which a comparison or a join would not give what the user
@@ -11,11 +12,11 @@ import (
 
 var (
 	// roundedID matches a long id after a spreadsheet has taken it for a number.
-	roundedID = regexp.MustCompile(`^\d[.,]\d+E\+\d\d$`)
+	roundedID = lazy.Regexp(`^\d[.,]\d+E\+\d\d$`)
 	// eastAsianDate matches a date with the Chinese, Japanese or Korean words for year and month.
-	eastAsianDate = regexp.MustCompile(`^\d+ ?[年년] ?\d\d? ?[月월] ?\d\d? ?[日일]$`)
+	eastAsianDate = lazy.Regexp(`^\d+ ?[年년] ?\d\d? ?[月월] ?\d\d? ?[日일]$`)
 	// dayAndMonth matches the beginning of a date such as 25.01. or 1/25.
-	dayAndMonth = regexp.MustCompile(`^\d\d?[./]\d\d?\b`)
+	dayAndMonth = lazy.Regexp(`^\d\d?[./]\d\d?\b`)
 	// sideMarks are the values of a column that says whether an amount is a debit or a credit.
 	sideMarks = [][]string{
 		{"s", "h"},
@@ -59,10 +60,10 @@ func (t *tableReader) refuseSuspectText(i int) error {
 		cause := ""
 		switch cell := cells[i]; {
 		case len(cell) > 40:
-		case strings.Contains(cell, "E+") && roundedID.MatchString(cell):
+		case strings.Contains(cell, "E+") && roundedID().MatchString(cell):
 			cause = "a spreadsheet has lost the digits of this id: export the column as text"
 		case named && hasDayAndMonth(cell),
-			!isASCII(cell) && eastAsianDate.MatchString(cell):
+			!isASCII(cell) && eastAsianDate().MatchString(cell):
 			cause = "the date has an unknown form, and would compare as a text: write it as " +
 				"2026-01-25"
 		}
@@ -78,8 +79,8 @@ func (t *tableReader) refuseSuspectText(i int) error {
 // by date.
 func hasDayAndMonth(cell string) bool {
 	all := words(cell)
-	return dayAndMonth.MatchString(cell) ||
-		slices.ContainsFunc(all, func(w string) bool { return months[fold(w)] > 0 }) &&
+	return dayAndMonth().MatchString(cell) ||
+		slices.ContainsFunc(all, func(w string) bool { return months()[fold(w)] > 0 }) &&
 			slices.ContainsFunc(all, func(w string) bool { return allDigits(w) && len(w) <= 2 })
 }
 

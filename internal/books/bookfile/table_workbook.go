@@ -3,9 +3,10 @@ package bookfile
 import (
 	"fmt"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
+
+	"juno/internal/text/lazy"
 )
 
 // A sheet is read like a CSV file of the values that it stores, except that the cells stored as
@@ -75,7 +76,7 @@ func (t *tableReader) checkSheet() error {
 }
 
 // nearShorter matches a decimal that is very near a shorter one.
-var nearShorter = regexp.MustCompile(`\.\d*(0{4}|9{4})\d+$`)
+var nearShorter = lazy.Regexp(`\.\d*(0{4}|9{4})\d+$`)
 
 // hasFloatError reports whether a number is very near a shorter decimal, and longer than a person
 // would type it: it has all 15 digits of a spreadsheet, or more places than an amount of bitcoin.
@@ -83,7 +84,7 @@ func hasFloatError(number string) bool {
 	const typedPlacesMax = 8
 	_, fraction, _ := strings.Cut(number, ".")
 	long := len(fraction) > typedPlacesMax || wholeDigits(number)+len(fraction) >= shownDigits
-	return long && nearShorter.MatchString(number)
+	return long && nearShorter().MatchString(number)
 }
 
 // noteSheetNumbers warns of a numeric column whose values may differ from what a spreadsheet shows.

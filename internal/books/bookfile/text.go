@@ -1,12 +1,14 @@
 package bookfile
 
 import (
-	"regexp"
 	"strings"
+	"sync"
 	"unicode"
 	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
+
+	"juno/internal/text/lazy"
 )
 
 // cleanRow cleans each cell in place and drops the empty cells at the end.
@@ -95,10 +97,10 @@ func words(s string) []string {
 	})
 }
 
-var camelHump = regexp.MustCompile(`(\p{Ll})(\p{Lu})`)
+var camelHump = lazy.Regexp(`(\p{Ll})(\p{Lu})`)
 
 // splitCamelCase separates the words of a column's name: amountCents becomes "amount Cents".
-func splitCamelCase(name string) string { return camelHump.ReplaceAllString(name, "$1 $2") }
+func splitCamelCase(name string) string { return camelHump().ReplaceAllString(name, "$1 $2") }
 
 // nameWords returns the words of a column's name. It has a word in camel case both whole and split,
 // because kEUR is one word, and amountCents is two.
@@ -109,13 +111,19 @@ var umlauts = strings.NewReplacer("ae", "a", "oe", "o", "ue", "u", "ß", "ss")
 // fold returns the form in which keywords are compared: Währung, WAEHRUNG and "wahrung." agree.
 func fold(s string) string { return umlauts.Replace(strings.Join(words(s), "")) }
 
+// wordSet returns a set of folded phrases. It builds the set at its first call, because most runs
+// of the program read no file.
+type wordSet func() map[string]bool
+
 // keywords returns the set of the folded phrases in a list separated by commas.
-func keywords(list string) map[string]bool {
-	set := map[string]bool{}
-	for phrase := range strings.SplitSeq(list, ",") {
-		set[fold(phrase)] = true
-	}
-	return set
+func keywords(list string) wordSet {
+	return sync.OnceValue(func() map[string]bool {
+		set := map[string]bool{}
+		for phrase := range strings.SplitSeq(list, ",") {
+			set[fold(phrase)] = true
+		}
+		return set
+	})
 }
 
 // accountName turns every kind of space in a name into a blank.

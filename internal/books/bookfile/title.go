@@ -2,11 +2,11 @@ package bookfile
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
 	"juno/internal/books/bookfile/bankfile"
+	"juno/internal/text/lazy"
 )
 
 // A bank's own format states the account and the days of a statement. A table often has the same
@@ -32,10 +32,10 @@ var (
 
 var (
 	// dateInText matches the usual ways to write a date within a longer text.
-	dateInText = regexp.MustCompile(`\d{1,4}[./-]\d{1,2}[./-]\d{2,4}|` +
+	dateInText = lazy.Regexp(`\d{1,4}[./-]\d{1,2}[./-]\d{2,4}|` +
 		`\d{1,2}\.? \pL{3,9}\.? \d{4}|\pL{3,9}\.? \d{1,2}, \d{4}`)
 	// ibanInText matches an IBAN, also in groups of four characters.
-	ibanInText = regexp.MustCompile(`\b[A-Z]{2}\d\d(?: ?[A-Z\d]{4}){3,7}(?: ?\d{1,3})?\b`)
+	ibanInText = lazy.Regexp(`\b[A-Z]{2}\d\d(?: ?[A-Z\d]{4}){3,7}(?: ?\d{1,3})?\b`)
 )
 
 // readStatementTitle sets f.period and f.BankAccount for a table that is a statement.
@@ -57,12 +57,12 @@ func (f *File) readStatementTitle() error {
 			return err
 		}
 		text := strings.Join(r.cells, "\n")
-		numbers = append(numbers, ibanInText.FindAllString(text, -1)...)
-		dates := dateInText.FindAllString(text, -1)
-		switch name := fold(dateInText.ReplaceAllString(text, "")); {
-		case periodStarts[name]:
+		numbers = append(numbers, ibanInText().FindAllString(text, -1)...)
+		dates := dateInText().FindAllString(text, -1)
+		switch name := fold(dateInText().ReplaceAllString(text, "")); {
+		case periodStarts()[name]:
 			starts = dates
-		case periodEnds[name]:
+		case periodEnds()[name]:
 			dates = slices.Concat(starts, dates)
 		}
 		// Two dates that do not enclose the rows mean something else.
@@ -74,7 +74,7 @@ func (f *File) readStatementTitle() error {
 		}
 	}
 	for _, c := range f.columns {
-		if ownAccountNames[fold(c.name)] && !c.given && len(c.profile.values) == 1 &&
+		if ownAccountNames()[fold(c.name)] && !c.given && len(c.profile.values) == 1 &&
 			c.profile.filled == len(f.order) {
 			numbers = append(numbers, c.profile.values[0].text)
 		}

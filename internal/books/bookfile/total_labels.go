@@ -1,9 +1,10 @@
 package bookfile
 
 import (
-	"regexp"
 	"slices"
 	"strings"
+
+	"juno/internal/text/lazy"
 )
 
 // This file reads the labels of totals, for an import and for read_csv.
@@ -23,8 +24,8 @@ const (
 // isTotalQualifier reports whether a word can accompany a word for a total, as in "Grand total",
 // "Total March" and "Total debits".
 func isTotalQualifier(word string) bool {
-	return totalQualifiers[word] || invoiceQualifiers[word] || months[word] > 0 ||
-		outWords[word] || inWords[word]
+	return totalQualifiers()[word] || invoiceQualifiers()[word] || months()[word] > 0 ||
+		outWords()[word] || inWords()[word]
 }
 
 // invoiceQualifiers accompany the total of an invoice or of a list of open items.
@@ -43,21 +44,21 @@ func totalNameOf(cell string) (name totalName) {
 		end = len(cell)
 	}
 	first := umlauts.Replace(strings.ToLower(cell[:end]))
-	if end > 0 && isASCII(cell) && !totalWords[first] &&
-		!turnoverWords[first] && !isTotalQualifier(first) {
+	if end > 0 && isASCII(cell) && !totalWords()[first] &&
+		!turnoverWords()[first] && !isTotalQualifier(first) {
 		return noTotal
 	}
 	qualified := false
 	for _, word := range words(cell) {
 		switch word = fold(word); {
-		case sureTotalWords[word]:
+		case sureTotalWords()[word]:
 			name = surelyTotal
-		case turnoverWords[word]:
+		case turnoverWords()[word]:
 			name = max(name, turnover)
-		case totalWords[word]:
+		case totalWords()[word]:
 			name = max(name, maybeTotal)
 		case isTotalQualifier(word):
-			qualified = qualified || len(word) > 2 && months[word] == 0
+			qualified = qualified || len(word) > 2 && months()[word] == 0
 		case !allDigits(word):
 			return noTotal
 		}
@@ -79,7 +80,7 @@ type totalLabel struct {
 }
 
 // groupEdge matches the words that join a word for a total with the name of a group.
-var groupEdge = regexp.MustCompile(`^(for|of|für|de) |^[ :-]+|[ :-]+$`)
+var groupEdge = lazy.Regexp(`^(for|of|für|de) |^[ :-]+|[ :-]+$`)
 
 func totalLabelOf(text string) totalLabel {
 	label := totalLabel{name: totalNameOf(text)}
@@ -88,30 +89,30 @@ func totalLabelOf(text string) totalLabel {
 	}
 	first, after, ok := strings.Cut(text, " ")
 	if before, last, _ := strings.CutLast(text, " "); ok && isTotalWord(first) {
-		label.group = groupEdge.ReplaceAllString(strings.ToLower(after), "")
+		label.group = groupEdge().ReplaceAllString(strings.ToLower(after), "")
 	} else if ok && isTotalWord(last) {
-		label.group = groupEdge.ReplaceAllString(strings.ToLower(before), "")
+		label.group = groupEdge().ReplaceAllString(strings.ToLower(before), "")
 	}
 	// The label of a total in one currency names no group.
 	if label.group != "" && isKnownUnit(strings.ToUpper(strings.Trim(label.group, "()"))) {
 		label.name = max(label.name, maybeTotal)
 	}
-	if rowCount.MatchString(label.group) {
+	if rowCount().MatchString(label.group) {
 		label.name = max(label.name, maybeTotal)
 	}
 	return label
 }
 
 // rowCount matches the number of rows that follows a word for a total, as in "Total (2 items)".
-var rowCount = regexp.MustCompile(`^\(\d+( \pL+)?\)$`)
+var rowCount = lazy.Regexp(`^\(\d+( \pL+)?\)$`)
 
 // isTotalWord reports whether a word, with the punctuation around it, can mean a total. It is
 // called for every row, so it avoids folding where it can.
 func isTotalWord(word string) bool {
 	if isASCII(word) {
-		return totalWords[umlauts.Replace(strings.ToLower(strings.Trim(word, ":.,-*()[]")))]
+		return totalWords()[umlauts.Replace(strings.ToLower(strings.Trim(word, ":.,-*()[]")))]
 	}
-	return totalWords[fold(word)]
+	return totalWords()[fold(word)]
 }
 
 // namesTotal reports whether a cell of a row is the label of a total, or of the total of a group.

@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"juno/internal/text/lazy"
 )
 
 // This file words the refusal of the rows that only the user can classify. A remedy goes into a
@@ -145,14 +147,14 @@ func (f *File) IsPayment(memo string) bool {
 	}) || slices.ContainsFunc(f.parts, func(p *part) bool { return p.IsPayment(memo) })
 }
 
-var letterRun = regexp.MustCompile(`\pL{3,}`)
+var letterRun = lazy.Regexp(`\pL{3,}`)
 
 // paymentPattern returns the pattern of a rule payment-label for a memo. Such a rule drops no row,
 // so the pattern can also fit any word in the place of a month.
 func paymentPattern(memo string) string {
 	label, _, _ := strings.Cut(memo, textSeparator)
-	return letterRun.ReplaceAllStringFunc(patternOf(label), func(word string) string {
-		if months[fold(word)] != 0 {
+	return letterRun().ReplaceAllStringFunc(patternOf(label), func(word string) string {
+		if months()[fold(word)] != 0 {
 			return `\pL+`
 		}
 		return word
@@ -265,7 +267,7 @@ func (f *File) linesMatching(text string, chosen func(*row) bool) (lines []int, 
 	return lines, err
 }
 
-var digitRun = regexp.MustCompile(`\d+`)
+var digitRun = lazy.Regexp(`\d+`)
 
 // patternOf returns a pattern for cells with some texts. It fits any number in them, so that it
 // also serves the next statement.
@@ -273,7 +275,7 @@ func patternOf(texts ...string) string {
 	var patterns []string
 	for _, text := range texts {
 		text = strings.NewReplacer("\n", `\n`, `"`, `\x22`).Replace(
-			digitRun.ReplaceAllLiteralString(regexp.QuoteMeta(text), `\d+`))
+			digitRun().ReplaceAllLiteralString(regexp.QuoteMeta(text), `\d+`))
 		patterns = append(patterns, "^"+text+"$")
 	}
 	slices.Sort(patterns)

@@ -6,11 +6,11 @@ import (
 	"errors"
 	"fmt"
 	"math/big"
-	"regexp"
 	"strings"
 
 	"juno"
 	"juno/internal/command/iso4217"
+	"juno/internal/text/lazy"
 )
 
 // Unit says what the number 1 in a table is worth: [MinorUnit], or a factor such as "1000". For
@@ -24,7 +24,7 @@ const (
 	MinorUnit Unit = "minor" // such as the cent; it depends on the currency
 )
 
-var factorForm = regexp.MustCompile(`^(0|[1-9]\d{0,12})(\.\d{1,18})?$`)
+var factorForm = lazy.Regexp(`^(0|[1-9]\d{0,12})(\.\d{1,18})?$`)
 
 // ParseUnit reads the value of --unit.
 func ParseUnit(text string) (Unit, error) {
@@ -33,7 +33,7 @@ func ParseUnit(text string) (Unit, error) {
 	}
 	factor, err := juno.ParseAmount(text)
 	// The suffix .000 is refused, because half of the world reads 1.000 as a thousand.
-	if err != nil || !factorForm.MatchString(text) || factor.Sign() == 0 ||
+	if err != nil || !factorForm().MatchString(text) || factor.Sign() == 0 ||
 		strings.HasSuffix(text, ".000") {
 		return "", errors.New("want minor, or a factor such as 1000, 0.000001 or 1")
 	}

@@ -2,10 +2,12 @@ package bookfile
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
+
+	"juno/internal/text/lazy"
 )
 
 // UnitAmbiguity describes a table that names a unit, as the header amount_cents does, although
@@ -18,7 +20,7 @@ type UnitAmbiguity struct {
 }
 
 // unitWords has the words by which a header names a unit.
-var unitWords = func() map[string]Unit {
+var unitWords = sync.OnceValue(func() map[string]Unit {
 	all := map[string]Unit{}
 	for unit, list := range map[Unit]string{
 		MinorUnit: `minor, cent, cents, pence, pennies, centavos, céntimos, centimes, centen,
@@ -30,12 +32,12 @@ var unitWords = func() map[string]Unit {
 			kusd, kgbp`,
 		"1000000": "million, millions, millionen, mio, meur",
 	} {
-		for word := range keywords(list) {
+		for word := range keywords(list)() {
 			all[word] = unit
 		}
 	}
 	return all
-}()
+})
 
 // unitAbbreviations has the short words that may name a unit in a header, as in "Amount (p)". They
 // have other meanings too, so they count only at the end of a name.
@@ -45,13 +47,13 @@ var unitAbbreviations = map[string]Unit{
 }
 
 // scaledCode matches a currency with its decimal places, such as USD/2.
-var scaledCode = regexp.MustCompile(`^([A-Z]{3})/([1-9]|1[0-8])$`)
+var scaledCode = lazy.Regexp(`^([A-Z]{3})/([1-9]|1[0-8])$`)
 
 // unitNamedBy returns the unit in the name of a column, or "".
 func unitNamedBy(name string) Unit {
-	name = otherNumber.ReplaceAllString(name, " ")
+	name = otherNumber().ReplaceAllString(name, " ")
 	for _, word := range nameWords(name) {
-		if unit := unitWords[fold(word)]; unit != "" {
+		if unit := unitWords()[fold(word)]; unit != "" {
 			return unit
 		}
 	}
@@ -79,20 +81,20 @@ var (
 )
 
 func isCurrencyWord(word string) bool {
-	return currencyWords[word] || len(word) == 3 && isKnownUnit(strings.ToUpper(word))
+	return currencyWords()[word] || len(word) == 3 && isKnownUnit(strings.ToUpper(word))
 }
 
 // unitStatedBy returns the unit that a remark such as "All amounts in cents" or "(EUR '000)"
 // states, or "". A mere word is not enough: Thousand Oaks is a town, and a minor can have savings.
 func unitStatedBy(remark string) Unit {
 	isPunctuation := func(r rune) bool { return strings.ContainsRune("()[]:;,.", r) }
-	remark = otherNumber.ReplaceAllString(remark, " ")
+	remark = otherNumber().ReplaceAllString(remark, " ")
 	for phrase := range strings.FieldsFuncSeq(remark, isPunctuation) {
 		all := slices.DeleteFunc(words(phrase), isCurrencyWord)
 		for i, word := range all {
-			introduced := i > 0 && beforeUnitWords[fold(all[i-1])]
-			continued := i+1 < len(all) && afterUnitWords[all[i+1]]
-			unit := unitWords[fold(word)]
+			introduced := i > 0 && beforeUnitWords()[fold(all[i-1])]
+			continued := i+1 < len(all) && afterUnitWords()[all[i+1]]
+			unit := unitWords()[fold(word)]
 			if introduced {
 				unit = cmp.Or(unit, unitAbbreviations[word])
 			}
@@ -124,7 +126,7 @@ func (f *File) findNamedUnit() error {
 		return err
 	}
 	for i, cell := range r.cells {
-		m := scaledCode.FindStringSubmatch(cell)
+		m := scaledCode().FindStringSubmatch(cell)
 		if m != nil && isKnownUnit(m[1]) && (f.isUndecided(i) || i == f.at[roleCurrency]) {
 			places, _ := strconv.Atoi(m[2])
 			f.recordUnit(Unit(lastPlace(places).String()), r.cell(i),
@@ -166,7 +168,7 @@ func (f *File) findStatedUnit() error {
 
 // otherNumber matches a number whose zeros name no unit, such as the balance 1,000.00 or the
 // account 000-123. It does not match the zeros of "$000" or "EUR '000".
-var otherNumber = regexp.MustCompile(`[\d.,' -]*[1-9][\d.,' -]*`)
+var otherNumber = lazy.Regexp(`[\d.,' -]*[1-9][\d.,' -]*`)
 
 // recordUnit sets f.UnitAmbiguity for a unit that a cell names.
 func (f *File) recordUnit(unit Unit, at Cell, cause string) {

@@ -1,18 +1,19 @@
 package bookfile
 
 import (
-	"regexp"
 	"slices"
 	"strings"
+
+	"juno/internal/text/lazy"
 )
 
 // splitNumber matches two cells, joined by a comma, that look like one number, such as 1,234.50 or
 // 12,50.
-var splitNumber = regexp.MustCompile(`^\D{0,4}\d{1,3},(\d{3}(\.\d+)?|\d\d)\)?$`)
+var splitNumber = lazy.Regexp(`^\D{0,4}\d{1,3},(\d{3}(\.\d+)?|\d\d)\)?$`)
 
 // splitThousands is like splitNumber, but matches only if the second cell, such as 234.50, cannot
 // plausibly be a text.
-var splitThousands = regexp.MustCompile(`^\D{0,4}\d{1,3},\d{3}\.\d\d\)?$`)
+var splitThousands = lazy.Regexp(`^\D{0,4}\d{1,3},\d{3}\.\d\d\)?$`)
 
 // checkWidths refuses a row of a text file that has more fields than the header and the narrowest
 // row, even if the last fields are empty. An unquoted separator in a cell has then moved the cells
@@ -44,7 +45,7 @@ func (f *File) checkWidths() error {
 		at := slices.IndexFunc(f.money, func(c int) bool {
 			return f.separator == ',' && c+1 < len(f.columns) && !slices.Contains(f.money, c+1) &&
 				(f.columns[c+1].role == roleNone || f.columns[c+1].role >= rolePayee) &&
-				r.raw(c+1) != "" && splitNumber.MatchString(r.raw(c)+","+r.raw(c+1))
+				r.raw(c+1) != "" && splitNumber().MatchString(r.raw(c)+","+r.raw(c+1))
 		})
 		column := int(width) - 1
 		if at >= 0 {
@@ -72,7 +73,7 @@ func (f *File) checkThousands() error {
 	return f.eachRow(func(r *row) error {
 		for _, c := range before {
 			cell, next := r.raw(c), r.raw(c+1)
-			if !strings.Contains(cell, ".") && splitThousands.MatchString(cell+","+next) {
+			if !strings.Contains(cell, ".") && splitThousands().MatchString(cell+","+next) {
 				return f.fault(r, c, "the next cell may be the end of this amount: put both in "+
 					"one pair of quotation marks, or give %s", f.roleFlag(c+1, f.columns[c+1].role))
 			}

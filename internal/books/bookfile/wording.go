@@ -117,7 +117,7 @@ func (f *File) adoptTexts() {
 		stem := strings.TrimRight(fold(c.name), "0123456789")
 		numbered := stem != fold(c.name) && series[stem] > 1
 		switch {
-		case numbered && (textStems.in(stem) || meanings[stem].role >= roleMemo):
+		case numbered && (textStems.in(stem) || meanings()[stem].role >= roleMemo):
 			named = append(named, i)
 		// The remaining cases need a file without a memo, and a column with some prose.
 		case described || c.profile.prose == 0:

@@ -2,20 +2,21 @@ package bookfile
 
 import (
 	"math"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
+
+	"juno/internal/text/lazy"
 )
 
 // A workbook stores a date as a number of days. An import knows its date column; in any other
 // table, only the format of a cell tells a date from a number.
 
 // formatLiterals matches the parts of a number format that are no fields: "EUR", \d and [Red].
-var formatLiterals = regexp.MustCompile(`"[^"]*"|[\\_*].|\[[^]]*]`)
+var formatLiterals = lazy.Regexp(`"[^"]*"|[\\_*].|\[[^]]*]`)
 
 // elapsedField matches the field that makes a format one of durations, which stay numbers.
-var elapsedField = regexp.MustCompile(`\[(h+|m+|s+)]`)
+var elapsedField = lazy.Regexp(`\[(h+|m+|s+)]`)
 
 // dateStyles reports for each cell style whether it shows a date or a time. The key is the style's
 // number as text.
@@ -45,12 +46,12 @@ func (p *cellParts) dateStyles() (map[string]bool, error) {
 	}
 	for _, f := range part.Formats {
 		code := strings.ToLower(f.Code)
-		fields := formatLiterals.ReplaceAllString(code, "")
+		fields := formatLiterals().ReplaceAllString(code, "")
 		// # and 0 are placeholders for the digits of a number, except in fractions of a second, as
 		// in ss.00.
 		digits := strings.ContainsAny(fields, "#0") && !strings.Contains(fields, "s.0")
 		dated[f.ID] = strings.ContainsAny(fields, "ymdh") && !digits &&
-			!elapsedField.MatchString(code)
+			!elapsedField().MatchString(code)
 	}
 	styles := map[string]bool{}
 	for i, s := range part.Styles {

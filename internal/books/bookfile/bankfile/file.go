@@ -25,6 +25,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/text/lazy"
 )
 
 // Limits of the input, beside the size of the text, which the caller bounds.
@@ -200,12 +201,12 @@ func Detect(head string) (Format, bool) {
 
 // declaration matches the encoding in an XML declaration, or the character set in a header of OFX
 // 1. The latter is often only the number of a Windows code page.
-var declaration = regexp.MustCompile(
+var declaration = lazy.Regexp(
 	`\A\s*(?:<\?xml[^>]*encoding=["']([\w-]+)|OFXHEADER[^<]*CHARSET:[ \t]*([\w-]+))`)
 
 // DeclaredEncoding returns the name of the encoding that a file claims to have, or "".
 func DeclaredEncoding(head string) string {
-	m := declaration.FindStringSubmatch(head)
+	m := declaration().FindStringSubmatch(head)
 	switch {
 	case m == nil:
 		return ""

@@ -2,13 +2,13 @@ package bankfile
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
 
 	"juno"
+	"juno/internal/text/lazy"
 )
 
 // field is a tag of an MT940 message, such as :61:, with its lines.
@@ -29,12 +29,12 @@ type mt940Reader struct {
 }
 
 var (
-	fieldStart = regexp.MustCompile(
+	fieldStart = lazy.Regexp(
 		`^:(20|21|25P?|28C?|60[FM]|61|86|62[FM]|64|65|NS|13D?|34F|90[CD]):`)
-	balanceField = regexp.MustCompile(`^([CD])(\d{6})([A-Z]{3})? *(\d+(?:[,.]\d*)?)$`)
+	balanceField = lazy.Regexp(`^([CD])(\d{6})([A-Z]{3})? *(\d+(?:[,.]\d*)?)$`)
 	// lineField matches a row (:61:): the value date, the booking day, the direction, the amount,
 	// the type and the references.
-	lineField = regexp.MustCompile(`^(\d{6})(\d{4}| {4})?([RE]?[CD])[A-Z]?(\d+(?:[,.]\d*)?) ?` +
+	lineField = lazy.Regexp(`^(\d{6})(\d{4}| {4})?([RE]?[CD])[A-Z]?(\d+(?:[,.]\d*)?) ?` +
 		`(?:([A-Z][A-Z0-9 ]{0,3})(.*)|(//.*)?)$`)
 )
 
@@ -59,7 +59,7 @@ func readMT940(f *File, text string) error {
 		if _, rest, found := strings.Cut(line, "{4:"); found && line[0] != ':' {
 			line = cmp.Or(rest, "-}")
 		}
-		start := fieldStart.FindStringSubmatch(line)
+		start := fieldStart().FindStringSubmatch(line)
 		// A wrapped line of a description can begin like one of the fields below :30:, which only
 		// the head of a statement has. Within a description in a final statement, before its
 		// closing balance, such a line is taken for text.
@@ -167,7 +167,7 @@ func swiftAmount(text string) (juno.Amount, bool) {
 // applies if the field names none.
 func readBalance(f field, currency string) (*Balance, error) {
 	text := strings.TrimSpace(f.lines[0])
-	parts := balanceField.FindStringSubmatch(text)
+	parts := balanceField().FindStringSubmatch(text)
 	if parts == nil {
 		parts = make([]string, 5)
 	}
@@ -186,7 +186,7 @@ func readBalance(f field, currency string) (*Balance, error) {
 
 // readLine adds the row of a field :61: to the statement.
 func (m *mt940Reader) readLine(f field) error {
-	parts := lineField.FindStringSubmatch(f.lines[0])
+	parts := lineField().FindStringSubmatch(f.lines[0])
 	if parts == nil {
 		parts = make([]string, 8)
 	}
@@ -263,7 +263,7 @@ func rejoin(pieces []string, width int) string {
 }
 
 // structured matches the description of German and other banks: a code, then numbered subfields.
-var structured = regexp.MustCompile(`^\d{3}([?>~<^])\d\d`)
+var structured = lazy.Regexp(`^\d{3}([?>~<^])\d\d`)
 
 // describeLast gives the last row the description that followed it.
 func (m *mt940Reader) describeLast() {
@@ -272,7 +272,7 @@ func (m *mt940Reader) describeLast() {
 		return
 	}
 	r, text := &m.statement.rows[len(m.statement.rows)-1], strings.Join(lines, "")
-	start := structured.FindStringSubmatch(text)
+	start := structured().FindStringSubmatch(text)
 	if start == nil || len(text) > fieldLinesMax*lineWidth {
 		r.Memo = unwrap(lines)
 		return

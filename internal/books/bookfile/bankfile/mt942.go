@@ -1,11 +1,11 @@
 package bankfile
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
 
 	"juno"
+	"juno/internal/text/lazy"
 )
 
 // report is what an MT942 interim report has in place of the balances of MT940.
@@ -19,14 +19,14 @@ type report struct {
 }
 
 var (
-	floorField = regexp.MustCompile(`^([A-Z]{3})[CD]? *([\d,.]*)$`)
-	totalField = regexp.MustCompile(`^(\d{1,9})[A-Z]{3}([\d,.]+)$`)
+	floorField = lazy.Regexp(`^([A-Z]{3})[CD]? *([\d,.]*)$`)
+	totalField = lazy.Regexp(`^(\d{1,9})[A-Z]{3}([\d,.]+)$`)
 )
 
 // readFloor reads :34F:, the limit below which amounts are left out. The field makes the message an
 // interim report, and names its currency.
 func (m *mt940Reader) readFloor(f field) error {
-	parts := floorField.FindStringSubmatch(strings.TrimSpace(f.lines[0]))
+	parts := floorField().FindStringSubmatch(strings.TrimSpace(f.lines[0]))
 	if parts == nil {
 		return fault(f.line, ":34F: is %.60q: want a currency and a limit, such as EUR0,",
 			f.lines[0])
@@ -57,7 +57,7 @@ func (m *mt940Reader) readTotal(f field) error {
 	if m.options.IgnoreBalances || m.report.partial {
 		return nil
 	}
-	parts := totalField.FindStringSubmatch(strings.TrimSpace(f.lines[0]))
+	parts := totalField().FindStringSubmatch(strings.TrimSpace(f.lines[0]))
 	if parts == nil {
 		return fault(f.line, ":%s: is %.60q: want a count and a sum such as 2EUR12,50%s", f.tag,
 			f.lines[0], hintBalances)

@@ -3,11 +3,11 @@ package bankfile
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"juno"
+	"juno/internal/text/lazy"
 )
 
 // ofxReader reads an OFX file, one tag at a time.
@@ -189,13 +189,13 @@ func (o *ofxReader) endRecord() error {
 	return nil
 }
 
-var balanceName = regexp.MustCompile(`(?i)\b(?:saldo|balance|solde)\b`)
+var balanceName = lazy.Regexp(`(?i)\b(?:saldo|balance|solde)\b`)
 
 // endTransaction adds the row for a record STMTTRN, or STMTTRNP, which is a pending transaction.
 func (o *ofxReader) endTransaction() (err error) {
 	// Some banks list a balance as a transaction without an amount.
 	if strings.Trim(o.values["TRNAMT"], " .,") == "" &&
-		balanceName.MatchString(o.values["NAME"]+" "+o.values["MEMO"]) {
+		balanceName().MatchString(o.values["NAME"]+" "+o.values["MEMO"]) {
 		o.note("line %d is not posted: it is a balance without an amount", o.record.line)
 		return nil
 	}
@@ -247,24 +247,24 @@ func (o *ofxReader) endTransaction() (err error) {
 
 // ofxNumber matches an amount. OFX has either decimal mark and no groups of digits; some banks
 // write groups all the same.
-var ofxNumber = regexp.MustCompile(`^([+-]?) *(?:(\d*\.?\d*)|(\d*,\d*)|` +
+var ofxNumber = lazy.Regexp(`^([+-]?) *(?:(\d*\.?\d*)|(\d*,\d*)|` +
 	`(\d{1,3}(?:,\d{3})+\.\d+)|(\d{1,3}(?:\.\d{3})+,\d+))$`)
 
 // thousands matches an amount such as 1,234, whose comma can be a decimal mark or separate
 // thousands.
-var thousands = regexp.MustCompile(`^[1-9]\d{0,2},\d{3}$`)
+var thousands = lazy.Regexp(`^[1-9]\d{0,2},\d{3}$`)
 
 // amount takes a value of the record as an amount. The groups 2 to 5 of ofxNumber are the forms
 // 1234.5, 1234,5, 1,234.5 and 1.234,5, of which at most one is not empty.
 func (o *ofxReader) amount(name string) (juno.Amount, error) {
 	text := o.take(name)
-	m := ofxNumber.FindStringSubmatch(text)
+	m := ofxNumber().FindStringSubmatch(text)
 	if m == nil {
 		m = make([]string, 6)
 	}
 	digits := m[2] + strings.ReplaceAll(m[4], ",", "") +
 		strings.Replace(m[3]+strings.ReplaceAll(m[5], ".", ""), ",", ".", 1)
-	if thousands.MatchString(m[3]) {
+	if thousands().MatchString(m[3]) {
 		switch whole := strings.Replace(m[3], ",", "", 1); o.options.Decimal {
 		case "":
 			return juno.Amount{}, fault(o.record.line, "<%s> is ambiguous: it is %s with "+

@@ -2,8 +2,9 @@ package bankfile
 
 import (
 	"html"
-	"regexp"
 	"strings"
+
+	"juno/internal/text/lazy"
 )
 
 // ofxTag is a tag of an OFX file with the text that follows it. OFX 1 leaves out the end tags of
@@ -85,12 +86,12 @@ func cutOFXTag(text string) (name string, size int) {
 	return name, end + 1
 }
 
-var reference = regexp.MustCompile(`&(?:amp|lt|gt|quot|apos|nbsp|#\d{1,7}|#x[[:xdigit:]]{1,6});`)
+var reference = lazy.Regexp(`&(?:amp|lt|gt|quot|apos|nbsp|#\d{1,7}|#x[[:xdigit:]]{1,6});`)
 
 // unescape replaces the references to characters that OFX defines, and leaves any other &.
 func unescape(text string) string {
 	if !strings.Contains(text, "&") {
 		return text
 	}
-	return reference.ReplaceAllStringFunc(text, html.UnescapeString)
+	return reference().ReplaceAllStringFunc(text, html.UnescapeString)
 }

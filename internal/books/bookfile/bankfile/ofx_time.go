@@ -1,19 +1,20 @@
 package bankfile
 
 import (
-	"regexp"
 	"time"
+
+	"juno/internal/text/lazy"
 )
 
 const ofxDate = "20060102"
 
 // ofxTime matches a time to the minute, and the hours of its zone.
-var ofxTime = regexp.MustCompile(`^(\d{12})[\d.]* *(?:\[([-+]?\d+(?:\.\d+)?))?`)
+var ofxTime = lazy.Regexp(`^(\d{12})[\d.]* *(?:\[([-+]?\d+(?:\.\d+)?))?`)
 
 // ofxInstant reads a time such as 20260314120000.000[-5:EST]. The second result is false for a date
 // without a time.
 func ofxInstant(text string) (time.Time, bool) {
-	m := ofxTime.FindStringSubmatch(text)
+	m := ofxTime().FindStringSubmatch(text)
 	if m == nil {
 		return time.Time{}, false
 	}

@@ -3,9 +3,10 @@ package bankfile
 import (
 	"cmp"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
+
+	"juno/internal/text/lazy"
 )
 
 // qifReader reads a QIF file, one record at a time. A header is a line that begins with "!". A
@@ -208,12 +209,12 @@ func (r *Row) setPart(tag, value string) {
 
 // quickenDate matches the dates of Quicken, which pads with blanks, and puts an apostrophe before
 // the years from 2000.
-var quickenDate = regexp.MustCompile(`^(\d\d?) *([/.-]) *(\d\d?) *([/.'-]) *(\d{1,4})$`)
+var quickenDate = lazy.Regexp(`^(\d\d?) *([/.-]) *(\d\d?) *([/.'-]) *(\d{1,4})$`)
 
 // qifDate normalizes a date in Quicken's form: "3/ 4' 6" becomes "3/4/2006". It leaves the order of
 // day and month for the caller to decide.
 func qifDate(text string) string {
-	m := quickenDate.FindStringSubmatch(text)
+	m := quickenDate().FindStringSubmatch(text)
 	if m == nil {
 		return text
 	}

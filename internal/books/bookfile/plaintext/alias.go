@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"juno/internal/text/lazy"
 )
 
 // alias is an alias directive. It renames the account old and the accounts below it, or, if pattern
@@ -15,8 +17,8 @@ type alias struct {
 }
 
 var (
-	patternAlias  = regexp.MustCompile(`^/(.+?)/\s*=\s*(.*)$`)
-	backreference = regexp.MustCompile(`\\(\d)`)
+	patternAlias  = lazy.Regexp(`^/(.+?)/\s*=\s*(.*)$`)
+	backreference = lazy.Regexp(`\\(\d)`)
 )
 
 // readAlias reads "OLD = NEW" or "/PATTERN/ = NEW".
@@ -25,7 +27,7 @@ func (p *parser) readAlias(at Place, text string) (alias, error) {
 		return alias{}, at.fault("a journal has at most %d aliases, of %d bytes each", aliasesMax,
 			nameBytesMax)
 	}
-	m := patternAlias.FindStringSubmatch(text)
+	m := patternAlias().FindStringSubmatch(text)
 	if m == nil {
 		old, replacement, _ := strings.Cut(text, "=")
 		a := alias{old: strings.TrimSpace(old), replacement: strings.TrimSpace(replacement)}
@@ -43,7 +45,7 @@ func (p *parser) readAlias(at Place, text string) (alias, error) {
 	}
 	pattern.Longest()
 	// Write the groups \1 and so on as Go does, ${1}, and keep a literal $.
-	replacement := backreference.ReplaceAllString(strings.ReplaceAll(m[2], "$", "$$"), "$${$1}")
+	replacement := backreference().ReplaceAllString(strings.ReplaceAll(m[2], "$", "$$"), "$${$1}")
 	return alias{replacement: replacement, pattern: pattern}, nil
 }
 

@@ -3,11 +3,11 @@ package plaintext
 import (
 	"cmp"
 	"math/big"
-	"regexp"
 	"strconv"
 	"strings"
 
 	"juno"
+	"juno/internal/text/lazy"
 )
 
 // symbol matches an optional commodity: a quoted text, or characters that cannot belong to a number
@@ -15,7 +15,7 @@ import (
 const symbol = `("[^"]+"|[^-+\d\s.,@*;"{}=]+)?`
 
 // amountText matches a sign, a commodity, a sign, digits, an exponent and a commodity.
-var amountText = regexp.MustCompile(`^([-+]?)[ \t]*` + symbol + `[ \t]*([-+]?)[ \t]*` +
+var amountText = lazy.Regexp(`^([-+]?)[ \t]*` + symbol + `[ \t]*([-+]?)[ \t]*` +
 	`([.,]\d+|\d+(?:[., ]\d+)*[.,]?)(?:[eE]([-+]?\d\d?))?[ \t]*` + symbol + `$`)
 
 // written is an amount as the journal spells it, before its decimal mark is decided.
@@ -30,7 +30,7 @@ func lexAmount(at Place, text string) (written, error) {
 	text = strings.TrimSpace(text)
 	var m []string
 	if len(text) <= 200 {
-		m = amountText.FindStringSubmatch(text)
+		m = amountText().FindStringSubmatch(text)
 	}
 	// The groups 1 and 3 are the two places of the sign, and 2 and 6 the two places of the
 	// commodity.

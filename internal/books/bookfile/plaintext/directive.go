@@ -4,9 +4,10 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
+
+	"juno/internal/text/lazy"
 )
 
 // cutWord splits a text at its first blank.
@@ -22,7 +23,7 @@ func withoutComment(text string) string {
 	return strings.TrimSpace(text)
 }
 
-var yearDirective = regexp.MustCompile(`^(?:Y|year|apply year)\s*(\d{4})$`)
+var yearDirective = lazy.Regexp(`^(?:Y|year|apply year)\s*(\d{4})$`)
 
 // readDirective reads a block that is no transaction. Ledger allows ! or @ before a directive.
 func (p *parser) readDirective(b *block, s *scope) (err error) {
@@ -50,7 +51,7 @@ func (p *parser) readDirective(b *block, s *scope) (err error) {
 		return b.at(i).fault("%.60q is indented, and follows no transaction: %.40q is no date",
 			b.lines[i], word)
 	}
-	switch year, value := yearDirective.FindStringSubmatch(withoutComment(head)),
+	switch year, value := yearDirective().FindStringSubmatch(withoutComment(head)),
 		withoutComment(rest); {
 	case year != nil:
 		if s.year = year[1]; word == "apply" {
@@ -120,8 +121,8 @@ func (s *scope) end(at Place, text string) error {
 }
 
 var (
-	typeTag  = regexp.MustCompile(`;(?:.*[\s,])?type: *(\w+)`)
-	scaleTag = regexp.MustCompile(`^; scale: (\w+)$`)
+	typeTag  = lazy.Regexp(`;(?:.*[\s,])?type: *(\w+)`)
+	scaleTag = lazy.Regexp(`^; scale: (\w+)$`)
 )
 
 // readAccount reads the declaration of an account: its type, and the subdirectives below it.
@@ -133,7 +134,7 @@ func (p *parser) readAccount(b *block, text string, s *scope) error {
 	}
 	// The loop begins with the comment on the head, so line i is b.lines[i-1].
 	for i, line := range append([]string{comment}, b.lines...) {
-		if m := typeTag.FindStringSubmatch(line); m != nil {
+		if m := typeTag().FindStringSubmatch(line); m != nil {
 			p.Types[name] = m[1]
 		}
 		switch word, rest := cutWord(line); word {
@@ -159,7 +160,7 @@ func (p *parser) readCommodity(b *block, text string) (err error) {
 		name, err = p.declare(b.Place, text)
 	}
 	for i := 0; err == nil && i < len(b.lines); i++ {
-		if m := scaleTag.FindStringSubmatch(b.lines[i]); m != nil {
+		if m := scaleTag().FindStringSubmatch(b.lines[i]); m != nil {
 			p.Scales[name] = m[1]
 		}
 		switch word, rest := cutWord(b.lines[i]); word {

@@ -15,10 +15,10 @@ package plaintext
 import (
 	"fmt"
 	"io/fs"
-	"regexp"
 	"strings"
 
 	"juno"
+	"juno/internal/text/lazy"
 )
 
 // Limits of the input, beside the size of the text, which the caller bounds.
@@ -148,20 +148,20 @@ func (p Place) unsupported(what, flags string) error {
 }
 
 var (
-	directiveLine = regexp.MustCompile(`^(?:[!@]?(?:account|alias|apply|commodity|decimal-mark|` +
+	directiveLine = lazy.Regexp(`^(?:[!@]?(?:account|alias|apply|commodity|decimal-mark|` +
 		`include|payee|tag|year|define|bucket|end|[PDNCA]) +[^\s,;|]|Y *\d{4}|[~=] *\S)`)
 	// optionLine matches one of Ledger's flags, which it accepts as lines of a journal.
-	optionLine = regexp.MustCompile(`^--[a-z][a-z-]+(?:$|[ =])`)
+	optionLine = lazy.Regexp(`^--[a-z][a-z-]+(?:$|[ =])`)
 	// dateLine matches the first line of a transaction. It excludes a time or a separator after the
 	// date, which suggests a table.
-	dateLine = regexp.MustCompile(
+	dateLine = lazy.Regexp(
 		`^\d{1,4}[-/.]\d\d?(?:[-/.]\d\d?)?(?:=\S+)?(?: *$| +(?:[^\s\d,|]|\d+(?:[^\d:]|$)))`)
 	// tabbedDateLine matches such a line with a tab after the date. It could be a row of a table,
 	// so Detect also requires a postingLine below it.
-	tabbedDateLine = regexp.MustCompile(
+	tabbedDateLine = lazy.Regexp(
 		`^\d{1,4}[-/.]\d\d?(?:[-/.]\d\d?)?(?:=\S+)? *\t[\s*!]*(?:\(.*\)\s*)?[^\t]*\s*(?:;.*)?$`)
-	postingLine   = regexp.MustCompile(`^\s+\S.*(?:\t|  ).*\d`)
-	beancountLine = regexp.MustCompile(`^(?:(?:option|plugin|include) +"|\d{4}-\d\d-\d\d +` +
+	postingLine   = lazy.Regexp(`^\s+\S.*(?:\t|  ).*\d`)
+	beancountLine = lazy.Regexp(`^(?:(?:option|plugin|include) +"|\d{4}-\d\d-\d\d +` +
 		`(?:(?:open|close|balance|pad) +\p{Lu}\S*:\S+(?:$| +[-\dA-Z;"])|txn +"|[*!] +"[^"]*" +"))`)
 )
 
@@ -183,21 +183,21 @@ func Detect(head string) bool {
 		switch line = strings.TrimRight(line, "\n"); {
 		case text == "" || isComment(line) || text[0] == ';':
 		case isIndented(line):
-			if dated && (!tabbed || postingLine.MatchString(line)) {
+			if dated && (!tabbed || postingLine().MatchString(line)) {
 				return true
 			}
-		case text == "comment" || beancountLine.MatchString(line):
+		case text == "comment" || beancountLine().MatchString(line):
 			return true
-		case dateLine.MatchString(line):
+		case dateLine().MatchString(line):
 			dated, tabbed = true, false
-		case tabbedDateLine.MatchString(line):
+		case tabbedDateLine().MatchString(line):
 			dated, tabbed = true, true
-		case optionLine.MatchString(line):
+		case optionLine().MatchString(line):
 			dated = false
-		case directiveLine.MatchString(line):
-			dated, declared, tabular = false, true, tabular || tableRow.MatchString(line)
+		case directiveLine().MatchString(line):
+			dated, declared, tabular = false, true, tabular || tableRow().MatchString(line)
 		// With a tab in place of the blank, the line may be a directive or a row of a table.
-		case directiveLine.MatchString(strings.ReplaceAll(line, "\t", " ")):
+		case directiveLine().MatchString(strings.ReplaceAll(line, "\t", " ")):
 			dated, tabular = false, true
 		default:
 			return false
@@ -208,7 +208,7 @@ func Detect(head string) bool {
 
 // tableRow matches a line that begins like a directive but has two separators of columns, such as
 // "account name,date,amount".
-var tableRow = regexp.MustCompile(`^[a-z]+ (?:(?:[^\s,;|=]+ ?)+[,;|\t] ?){2}`)
+var tableRow = lazy.Regexp(`^[a-z]+ (?:(?:[^\s,;|=]+ ?)+[,;|\t] ?){2}`)
 
 // Read reads a text whose lines end with LF. A fault of the text is an [*Error].
 func Read(text string, options Options) (*Journal, error) {

@@ -2,11 +2,12 @@ package plaintext
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
+
+	"juno/internal/text/lazy"
 )
 
 // parser is the state that all files of a journal share.
@@ -95,7 +96,7 @@ func (p *parser) readBlock(b *block, s *scope) error {
 	switch {
 	case b.head == "":
 		return nil
-	case beancountLine.MatchString(b.head):
+	case beancountLine().MatchString(b.head):
 		return b.fault("the file is in Beancount's format, which is not read: import the output " +
 			`of bean-query -f csv FILE "SELECT id, date, payee, narration, account, number AS ` +
 			`amount, currency"`)
@@ -108,11 +109,11 @@ func (p *parser) readBlock(b *block, s *scope) error {
 }
 
 // transactionHead matches the date, a second date, a status, a code, the description and a comment.
-var transactionHead = regexp.MustCompile(`^(?:(\d{4})[-/.])?(\d\d?)[-/.](\d\d?)(?:=([-/.\d]+))?` +
+var transactionHead = lazy.Regexp(`^(?:(\d{4})[-/.])?(\d\d?)[-/.](\d\d?)(?:=([-/.\d]+))?` +
 	`(?:[ \t]+(?:[*!][ \t]*)?(?:\(([^)]*)\))?([^;]*))?(;.*)?$`)
 
 func (p *parser) readTransaction(b *block, s *scope) error {
-	m := transactionHead.FindStringSubmatch(b.head)
+	m := transactionHead().FindStringSubmatch(b.head)
 	if m == nil {
 		return b.fault("%.60q does not begin with a date such as 2026-03-14", b.head)
 	}
@@ -149,7 +150,7 @@ func (p *parser) readTransaction(b *block, s *scope) error {
 }
 
 // postingDate matches the comments that give a posting a date of its own.
-var postingDate = regexp.MustCompile(`(?:^|[\s,])date:|\[\d+[-/.]\d[-/.\d]*[]=]`)
+var postingDate = lazy.Regexp(`(?:^|[\s,])date:|\[\d+[-/.]\d[-/.\d]*[]=]`)
 
 // readPostings reads the indented lines of a transaction. A line of comment belongs to the posting
 // above it, or to the transaction if there is none.
@@ -163,7 +164,7 @@ func (p *parser) readPostings(t *Transaction, b *block, s *scope) error {
 		}
 		last := &t.Postings[len(t.Postings)-1]
 		last.Comment, comments = strings.TrimSpace(strings.Join(comments, "\n")), nil
-		if last.Comment != "" && postingDate.MatchString(last.Comment) {
+		if last.Comment != "" && postingDate().MatchString(last.Comment) {
 			return Place{b.File, last.Line}.unsupported("a posting with its own date", "")
 		}
 		return nil

@@ -2,9 +2,10 @@ package plaintext
 
 import (
 	"cmp"
-	"regexp"
 	"strings"
 	"time"
+
+	"juno/internal/text/lazy"
 )
 
 // Price is a directive P: what one unit of a commodity is worth from a day on.
@@ -16,7 +17,7 @@ type Price struct {
 }
 
 // priceText matches a date, a time, a commodity and an amount.
-var priceText = regexp.MustCompile(`^([-/.\d]+)\s+(?:\d\d?:\d\d\S*\s+)?("[^"]+"|\S+)\s+(.+)$`)
+var priceText = lazy.Regexp(`^([-/.\d]+)\s+(?:\d\d?:\d\d\S*\s+)?("[^"]+"|\S+)\s+(.+)$`)
 
 var dateMarks = strings.NewReplacer("/", "-", ".", "-")
 
@@ -35,7 +36,7 @@ func (p *parser) addPrice(at Place, text string, s *scope) {
 }
 
 func (p *parser) readPrice(at Place, text string, s *scope) (Price, bool) {
-	m := priceText.FindStringSubmatch(text)
+	m := priceText().FindStringSubmatch(text)
 	if m == nil {
 		return Price{}, false
 	}
