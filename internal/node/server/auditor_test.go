@@ -62,12 +62,7 @@ func serveLies(t *testing.T, path string) {
 		t.Fatal(err)
 	}
 	defer s.Close()
-	s.mu.Lock()
-	s.rpc = rpc.NewServer(rpc.ServerConfig{
-		Cluster: s.Ledger.Directory().Genesis.ID(), Node: s.Ledger.NodeID(), Key: s.Ledger.NodeKey,
-		Ledger: lyingPort{nodeport.New(s.Ledger, s.Report, s.complain), s.Ledger},
-	})
-	s.mu.Unlock()
+	s.WrapPort(func(p *nodeport.Port) rpc.Ledger { return lyingPort{p, s.Ledger} })
 	_ = s.Wait(t.Context())
 }
 
