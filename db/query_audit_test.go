@@ -401,7 +401,6 @@ func TestAuditQueriesReadLittleOfTheLog(t *testing.T) {
 		{"SELECT date FROM journal WHERE memo REGEXP '(?i)travel 1' OR tags LIKE '%p2%'", false},
 		{"SELECT reference FROM journal WHERE reversed_by IS NOT NULL", false},
 		{"SELECT value, count(*) FROM journal_tags WHERE key = 'cc' GROUP BY 1", false},
-		{"SELECT status, count(*) FROM commands GROUP BY 1", false},
 		{"SELECT op FROM postings WHERE account = 'assets:bank:0' ORDER BY date LIMIT 5", false},
 		{"SELECT j.memo, p.op FROM journal j JOIN postings p USING (log_index, entry)", false},
 		{"SELECT p.op FROM postings p JOIN postings q ON q.amount = p.amount AND q.op = 1 " +

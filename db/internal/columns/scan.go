@@ -35,13 +35,12 @@ import "juno"
 // Table identifies a SQL table that can be scanned by column.
 type Table uint8
 
-// The tables. A Store holds the first three, and a Source derives the others.
+// The tables. A Store holds the first three, and a Source derives the last.
 const (
 	Transfers Table = iota
 	Postings
 	Journal
 	Tags
-	Commands
 )
 
 // Column identifies a column of a table. The comment of each constant names the field of a Batch
@@ -72,8 +71,6 @@ const (
 	Mark                        // Texts, of Journal: an effects.Mark as one byte, or empty
 	TagKey                      // Texts, of Tags
 	TagValue                    // Texts, of Tags
-	Status                      // Codes, of Commands
-	ErrorCode                   // Texts, of Commands
 	Amount                      // Amounts
 	ReversesIndex               // Ints, of Journal: the log index of the reversed entry, or 0
 	ReversedBy                  // Ints, of Journal: the log index of its reversal, or 0

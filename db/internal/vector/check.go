@@ -23,7 +23,6 @@ var tables = map[string]table{
 	"journal": {columns.Journal, named(`log_index entry committed_at date actor reference memo tags
 		reverses_reference captures_reference reverses reversed_by`)},
 	"journal_tags": {columns.Tags, named("log_index entry key value")},
-	"commands":     {columns.Commands, named("log_index committed_at client status error_code")},
 }
 
 type table struct {
@@ -41,7 +40,6 @@ func named(list string) map[string]columns.Column {
 		"reference": columns.Reference, "memo": columns.Memo, "amount": columns.Amount,
 		"tags": columns.TagsJSON, "reverses_reference": columns.Reverses,
 		"captures_reference": columns.Captures, "key": columns.TagKey, "value": columns.TagValue,
-		"client": columns.Actor, "status": columns.Status, "error_code": columns.ErrorCode,
 		"reverses": columns.ReversesIndex, "reversed_by": columns.ReversedBy,
 	}
 	own := words(list)
@@ -58,11 +56,9 @@ func ColumnOf(table, name string) (columns.Column, bool) {
 // The columns by their representation in a chunk.
 const (
 	coded columns.Set = 1<<columns.SourceName | 1<<columns.TargetName | 1<<columns.Kind |
-		1<<columns.Account | 1<<columns.Side | 1<<columns.Currency | 1<<columns.Actor |
-		1<<columns.Status
+		1<<columns.Account | 1<<columns.Side | 1<<columns.Currency | 1<<columns.Actor
 	textual columns.Set = 1<<columns.Reference | 1<<columns.Memo | 1<<columns.TagsJSON |
-		1<<columns.Reverses | 1<<columns.Captures | 1<<columns.TagKey | 1<<columns.TagValue |
-		1<<columns.ErrorCode
+		1<<columns.Reverses | 1<<columns.Captures | 1<<columns.TagKey | 1<<columns.TagValue
 	// counted is the set of integer columns that are ordered like their values. Unlike
 	// columns.Links, they are never NULL. The set also has the text columns ID and Mark, but no SQL
 	// name in tables leads to those.

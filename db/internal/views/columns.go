@@ -32,7 +32,7 @@ func (v *View) columns(
 		return nil, nil
 	}
 	// first is the stored table that is scanned. The constants of the stored tables end with
-	// Journal, and the tables after it are derived from Journal.
+	// Journal, from which Tags is derived.
 	first := min(table, columns.Journal)
 	// A limited reader's transfers are derived from postings, because a posting can stand for a
 	// transfer (see masker).
@@ -42,13 +42,9 @@ func (v *View) columns(
 	stored, err := v.l.columns.Scan(v.ctx, first, from, to, extra+2*columns.BlockEntriesMax)
 	v.firstEntry(from) // reports to onSkip the entries that the log has dropped meanwhile
 	scan := stored
-	// Transfers and postings are stored as they are read. The rows of commands are derived from the
-	// stored blocks of the table journal. The rows of journal and of its tags get the later tags.
-	switch {
-	case stored == nil || table < columns.Journal:
-	case table == columns.Commands:
-		scan = v.newCommandScan(stored, from, to)
-	default:
+	// Transfers and postings are stored as they are read. The rows of journal and of its tags get
+	// the later tags.
+	if stored != nil && table >= columns.Journal {
 		scan, err = v.newTagScan(stored, table, to-min(from, to))
 	}
 	// The journal also gets the columns that link an entry with its reversal.

@@ -15,8 +15,8 @@ const permitted columns.Set = 1<<columns.LogIndex | 1<<columns.Op | 1<<columns.E
 	1<<columns.CommittedAt | 1<<columns.Date | 1<<columns.SourceName | 1<<columns.TargetName |
 	1<<columns.Kind | 1<<columns.Account | 1<<columns.Side | 1<<columns.Currency |
 	1<<columns.Actor | 1<<columns.Reference | 1<<columns.Memo | 1<<columns.TagsJSON |
-	1<<columns.Captures | 1<<columns.TagKey | 1<<columns.TagValue | 1<<columns.Status |
-	1<<columns.ErrorCode | 1<<columns.Amount | columns.Links
+	1<<columns.Captures | 1<<columns.TagKey | 1<<columns.TagValue | 1<<columns.Amount |
+	columns.Links
 
 // errNotPermitted is the error of reading a column that is not permitted.
 var errNotPermitted = errors.New("db: a limited reader gets this column only from rows")
