@@ -131,22 +131,44 @@ func wholeScan(table string) juno.Query {
 	return juno.Query{Text: "SELECT " + strings.Join(keptColumns(table), ", ") + " FROM " + table}
 }
 
+// keptShapes has each kind of fragment, and row filters. @1 and @2 are columns of the table @t.
+var keptShapes = []string{
+	"SELECT @1, @2 FROM @t",
+	"SELECT @1, count(*), count(DISTINCT @2), min(@2), max(@2) FROM @t GROUP BY 1",
+	"SELECT count(*), count(@1), sum(length(@2 || '')) FROM @t",
+	"SELECT @1, sum(@2), avg(@2) FROM @t GROUP BY 1",
+	"SELECT @1, @2, count(*) FROM @t GROUP BY ROLLUP (@1, @2)",
+	"SELECT DISTINCT @1, @2 FROM @t",
+	"SELECT @1, @2 FROM @t ORDER BY @1 DESC LIMIT 7",
+	"SELECT @1, log_index FROM @t ORDER BY @2, log_index DESC LIMIT 3",
+	"SELECT log_index, @1 FROM @t AND (@2 || '' LIKE '%1%' OR @1 IS NULL)",
+	"SELECT @1, count(*) FROM @t AND 1 / (log_index - 100) < 1 AND @2 IS NOT NULL GROUP BY 1",
+	"SELECT @1, max(@2) FROM @t AND currency = 'USD' GROUP BY 1",
+	"SELECT @1, @2 FROM @t AND client = 'alice'",
+}
+
 // someScan returns a scan of a kept table, with some of its columns, a moment and a range.
 func someScan(rng *rand.Rand, head int) juno.Query {
 	table := keptTables[rng.Intn(len(keptTables))]
-	q := wholeScan(table)
-	if all := schema.Ledger(table).Columns; rng.Intn(2) == 0 {
-		q.Text = fmt.Sprintf("SELECT %q, %q FROM %s",
-			all[rng.Intn(len(all))].Name, all[rng.Intn(len(all))].Name, table)
+	q, shape := juno.Query{Text: table}, keptShapes[rng.Intn(len(keptShapes))]
+	if rng.Intn(8) == 0 {
+		shape = strings.TrimSuffix(wholeScan(table).Text, table) + "@t"
 	}
+	all := schema.Ledger(table).Columns
+	column := func() string { return `"` + all[rng.Intn(len(all))].Name + `"` }
 	switch at := 1 + rng.Intn(head); rng.Intn(5) {
 	case 0:
 		q.Text += fmt.Sprint(" AS OF ", at)
 	case 1:
 		q.At = juno.Index(at)
 	}
+	q.Text += " WHERE true"
 	if from := rng.Intn(head); rng.Intn(2) == 0 {
-		q.Text += fmt.Sprintf(" WHERE log_index BETWEEN %d AND %d", from, from+rng.Intn(head))
+		q.Text += fmt.Sprintf(" AND log_index BETWEEN %d AND %d", from, from+rng.Intn(head))
+	}
+	q.Text = strings.NewReplacer("@1", column(), "@2", column(), "@t", q.Text).Replace(shape)
+	if rng.Intn(2) == 0 {
+		q.Text = sqlquery.Settings{Dialect: juno.DialectPostgres}.Prefix() + q.Text
 	}
 	return q
 }
@@ -179,13 +201,13 @@ func TestKeptCellsChangeNoAnswer(t *testing.T) {
 						t.Fatal(err)
 					}
 				}
-				for range 60 {
+				for range 120 {
 					ctx, writes := someReader(t.Context(), rng)
 					q := someScan(rng, int(l.Applied()))
 					if writes != "" {
 						q = attach(q, "alice", writes)
 					}
-					_ = e.check(ctx, t, q, 1+rng.Intn(3)) // an error is compared too
+					_ = e.check(ctx, t, q, 2+rng.Intn(2)) // an error is compared too
 				}
 			}
 			if e.disk.written.Load() == 0 {
@@ -202,11 +224,20 @@ func TestKeptCellsChangeNoAudit(t *testing.T) {
 	mustApply(t, l, w.log.entries...)
 	e, prefix := newKeptEngines(t, l, 0), sqlquery.Settings{Dialect: juno.DialectPostgres}.Prefix()
 	books := audit.Books{Entries: 150, Holds: true, Changes: true}
+	rng := rand.New(rand.NewSource(1))
 	for _, q := range books.Queries(1, testenv.Size(t, 150, 600)) {
 		if slices.ContainsFunc(strings.Fields(q.Text), func(word string) bool {
 			return slices.Contains(keptTables, word)
 		}) {
-			_ = e.check(t.Context(), t, juno.Query{Text: prefix + q.Text}, 3)
+			q := juno.Query{Text: prefix + q.Text}
+			_ = e.check(t.Context(), t, q, 3)
+			ctx, writes := someReader(t.Context(), rng)
+			if writes != "" {
+				q = attach(q, "alice", writes)
+			} else if rng.Intn(2) == 0 {
+				q.At = l.Applied() - juno.Index(rng.Intn(50))
+			}
+			_ = e.check(ctx, t, q, 3)
 		}
 	}
 	if e.disk.written.Load() == 0 {
@@ -241,16 +272,54 @@ func TestOnlyRepeatedScansKeepTheirCells(t *testing.T) {
 			t.Errorf("%s: the first statement has kept cells", table)
 		}
 		assets, _ := scope.New([]string{"assets"})
-		run(scope.With(t.Context(), assets), q)
+		limited := scope.With(t.Context(), assets)
+		run(limited, q)
 		run(t.Context(), sqlquery.Request{Query: q, FromLog: true}.Encode())
 		if e.disk.open.Load() != 0 {
-			t.Errorf("%s: a limited reader or a verification has kept cells", table)
+			t.Errorf("%s: another reader or a verification has kept cells", table)
 		}
-		run(t.Context(), q)
-		// Only the entries after the last whole block are read, some of them more than once.
-		read, written := run(t.Context(), q)
-		if read > 24 || written > 0 || e.disk.open.Load() != 1 {
-			t.Errorf("%s: the third scan read %d entries, and wrote %d bytes", table, read, written)
+		for _, ctx := range []context.Context{t.Context(), limited} {
+			run(ctx, q)
+			// Only an entry after the last small block is read, perhaps more than once.
+			if read, written := run(ctx, q); read > 4 || written > 0 || e.disk.open.Load() != 1 {
+				t.Errorf("%s: a third scan read %d entries, wrote %d bytes", table, read, written)
+			}
+		}
+	}
+}
+
+func TestFragmentsReadKeptCells(t *testing.T) {
+	_, l, _ := keptBooks(t)
+	e := newKeptEngines(t, l, 0)
+	for _, table := range keptTables {
+		text := "EXPLAIN ANALYZE SELECT count(*), max(committed_at) FROM " + table
+		for run := range 3 {
+			plan := fmt.Sprint(query(t, e.keeping, text))
+			if strings.Contains(plan, "REPEATED (actual rows=1 ") != (run > 0) {
+				t.Errorf("run %d has the plan %s", run, plan)
+			}
+		}
+	}
+}
+
+// Readers take turns, so that each would meet the cells of the others.
+func TestKeptCellsStayInTheirScope(t *testing.T) {
+	_, l, _ := keptBooks(t)
+	e := newKeptEngines(t, l, 0)
+	assets, _ := scope.New([]string{"assets"})
+	income, _ := scope.New([]string{"income"})
+	readers := []scope.Scope{{}, assets.For("alice"), assets, assets.Sharing("alice"), income}
+	for _, table := range keptTables {
+		q := wholeScan(table)
+		distinct := juno.Query{
+			Text: strings.NewReplacer("SELECT", "SELECT DISTINCT", `, "as_of"`, "").Replace(q.Text),
+		}
+		for _, reader := range slices.Repeat(readers, 2) {
+			for _, q := range []juno.Query{q, distinct} {
+				if err := e.check(scope.With(t.Context(), reader), t, q, 1); err != nil {
+					t.Fatal(err)
+				}
+			}
 		}
 	}
 }

@@ -9,12 +9,15 @@ import (
 
 	"juno"
 	"juno/internal/access/budget"
+	"juno/internal/access/scope"
 )
 
 // The rows that a committed entry gives to a table of the history never change, but computing them
 // from the log costs several times as much as reading them. So long scans keep the cells that they
-// have computed, by column and by block of entries, and later scans read those (kept_reader.go).
-// The table's own cursor stays the only definition of its rows.
+// have computed, by column and by block of entries, and later scans read those: row by row
+// (kept_reader.go), or a block at a time in package vector (kept_range.go). The table's own cursor
+// stays the only definition of its rows. It also hides what a limited reader may not see, so the
+// cells are kept for each scope apart.
 //
 // The cells are in a temporary file of the engine, and end with it, as when the state is replaced.
 // They have no format that a release must read, and nothing to repair: after any failure they are
@@ -26,20 +29,28 @@ const (
 	// keptReview is how often the file is checked against that limit, because the ledger may need
 	// the space. A file that has reached the limit is dropped, so that newer scans can be kept.
 	keptReview = time.Minute
+	// scannedMax bounds the kinds of scans that are remembered, since scopes can be many.
+	scannedMax = 1024
 )
 
 // scanKind is what the cells of an entry may depend on, apart from the held history.
 type scanKind struct {
 	table *tableInfo
 	needs needs
+	scope scope.Scope
 }
 
-// keptKey names a block. first and low are copied from the run, since a cell can be NULL if an
-// earlier entry is not held.
-type keptKey struct {
+// keptKind adds first and low from the run, since a cell can be NULL if an earlier entry is not
+// held.
+type keptKind struct {
 	scanKind
 	first, low juno.Index
-	block      juno.Index // the number of the block
+}
+
+// keptKey names the block of the entries [from, to).
+type keptKey struct {
+	keptKind
+	from, to juno.Index
 }
 
 // keptBlock says where the cells of a block are. It is immutable.
@@ -86,7 +97,7 @@ func (k *keptCells) wasScanned(kind scanKind) bool {
 func (k *keptCells) noteScanned(kind scanKind) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	if k.scanned == nil {
+	if k.scanned == nil || len(k.scanned) == scannedMax {
 		k.scanned = map[scanKind]bool{}
 	}
 	k.scanned[kind] = true
@@ -107,10 +118,10 @@ func (k *keptCells) has(key keptKey, columns []int) bool {
 	return k.find(key).has(columns)
 }
 
-// load reads some columns of a block, and sets their decoders. space returns the memory for
-// them, or nil. It returns the number of rows, and false if the block is not available.
+// load reads some columns of a block, into slices that it grows if count grants the memory. It
+// returns the number of rows, and false if the block is not available.
 func (k *keptCells) load(
-	key keptKey, columns []int, into []cellDecoder, space func(bytes int) []byte,
+	key keptKey, columns []int, into [][]byte, count func(rows, bytes int) bool,
 ) (rows int, _ bool) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -121,19 +132,18 @@ func (k *keptCells) load(
 	for _, c := range columns {
 		bytes += int(b.columns[c].bytes)
 	}
-	rest := space(bytes)
-	if rest == nil {
+	if !count(b.rows, bytes) {
 		return 0, false
 	}
 	for _, c := range columns {
 		e := b.columns[c]
-		cells := rest[:e.bytes]
+		cells := slices.Grow(into[c][:0], int(e.bytes))[:e.bytes]
 		n, _ := k.file.ReadAt(cells, e.end-int64(e.bytes)) // after an error, n is too small
 		if n < len(cells) || crc32.ChecksumIEEE(cells) != e.sum {
 			k.discard()
 			return 0, false
 		}
-		into[c], rest = cellDecoder{rest: cells}, rest[e.bytes:]
+		into[c] = cells
 	}
 	return b.rows, true
 }

@@ -7,6 +7,7 @@ import (
 	"testing/synctest"
 
 	"juno"
+	"juno/db/internal/columns"
 	"juno/internal/sql/types"
 )
 
@@ -25,15 +26,16 @@ func TestKeptCellsAreReadBack(t *testing.T) {
 			t.Fatalf("%+v is not encoded", values[i])
 		}
 	}
-	for step := 1; step <= 3; step++ { // a scan need not look at every cell
-		d, out := cellDecoder{rest: e.bytes}, result{}
-		for i, want := range values {
-			if d.next(); i%step == 0 {
-				if d.show(&out); out.Value != want {
-					t.Errorf("cell %d is %+v, want %+v", i, out.Value, want)
-				}
-			}
+	var cells columns.Cells
+	decodeCells(e.bytes, len(values), &cells)
+	for i, want := range values {
+		if got := cells.Values[cells.Codes[i]]; got != want {
+			t.Errorf("cell %d is %+v, want %+v", i, got, want)
 		}
+	}
+	// Package vector computes an expression once for each value.
+	if len(cells.Values) > len(values)-3 {
+		t.Errorf("%d cells have %d values", len(values), len(cells.Values))
 	}
 	marked := types.Value{Class: types.String, Int: types.JSONText, Text: "{}"}
 	for _, v := range []types.Value{types.Real(1), types.Bytes("a"), marked} {
@@ -52,7 +54,7 @@ func TestKeptCellsGiveWay(t *testing.T) {
 		defer d.kept.close()
 		cells := []cellEncoder{{bytes: make([]byte, quotaBytes/2)}}
 		keep := func(block juno.Index) bool {
-			return d.kept.keep(keptKey{block: block}, 1, []int{0}, cells)
+			return d.kept.keep(keptKey{from: block}, 1, []int{0}, cells)
 		}
 		check := func(when string, kept bool) {
 			t.Helper()

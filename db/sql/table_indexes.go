@@ -23,7 +23,7 @@ func (t *tableInfo) describe() *tableInfo {
 	d := &execute.Table{
 		Handle: t, Backward: t.backward, Position: -1, Computed: t.computed, Omits: t.omitted,
 		Cheap: t.foreign || t.cheap, KeepsTies: t.keepsTies,
-		Derived: t.reorders, Long: t.ofLog() || t.long,
+		Derived: t.reorders, Long: t.ofLog() || t.long, Kept: t.kept,
 	}
 	for _, name := range t.order {
 		d.Order = append(d.Order, t.column(name))

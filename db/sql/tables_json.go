@@ -62,5 +62,8 @@ func (r *run) openJSON(t *tableInfo, q *execute.Request) (execute.Rows, error) {
 // Long implements execute.Rows.
 func (*jsonRows) Long() bool { return false }
 
+// Kept implements execute.Rows.
+func (*jsonRows) Kept() bool { return false }
+
 // SetFilter implements execute.Rows.
 func (*jsonRows) SetFilter(func(columns.Scan) columns.RowFilter) {}

@@ -30,7 +30,10 @@
 // the log instead. It does trust valid checksums; [Store.Verify] does not.
 package columns
 
-import "juno"
+import (
+	"juno"
+	"juno/internal/sql/types"
+)
 
 // Table identifies a SQL table that can be scanned by column.
 type Table uint8
@@ -194,6 +197,16 @@ type Batch struct {
 	Codes   [Count][]uint32
 	Texts   [Count]Texts
 	Amounts Amounts
+	// Cells has the columns of a table that has no blocks in a Store, by their position in that
+	// table. Such a batch also has Ints[LogIndex].
+	Cells []Cells
+}
+
+// Cells is a column of any type. The value of row i is Values[Codes[i]]. A value may have several
+// codes.
+type Cells struct {
+	Values []types.Value
+	Codes  []uint32
 }
 
 // Texts is a column of texts. The text of row i is Bytes[Starts[i]:Ends[i]]. Rows may share a text.

@@ -25,7 +25,7 @@ type partialGroups struct {
 // the query does not allow that.
 func (c *compiler) groupBeforeJoin(g *groupBy, keys []*tree.Expr) step {
 	f, p := c.level.from, &partialGroups{}
-	if !c.hasBlocks(f) || len(g.bare) > 0 || g.sets != nil {
+	if !c.hasBlocks(f) || f.sides[0].table.Kept || len(g.bare) > 0 || g.sets != nil {
 		return nil
 	}
 	// needed collects what is computed after the partial grouping. The columns of the first table

@@ -150,6 +150,9 @@ type Table struct {
 	Derived bool
 	// Long is true if the table has about a row for each log entry, whatever its order.
 	Long bool
+	// Kept is true if the table has no column blocks, but a repeated scan keeps its cells
+	// (Rows.Kept). Blocks may be called only after such a scan, and serves one goroutine.
+	Kept bool
 	// Omits tells EXPLAIN which costly parts a scan of some columns leaves out. It may be nil.
 	Omits func(columns []int) []string
 }
@@ -255,6 +258,8 @@ type Rows interface {
 	Cell(column int) (types.Value, error)
 	// Long reports whether the scan covers so much that column blocks are faster.
 	Long() bool
+	// Kept reports whether the scan keeps its cells, or reads the cells of an earlier scan.
+	Kept() bool
 	// SetFilter is called before the first row of a long scan. Its argument, which may be nil,
 	// creates a block filter, and the scan may skip the rows that this filter drops. If the scan
 	// reads balance_after, the filter keeps or drops all postings of an account in a currency.

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"juno/db/internal/columns"
+	"juno/internal/sql/schema"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
@@ -107,7 +108,14 @@ func columnOf(e *tree.Expr) (columns.Column, bool) {
 	if e.Op != tree.OpColumn || e.Source.Table == nil {
 		return 0, false
 	}
-	return ColumnOf(e.Source.Table.Name, e.Source.Columns[e.Index].Name)
+	switch table, name := e.Source.Table.Name, e.Source.Columns[e.Index].Name; {
+	case HasColumns(table):
+		return ColumnOf(table, name)
+	case name == "log_index":
+		return columns.LogIndex, true
+	default:
+		return firstCell + columns.Column(e.Index), e.Index < cellsMax && name != schema.AsOfColumn
+	}
 }
 
 // is reports whether an expression is the bare column want.

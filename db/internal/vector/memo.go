@@ -55,6 +55,8 @@ func (w *worker) memoized(e *tree.Expr, compute func(row) uint32) numbering {
 				out[r] = compute(r)
 			}
 		}
+	case c >= firstCell:
+		return w.byCell(c, compute)
 	case coded.Has(c):
 		return w.byCode(c, compute)
 	case c == columns.CommittedAt:

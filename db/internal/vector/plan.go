@@ -1,5 +1,6 @@
-// Package vector filters, groups and ranks the rows of one table in the ledger's column blocks.
-// Read plan.go first, then run.go and worker.go.
+// Package vector filters, groups and ranks the rows of one table in the ledger's column blocks,
+// or in the cells that package db/sql keeps of the other tables of the history (cells.go). Read
+// plan.go first, then run.go and worker.go.
 //
 // The executor (package execute) describes such work as a [Fragment], and [Fragment.Run] computes
 // it on several cores. Each worker compiles the expressions into closures, and passes the rows of a
@@ -88,8 +89,8 @@ func TableOf(name string) columns.Table { return tables[name].Table }
 // HasColumns reports whether a table is stored by column too.
 func HasColumns(table string) bool { return tables[table].byName != nil }
 
-// Filtering returns a Filter fragment for some conditions on such a table, or nil if they are not
-// supported.
+// Filtering returns a Filter fragment for some conditions on such a table or on one with kept
+// cells, or nil if they are not supported.
 func Filtering(source *tree.Source, conditions []*tree.Expr) *Fragment {
 	f := &Fragment{Kind: Filter, source: source, conditions: conditions}
 	if !f.supports(conditions...) {

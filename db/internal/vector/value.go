@@ -45,6 +45,11 @@ func (w *worker) text(c columns.Column, r row) string {
 // column compiles the reading of a column.
 func (w *worker) column(c columns.Column) scalar {
 	switch {
+	case c >= firstCell:
+		return func(r row) types.Value {
+			cells := w.cellsOf(c)
+			return cells.Values[cells.Codes[r]]
+		}
 	case coded.Has(c):
 		d := w.scan.Dictionary(c)
 		return func(r row) types.Value { return textOf(d.Text(w.codes[c][r])) }
@@ -119,6 +124,9 @@ type ranking struct {
 
 func (w *worker) newRanking(e *tree.Expr) ranking {
 	c, bare := columnOf(e)
+	if c >= firstCell { // the chunk's arrays have no place for it
+		c, bare = 0, false
+	}
 	return ranking{w: w, t: e.Type, column: c, counted: bare && counted.Has(c), value: w.scalar(e)}
 }
 

@@ -1,7 +1,8 @@
 package metamorphic
 
 // columnQueries use each access path that large ledgers have: groups, windows, first rows, lookups
-// by account, stored sides of joins, the history of balances and frames over months.
+// by account, stored sides of joins, the history of balances, frames over months, and the cells
+// that a repeated scan keeps.
 var columnQueries = []string{
 	"SELECT account, currency, side, sum(amount), max(memo) FROM postings GROUP BY 1, 2, 3",
 	"SELECT source, target, count(DISTINCT memo) FROM transfers GROUP BY 1, 2",
@@ -17,4 +18,6 @@ var columnQueries = []string{
 	"SELECT name, currency, max(delta) FROM accounts_history WHERE name LIKE 'bob%' GROUP BY 1, 2",
 	"SELECT account, count(*) OVER (PARTITION BY account ORDER BY date " +
 		"RANGE '2 months' PRECEDING) FROM postings WHERE date < '2026-01-01'",
+	"SELECT account, currency, count(*), max(amount) FROM operations GROUP BY 1, 2",
+	"SELECT DISTINCT field, new_value FROM account_changes WHERE field LIKE 'tag/%'",
 }

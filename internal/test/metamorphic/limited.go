@@ -39,8 +39,12 @@ func (w *world) observeLimited() observation {
 		}
 	}
 	for _, text := range columnQueries {
-		rows, _, err := w.query(w.nodes[0], juno.Query{Text: limitedPrefix + text})
-		o[text] = append(rows, fmt.Sprint(err))
+		// A reader without a limit keeps cells, which the limited one must not get. Its own last
+		// run reads the cells that its second has kept.
+		for _, prefix := range []string{"", "", limitedPrefix, limitedPrefix, limitedPrefix} {
+			rows, _, err := w.query(w.nodes[0], juno.Query{Text: prefix + text})
+			o[text] = append(rows, fmt.Sprint(err))
+		}
 	}
 	return o
 }
