@@ -7,9 +7,10 @@ import (
 	"juno/internal/sys/vfs"
 )
 
-// All spools of a process hold at most spoolBytesMax, and one is begun only if spoolFreeBytesMin of
-// the disk are free. The ledger may be on the same disk, and its payments need the rest.
-const spoolBytesMax, spoolFreeBytesMin = 512 << 20, 3 * spoolBytesMax
+// All spools of a process hold at most spoolBytesMax, and at most 1/spoolShare of the disk's free
+// space. The ledger may be on the same disk, and its payments need the rest. The quota of the SQL
+// engine cannot serve here, because the ledger may also be in another process.
+const spoolBytesMax, spoolShare = 512 << 20, 4
 
 // spooledBytes is what all spools hold.
 var spooledBytes atomic.Int64
@@ -18,13 +19,12 @@ var spooledBytes atomic.Int64
 type spool struct {
 	file  *os.File // nil unless it has all that was written
 	bytes int64
+	limit int64 // for all spools together
 }
 
 func newSpool() *spool {
-	s := &spool{}
-	if free, err := (vfs.OS{}).FreeBytes(os.TempDir()); err != nil || free < spoolFreeBytesMin {
-		return s
-	}
+	free, _ := (vfs.OS{}).FreeBytes(os.TempDir()) // after an error, nothing fits
+	s := &spool{limit: min(spoolBytesMax, free/spoolShare)}
 	if file, err := os.CreateTemp("", "juno-download-"); err == nil {
 		s.file = file
 		_ = os.Remove(file.Name()) // so that a killed process leaves nothing
@@ -38,7 +38,7 @@ func (s *spool) Write(b []byte) (int, error) {
 		return len(b), nil
 	}
 	s.bytes += int64(len(b))
-	if spooledBytes.Add(int64(len(b))) > spoolBytesMax {
+	if spooledBytes.Add(int64(len(b))) > s.limit {
 		s.discard()
 	} else if _, err := s.file.Write(b); err != nil {
 		s.discard()

@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/sys/vfs"
 )
 
 // countedPage has a file of many rows, and counts how often they are read.
@@ -29,9 +28,6 @@ func (p *countedPage) file(*visit, string) (string, []filePart) {
 
 func TestFileReadsItsRowsOnceIfThereIsSpace(t *testing.T) {
 	dir := t.TempDir()
-	if free, err := (vfs.OS{}).FreeBytes(dir); err != nil || free < spoolFreeBytesMin {
-		t.Skipf("%s has %d bytes free: %v", dir, free, err)
-	}
 	var want string
 	for _, c := range []struct {
 		name, dir string
