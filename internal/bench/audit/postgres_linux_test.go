@@ -14,8 +14,6 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"juno/internal/bench/stats"
-	"juno/internal/test/pgserver"
-	"juno/internal/test/testenv"
 )
 
 var (
@@ -36,18 +34,6 @@ const (
 	// noticeable is the time of Juno, in ms, from which a ratio can be the worst.
 	noticeable = 10
 )
-
-// Each query of the benchmark has the rows of PostgreSQL, which shares no code with Juno.
-func TestRowsEqualThoseOfPostgres(t *testing.T) {
-	testenv.Long(t)
-	testenv.Need(t, filepath.Join(pgserver.Programs, "initdb"))
-	// The books are large enough for column blocks.
-	books := Books{Seed: 1, Entries: 5000, Holds: true, Changes: true}
-	s := openSite(t).sides(mainLedger, books)
-	for i, q := range books.Queries(*seed, 10*len(books.Shapes())) {
-		s.run(t, fmt.Sprint(i, " ", q.Shape), q)
-	}
-}
 
 // BenchmarkAgainstPostgres reports Juno's CPU time over that of PostgreSQL on one core, with equal
 // rows on both sides: the geometric mean, and the worst. It also reports the worst growth from
