@@ -56,6 +56,7 @@ func TestTablesDeclareOnlyTheirOwnColumns(t *testing.T) {
 
 func describeTable(t *tableInfo) *schema.Table {
 	d := &schema.Table{Name: t.name, Usage: t.usage, ArgsMin: t.args[0], Unique: t.unique}
+	d.Key = slices.Concat(t.keys())
 	for flag, set := range map[schema.Flags]bool{
 		schema.Past: t.timeTravel, schema.PastArgs: t.pastArgs, schema.Local: t.local,
 		schema.Foreign: t.foreign,

@@ -99,7 +99,8 @@ func (t table) source() string {
 // pageOrder returns a complete order of the table that begins with an indexed column.
 func (t table) pageOrder(direction string) string {
 	first := t.indexes[:strings.IndexAny(t.indexes+" ", ", ")]
-	rest := slices.DeleteFunc(schema.KeysOf(t.name)[0], func(c string) bool { return c == first })
+	key := slices.Clone(schema.Ledger(t.name).Key)
+	rest := slices.DeleteFunc(key, func(c string) bool { return c == first })
 	return strings.Join(append([]string{first}, rest...), direction+", ") + direction
 }
 

@@ -105,11 +105,15 @@ func (t *tracer) readsAmounts(q *tree.Query) (found bool) {
 // report, those are all columns, including the hidden ones with its arguments.
 func keyColumns(s *tree.Source) (columns []int) {
 	var key []string
-	if s.Table != nil && s.Table.ArgsMax == 0 && schema.KeysOf(s.Table.Name) != nil {
+	var table *schema.Table
+	if s.Table != nil && s.Table.ArgsMax == 0 {
+		table = schema.Ledger(s.Table.Name)
+	}
+	if table != nil && table.Key != nil {
 		// A row of the log is the same at each later index, whereas each balance of an account is
 		// another amount.
-		key = append(schema.KeysOf(s.Table.Name)[0], "log_index")
-		if schema.Ledger(s.Table.Name).Column("log_index") < 0 {
+		key = append(slices.Clone(table.Key), "log_index")
+		if table.Column("log_index") < 0 {
 			key = append(key, schema.AsOfColumn)
 		}
 	}

@@ -33,8 +33,12 @@ type Table struct {
 	Args    []Argument `json:",omitzero"`
 	// Unique are the sets of columns that identify a row.
 	Unique [][]string `json:",omitzero"`
-	Flags  Flags
-	OID    uint32 `json:",omitzero"` // for a relation of the catalog
+	// Key identifies a row if none of its columns is NULL, and may be nil. Unlike Unique, it does
+	// not decide which statements are valid. It tells the rows apart when the query of a write
+	// counts their uses.
+	Key   []string `json:",omitzero"`
+	Flags Flags
+	OID   uint32 `json:",omitzero"` // for a relation of the catalog
 }
 
 // Flags are properties of a table.

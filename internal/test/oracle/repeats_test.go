@@ -31,24 +31,13 @@ func TestRepeatedRows(t *testing.T) {
 }
 
 // TestJoinKeys checks the keys by which the query of a write counts the uses of a row. They must
-// include the keys that the tables declare, and must tell the rows of a ledger apart.
+// tell the rows of a ledger apart.
 func TestJoinKeys(t *testing.T) {
 	ledger := openWith(t, append(slices.Clone(collidingBooks),
 		`Post ref "split" debit "cash" 7 USD, debit "cash" 3 USD, credit "shop" 6 USD, `+
 			`credit "shop" 4 USD`))
 	for _, table := range sql.Tables() {
-		keys := schema.KeysOf(table.Name)
-		declared := slices.Sorted(slices.Values(slices.Concat(table.Key, table.Unique)))
-		isDeclared := func(key []string) bool {
-			return slices.Equal(slices.Sorted(slices.Values(key)), declared)
-		}
-		if table.Function {
-			continue
-		}
-		if declared != nil && !slices.ContainsFunc(keys, isDeclared) {
-			t.Errorf("%s: the keys %v lack %v", table.Name, keys, declared)
-		}
-		for _, key := range keys {
+		if key := schema.Ledger(table.Name).Key; key != nil && !table.Function {
 			text := fmt.Sprintf(`SELECT 1 FROM %s WHERE "%s" IS NOT NULL GROUP BY "%s" `+
 				"HAVING count(*) > 1", table.Name, strings.Join(key, `" IS NOT NULL AND "`),
 				strings.Join(key, `", "`))
