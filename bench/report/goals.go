@@ -44,6 +44,14 @@ var goals = []goal{
 		"Their growth for ten times the entries, over PostgreSQL's, worst", "queries",
 		"juno/growth", "", atMost, growthNoise, greatest,
 	},
+	{
+		"Repeated scans of history tables over PostgreSQL's CPU time, geometric mean", "queries",
+		"scans/later", "", atMost, 0.9, stats.GeometricMean,
+	},
+	{
+		"Their first scans over the latest release's, geometric mean", "queries",
+		"scans/baseline", "", atMost, 1.1, stats.GeometricMean,
+	},
 	{"Generated queries that fail", "queries", "juno/failed", "", atMost, 0, sum},
 	{
 		"Twenty everyday queries over PostgreSQL's CPU time, geometric mean", "everyday",

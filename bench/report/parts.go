@@ -19,7 +19,7 @@ type part struct {
 var parts = []part{
 	{Name: "payments", Minutes: 4, measure: payments},
 	{Name: "accounts", Minutes: 12, measure: results(ofScale("payments -match ordered|m-random"))},
-	{Name: "queries", Minutes: 8, measure: queries},
+	{Name: "queries", Minutes: 10, measure: queries},
 	{Name: "everyday", Minutes: 1.5, measure: onBooks("Everyday -rounds 5 -duckdb=DUCKDB")},
 	{Name: "pages", Minutes: 3, measure: onBooks("Pages -baseline=BASELINE")},
 	{Name: "restore", Minutes: 3, measure: restore},
@@ -129,18 +129,23 @@ func (j *job) makeBooks() error {
 	return j.books.err
 }
 
-// onBooks is a part that runs a benchmark on the shared books.
-func onBooks(words string) func(*job) error {
+// onBooks is a part that runs benchmarks on the shared books.
+func onBooks(benchmarks ...string) func(*job) error {
 	return func(j *job) error {
 		if err := j.makeBooks(); err != nil {
 			return err
 		}
-		return results(ofBooks(words + " -out OUT"))(j)
+		var steps []step
+		for _, words := range benchmarks {
+			steps = append(steps, ofBooks(words+" -out OUT"))
+		}
+		return results(steps...)(j)
 	}
 }
 
 func queries(j *job) error {
-	return onBooks(fmt.Sprint("AgainstPostgres -duckdb=DUCKDB -sets 3 -seed ", j.seed))(j)
+	generated := fmt.Sprint("AgainstPostgres -duckdb=DUCKDB -sets 3 -seed ", j.seed)
+	return onBooks(generated, "Scans -baseline=BASELINE")(j)
 }
 
 func restore(j *job) error {

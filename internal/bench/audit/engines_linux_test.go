@@ -13,6 +13,7 @@ import (
 	"os/exec"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -105,6 +106,7 @@ type gateway struct {
 	session
 	limited        session
 	address, token string // of its web UI
+	stop           func() // ends it before the benchmark does
 }
 
 func serve(b testing.TB, program, dir string) *gateway {
@@ -127,7 +129,8 @@ func serve(b testing.TB, program, dir string) *gateway {
 	cmd.Env = append(os.Environ(), "JUNO_QUERY_TIME="+limit.String())
 	p, err := launch.Start(cmd, "")
 	must(b, err)
-	b.Cleanup(func() { must(b, p.Stop()) })
+	g.stop = sync.OnceFunc(func() { must(b, p.Stop()) })
+	b.Cleanup(g.stop)
 	process{b, p.Pid()}.awaitIdle()
 	must(b, p.Ready())
 	connect := func(user, password string) session {
@@ -140,7 +143,7 @@ func serve(b testing.TB, program, dir string) *gateway {
 	return g
 }
 
-func (g *gateway) measure(q Query) (float64, []string, error) {
+func (g *gateway) measure(q Query) (runs, []string, error) {
 	if q.Shape == Limited {
 		return measure(g.limited, q.Shape, q.Text)
 	}

@@ -64,13 +64,18 @@ var everyday = []struct{ name, shape, pattern string }{
 
 // Everyday returns twenty fixed queries of the books, and their names.
 func (b Books) Everyday() (queries []Query, names []string) {
-	g := &generator{b, rand.New(rand.NewPCG(1, 2)), map[string]string{
-		"bank": "'" + bank(0) + "'", "customer": "'" + customer(7) + "'",
-		"middle": fmt.Sprint(b.Entries / 2), "from": "'2022-01-01'", "to": "'2022-12-31'",
-		"age": "date '2022-09-30' - since",
-	}}
+	g := b.fixedGenerator()
 	for _, q := range everyday {
 		queries, names = append(queries, g.query(q.shape, q.pattern)), append(names, q.name)
 	}
 	return queries, names
+}
+
+// fixedGenerator returns a generator whose constants are the same in every run.
+func (b Books) fixedGenerator() *generator {
+	return &generator{b, rand.New(rand.NewPCG(1, 2)), map[string]string{
+		"bank": "'" + bank(0) + "'", "customer": "'" + customer(7) + "'",
+		"middle": fmt.Sprint(b.Entries / 2), "from": "'2022-01-01'", "to": "'2022-12-31'",
+		"age": "date '2022-09-30' - since",
+	}}
 }

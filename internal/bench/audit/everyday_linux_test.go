@@ -18,17 +18,17 @@ func BenchmarkEveryday(b *testing.B) {
 			continue
 		}
 		t, _ := s.run(b, names[i], q)
-		results.Add("juno/"+names[i], "ms", t.ours).Note = names[i]
-		results.Add("postgres/"+names[i], "ms", t.peer)
-		results.Add("juno/ratio", "×", t.ours/t.peer)
+		results.Add("juno/"+names[i], "ms", t.ours.least).Note = names[i]
+		results.Add("postgres/"+names[i], "ms", t.peer.least)
+		results.Add("juno/ratio", "×", t.ours.least/t.peer.least)
 		if s.duck != nil {
-			results.Add("duckdb/"+names[i], "ms", t.duck)
-			results.Add("duckdb/ratio", "×", t.duck/t.peer)
+			results.Add("duckdb/"+names[i], "ms", t.duck.least)
+			results.Add("duckdb/ratio", "×", t.duck.least/t.peer.least)
 		}
 		over := func(result string, other *gateway, q Query) {
 			took, _, err := other.measure(q)
 			must(b, err)
-			results.Add(result, "×", t.ours/took)
+			results.Add(result, "×", t.ours.least/took.least)
 		}
 		switch {
 		case q.Shape == "page":

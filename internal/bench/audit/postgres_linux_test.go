@@ -28,7 +28,8 @@ var (
 func wanted(name string) bool { return regexp.MustCompile(*only).MatchString(name) }
 
 const (
-	slow = 300 * time.Millisecond
+	// slow is the time, in ms, from which a query is not repeated.
+	slow = 300
 	// limit is how long either engine may take for a query.
 	limit = 30 * time.Second
 	// noticeable is the time of Juno, in ms, from which a ratio can be the worst.
@@ -36,9 +37,10 @@ const (
 )
 
 // BenchmarkAgainstPostgres reports Juno's CPU time over that of PostgreSQL on one core, with equal
-// rows on both sides: the geometric mean, and the worst. It also reports the worst growth from
-// books of a tenth of the size, over PostgreSQL's growth. A query that an engine does not finish
-// counts with the time that it took. Run it with -benchtime 1x -v.
+// rows on both sides: the geometric mean and the worst, of the fastest runs and of the first runs.
+// It also reports the worst growth from books of a tenth of the size, over PostgreSQL's growth. A
+// query that an engine does not finish counts with the time that it took. Run it with -benchtime 1x
+// -v.
 func BenchmarkAgainstPostgres(b *testing.B) {
 	s, small := bothSizes(b)
 	var results stats.Results
@@ -46,10 +48,14 @@ func BenchmarkAgainstPostgres(b *testing.B) {
 		compare(b, s, small, *seed+set, &results)
 	}
 	b.ReportMetric(0, "ns/op")
-	for _, r := range results {
-		fmt.Printf("%-18s %s\n", r.Name, stats.Within(stats.GeometricMean(r.Samples), r.Samples))
-	}
+	printMeans(results)
 	save(b, results, s.peer)
+}
+
+func printMeans(results stats.Results) {
+	for _, r := range results {
+		fmt.Printf("%-24s %s\n", r.Name, stats.Within(stats.GeometricMean(r.Samples), r.Samples))
+	}
 }
 
 // sides are the engines of a comparison. duck may be nil.
@@ -73,8 +79,11 @@ func bothSizes(b *testing.B) (full, small sides) {
 	return full, at.sides(tenthLedger, books().tenth())
 }
 
-// times are CPU milliseconds of one query.
-type times struct{ ours, peer, duck float64 }
+// runs are the CPU milliseconds of a query's first run, and of its fastest one.
+type runs struct{ first, least float64 }
+
+// times are the runs of one query in each engine.
+type times struct{ ours, peer, duck runs }
 
 // run measures a query, and reports whether all engines return the same rows.
 func (s sides) run(b testing.TB, name string, q Query) (t times, ok bool) {
@@ -83,7 +92,7 @@ func (s sides) run(b testing.TB, name string, q Query) (t times, ok bool) {
 		must(b, errPeer)
 	}
 	t.peer, ok = peer, true
-	check := func(took float64, got []string, err error) float64 {
+	check := func(took runs, got []string, err error) runs {
 		if err != nil || errPeer == nil && !slices.Equal(got, want) {
 			ok = false
 			b.Errorf("%s: %v\n got %.300s\nwant %.300s", name, err, strings.Join(got, " "),
@@ -95,15 +104,16 @@ func (s sides) run(b testing.TB, name string, q Query) (t times, ok bool) {
 	if s.duck != nil {
 		t.duck = check(measure(s.duck, q.Shape, q.Peer))
 	}
-	fmt.Printf("%-27s %8.1f %8.1f %8.1f ms %7.2f  %s\n", name, t.ours, t.peer, t.duck,
-		t.ours/t.peer, q.Text)
+	fmt.Printf("%-27s %8.1f %8.1f %8.1f ms %7.2f  first %8.1f ms %7.2f  %s\n", name, t.ours.least,
+		t.peer.least, t.duck.least, t.ours.least/t.peer.least, t.ours.first,
+		t.ours.first/t.peer.first, q.Text)
 	return t, ok
 }
 
 // compare runs the queries of a seed, and adds their mean, and their worst ratio and growth.
 func compare(b *testing.B, s, small sides, seed uint64, results *stats.Results) {
-	var ratios, ducks []float64
-	var worst, growth, failed float64
+	var ratios, firsts, ducks []float64
+	var worst, worstFirst, growth, failed float64
 	n := *count * len(books().Shapes())
 	smallQueries := books().tenth().Queries(seed, n) // the same but for their constants
 	for i, q := range books().Queries(seed, n) {
@@ -112,13 +122,19 @@ func compare(b *testing.B, s, small sides, seed uint64, results *stats.Results) 
 			continue
 		}
 		t, ok := s.run(b, name, q)
-		ratios, ducks = append(ratios, t.ours/t.peer), append(ducks, t.duck/t.peer)
-		results.Add("shape/"+q.Shape, "×", t.ours/t.peer)
-		if t.ours >= noticeable {
+		ours, peer, first := t.ours.least, t.peer.least, t.ours.first/t.peer.first
+		ratios, ducks = append(ratios, ours/peer), append(ducks, t.duck.least/peer)
+		firsts = append(firsts, first)
+		results.Add("shape/"+q.Shape, "×", ours/peer)
+		results.Add("shape-first/"+q.Shape, "×", first)
+		if t.ours.first >= noticeable {
+			worstFirst = max(worstFirst, first)
+		}
+		if ours >= noticeable {
 			tenth, tenthOK := small.run(b, "  a tenth", smallQueries[i])
 			// PostgreSQL's growth stands for that of the job, which never shrinks.
-			growth = max(growth, t.ours/tenth.ours/max(t.peer/tenth.peer, 1))
-			worst, ok = max(worst, t.ours/t.peer), ok && tenthOK
+			growth = max(growth, ours/tenth.ours.least/max(peer/tenth.peer.least, 1))
+			worst, ok = max(worst, ours/peer), ok && tenthOK
 		}
 		if !ok {
 			failed++
@@ -129,6 +145,8 @@ func compare(b *testing.B, s, small sides, seed uint64, results *stats.Results) 
 	}
 	results.Add("juno/mean", "×", stats.GeometricMean(ratios)).Note = fmt.Sprint(seed)
 	results.Add("juno/worst", "×", worst)
+	results.Add("juno/first-mean", "×", stats.GeometricMean(firsts))
+	results.Add("juno/first-worst", "×", worstFirst)
 	results.Add("juno/growth", "×", growth)
 	results.Add("juno/failed", "queries", failed)
 	results.Add("juno/queries", "queries", float64(len(ratios)))
@@ -167,7 +185,7 @@ type engine interface {
 var decimalZeros = regexp.MustCompile(`(\.\d*[1-9])0+$|\.0+$`)
 
 // measure returns the CPU milliseconds of a query, and its sorted rows.
-func measure(e engine, shape, text string) (_ float64, _ []string, err error) {
+func measure(e engine, shape, text string) (took runs, _ []string, err error) {
 	if shape == Transaction {
 		_, errBegin := e.rows("BEGIN")
 		_, err = e.rows(Write)
@@ -177,15 +195,21 @@ func measure(e engine, shape, text string) (_ float64, _ []string, err error) {
 		}()
 	}
 	var rows [][]string
-	var least time.Duration
-	for round := 0; round < *rounds && least < slow && err == nil; round++ {
-		before := e.cpuTime()
-		rows, err = e.rows(text)
-		if took := e.cpuTime() - before; round == 0 || took < least {
-			least = took
+	for round := 0; round < *rounds && took.least < slow && err == nil; round++ {
+		var ms float64
+		if ms, rows, err = timed(e, text); round == 0 {
+			took = runs{ms, ms}
 		}
+		took.least = min(took.least, ms)
 	}
-	return least.Seconds() * 1e3, sortedLines(rows), err
+	return took, sortedLines(rows), err
+}
+
+// timed returns the CPU milliseconds of one run of a query, and its rows.
+func timed(e engine, text string) (float64, [][]string, error) {
+	before := e.cpuTime()
+	rows, err := e.rows(text)
+	return (e.cpuTime() - before).Seconds() * 1e3, rows, err
 }
 
 // sortedLines returns rows in a form that is the same for all engines.
