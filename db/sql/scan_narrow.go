@@ -27,6 +27,9 @@ func (r *run) scanOf(t *tableInfo, q *execute.Request) (*scan, error) {
 	}
 	s.page = q.Page
 	s.Range = Range{From: 1, To: s.at + 1, Descending: q.Descending, RowsHint: q.Limit}
+	if q.Limit > 0 && s.ofLog {
+		s.Stored = t.stored(q.Columns)
+	}
 	if q.RetainedOnly && s.ofLog && !r.awaited {
 		s.From = max(s.From, r.first)
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"juno"
+	"juno/db/internal/columns"
 )
 
 // Source is the ledger as the tables read it; package db implements it. All methods may be called
@@ -163,6 +164,8 @@ type Range struct {
 	// RowsHint is how many rows the reader is likely to take before it stops; 0: all of them.
 	// It never limits the answer.
 	RowsHint int
+	// Stored has the columns of blocks that a reader with a RowsHint needs; 0: all of them.
+	Stored columns.Set
 }
 
 // AccountScan narrows accounts. Empty fields do not narrow.

@@ -30,6 +30,9 @@ type accountReader struct {
 // newAccountReader returns a reader for a scan that reads a range of the log.
 func (v *View) newAccountReader(r sql.Range) accountReader {
 	const longShare = 64 // a scan of a smaller part of the log meets few of the accounts
+	if r.RowsHint > 0 {
+		r.To = min(r.To, r.From+juno.Index(r.RowsHint))
+	}
 	return accountReader{
 		v: v, versions: scanCache[string, []store.Change]{held: v.buffer()},
 		walks: r.To > r.From+v.at/longShare,

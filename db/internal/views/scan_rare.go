@@ -13,8 +13,8 @@ func rowsOfRare[Row any](
 	v *View, r sql.Range, d depth, find func(span) (spans, error),
 	make func([]Row, *decoded) ([]Row, error),
 ) sql.Cursor[Row] {
-	// Read every entry if the view must not use indexes, or if the range is only one chunk.
-	if v.fromLog || r.To <= r.From+chunkEntries {
+	// Read every entry if the view must not use indexes, or if that costs no more than a search.
+	if v.fromLog || r.To <= r.From+chunkEntriesMin {
 		return rowsOfRange(v, r, d, make)
 	}
 	r.From = v.firstEntry(r.From)
