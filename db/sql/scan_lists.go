@@ -21,7 +21,13 @@ type listView interface {
 
 // A list is short enough if it has at most one item for every so many log entries of the scan, plus
 // Limits.ListMin references or half as many accounts.
-const entriesPerReference, entriesPerAccount = 128, 16384
+const (
+	entriesPerReference, entriesPerAccount = 128, 16384
+	// entriesPerHistory is entriesPerAccount for accounts_history. Its rows come from the histories
+	// of the listed balances, and its scan of column blocks has no filter.
+	entriesPerHistory = 512
+	listedAccountsMax = 4096
+)
 
 func (s *keyRange) isBounded() bool { return s.nameFrom != "" && s.nameTo != "" }
 
@@ -43,15 +49,8 @@ func (s *scan) listsFor(v View) (_ *books.Lists, err error) {
 			return nil, err
 		}
 	}
-	names := books.Keys{From: s.accounts.nameFrom, To: s.accounts.nameTo}
-	// The transit account, through which several accounts pay several others, has transfers but no
-	// history of its own. So a range that includes it cannot be turned into a list.
-	if s.accounts != (keyRange{}) && s.account == "" && !names.Covers(journal.Transit) {
-		rows, err := accountsByPrefix(v, &scan{run: s.run, keyRange: s.accounts},
-			onlyBalances(AccountScan{NameTo: names.To}))
-		a.Accounts, err = shortList(rows, err, listMin/2+entries/entriesPerAccount,
-			func(r *AccountRow) string { return r.Name })
-		if err != nil {
+	if s.account == "" {
+		if a.Accounts, err = s.accountsIn(v, s.accounts, entriesPerAccount); err != nil {
 			return nil, err
 		}
 	}
@@ -59,6 +58,36 @@ func (s *scan) listsFor(v View) (_ *books.Lists, err error) {
 		return nil, nil
 	}
 	return &a, nil
+}
+
+// accountsIn lists the accounts of a range. It returns nil if they are more than one for every so
+// many log entries of the scan, or if the view or the scan has no use for a list.
+func (s *scan) accountsIn(v View, names keyRange, entriesPerName int) ([]string, error) {
+	_, ok := v.(listView)
+	entries, listMin := int(s.To-s.From), s.run.limits.ListMin
+	// The transit account, through which several accounts pay several others, has transfers but no
+	// history of its own. So a range that includes it cannot be turned into a list.
+	if !ok || listMin == 0 || entries <= listMin || names == (keyRange{}) ||
+		(books.Keys{From: names.nameFrom, To: names.nameTo}).Covers(journal.Transit) {
+		return nil, nil
+	}
+	limit := min(listMin/2+entries/entriesPerName, listedAccountsMax)
+	if own, ok := v.(nameView); ok {
+		rows, err := s.accountNamesIn(own, names)
+		return shortList(rows, err, limit, func(name *string) string { return *name })
+	}
+	rows, err := accountsByPrefix(v, &scan{run: s.run, keyRange: names},
+		onlyBalances(AccountScan{NameTo: names.nameTo}))
+	return shortList(rows, err, limit, func(r *AccountRow) string { return r.Name })
+}
+
+// accountNamesIn reads the names of a range of accounts.
+func (s *scan) accountNamesIn(v nameView, names keyRange) (Cursor[string], error) {
+	keys := &scan{run: s.run, keyRange: names}
+	return byPrefix(keys, func(name *string) string { return *name },
+		func(from string) (Cursor[string], error) {
+			return v.AccountNames(keys.keysFrom(from)), nil
+		})
 }
 
 // referencesIn reads a range of the index of references.

@@ -13,7 +13,7 @@ import (
 // time, until the page has enough rows. The executor still sorts them. Unless a bounded range of
 // references runs out first, it ends in one of two ways:
 //   - If that takes too many scans, or only rows without a reference are left, it reads the
-//     remaining rows in one full scan.
+//     remaining rows in one full scan. The executor may then rank the column blocks instead.
 //   - Once the page is full, it returns a few more rows, called witnesses, so that the sort can
 //     warn that text order differs from numeric order (see skipToWitness).
 //
@@ -85,10 +85,7 @@ func (r *run) openOrdered(t *tableInfo, s *scan, page *execute.Page) (reader, er
 	if t.pagesByKey {
 		c.keys, c.place = &c.scan.keyRange, t.column(t.order[0])
 		// Finding the end of the table takes about as long as reading this many rows.
-		c.forward = 4 * r.limits.RowsMin
-		if !s.omits(needDetails) {
-			c.forward = 1 + r.limits.RowsMin/2
-		}
+		c.forward = 1 + r.limits.RowsMin/4
 		c.reader, err = r.openTable(t, s)
 	} else {
 		err = c.start()
@@ -136,12 +133,33 @@ func (c *orderedRows) openIndex(keys keyRange) (Cursor[books.Reference], error) 
 	if !c.table.pagesByKey {
 		return c.scan.referencesIn(c.view.View.(listView), keys)
 	}
+	// A stored key has a zero byte after the name, so a scan must not begin behind one.
+	keys.nameFrom, _, _ = strings.Cut(keys.nameFrom, "\x00")
+	// The names of accounts take one walk of the state, and their rows take up to four.
+	if own, ok := c.view.View.(nameView); ok && c.table.column(accountKeyColumn) >= 0 {
+		names, err := c.scan.accountNamesIn(own, keys)
+		return &namedKeys{Cursor: names}, err
+	}
 	s := c.scan
 	s.keyRange, s.needs, s.RowsHint = keys, 0, shortRows+1
-	// A stored key has a zero byte after the name, so a scan must not begin behind one.
-	s.nameFrom, _, _ = strings.Cut(keys.nameFrom, "\x00")
 	rows, err := s.run.openTable(c.table, &s)
 	return &tableKeys{reader: rows, place: c.place, keys: books.Keys{To: keys.nameTo}}, err
+}
+
+// namedKeys returns names as references.
+type namedKeys struct {
+	Cursor[string]
+	row books.Reference
+}
+
+// Next implements Cursor.
+func (c *namedKeys) Next() (*books.Reference, error) {
+	name, err := c.Cursor.Next()
+	if name == nil || err != nil {
+		return nil, err
+	}
+	c.row.Reference = *name
+	return &c.row, nil
 }
 
 // tableKeys returns a column of a table's rows as references.
@@ -229,7 +247,7 @@ func (c *orderedRows) goOn() (more bool, err error) {
 	// Switch to a full scan if that is faster, or if the index is used up and only the rows without
 	// a reference are left.
 	case c.left < 0, c.ahead == nil && *c.keys == (keyRange{}) && c.table.ofLog():
-		c.rest = true
+		c.rest, c.page.Whole = true, true
 		c.reader, err = c.scan.run.openTable(c.table, &c.scan)
 		return true, err
 	default:

@@ -141,6 +141,8 @@ func accountsByPrefix(v View, s *scan, accounts AccountScan) (Cursor[AccountRow]
 type nameView interface {
 	// FirstAccount returns the name of the first account in a range, or "" if there is none.
 	FirstAccount(names books.Keys) (string, error)
+	// AccountNames returns the names of the accounts in a range, in byte order.
+	AccountNames(names books.Keys) Cursor[string]
 }
 
 // accountChangesTable defines accounts_history, the changes of balances. The table account_changes,
@@ -186,12 +188,9 @@ func accountChangesTable() *tableInfo {
 			Names: books.Keys{From: s.nameFrom, To: s.nameTo},
 		}
 		if s.name == "" {
-			lists, err := (&scan{run: s.run, Range: s.Range, accounts: s.keyRange}).listsFor(v)
-			if err != nil {
+			var err error
+			if wanted.Accounts, err = s.accountsIn(v, s.keyRange, entriesPerHistory); err != nil {
 				return nil, err
-			}
-			if lists != nil {
-				wanted.Accounts = lists.Accounts
 			}
 		}
 		return own.AccountChangesFor(changes, wanted)

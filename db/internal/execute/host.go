@@ -248,6 +248,8 @@ type Page struct {
 	// Found counts the rows that have met the conditions so far, and Wanted is how many the query
 	// needs. The executor updates both.
 	Found, Wanted int64
+	// Whole is set by a scan that has given up its index, and reads all remaining rows.
+	Whole bool
 }
 
 // Rows is an open scan.

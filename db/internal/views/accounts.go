@@ -181,6 +181,19 @@ func (v *View) FirstAccount(names books.Keys) (string, error) {
 	return string(w.rest()), nil
 }
 
+// AccountNames returns the names of the accounts in a range, in byte order.
+func (v *View) AccountNames(names books.Keys) sql.Cursor[string] {
+	w := v.walkKeys([]byte{byte(state.KindAccount)}, names, v.at)
+	var name string
+	return &cursor[string]{ctx: v.ctx, end: w.Close, next: func() (*string, error) {
+		if more, err := w.advance(); !more {
+			return nil, err
+		}
+		name = string(w.rest())
+		return &name, nil
+	}}
+}
+
 // onlyBalances returns the balances of a range of accounts, without reading the accounts.
 func (v *View) onlyBalances(scan sql.AccountScan) sql.Cursor[sql.AccountRow] {
 	names := books.Keys{From: scan.NameFrom, To: scan.NameTo}
