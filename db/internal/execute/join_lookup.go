@@ -100,6 +100,7 @@ func (c *compiler) addLookups(j *join, a *actual, own, outer []*tree.Expr, keys 
 	}
 	if merges && j.hashed.order == nil {
 		j.merge = &merge{join: j, rows: s.newCursor(), ahead: make([]value, len(j.slots))}
+		c.lastMerge = j.merge
 	}
 }
 

@@ -77,14 +77,16 @@ func (c *compiler) readWithPartners(rows *cursor, conditions []*tree.Expr, next 
 			p.on = conjuncts(nil, q.Where)
 			if c.isPartner(p, []*side{t}) {
 				c.addSearch(s, p, "ENTRIES OF EXISTS")
+				if own := c.level.subqueries[e.Query]; own != nil {
+					c.addMerge(s, p, own.merge)
+				}
 			}
 		}
 	}
 	for _, p := range c.partnersOf(t) {
 		c.addSearch(s, p, "ENTRIES OF "+nameOf(p.source))
-		// If the partner is read in parts, each part has a merge of its own.
-		if p.join != nil && p.join.merge != nil && !t.descending && !c.isSplitBy(p, p.on, true) {
-			s.merges = append(s.merges, p.join.merge)
+		if p.join != nil {
+			c.addMerge(s, p, p.join.merge)
 		}
 	}
 	if s.searches != nil {
@@ -95,6 +97,14 @@ func (c *compiler) readWithPartners(rows *cursor, conditions []*tree.Expr, next 
 		return all
 	}
 	return func() bool { return s.run(all) }
+}
+
+// addMerge lets the scan follow the merge that reads a partner. m may be nil.
+func (c *compiler) addMerge(s *semiJoin, partner *side, m *merge) {
+	// If the partner is read in parts, each part has a merge of its own.
+	if m != nil && !s.rows.side.descending && !c.isSplitBy(partner, partner.on, true) {
+		s.merges = append(s.merges, m)
+	}
 }
 
 // partnersOf returns the partners among the sides that are joined after t. The list ends at a side

@@ -39,6 +39,8 @@ type compiled struct {
 	// members has the rows of an uncorrelated IN once hash has run. Both may be nil.
 	members *hashTable
 	hash    eval
+	// merge is the merge that reads the only table of an EXISTS. It may be nil.
+	merge *merge
 }
 
 // comparesAlike reports whether two expressions compare their operands with a subquery in the same
@@ -64,7 +66,11 @@ func (c *compiler) newSubquery(s *compiled) eval {
 		return c.cached(f, c.scalarSubquery(e.Query))
 	case e.Op == tree.OpExists:
 		// The consumer stops at the first row, so run returns false if there is a row.
+		c.lastMerge = nil
 		run := c.inner(e.Query, nil, func() bool { return false })
+		if m, q := c.lastMerge, e.Query.Select; m != nil && q != nil && m.side.source == q.From {
+			s.merge = m
+		}
 		return c.cached(f, func() value { return boolean(!run()) })
 	case e.Op == tree.OpAny && e.Name == "=":
 		return c.membership(s)
