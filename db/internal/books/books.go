@@ -58,7 +58,9 @@ type Lists struct {
 	Accounts []string
 	// Reversed asks only for entries that another reverses.
 	Reversed bool
-	// Reversals asks only for entries that reverse another, wholly or in part.
+	// Reversals asks only for entries that reverse another, wholly or in part. It serves a scan of
+	// all retained entries, which may leave out the reversals of a retained entry that was never
+	// wholly reversed.
 	Reversals bool
 	// Tag, unless its Key is empty, asks only for entries that have the tag. An empty Value stands
 	// for any value.

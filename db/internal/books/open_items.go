@@ -141,6 +141,7 @@ func (c *clearing) retained() Range {
 // readReversals fills c.reversals, which tells eachItem which entries were wholly reversed. It
 // first reads the held reversals, and then the held commands that they reverse. Reversals that do
 // not post to the account can be left out, because they take back nothing of an item's amount.
+// So can the refunds of an entry that was never wholly reversed, which are ordinary payments.
 func (c *clearing) readReversals() error {
 	var targets []juno.Index
 	entries, err := c.Source.Journal(c.retained(), EntryScan{

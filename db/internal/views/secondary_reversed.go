@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/db/internal/books"
 	"juno/db/internal/store"
 	"juno/internal/command/journal"
 )
@@ -104,6 +105,35 @@ func (v *View) byReverses(q *lookup) (found spans, _ error) {
 		}
 	}
 	return found, err
+}
+
+// reversalsOf returns a superset of the entries that reverse, wholly or in part, those of some
+// entries that were ever wholly reversed. It returns errTooMany if a scan of column blocks finds
+// the reversals faster, or if their targets may lie before the retained log.
+func (v *View) reversalsOf(entries spans) (found spans, _ error) {
+	// lookupsPerTarget counts the log entry, and the versions of its reference.
+	const lookupsPerTarget = 4
+	if !v.hasSecondary() || v.fromLog || v.l.FirstEntry() > 1 {
+		return nil, errTooMany
+	}
+	reversed, err := v.reversedEntries(span{1, v.at + 1}, int(v.at/PointCost))
+	if err != nil {
+		return nil, err
+	}
+	targets := reversed.normalize().intersect(entries)
+	if targets.count() > PointCost+uint64(v.at)/blockPointCost/lookupsPerTarget {
+		return nil, errTooMany
+	}
+	for _, in := range targets {
+		for index := in.from; index < in.to; index++ {
+			more, err := v.byReverses(&lookup{EntryScan: books.EntryScan{Reverses: index}})
+			if err != nil {
+				return nil, err
+			}
+			found = append(found, more...)
+		}
+	}
+	return found, nil
 }
 
 // addChanges adds to found the entries after the base that wrote an element.
