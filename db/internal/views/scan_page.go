@@ -12,7 +12,7 @@ import (
 // have cost, and goes on in parts that are long enough for blocks.
 
 // cutPage shortens the range of a page to the part that is read from the log, and returns the rest.
-// The rest is empty if the range is not that of a page, or if no blocks could serve it.
+// The rest is empty if the range has no RowsHint, or if no blocks could serve it.
 func (v *View) cutPage(r *sql.Range) (rest sql.Range) {
 	if r.RowsHint == 0 || v.l.columns == nil || v.fromLog {
 		return rest
@@ -37,7 +37,7 @@ func (v *View) cutPlannedPage(p *opPlan) (rest sql.Range) {
 	return rest
 }
 
-// withRest returns the rows of a cursor, followed by those of the rest that cutPage has returned.
+// withRest returns the rows of a cursor, followed by the rest that cutPage has returned.
 // open gets the rest in parts that double in size, so a caller that stops early pays for little.
 func withRest[Row any](
 	v *View, rows sql.Cursor[Row], rest sql.Range, open func(sql.Range) (sql.Cursor[Row], error),

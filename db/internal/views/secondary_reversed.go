@@ -107,8 +107,8 @@ func (v *View) byReverses(q *lookup) (found spans, _ error) {
 	return found, err
 }
 
-// reversalsOf returns a superset of the entries that reverse, wholly or in part, those of some
-// entries that were ever wholly reversed. It returns errTooMany if a scan of column blocks finds
+// reversalsOf returns a superset of the entries that reverse, wholly or in part, any of the given
+// entries that was ever wholly reversed. It returns errTooMany if a scan of column blocks finds
 // the reversals faster, or if their targets may lie before the retained log.
 func (v *View) reversalsOf(entries spans) (found spans, _ error) {
 	// lookupsPerTarget counts the log entry, and the versions of its reference.
