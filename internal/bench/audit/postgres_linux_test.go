@@ -22,14 +22,13 @@ var (
 	count  = flag.Int("queries", 3, "queries of each shape in a set")
 	out    = flag.String("out", "", "file for the results, as bench/report reads them")
 	rounds = flag.Int("rounds", 3, "runs of a query that is not slow, of which the fastest counts")
+	slow   = flag.Float64("slow", 300, "CPU ms of a first run from which a query is not repeated")
 	only   = flag.String("only", "", "regular expression for the names of what is measured")
 )
 
 func wanted(name string) bool { return regexp.MustCompile(*only).MatchString(name) }
 
 const (
-	// slow is the time, in ms, from which a query is not repeated.
-	slow = 300
 	// limit is how long either engine may take for a query.
 	limit = 30 * time.Second
 	// noticeable is the time of Juno, in ms, from which a ratio can be the worst.
@@ -82,6 +81,15 @@ func bothSizes(b *testing.B) (full, small sides) {
 // runs are the CPU milliseconds of a query's first run, and of its fastest one.
 type runs struct{ first, least float64 }
 
+// over returns the growth from the runs on smaller books. A slow query was not repeated, and so is
+// compared with the first run there, since later runs read what the first ones have kept.
+func (r runs) over(smaller runs) float64 {
+	if r.first >= *slow {
+		return r.first / smaller.first
+	}
+	return r.least / smaller.least
+}
+
 // times are the runs of one query in each engine.
 type times struct{ ours, peer, duck runs }
 
@@ -133,7 +141,7 @@ func compare(b *testing.B, s, small sides, seed uint64, results *stats.Results) 
 		if ours >= noticeable {
 			tenth, tenthOK := small.run(b, "  a tenth", smallQueries[i])
 			// PostgreSQL's growth stands for that of the job, which never shrinks.
-			growth = max(growth, ours/tenth.ours.least/max(peer/tenth.peer.least, 1))
+			growth = max(growth, t.ours.over(tenth.ours)/max(t.peer.over(tenth.peer), 1))
 			worst, ok = max(worst, ours/peer), ok && tenthOK
 		}
 		if !ok {
@@ -195,7 +203,7 @@ func measure(e engine, shape, text string) (took runs, _ []string, err error) {
 		}()
 	}
 	var rows [][]string
-	for round := 0; round < *rounds && took.least < slow && err == nil; round++ {
+	for round := 0; round < *rounds && took.least < *slow && err == nil; round++ {
 		var ms float64
 		if ms, rows, err = timed(e, text); round == 0 {
 			took = runs{ms, ms}
