@@ -104,7 +104,11 @@ func TestRevokedTokenWorksNowhere(t *testing.T) {
 			t.Errorf("the token %s gets status %d, want %d: %s", token, got, want, body)
 		}
 	}
-	s.must(os.Remove(s.path("mount")))
+	// A round that is under way when the volume goes creates the ledger's folder in the empty mount
+	// point. That folder has no new list of tokens, which proves nothing.
+	ledger, err := datadir.Open(s.path("east"))
+	s.must(errors.Join(err, os.Remove(s.path("mount"))))
+	s.must(os.MkdirAll(s.path("mount/"+ledger.Genesis.ID().String()), 0o700))
 	want(east, "app", http.StatusOK)
 	s.run("promote", "west")
 	s.run("token", "leaked", "revoke", "--tokens", "west.tokens", "--dir", "west")
@@ -114,7 +118,7 @@ func TestRevokedTokenWorksNowhere(t *testing.T) {
 	want(north, "leaked", http.StatusServiceUnavailable)
 	want(lenient, "app", http.StatusOK)
 
-	s.must(os.Symlink("vault", s.path("mount")))
+	s.must(errors.Join(os.RemoveAll(s.path("mount")), os.Symlink("vault", s.path("mount"))))
 	for _, p := range []served{east, north} {
 		s.awaitStatus(p.with("app"), "/v1/accounts/shop", http.StatusOK)
 		want(p, "leaked", http.StatusUnauthorized)

@@ -16,6 +16,7 @@ import (
 	"juno/datadir"
 	"juno/internal/admin/revocations"
 	"juno/internal/archive/objects"
+	"juno/internal/archive/tail"
 	"juno/internal/recovery/takeover"
 	"juno/internal/serve/backend"
 	"juno/internal/serve/bookarchive"
@@ -172,7 +173,7 @@ func (s *sharedTokens) run(ctx context.Context) {
 		}
 		limited, cancel := context.WithTimeout(ctx, exchangeWithin)
 		began := time.Now()
-		err := s.exchange(limited, changed)
+		err := s.exchangeIfMounted(limited, changed)
 		cancel()
 		if !errors.Is(err, revocations.ErrUnread) {
 			s.checked.Store(&began)
@@ -185,6 +186,31 @@ func (s *sharedTokens) run(ctx context.Context) {
 			result <- err
 		}
 	}
+}
+
+// exchangeIfMounted is exchange with an archive that is mounted before and after it. The ledger's
+// own folder does not show that, because a round that is under way when the volume goes creates
+// that folder in the empty mount point. Only a first claim creates the folder of the tail.
+func (s *sharedTokens) exchangeIfMounted(ctx context.Context, changed bool) error {
+	if state := tail.ReadState(vfs.OS{}, s.dir.Path); !state.Binds() || state.Beginning {
+		return s.exchange(ctx, changed)
+	}
+	folder := tail.In(s.store, s.dir.Genesis.ID()).Folder
+	errMount := objects.CheckMounted(folder)
+	if errMount == nil {
+		err := s.exchange(ctx, changed)
+		if errMount = objects.CheckMounted(folder); errMount == nil {
+			return err
+		}
+	}
+	err := fmt.Errorf("%w: %w", revocations.ErrUnread, errMount)
+	if s.wasPrimary && changed {
+		err = unarchived(err)
+	}
+	if s.isBook {
+		return err
+	}
+	return errors.Join(err, s.Note(*s.content.Load()))
 }
 
 // exchange merges the newest list. The primary also stores a new one if its file has changed.

@@ -57,6 +57,17 @@ func FolderOf(s Store, name string) Folder {
 	return prefixFolder{store: s, name: name}
 }
 
+// CheckMounted returns ErrNoFolder if the directory of a folder is missing. It sends no request to
+// a bucket.
+func CheckMounted(folder Folder) error {
+	if f, ok := folder.(linkFolder); ok {
+		if err := f.explain(fs.ErrNotExist); errors.Is(err, ErrNoFolder) {
+			return err
+		}
+	}
+	return nil
+}
+
 // prefixFolder is a Folder that exists only as the beginning of names, as in a bucket.
 type prefixFolder struct {
 	store Store
