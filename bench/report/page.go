@@ -64,6 +64,15 @@ func (r record) Median(key string, unit float64) string { return figure(r.Find(k
 // Mean prints the geometric mean of a result.
 func (r record) Mean(key string) string { return r.summary(key, stats.GeometricMean) }
 
+// InverseMean prints the inverse of the geometric mean of a result, which turns ratios of time into
+// a ratio of speed.
+func (r record) InverseMean(key string) string {
+	return r.summary(key, func(all []float64) float64 { return 1 / stats.GeometricMean(all) })
+}
+
+// Over prints the ratio of two results' medians.
+func (r record) Over(of, other string) string { return over(r.Find(of), r.Find(other)) }
+
 // Note prints the note of a result.
 func (r record) Note(key string) string { return cmp.Or(r.Find(key).Note, stats.Missing) }
 
