@@ -79,13 +79,15 @@ func (v *View) balanceChanges(name, currency string, r sql.Range) (*indexMerge, 
 
 // currenciesOf returns the currencies that an account ever held, in byte order.
 func (v *View) currenciesOf(name string) ([]string, error) {
-	prefix := state.AppendBalancePrefix(nil, name)
+	w := v.walkBalances(name)
+	defer w.close()
 	var all []string
-	err := v.l.store.Scan(prefix, v.at, func(key, _ []byte, _ juno.Index) bool {
-		all = append(all, string(key[len(prefix):]))
-		return true
-	})
-	return all, err
+	for {
+		if ok, err := w.next(); err != nil || !ok {
+			return all, err
+		}
+		all = append(all, string(w.currency))
+	}
 }
 
 // first returns the source with the next change, nil at the end.
