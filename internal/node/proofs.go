@@ -93,7 +93,12 @@ func (p *prover) proofForRead(
 		r := n.NewestProof()
 		// r is the node's newest commit certificate. It is used if it is for this very entry. If it
 		// is for a later entry, it is used only if the log has no certificate that covers index.
-		if r != nil && (r.Index == index || r.Index > index && index > p.log().lastProven()) {
+		if r != nil && r.Index > index {
+			if c, err := p.history(ctx).proofFrom(index); c != nil || err != nil {
+				return c, err
+			}
+		}
+		if r != nil && r.Index >= index {
 			if c, err := juno.ParseProof(r.Bytes); err == nil && c.Detached {
 				return c, nil
 			}
