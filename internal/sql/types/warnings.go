@@ -52,7 +52,9 @@ func (w *Warnings) Warn(text string) {
 func (w *Warnings) All() []string {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	return slices.Sorted(slices.Values(w.warnings))
+	all := slices.Clone(w.warnings)
+	slices.Sort(all)
+	return all
 }
 
 // First returns the first value that it was given in this execution for the same place and keys.
