@@ -23,14 +23,15 @@ import (
 // testDisk is a directory of the machine that can fail, and counts.
 type testDisk struct {
 	dir    string
-	free   int64
+	free   atomic.Int64
 	fail   func(operation string) error // nil: nothing fails
 	files  atomic.Int64                 // that are open
 	writes atomic.Int64
 }
 
 func newTestDisk(t testing.TB) *testDisk {
-	d := &testDisk{dir: t.TempDir(), free: 1 << 40}
+	d := &testDisk{dir: t.TempDir()}
+	d.free.Store(1 << 40)
 	t.Cleanup(func() {
 		if n := d.files.Load(); n != 0 {
 			t.Errorf("%d temporary files were left open", n)
@@ -58,7 +59,7 @@ func (d *testDisk) Create() (DiskFile, error) {
 	return &testFile{f, d}, nil
 }
 
-func (d *testDisk) FreeBytes() (int64, error) { return d.free, d.check("free") }
+func (d *testDisk) FreeBytes() (int64, error) { return d.free.Load(), d.check("free") }
 
 type testFile struct {
 	*os.File
@@ -192,7 +193,7 @@ func TestDiskQuota(t *testing.T) {
 
 func TestDiskWithoutRoom(t *testing.T) {
 	disk := newTestDisk(t)
-	disk.free = diskLookBytes - 1
+	disk.free.Store(diskLookBytes - 1)
 	e := randomLedger(30, 5, true).engine(t, smallOptions(t, disk))
 	refused(t, e, endless, "no room")
 	// What fits into the whole memory of a statement is still answered.

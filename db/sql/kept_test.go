@@ -71,9 +71,9 @@ func TestKeptCellsGiveWay(t *testing.T) {
 		check("at the limit", false)
 
 		keep(0)
-		disk.free = 0
+		disk.free.Store(0)
 		check("on a full disk", false)
-		disk.free = 1 << 40
+		disk.free.Store(1 << 40)
 
 		keep(0)
 		d.kept.blocks.Take()
