@@ -93,24 +93,26 @@ func (r runs) over(smaller runs) float64 {
 // times are the runs of one query in each engine.
 type times struct{ ours, peer, duck runs }
 
-// run measures a query, and reports whether all engines return the same rows.
+// run measures a query, and reports whether Juno returns PostgreSQL's rows.
 func (s sides) run(b testing.TB, name string, q Query) (t times, ok bool) {
 	peer, want, errPeer := measure(s.peer, q.Shape, q.Peer)
 	if !timedOut(errPeer) {
 		must(b, errPeer)
 	}
 	t.peer, ok = peer, true
-	check := func(took runs, got []string, err error) runs {
-		if err != nil || errPeer == nil && !slices.Equal(got, want) {
-			ok = false
-			b.Errorf("%s: %v\n got %.300s\nwant %.300s", name, err, strings.Join(got, " "),
-				strings.Join(want, " "))
-		}
-		return took
+	ours, got, err := s.ours.measure(q)
+	if t.ours = ours; err != nil || errPeer == nil && !slices.Equal(got, want) {
+		ok = false
+		b.Errorf("%s: %v\n got %.300s\nwant %.300s", name, err, strings.Join(got, " "),
+			strings.Join(want, " "))
 	}
-	t.ours = check(s.ours.measure(q))
 	if s.duck != nil {
-		t.duck = check(measure(s.duck, q.Shape, q.Peer))
+		// DuckDB averages in floating point, so its rows may differ without a fault of Juno.
+		took, got, err := measure(s.duck, q.Shape, q.Peer)
+		must(b, err)
+		if t.duck = took; errPeer == nil && !slices.Equal(got, want) {
+			fmt.Println(name, "has other rows in DuckDB")
+		}
 	}
 	fmt.Printf("%-27s %8.1f %8.1f %8.1f ms %7.2f  first %8.1f ms %7.2f  %s\n", name, t.ours.least,
 		t.peer.least, t.duck.least, t.ours.least/t.peer.least, t.ours.first,

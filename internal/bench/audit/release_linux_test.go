@@ -195,7 +195,7 @@ func baselineCopy(b testing.TB, dir string) string {
 	if _, missing := os.Stat(copied); missing != nil {
 		usageOf(b, exec.Command("cp", "-a", dir, copied))
 		must(b, os.RemoveAll(copied+"/state"))
-		usageOf(b, exec.Command(*baseline, "restore", copied, restored))
+		usageOf(b, exec.Command(*baseline, "restore", "--execute-all", copied, restored))
 		must(b, os.Rename(restored+"/state", copied+"/state"))
 		must(b, os.RemoveAll(restored))
 	}
